@@ -3,7 +3,11 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { converterFor, type PositionEncoding } from '../../server/src/lsp/convert.ts'
 import { editText, type TextChange } from '../../server/src/lsp/edited-text.ts'
+import type { YamlStream } from '../../server/src/yaml/document.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
+import { openStream } from '../../server/src/yaml/stream.ts'
+
+const textOf = ({ documents }: YamlStream): string => documents.map(({ document }) => document.text).join('')
 
 const PIECES = ['a: 1', '- b', '---', '...', '{', '# c', 'ä', '😀', '', ' ', '\n', '\r\n', '\r']
 const texts = fc.array(fc.constantFrom(...PIECES), { maxLength: 25 }).map(pieces => pieces.join(''))
@@ -46,9 +50,9 @@ for (const encoding of ['utf-16', 'utf-8'] as const) {
         for (const [edit, isRead] of edits) {
           expected = apply(expected, edit, encoding)
           edited.edit(edit)
-          if (isRead) assert.equal(edited.text(), expected)
+          if (isRead) assert.equal(textOf(edited.stream()), expected)
         }
-        assert.equal(edited.text(), expected)
+        assert.equal(textOf(edited.stream()), expected)
       }),
       { numRuns: 1000 },
     )
@@ -60,5 +64,45 @@ test('A change can insert any number of lines', () => {
   const many = 'x\n'.repeat(300_000)
   const at = { line: 1, character: 0 }
   edited.edit({ range: { start: at, end: at }, text: many })
-  assert.equal(edited.text(), `a\n${many}b`)
+  assert.equal(textOf(edited.stream()), `a\n${many}b`)
+})
+
+test('After changes between document markers, the documents are those of the whole text', () => {
+  const LINES = [
+    '---',
+    '---',
+    '---',
+    '--- a',
+    '---a',
+    '...',
+    'a: 1',
+    '# c',
+    '',
+    '%YAML 1.1',
+    '{}',
+    '{{ define "a" }}',
+    '{{ end }}',
+  ]
+  const line = fc
+    .tuple(fc.constantFrom(...LINES), fc.constantFrom('\n', '\n', '\r\n', '\r'))
+    .map(parts => parts.join(''))
+  const lines = (maxLength: number) => fc.array(line, { maxLength, size: 'max' }).map(all => all.join(''))
+  const change = fc.tuple(positions, fc.nat(2), lines(2)).map(([start, more, text]) => ({
+    range: { start, end: { line: start.line + more, character: 0 } },
+    text,
+  }))
+  const { units } = converterFor('utf-16')
+  fc.assert(
+    fc.property(lines(25), fc.array(change, { maxLength: 4 }), (text, edits) => {
+      let expected = text
+      const edited = editText(text, units)
+      edited.stream()
+      for (const edit of edits) {
+        expected = apply(expected, edit, 'utf-16')
+        edited.edit(edit)
+        assert.deepEqual(edited.stream(), openStream(expected))
+      }
+    }),
+    { numRuns: 1000 },
+  )
 })

@@ -1,5 +1,4 @@
 import type { YamlStream } from '../yaml/document.ts'
-import { openStream } from '../yaml/stream.ts'
 import type { Converter } from './convert.ts'
 import { editText, type TextChange } from './edited-text.ts'
 import { isObject, range } from './params.ts'
@@ -15,8 +14,8 @@ export interface OpenDocument {
   readonly writing: number | undefined
   /** The line that got suggestions last. */
   suggestedAt?: number
-  /** Reads the pending edits. */
-  stream(): YamlStream
+  /** Reads the pending edits. `saved`: the file on disk, whose documents need not be parsed again. */
+  stream(saved?: YamlStream): YamlStream
 }
 
 export interface OpenDocuments {
@@ -59,7 +58,7 @@ export function openDocuments({ units }: Pick<Converter, 'units'>): OpenDocument
       const isNew = version > 1 && !/[\r\n]/.test(text)
       const lines = isNew ? { line: 0, from: 0, to: 0 } : undefined
       open.set(uri, {
-        ...{ uri, version, revision: ++revisions, lines, ...editable(text, units) },
+        ...{ uri, version, revision: ++revisions, lines, ...editText(text, units) },
         get writing() {
           return this.lines?.line
         },
@@ -118,24 +117,6 @@ function linesWritten(
 }
 
 const isWrittenLine = (line: number, { from, to }: WrittenLines): boolean => from <= line && line <= to
-
-/** A file that is parsed on demand, not after every edit. */
-function editable(text: string, units: Converter['units']) {
-  const edited = editText(text, units)
-  let stream: YamlStream | undefined
-  let isRead = false
-  return {
-    stream(): YamlStream {
-      if (!stream || !isRead) stream = openStream(edited.text(), stream)
-      isRead = true
-      return stream
-    },
-    edit(change: TextChange) {
-      edited.edit(change)
-      isRead = false
-    },
-  }
-}
 
 function isChange(change: unknown): change is TextChange {
   if (!isObject(change) || typeof change.text !== 'string') return false

@@ -1,5 +1,7 @@
 import type { Position } from '../api/text.ts'
+import type { YamlStream } from '../yaml/document.ts'
 import { lineStartsOf } from '../yaml/lines.ts'
+import { editStream, openStream } from '../yaml/stream.ts'
 
 /** A change from the client: of a range in the client's characters, or of the whole text. */
 export interface TextChange {
@@ -13,8 +15,8 @@ type ToUnits = (line: string, character: number) => number
 /** A text as its lines, so that one of thousands of changes costs no more than its own lines. */
 export function editText(text: string, units: ToUnits) {
   let lines = splitText(text)
-  let whole = text
-  /** The number of lines at the start and at the end of `whole` that are still the same. */
+  let stream: YamlStream | undefined
+  /** The number of lines at the start and at the end that are the same as in `stream`. */
   let [head, tail] = [lines.length, lines.length]
 
   /** Positions beyond the end of a line or of the text mean its end. */
@@ -27,14 +29,12 @@ export function editText(text: string, units: ToUnits) {
   }
 
   return {
-    text(): string {
-      if (head < lines.length || tail < lines.length) {
-        const between = lines.slice(head, lines.length - tail).join('')
-        const end = whole.length - lengthOf(lines.slice(lines.length - tail))
-        whole = whole.slice(0, lengthOf(lines.slice(0, head))) + between + whole.slice(end)
-        head = tail = lines.length
-      }
-      return whole
+    /** Parses on demand, not after every edit. */
+    stream(saved?: YamlStream): YamlStream {
+      if (!stream) stream = openStream(lines.join(''), saved)
+      else if (head < lines.length || tail < lines.length) stream = editStream(stream, { lines, head, tail })
+      head = tail = lines.length
+      return stream
     },
     edit({ range, text }: TextChange): void {
       if (!range) {
@@ -59,8 +59,6 @@ export function editText(text: string, units: ToUnits) {
     },
   }
 }
-
-const lengthOf = (lines: readonly string[]): number => lines.reduce((sum, line) => sum + line.length, 0)
 
 /** Each line with its break. The last one has none, and can be empty. */
 const splitText = (text: string): string[] =>

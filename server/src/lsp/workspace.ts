@@ -60,7 +60,8 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
       const { uri, revision } = document
       if (world.revisions.get(uri) === revision) continue
       world.revisions.set(uri, revision)
-      indexOf(uri).put(uri, isIgnored(uri) ? undefined : document.stream())
+      const index = indexOf(uri)
+      index.put(uri, isIgnored(uri) ? undefined : document.stream(index.get(uri)))
     }
     for (const uri of world.revisions.keys()) {
       if (documents.get(uri)) continue

@@ -19,7 +19,7 @@ import { hasExpectations } from './request-comments/read.ts'
 export interface TextIndex {
   /** Replaces the content of the URI; undefined if the file was removed. */
   put(uri: string, stream: YamlStream | undefined): void
-  has(uri: string): boolean
+  get(uri: string): YamlStream | undefined
   cluster(): ManifestCluster
   around: FindAround
   findKustomizeUse: FindKustomizeUse
@@ -65,7 +65,7 @@ export function openTextIndex(): TextIndex {
   let content = 0
   let clusterContent = 0
 
-  const heldIn = ({ documents }: YamlStream): Held[] => documents.flatMap(({ document }) => known.get(document) ?? [])
+  const heldIn = ({ documents }: YamlStream): Held[] => documents.map(({ document }) => known.get(document) ?? NOTHING)
   const inOrder = keptFor((): Held[] => [...texts].sort(byUri).flatMap(([, stream]) => heldIn(stream)))
   const objects = keptFor(() => inOrder(state).flatMap(held => held.objects))
   const clusterNow = keptFor(() => clusterOf(inOrder(state).map(({ part }) => part)))
@@ -122,7 +122,8 @@ export function openTextIndex(): TextIndex {
     [...(groups.get(name)?.documents.keys() ?? [])]
       .sort()
       .flatMap(uri => texts.get(uri) ?? [])
-      .flatMap(stream => heldIn(stream).flatMap(held => held.groups.get(name) ?? []))
+      .flatMap(stream => heldIn(stream).filter(held => held.groups.has(name)))
+      .flatMap(held => held.groups.get(name) ?? [])
 
   const aroundNow = (kind: Kind): RelatedObjects =>
     findRelatedObjects({
@@ -153,7 +154,7 @@ export function openTextIndex(): TextIndex {
         documents.map(document => kustomizeInput({ uri, document })).join('\n')
       hasNewUses ||= inputOf(gone) !== inputOf(come)
     },
-    has: uri => texts.has(uri),
+    get: uri => texts.get(uri),
     cluster() {
       applyUses()
       return clusterNow(clusterState)
@@ -221,7 +222,6 @@ function readHeld(uri: string, at: StreamDocument, findKustomizeUse: FindKustomi
   const { ours, part } = readContents(uri, at, { findKustomizeUse })
   const objects = ours.filter(({ kind }) => kind.neighbours !== undefined)
   if (objects.length === 0 && part === EMPTY_PART) return NOTHING
-  const isEmpty = Object.values(part).every((list: readonly unknown[]) => list.length === 0)
   const groups = new Map<string, KubernetesObject[]>()
   for (const [name, found] of groupBy(objects, ({ kind, object }) => groupOf(kind, object))) {
     groups.set(
@@ -230,7 +230,7 @@ function readHeld(uri: string, at: StreamDocument, findKustomizeUse: FindKustomi
     )
   }
   const dependsOnAll = objects.length > 0 && hasExpectations(at.document)
-  return { part: isEmpty ? EMPTY_PART : part, objects, groups, dependsOnAll }
+  return { part, objects, groups, dependsOnAll }
 }
 
 const groupName = (kind: Kind, key: string): string => `${kind.id} ${key}`

@@ -90,7 +90,7 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
     definitions: objects.flatMap(object => readDefinition(object) ?? []),
   }
   const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)
-  return { ...part, open: isUsed && objects.some(dependsOnTargetNamespace) ? objects : [] }
+  return isUsed ? { open: objects.some(dependsOnTargetNamespace) ? objects : [], ...part } : EMPTY_PART
 }
 
 export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {

@@ -24,7 +24,9 @@ const WORDS = [
   'serviceaccounts/token',
   'kubeVersion',
   'dependencies:',
-  'NetworkPolicy',
+  'cilium.io',
+  'projectcalico.org',
+  'policy.networking.k8s.io',
   'CustomResourceDefinition',
 ]
 /** The word "Ingress" alone appears in most policies. */

@@ -9,6 +9,8 @@ export interface YamlDocument {
   root: Node | undefined
   /** The first is the error that kubectl and kube-apiserver report. Later ones come from error recovery. */
   problems: SyntaxProblem[]
+  /** It follows "..." without "---", which is its first problem. */
+  lacksMarker?: true
   comments: Comment[]
   /**
    * The text after the root node, which is ignored: for go-yaml, the document ends with its indentation or its closing

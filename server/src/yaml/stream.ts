@@ -7,7 +7,7 @@ import { definitionBounds } from './template/definitions.ts'
 function withoutMarker(document: YamlDocument): YamlDocument {
   const start = document.root?.start ?? 0
   const problem = { message: 'did not find expected <document start>', start, end: document.root?.end ?? start }
-  return { ...document, problems: [problem, ...document.problems] }
+  return { ...document, lacksMarker: true, problems: [problem, ...document.problems] }
 }
 
 /** Definitions of Helm are also documents. */
@@ -23,10 +23,12 @@ function readDocuments(text: string, before: readonly StreamDocument[]): YamlDoc
   const cuts = cutDocuments(text).flatMap(cut => cutDefinitions(text, cut))
   const texts = cuts.map(({ start, end }) => text.slice(start, end))
   const shift = before.length - texts.length
+  // Only the first one needs no marker.
+  const lacksMarker = (at: number) => at > 0 && !cuts[at]?.marked
   const known = (at: number, number: number): YamlDocument | undefined => {
     const old = before[number]?.document
-    // Only the first one needs no marker.
-    return old?.text === texts[at] && old?.format === 'yaml' && (at === 0) === (number === 0) ? old : undefined
+    if (old?.format !== 'yaml' || old.text !== texts[at]) return undefined
+    return (at === 0) === (number === 0) && lacksMarker(at) === (old.lacksMarker === true) ? old : undefined
   }
   let head = 0
   while (head < texts.length && known(head, head)) head++
@@ -36,7 +38,7 @@ function readDocuments(text: string, before: readonly StreamDocument[]): YamlDoc
     const same = at < head ? known(at, at) : at >= tail ? known(at, at + shift) : undefined
     if (same) return same
     const document = parseDocument(own, { templates: true })
-    return cuts[at]?.marked || at === 0 ? document : withoutMarker(document)
+    return lacksMarker(at) ? withoutMarker(document) : document
   })
 }
 
@@ -71,4 +73,31 @@ function isJson(text: string): boolean {
 export function openStream(text: string, before?: YamlStream): YamlStream {
   if (isJson(text)) return { documents: place([parseDocument(text, { format: 'json' })]) }
   return { documents: place(readDocuments(text, before?.documents ?? [])) }
+}
+
+/** A text after edits, and the number of lines at its start and at its end that they did not touch. */
+export interface EditedLines {
+  lines: readonly string[]
+  head: number
+  tail: number
+}
+
+/**
+ * `openStream` that only looks at the documents around the edits. What follows an untouched "---" line is split in the same
+ * way, whatever is before that line.
+ */
+export function editStream(before: YamlStream, { lines, head, tail }: EditedLines): YamlStream {
+  const { documents } = before
+  const last = documents.at(-1)
+  const count = last ? last.line + last.document.lineStarts.length : 0
+  const isMarked = ({ document }: StreamDocument) => /^---[ \t\r\n]/.test(document.text)
+  const first = documents.findLast(at => at.line < head && isMarked(at))
+  // Comments before the first untouched marker can become a part of its document.
+  const next = documents.find(at => at.line >= count - tail && isMarked(at))
+  const end = next && documents.find(at => at.index > next.index && isMarked(at))
+  const text = lines.slice(first?.line, end && end.line - count).join('')
+  if (!first && !end) return openStream(text, before)
+  const [from, to] = [first?.index ?? 0, end?.index ?? documents.length]
+  const all = documents.map(({ document }) => document)
+  return { documents: place(all.slice(0, from).concat(readDocuments(text, documents.slice(from, to)), all.slice(to))) }
 }
