@@ -20,6 +20,7 @@ const commandLine = await build({
   entryPoints: { cli: 'server/src/cli/main.ts' },
   outdir: 'server/dist',
   platform: 'node',
+  minify: true,
   banner: { js: '#!/usr/bin/env node' },
   // The package's build for browsers has ES modules, so the bundle only contains the printer, and needs no require().
   alias: { yaml: './node_modules/yaml/browser/index.js' },

@@ -87,8 +87,15 @@ function itemType({ apiVersion, kind = '' }: TypeMeta): TypeMeta | undefined {
 function objectOf({ root, path, typeMeta }: Candidate, place: DocumentInFile): KubernetesObject {
   const kind = textsAt(root, 'kind').at(-1)
   const isImplied = kind === undefined && (typeMeta !== undefined || isInDefinition(root, place.document))
+  const { uri, index, outer, document, outerPath, embedding, toRange } = place
   return remembering({
-    ...place,
+    uri,
+    index,
+    outer,
+    document,
+    outerPath,
+    embedding,
+    toRange,
     root,
     path,
     apiVersion: apiVersionOf(root) ?? (isImplied ? typeMeta?.apiVersion : undefined),

@@ -34,14 +34,15 @@ export function parseIpSloppy(text: string): ParsedIp | undefined {
 }
 
 function parseIpv4(text: string): { value: bigint; strict: boolean } | undefined {
-  if (!/^\d+\.\d+\.\d+\.\d+$/.test(text)) return undefined
-  const octets = text.split('.')
-  const numbers = octets.map(Number)
-  if (numbers.some(number => number > 255)) return undefined
-  return {
-    value: numbers.reduce((value, number) => (value << 8n) | BigInt(number), 0n),
-    strict: octets.every(octet => octet === '0' || !octet.startsWith('0')),
+  const found = /^(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(text)
+  if (!found) return undefined
+  let value = 0
+  for (let i = 1; i <= 4; i++) {
+    const octet = Number(found[i])
+    if (octet > 255) return undefined
+    value = value * 256 + octet
   }
+  return { value: BigInt(value), strict: !/\b0\d/.test(text) }
 }
 
 function parseIpv6(text: string): ParsedIp | undefined {

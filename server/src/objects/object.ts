@@ -66,7 +66,10 @@ export type Unknown = Readonly<Record<UnknownPart, string | undefined>>
 
 /** An object that caches values computed from it. */
 export function remembering(given: Omit<KubernetesObject, 'shared'>): KubernetesObject {
-  const object: KubernetesObject = { ...given, shared: work => shared(work) }
+  // A spread that adds a property gives each object a shape of its own in V8, which slows down all code that reads them.
+  const object: KubernetesObject = Object.assign({}, given, {
+    shared: <T>(work: (object: KubernetesObject) => T): T => shared(work),
+  })
   const shared = sharing(object)
   return object
 }

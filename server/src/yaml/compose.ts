@@ -158,6 +158,9 @@ export function closeCollection(b: Builder, end: number): void {
     }
     node.end = end >= 0 ? end : (node.entries[node.entries.length - 1]?.end ?? node.start)
   } else node.end = end >= 0 ? end : (node.items[node.items.length - 1]?.end ?? node.start)
+  // An array that grew by push() has room for 17 items, and most of these have one or two. Its copy has no spare room.
+  if (node.type === 'mapping') node.entries = node.entries.slice()
+  else node.items = node.items.slice()
   if (node.anchor !== undefined) b.openAnchored.delete(node)
   attach(b, node, node.start)
 }

@@ -5,13 +5,11 @@ import { childrenOf, isCollection, type Node } from './tree.ts'
 const DEEPEST = 500
 
 /** Whether a tree has more levels than an object that people write. It is checked, but not edited or rebuilt. */
-export const isDeep = memoizeByObject((root: Node): boolean => {
-  let level = [root]
-  for (let depth = 0; depth < DEEPEST; depth++) {
-    level = level
-      .filter(isCollection)
-      .flatMap(node => childrenOf(node).flatMap(child => ('key' in child ? [child.key, child.value] : [child.value])))
-    if (level.length === 0) return false
-  }
-  return true
-})
+export const isDeep = memoizeByObject((root: Node): boolean => hasLevels(root, DEEPEST))
+
+const hasLevels = (node: Node, levels: number): boolean =>
+  levels === 0 ||
+  (isCollection(node) &&
+    childrenOf(node).some(
+      child => hasLevels(child.value, levels - 1) || ('key' in child && hasLevels(child.key, levels - 1)),
+    ))

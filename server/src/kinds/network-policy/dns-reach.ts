@@ -1,15 +1,10 @@
-import type { DnsProtocol } from './dns.ts'
+import { isolates } from './defaults.ts'
+import { type DnsProtocol, isForDns } from './dns.ts'
 import type { PolicyContext } from './policy-context.ts'
 import { selectedPods } from './selected-pods.ts'
 
-export interface DnsReach {
-  UDP: boolean
-  TCP: boolean
-}
-
 /** Whether every pod that the policy selects can reach the cluster DNS. */
-export function checkDnsAccess(review: PolicyContext): DnsReach {
-  const subjects = selectedPods(review)
-  const reaches = (protocol: DnsProtocol) => subjects.every(subject => review.asksDns(subject, protocol))
-  return { UDP: reaches('UDP'), TCP: reaches('TCP') }
-}
+export const canReachDns = (review: PolicyContext, protocol: DnsProtocol): boolean =>
+  // If the policy has a rule for DNS itself, no other policy can take that away.
+  (isolates(review.policy, 'Egress') && review.policy.egress.some(rule => isForDns(rule, protocol))) ||
+  selectedPods(review).every(pod => review.asksDns(pod, protocol))

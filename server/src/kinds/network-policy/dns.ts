@@ -8,9 +8,7 @@ import { protocolOf } from './defaults.ts'
 import { DNS_LABELS, dnsPorts, podOf } from './dns-pod.ts'
 import type { Endpoint, PodEndpoint } from './explain/endpoint.ts'
 import { evaluateSide } from './explain/evaluate-side.ts'
-import type { SideJudgement } from './explain/judgement.ts'
 import type { PolicyIndex } from './explain/policies.ts'
-import type { PodLookup } from './lookup.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
 import { sectionPath } from './parts.ts'
 
@@ -53,13 +51,12 @@ export type DnsProtocol = 'UDP' | 'TCP'
 export type CanReachDns = (pod: PodEndpoint, protocol: DnsProtocol) => boolean
 
 /** Evaluates pods with equal labels only once. */
-export function createDnsChecker(cluster: ManifestCluster, index: PolicyIndex, lookup: PodLookup): CanReachDns {
-  const to = targetsIn(cluster)
+export function createDnsChecker(cluster: ManifestCluster, index: PolicyIndex): CanReachDns {
+  const to = cluster.shared(targetsIn)
   const known = new Map<string, boolean>()
   return (pod, protocol) => {
     const key = JSON.stringify([pod.namespace, pod.hostNetwork, protocol, ...pod.labels])
-    const policies = () => lookup.policies(pod.namespace, pod.labels)
-    const answer = known.get(key) ?? isAllowed(pod, protocol, to, { ...index, inNamespace: policies })
+    const answer = known.get(key) ?? isAllowed(pod, protocol, to, index)
     known.set(key, answer)
     return answer
   }
@@ -69,17 +66,18 @@ function isAllowed(from: PodEndpoint, protocol: DnsProtocol, to: readonly DnsEnd
   return to.some(({ end, port: number }) => {
     const { namespace } = from
     const ends = { from: { namespace, podLabels: {} }, to: { namespace, podLabels: {} } }
-    const connection: Connection = { ...ends, protocol, port: number }
+    const connection: Connection = { protocol, port: number, ...ends }
     const judged = evaluateSide('egress', { connection, from, to: end }, index)
-    return judged.verdict !== 'denied' || namesDns(judged, protocol)
+    return (
+      judged.verdict !== 'denied' ||
+      judged.policies.some(({ rules }) => rules.some(({ rule }) => isForDns(rule, protocol)))
+    )
   })
 }
 
 /** A rule for the DNS port was written for a DNS server. Whether its peers are right, other rules check. */
-const namesDns = ({ policies }: SideJudgement, protocol: DnsProtocol): boolean =>
-  policies.some(({ rules }) =>
-    rules.some(({ rule }) => rule.ports.some(one => isDnsPort(one, protocol)) || isForDnsPods(rule)),
-  )
+export const isForDns = (rule: NetworkPolicyRule, protocol: DnsProtocol): boolean =>
+  rule.ports.some(one => isDnsPort(one, protocol)) || isForDnsPods(rule)
 
 const isForDnsPods = ({ peers, ports }: NetworkPolicyRule): boolean =>
   ports.length === 0 && peers.some(({ podSelector }) => podSelector && isDnsSelector(podSelector))

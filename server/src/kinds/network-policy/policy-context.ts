@@ -49,7 +49,7 @@ function surroundingsFrom(cluster: ManifestCluster, index: PolicyIndex): Cluster
     cluster,
     index,
     lookup,
-    asksDns: createDnsChecker(cluster, index, lookup),
+    asksDns: createDnsChecker(cluster, index),
     blockedRoutes: openBlockedRoutes(cluster, lookup),
   }
 }

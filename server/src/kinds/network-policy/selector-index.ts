@@ -36,10 +36,11 @@ export function bucketsBySelector<T>(
     if (first) add(buckets, word(...first), one)
     else others.push(one)
   }
-  return (labels, most) =>
-    [others, ...Array.from(labels, ([key, value]) => buckets.get(word(key, value)) ?? [])].flatMap(some =>
-      some.slice(0, most),
-    )
+  return (labels, most) => {
+    let found = others.slice(0, most)
+    for (const [key, value] of labels) found = found.concat(buckets.get(word(key, value))?.slice(0, most) ?? [])
+    return found
+  }
 }
 
 function add<T>(buckets: Map<string, T[]>, key: string, one: T): void {

@@ -5,7 +5,7 @@ import type { CheckContext } from '../../context.ts'
 import type { Editing, Refactoring } from '../../editing.ts'
 import { isolates, namespaceOf, policyTypesOf } from '../defaults.ts'
 import { allowDns } from '../dns.ts'
-import { checkDnsAccess } from '../dns-reach.ts'
+import { canReachDns } from '../dns-reach.ts'
 import type { Direction, NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
 import { joinPair, pairsIn } from '../or-pair.ts'
 import { allRules, DIRECTIONS, isSectionGiven, peersPath, SECTIONS, specPath } from '../parts.ts'
@@ -31,7 +31,7 @@ const isSection = (own: Path): boolean => own.length === 2 && (own[1] === 'ingre
 
 function dnsRefactoring(review: PolicyContext): Refactoring[] {
   const { policy } = review
-  return policy.partial || !isolates(policy, 'Egress') || checkDnsAccess(review).UDP ? [] : [allowDns(policy)]
+  return policy.partial || !isolates(policy, 'Egress') || canReachDns(review, 'UDP') ? [] : [allowDns(policy)]
 }
 
 const NAMES: Readonly<Record<string, string>> = {

@@ -24,8 +24,8 @@ const DIRECTIONS: Readonly<Record<TrafficSide, Direction>> = { egress: 'Egress',
 /** Evaluates the egress policies in the source's namespace, or the ingress policies in the destination's. */
 export function evaluateSide(side: TrafficSide, asking: ResolvedConnection, index: PolicyIndex): SideJudgement {
   const [subject, other] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
-  const open = { side, subject, other, policies: [], others: () => [] }
-  if (subject.type === 'address') return { ...open, ...ALLOWED, why: 'address' }
+  if (subject.type === 'address')
+    return { side, subject, other, policies: [], others: () => [], ...ALLOWED, why: 'address' }
   const policies: PolicyJudgement[] = []
   for (const placed of index.around(subject, DIRECTIONS[side])) {
     const isSelected = !isOutsideChart(placed, subject, index) && selectedBy(placed, subject)
@@ -36,7 +36,7 @@ export function evaluateSide(side: TrafficSide, asking: ResolvedConnection, inde
     const selecting = new Set(policies.map(({ placed }) => placed))
     return index.isolating(subject.namespace, DIRECTIONS[side]).filter(placed => !selecting.has(placed))
   }
-  return { ...open, policies, others, ...decideSide(side, asking, subject, other, policies, index) }
+  return { side, subject, other, policies, others, ...decideSide(side, asking, subject, other, policies, index) }
 }
 
 const selectedBy = ({ policy, namespace, isTemplate }: PlacedPolicy, subject: PodEndpoint): Answer =>

@@ -3,7 +3,7 @@ import { atKey, atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { isolates } from '../defaults.ts'
 import { DNS_RULE } from '../dns.ts'
-import { checkDnsAccess } from '../dns-reach.ts'
+import { canReachDns } from '../dns-reach.ts'
 import { networkPolicyExample } from '../example.ts'
 import { isSectionGiven, sectionPath, specPath } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -43,11 +43,11 @@ egress:
   messages: {
     all: 'This blocks all egress from the selected pods, including DNS, unless another policy allows it.',
   },
-  check(review, { report, shared }) {
+  check(review, { report }) {
     const { policy } = review
     const at = policy.policyTypes.indexOf('Egress')
     if (policy.partial || at < 0 || policy.policyTypes.some(hasHole)) return
-    if (policy.egress.length > 0 || !isolates(policy, 'Egress') || shared(checkDnsAccess).UDP) return
+    if (policy.egress.length > 0 || !isolates(policy, 'Egress') || canReachDns(review, 'UDP')) return
     const path = sectionPath(policy, 'Egress')
     const isGiven = isSectionGiven(review, 'Egress')
     const change = isGiven

@@ -4,7 +4,7 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { allowDns, isDnsPort } from '../dns.ts'
-import { checkDnsAccess } from '../dns-reach.ts'
+import { canReachDns } from '../dns-reach.ts'
 import { networkPolicyExample } from '../example.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import { sectionPath } from '../parts.ts'
@@ -101,10 +101,10 @@ metadata:
       'The selected pods cannot resolve DNS names: no egress rule allows the cluster DNS (port 53, UDP and TCP).',
     tcp: 'The selected pods cannot resolve DNS names: DNS uses UDP, and port 53 without "protocol: UDP" is TCP only.',
   },
-  check(review, { report, shared }) {
+  check(review, { report }) {
     const { policy, hasAround } = review
     if (policy.partial || policy.egress.length === 0 || !isolates(policy, 'Egress')) return
-    if (shared(checkDnsAccess).UDP) return
+    if (canReachDns(review, 'UDP')) return
     const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
     const isWarning = hasAround && (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(review)))
     report(

@@ -2,7 +2,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { isolates } from '../defaults.ts'
 import { isDnsPort } from '../dns.ts'
-import { checkDnsAccess } from '../dns-reach.ts'
+import { canReachDns } from '../dns-reach.ts'
 import { networkPolicyExample } from '../example.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -38,13 +38,13 @@ egress:
   messages: {
     udp: 'DNS is allowed only over UDP, so lookups with large responses fail. Also allow TCP.',
   },
-  check(review, { report, shared }) {
+  check(review, { report }) {
     const { policy } = review
     if (policy.partial || !isolates(policy, 'Egress')) return
     const asked = policy.egress.flatMap(rule =>
       rule.ports.filter(port => typeof port.port === 'number' && isDnsPort(port, 'UDP')).map(port => ({ rule, port })),
     )
-    if (asked.length === 0 || shared(checkDnsAccess).TCP) return
+    if (asked.length === 0 || canReachDns(review, 'TCP')) return
     for (const { rule, port } of asked) {
       const value = { protocol: 'TCP', port: port.port ?? 53 }
       const fix = {
