@@ -6,12 +6,11 @@ import type { Terminal } from './terminal.ts'
 /** Reports a kustomization that uses other files than the given ones, because answers then leave them out. */
 export function reportMissingBases(groups: readonly FileGroup[], { err }: Terminal): void {
   const files = groups.flatMap(group => group.files)
-  const given = files.map(({ uri }) => pathOf(uri))
-  const isGiven = (path: string): boolean => given.some(one => one === path || one.startsWith(`${path}/`))
+  const given = new Set(files.flatMap(({ uri }) => withFolders(pathOf(uri))))
   for (const { folder, files: taken, remote } of placedDocuments(
     files.filter(({ uri }) => isKustomization(uri)),
   ).flatMap(readKustomization)) {
-    const missing = taken.find(path => !isGiven(path)) ?? remote[0]
+    const missing = taken.find(path => !given.has(path)) ?? remote[0]
     if (missing === undefined) continue
     const place = folder || '.'
     err(
@@ -20,3 +19,6 @@ export function reportMissingBases(groups: readonly FileGroup[], { err }: Termin
     return
   }
 }
+
+/** "a/b" to "a" and "a/b". */
+const withFolders = (path: string): string[] => path.split('/').map((_, i, steps) => steps.slice(0, i + 1).join('/'))

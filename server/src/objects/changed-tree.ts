@@ -1,5 +1,5 @@
 import { deref, fieldOf } from '../yaml/fields.ts'
-import type { MappingNode, Node, ScalarNode, SequenceNode } from '../yaml/tree.ts'
+import type { Entry, MappingNode, Node, ScalarNode, SequenceNode } from '../yaml/tree.ts'
 
 /** Returns the new value of a field; undefined if the field is missing and remains so. */
 export type FieldChange = (old: Node | undefined) => Node | undefined
@@ -40,11 +40,18 @@ export const scalar = (text: string, { start, end } = NOWHERE): ScalarNode => ({
 })
 
 /** The mapping with these texts as fields. */
-export const withTexts = (old: MappingNode | undefined, texts: readonly (readonly [string, string])[]): MappingNode =>
-  texts.reduce<MappingNode>(
-    (mapping, [key, text]) => withText(mapping, [key], text),
-    old ?? { type: 'mapping', flow: false, entries: [], open: false, ...NOWHERE },
-  )
+export function withTexts(old: MappingNode | undefined, texts: readonly (readonly [string, string])[]): MappingNode {
+  const mapping: MappingNode = old ?? { type: 'mapping', flow: false, entries: [], open: false, ...NOWHERE }
+  const changed = new Map<Entry, Entry>()
+  const added: Entry[] = []
+  for (const [key, text] of new Map(texts)) {
+    const field = fieldOf(mapping, key)
+    const value = scalar(text, deref(field?.value))
+    if (field && !field.merged) changed.set(field.entry, { ...field.entry, value })
+    else added.push({ ...NOWHERE, key: scalar(key), value })
+  }
+  return { ...mapping, entries: [...mapping.entries.map(one => changed.get(one) ?? one), ...added] }
+}
 
 /** Changes each item of a list. */
 export const eachItem =

@@ -46,7 +46,7 @@ export interface Build {
   /** The new names of the objects that are built together, by `nameKey`: first those of the innermost kustomization. */
   names: readonly ReadonlyMap<string, string>[]
   /** The service accounts among them, as their files name them: "system/manager". */
-  accounts: ReadonlySet<string>
+  accounts: readonly ReadonlySet<string>[]
   /** The folders of the outermost kustomizations that contain the object; none if its file is only next to one. */
   overlays: readonly string[]
   /** What only kustomize knows, each with the folder of a kustomization that changes it. */

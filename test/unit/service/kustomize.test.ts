@@ -252,3 +252,32 @@ spec:
   ])
   assert.deepEqual(found('labels: [{ pairs: { env: prod } }]'), [])
 })
+
+describe('Hostile kustomizations are read without hanging', () => {
+  const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1)
+  const folders = (count: number, name: string, write: (i: number) => string) =>
+    Object.fromEntries(numbers(count).map(i => [`${name}${i}/kustomization.yaml`, write(i)]))
+  const both = (i: number): string => `resources: [../a${i - 1}, ../b${i - 1}]`
+  const [BASE, OWN] = ['a0/kustomization.yaml', 'resources: [own.yaml]\n']
+  const HOSTILE: Record<string, Record<string, string>> = {
+    'levels that double the ways to a file': {
+      ...folders(40, 'a', i => `namePrefix: a\n${both(i)}`),
+      ...folders(40, 'b', i => `namePrefix: b\n${both(i)}`),
+    },
+    'folders that all take in each other': folders(
+      150,
+      'a',
+      () => `resources: [${numbers(151).map(i => `../a${i - 1}`)}]`,
+    ),
+    'a long chain': folders(10_000, 'a', both),
+    'a repeated file': { [BASE]: `resources: [${'own.yaml,'.repeat(100_000)}]` },
+    'many documents': { [BASE]: `${OWN}---\n`.repeat(20_000) },
+    'many labels': { [BASE]: `${OWN}commonLabels: {${numbers(50_000).map(i => `k${i}: v`)}}` },
+  }
+  for (const [name, files] of Object.entries(HOSTILE)) {
+    it(name, () => {
+      const texts = textsOf({ 'a0/own.yaml': BINDING, [BASE]: OWN, ...files })
+      assert.equal(explain(texts, 'get pods --as alice').length, 1)
+    })
+  }
+})

@@ -101,14 +101,14 @@ const LEVELS = ['objects', 'templates', 'selectors']
 
 function withLabels(root: MappingNode, kind: string | undefined, { labels }: Build): MappingNode {
   let changed = root
-  for (const { to, added } of labels) {
-    for (const place of LABELS) {
-      if (LEVELS.indexOf(place.of) > LEVELS.indexOf(to) || ('kind' in place && place.kind !== kind)) continue
-      changed = changedAt(changed, place.at.split('.'), old => {
-        if (old === undefined && 'isOld' in place) return undefined
-        return old === undefined || old.type === 'mapping' ? withTexts(old, added) : old
-      })
-    }
+  for (const place of LABELS) {
+    const own = labels.filter(({ to }) => LEVELS.indexOf(place.of) <= LEVELS.indexOf(to))
+    if (own.length === 0 || ('kind' in place && place.kind !== kind)) continue
+    changed = changedAt(changed, place.at.split('.'), old => {
+      if (old === undefined && 'isOld' in place) return undefined
+      const added = own.flatMap(one => one.added)
+      return old === undefined || old.type === 'mapping' ? withTexts(old, added) : old
+    })
   }
   return changed
 }

@@ -20,7 +20,7 @@ export function inNamespace(
   const bound: FieldChange = subject => {
     if (subject?.type !== 'mapping' || textOfField(subject, 'kind') !== 'ServiceAccount') return subject
     const [written, name] = [textOfField(subject, 'namespace'), textOfField(subject, 'name')]
-    const isMoved = written === '' || name === 'default' || accounts.has(`${written}/${name}`)
+    const isMoved = written === '' || name === 'default' || accounts.some(own => own.has(`${written}/${name}`))
     const own = isMoved ? (namespace === '' ? written : (namespace ?? '')) || unknown : written
     return own === written ? subject : withText(subject, ['namespace'], own)
   }

@@ -39,7 +39,7 @@ export function readKustomization({ uri, document }: PlacedDocument): Kustomizat
       // Patches can also be written into the list.
       return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
     })
-  const patches = PATCHES.flatMap(pathsIn)
+  const patches = [...new Set(PATCHES.flatMap(pathsIn))]
   const taken = RESOURCES.flatMap(key => listOf(written[key]).map(textOf))
   return [
     {
@@ -48,9 +48,9 @@ export function readKustomization({ uri, document }: PlacedDocument): Kustomizat
       prefix: textOf(written.namePrefix),
       suffix: textOf(written.nameSuffix),
       labels: labelsIn(written),
-      files: [...RESOURCES.flatMap(pathsIn), ...patches],
+      files: [...new Set([...RESOURCES.flatMap(pathsIn), ...patches])],
       patches,
-      components: pathsIn('components'),
+      components: [...new Set(pathsIn('components'))],
       remote: taken.filter(path => REMOTE.test(path)),
       patchText: PATCHES.map(key => textIn(document, fieldOf(root, key)?.value)).join('\n'),
     },

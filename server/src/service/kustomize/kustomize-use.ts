@@ -33,38 +33,41 @@ export function readKustomizations(documents: readonly PlacedDocument[]): FindKu
     documents.flatMap(document => taken.usersOf(pathOf(document.uri)).map(by => ({ by, document }))),
     ({ by }) => by,
   )
-  /** The objects that a kustomization takes in, with their names after the outermost one. */
-  const builtBy = memoize((by: Kustomization) => {
+  /** The objects of a document, with their names after the outermost kustomization. */
+  const builtFrom = memoize((document: PlacedDocument) => {
     const names: [string, string][] = []
     const accounts: string[] = []
-    for (const { document } of documentsOf.get(by) ?? []) {
-      for (const changes of taken.changesTo(pathOf(document.uri)).slice(0, 1)) {
-        for (const { kind, namespace, name } of namedIn(document)) {
-          const renamed = newName(name, changes)
-          names.push([nameKey(kind, '', name), renamed], [nameKey(kind, changes.namespace || namespace, name), renamed])
-          if (kind === 'ServiceAccount') accounts.push(`${namespace}/${name}`)
-        }
+    for (const changes of taken.changesTo(pathOf(document.uri)).slice(0, 1)) {
+      for (const { kind, namespace, name } of namedIn(document)) {
+        const renamed = newName(name, changes)
+        names.push([nameKey(kind, '', name), renamed], [nameKey(kind, changes.namespace || namespace, name), renamed])
+        if (kind === 'ServiceAccount') accounts.push(`${namespace}/${name}`)
       }
     }
-    return { names: new Map(names), accounts, hash: hashOf(`${names} ${accounts}`) }
+    return { names, accounts, hash: hashOf(`${names} ${accounts}`) }
+  })
+  const builtBy = memoize((by: Kustomization) => {
+    const built = (documentsOf.get(by) ?? []).map(({ document }) => builtFrom(document))
+    return {
+      names: new Map(built.flatMap(one => one.names)),
+      accounts: new Set(built.flatMap(one => one.accounts)),
+      hash: hashOf(built.map(one => one.hash).join()),
+    }
   })
   const patchTextOf = memoize(({ patchText, patches }: Kustomization): string =>
     [patchText, ...patches.flatMap(path => documentsAt.get(path) ?? []).map(textOf)].join('\n').trim(),
   )
 
-  return memoize(uri => {
-    const path = pathOf(uri)
+  const sharedUse = memoize((path: string): Omit<KustomizeUse, 'isPatch'> | undefined => {
     const changes = taken.changesTo(path)
     if (!changes[0]) return undefined
     const { namespace, prefix, suffix, labels } = changes[0]
     const users = taken.usersOf(path)
-    const onlyWith = taken.onlyWith(path)
     const folderOf = (isIt: (one: Kustomization) => boolean): string | undefined => users.find(isIt)?.folder
     const hasNamespace = isSame(changes, one => one.namespace)
     const hasNames = isSame(changes, ({ prefix, suffix }) => [prefix, suffix])
     const hasLabels = isSame(changes, one => one.labels)
     const use = {
-      isPatch: taken.isPatch(path),
       namespace: hasNamespace ? namespace : '',
       build: {
         ...(hasNames ? { prefix, suffix } : { prefix: '', suffix: '' }),
@@ -72,7 +75,7 @@ export function readKustomizations(documents: readonly PlacedDocument[]): FindKu
         selectorLabels: users.flatMap(({ folder, labels }) =>
           labels.flatMap(({ to, added }) => (to === 'selectors' ? added : [])).map(pair => [...pair, folder] as const),
         ),
-        overlays: onlyWith === path ? [] : changes.map(one => one.outermost),
+        overlays: changes.map(one => one.outermost),
         unknown: {
           namespaces: hasNamespace ? undefined : folderOf(one => one.namespace !== ''),
           names: hasNames ? undefined : folderOf(one => one.prefix + one.suffix !== ''),
@@ -80,17 +83,28 @@ export function readKustomizations(documents: readonly PlacedDocument[]): FindKu
           policies: folderOf(one => mayPatch(patchTextOf(one), 'NetworkPolicy')),
           roles: folderOf(one => mayPatch(patchTextOf(one), 'Role')),
           workloads: folderOf(one => OF_PODS.test(patchTextOf(one))),
-          overlays: onlyWith,
+          overlays: taken.onlyWith(path),
           object: undefined,
         },
       },
     }
     const together = users.map(builtBy)
     const names = hasNames ? together.map(one => one.names) : []
-    const accounts = new Set(together.flatMap(one => one.accounts))
+    const accounts = together.map(one => one.accounts)
     const text = JSON.stringify([use, together.map(one => one.hash)])
     const patchesOf = (name: string) => folderOf(one => name !== '' && patchTextOf(one).includes(name))
     return { ...use, patchesOf, build: { ...use.build, names, accounts }, text }
+  })
+
+  return memoize(uri => {
+    const path = pathOf(uri)
+    const use = sharedUse(taken.representativeOf(path))
+    if (!use) return undefined
+    const [isPatch, isLeftOut] = [taken.isPatch(path), taken.isLeftOut(path)]
+    const build = isLeftOut
+      ? { ...use.build, overlays: [], unknown: { ...use.build.unknown, overlays: path } }
+      : use.build
+    return { ...use, isPatch, build, text: `${isPatch} ${isLeftOut} ${use.text}` }
   })
 }
 
