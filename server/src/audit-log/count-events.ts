@@ -21,10 +21,10 @@ export function countEvents(lines: Uint8Array, names: ReadonlySet<string>): Even
   // One character for each byte is the fastest text. The few texts that are returned get their real characters at the end.
   const text = Buffer.from(lines.buffer, lines.byteOffset, lines.length).toString('latin1')
   const counts: EventCounts = new Map()
-  for (let start = 0, end = 0, next = -1; start < text.length; start = end + 1) {
+  for (let start = 0, end = 0, next = 0; start < text.length; start = end + 1) {
     end = text.indexOf('\n', start)
     if (end < 0) end = text.length
-    if (next <= start) next = text.indexOf(BEGINNING, start + 1)
+    if (next >= 0 && next <= start) next = text.indexOf(BEGINNING, start + 1)
     // With another event in it, the line was not written to its end.
     const isWhole = (next < 0 || next > end) && text[end - 1] === '}'
     const event = (isWhole && readQuickly(text, start, names)) || readSlowly(text.slice(start, end), names)
@@ -61,10 +61,19 @@ const EVENT = new RegExp(
   'y',
 )
 
+function matchEvent(text: string, start: number): RegExpExecArray | null {
+  EVENT.lastIndex = start
+  try {
+    return EVENT.exec(text)
+  } catch {
+    // Millions of repetitions overflow the stack of a regular expression.
+    return null
+  }
+}
+
 /** undefined if the line has another form, or escapes in a text that is needed. */
 function readQuickly(text: string, start: number, names: ReadonlySet<string>): string | undefined {
-  EVENT.lastIndex = start
-  const found = EVENT.exec(text)
+  const found = matchEvent(text, start)
   if (!found) return undefined
   const [, level, stage, path = '', verb, user = '', groups = '', resource, namespace, name, apiGroup, subresource] =
     found
@@ -80,6 +89,8 @@ function readQuickly(text: string, start: number, names: ReadonlySet<string>): s
 /** The same for any JSON; undefined for an empty line. */
 function readSlowly(line: string, names: ReadonlySet<string>): string | undefined {
   if (line.trim() === '') return undefined
+  // An exception for each line of another kind of file would be slow.
+  if (!line.includes('"Event"')) return ''
   try {
     const event = JSON.parse(fromBytes(line))
     const request = auditedRequest(event)

@@ -12,6 +12,8 @@ import { openTally } from './tally.ts'
 const PART = 4_000_000
 /** Longer lines are cut, so that they need no more memory. The pieces count as damaged. */
 const LONGEST_LINE = 64_000_000
+/** Compressed bytes that are unpacked at once. They can become a thousand times as many. */
+const PACKED_PART = 64_000
 
 export interface LogReader {
   /** The built audit-log-worker.ts. */
@@ -20,6 +22,7 @@ export interface LogReader {
   open(file: string): AsyncIterable<Uint8Array>
   /** Gets a sentence about each file that cannot be read to its end. */
   fail(problem: string): void
+  isCanceled?(): boolean
 }
 
 /** Sums up logs by the rules of a policy. */
@@ -33,10 +36,13 @@ export async function logCoverage(
   return tally.result()
 }
 
-async function* partsOf(files: ReadonlySet<string>, { open, fail }: LogReader): AsyncGenerator<Uint8Array> {
+async function* partsOf(files: ReadonlySet<string>, { open, fail, isCanceled }: LogReader): AsyncGenerator<Uint8Array> {
   for (const file of files) {
     try {
-      yield* linesOf(open(file))
+      for await (const part of linesOf(open(file))) {
+        if (isCanceled?.()) return
+        yield part
+      }
     } catch (error) {
       fail(`${file} cannot be read completely: ${systemReason(error)}.`)
     }
@@ -93,8 +99,12 @@ async function* unzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
   const { value: first, done } = await iterator.next()
   if (done) return
   const whole = async function* () {
-    yield first
-    yield* { [Symbol.asyncIterator]: () => iterator }
+    try {
+      yield first
+      yield* { [Symbol.asyncIterator]: () => iterator }
+    } finally {
+      await iterator.return?.()
+    }
   }
   if (first[0] !== 0x1f || first[1] !== 0x8b) yield* whole()
   else yield* gunzipped(whole())
@@ -113,6 +123,9 @@ async function* gunzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uin
     yield* ready
     if (error) throw error
   }
-  for await (const chunk of stream) yield* after(done => gunzip.write(chunk, done))
+  for await (const chunk of stream) {
+    for (let at = 0; at < chunk.length; at += PACKED_PART)
+      yield* after(done => gunzip.write(chunk.subarray(at, at + PACKED_PART), done))
+  }
   yield* after(done => gunzip.on('end', done).end())
 }

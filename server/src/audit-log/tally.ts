@@ -33,12 +33,14 @@ export function openTally({ policy, version, ownRequests = [] }: AcceptedPolicy)
     names: policy.rules.flatMap(({ resources }) => resources.flatMap(({ resourceNames }) => resourceNames)),
     add(counts: EventCounts): void {
       for (const [text, { events, bytes }] of counts) {
-        if (text === '') totals.unread += events
-        else {
-          for (const count of entryOf(known, text, () => countsFor(JSON.parse(text), evaluate, totals))) {
-            count.events += events
-            count.bytes += bytes
-          }
+        const volumes = entryOf(known, text, () => {
+          const event = parseLoggedEvent(text)
+          return event ? countsFor(event, evaluate, totals) : []
+        })
+        if (volumes.length === 0) totals.unread += events
+        for (const volume of volumes) {
+          volume.events += events
+          volume.bytes += bytes
         }
       }
       if (known.size > MOST_EVENTS) {
@@ -47,6 +49,15 @@ export function openTally({ policy, version, ownRequests = [] }: AcceptedPolicy)
       }
     },
     result: () => resultOf(totals, policy, ownRequests),
+  }
+}
+
+/** The text has parts of a line that were copied without a check, so it can be damaged. */
+function parseLoggedEvent(text: string): LoggedEvent | undefined {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
   }
 }
 

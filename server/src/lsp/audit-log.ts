@@ -18,13 +18,10 @@ export async function auditLogRequest(
   const policy = acceptedPolicyOf(policyOf(text), { ...text.options, operations })
   if (!logs || !policy) return null
   const problems: string[] = []
-  async function* open(file: string) {
-    if (token.isCancellationRequested) return
-    for await (const chunk of logs?.open(file) ?? []) {
-      if (token.isCancellationRequested) return
-      yield chunk
-    }
-  }
-  const log = await logCoverage(policy, urisIn(files), { ...logs, open, fail: problem => problems.push(problem) })
+  const log = await logCoverage(policy, urisIn(files), {
+    ...logs,
+    isCanceled: () => token.isCancellationRequested,
+    fail: problem => problems.push(problem),
+  })
   return { ...logInWords(log), problems }
 }

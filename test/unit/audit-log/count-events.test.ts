@@ -133,3 +133,15 @@ it('Every event is read like any JSON, whatever its texts contain', () => {
     { numRuns: 2000 },
   )
 })
+
+it('An event with millions of characters in one field is counted', () => {
+  const long = line.replace('"]},', `"],"extra":{${' '.repeat(20_000_000)}}},`)
+  assert.deepEqual(
+    [...countsOf(long).keys()].map(text => JSON.parse(text).request.verb),
+    ['get'],
+  )
+})
+
+it('Millions of lines of another log are counted without hanging', () => {
+  assert.equal(countsOf('{"a":1}\n'.repeat(2_000_000)).get('')?.events, 2_000_000)
+})

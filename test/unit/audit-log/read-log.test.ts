@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { Readable } from 'node:stream'
 import { it } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import { linesOf } from '../../../server/src/audit-log/read-log.ts'
@@ -33,4 +34,15 @@ it('Everything before the place where a compressed log is cut off is read', asyn
   assert.equal(error, 'unexpected end of file')
   assert(TEXT.startsWith(text))
   assert(text.length > TEXT.length / 3, `${text.length} of ${TEXT.length} characters`)
+})
+
+it('A small file that unpacks to gigabytes is only unpacked as far as it is read, and then closed', async () => {
+  const piece = gzipSync(Buffer.alloc(10_000_000, '\n'))
+  const stream = Readable.from([Buffer.concat(Array.from({ length: 200 }, () => piece)), piece])
+  const before = process.memoryUsage().arrayBuffers
+  const parts = linesOf(stream)
+  await parts.next()
+  assert(process.memoryUsage().arrayBuffers - before < 500_000_000)
+  await parts.return(undefined)
+  assert(stream.destroyed)
 })

@@ -119,3 +119,11 @@ it('No suggested rule drops an operation of the coverage table, whoever sends it
     assert.deepEqual(resultOf(everything, events).suggestions, [], action)
   }
 })
+
+it('An event with a control character in a name counts as damaged', () => {
+  const accepted = acceptedPolicyOf(policyIn(policyOf({ level: 'Metadata' })), {})
+  assert(accepted)
+  const tally = openTally(accepted)
+  tally.add(new Map([['{"request":{"user":"a\0"}}', { events: 2, bytes: 100 }]]))
+  assert.equal(tally.result().unread, 2)
+})
