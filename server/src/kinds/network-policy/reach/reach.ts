@@ -19,7 +19,7 @@ import { unseenPeers } from './unseen-peers.ts'
 export function* reachIn(cluster: ManifestCluster, index: PolicyIndex, scope: ReachScope): Steps<PlacedReach> {
   const found = endsOf(cluster, scope)
   const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
-  const peers = unseenPeers([...found.pods, ...dns, OTHER_POD], index)
+  const peers = yield* unseenPeers([...found.pods, ...dns, OTHER_POD], index)
   const strangers = [...peers, ...dns, OTHER_POD]
   const pods = [...found.pods, ...strangers]
   const all = classesOf(pods, distinctionsOf(pods, index))
@@ -28,6 +28,8 @@ export function* reachIn(cluster: ManifestCluster, index: PolicyIndex, scope: Re
   const register = openRegister(index)
   const verdicts = openVerdicts()
   const pairs = openPairs(index, register, verdicts)
+  // Otherwise the first row of the matrix would find the policies of all pods in one step.
+  if (inScope > 0) yield* flatMapInSteps(new Set(all), pods => SIDES.map(side => pairs.selection(side, pods)))
   const rest = all.at(-1)
   const own = new Set(all.slice(0, inScope))
   const isShown = (_: unknown, i: number) => {

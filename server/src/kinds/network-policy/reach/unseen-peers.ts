@@ -1,5 +1,6 @@
 import { selects } from '../../../objects/selectors.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../workloads/read-namespace.ts'
+import type { Steps } from '../../steps.ts'
 import { podOf } from '../dns-pod.ts'
 import { namespacesInWords, podsInWords } from '../editing/selector-words.ts'
 import type { PodEndpoint } from '../explain/endpoint.ts'
@@ -16,7 +17,7 @@ const MOST = 100
  * A pod for each peer that rules allow and that none of the known pods matches: those of other repositories, and those
  * that operators create.
  */
-export function unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex): PodEndpoint[] {
+export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex): Steps<PodEndpoint[]> {
   const found = new Map<string, PodEndpoint>()
   for (const namespace of new Set(known.map(pod => pod.namespace))) {
     const context = { namespace, blockOf: index.blockOf }
@@ -24,6 +25,7 @@ export function unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex): 
       .inNamespace(namespace)
       .flatMap(({ policy }) => allRules(policy).flatMap(rule => rule.peers))) {
       if (found.size === MOST) return [...found.values()]
+      yield
       const pod = podFor(peer, namespace)
       if (!pod || found.has(pod.title) || known.some(one => meansPeer(peer, one, context))) continue
       found.set(pod.title, pod)
