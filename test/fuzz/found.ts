@@ -242,4 +242,16 @@ export const FOUND: (Input & { why: string })[] = [
     at: 0,
     request: '',
   },
+  {
+    why: 'unreachable rules are moved together, and one of them hides the other',
+    text: 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n- level: None\n  verbs: [get]\n- level: None\n  verbs: [get]\n',
+    at: 52,
+    request: '',
+  },
+  {
+    why: 'the comment that disables a rule is added before a byte order mark',
+    text: '\ufeff? rules\n: [{level: Metadata}]\napiVersion: audit.k8s.io/v1\nkind: Policy\n',
+    at: 4,
+    request: '',
+  },
 ]

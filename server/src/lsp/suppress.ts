@@ -2,6 +2,7 @@ import type { TextEdit } from '../api/text.ts'
 import { cannotBeDisabled } from '../suppression/comment.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt, pathAt } from '../yaml/locate.ts'
+import { BOM } from '../yaml/scan/characters.ts'
 import type { PlacedProblem } from './problems-at.ts'
 
 /**
@@ -17,11 +18,13 @@ export function suppression({ at, problem }: PlacedProblem): TextEdit | undefine
   const node = deref(nodeAt(document.root, path))
   // A comment there would be part of the string, or of the previous document.
   if (node?.type === 'scalar' && node.start < start && start < node.end) return undefined
-  const rest = document.text.slice(start, document.lineStarts[line + 1])
+  // A byte order mark has to remain the first character.
+  const character = start === 0 && document.text.charCodeAt(0) === BOM ? 1 : 0
+  const rest = document.text.slice(start + character, document.lineStarts[line + 1])
   if (rest.startsWith('---')) return undefined
   const indent = /^ */.exec(rest)?.[0] ?? ''
   const lineBreak = /\r\n|\r|\n/.exec(document.text)?.[0] ?? '\n'
-  const place = { line, character: 0 }
+  const place = { line, character }
   return {
     range: { start: place, end: place },
     newText: `${indent}# whichrule-disable-next-line ${problem.rule} -- ${lineBreak}`,

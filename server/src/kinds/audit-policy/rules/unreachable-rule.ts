@@ -1,3 +1,4 @@
+import type { Minor } from '../../../kubernetes/version.ts'
 import { groupBy } from '../../../objects/group-by.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
@@ -50,7 +51,7 @@ resources:
       if (!by || by.losesCondition) continue
       // A rule that matches just as much would make this one unreachable.
       const movable = new Set(dead.filter(rule => !recordsSame(rule, by) && !auditRuleCovers(rule, by, version)))
-      const isMoved = movable.size > 0 && movable.size <= MOST_MOVED
+      const isMoved = movable.size > 0 && movable.size <= MOST_MOVED && !hidesOthers(movable, dead, policy, version)
       const fixes = [...(isMoved ? [moveBefore([...movable], by)] : []), removal(dead, by)]
       report(
         dead.length === 1 ? 'one' : 'many',
@@ -79,6 +80,17 @@ resources:
 
 /** More rules are not moved together: the file is read again after each move. */
 const MOST_MOVED = 100
+
+/** Whether one of the moved rules would then hide another of the rules that never apply. */
+function hidesOthers(
+  moved: ReadonlySet<AuditRule>,
+  dead: readonly AuditRule[],
+  policy: AuditPolicy,
+  version: Minor,
+): boolean {
+  const rules = Array.from(new Set([...moved, ...dead]), (rule, index) => ({ ...rule, index }))
+  return [...firstCovering({ ...policy, rules }, version).values()].some(first => first < moved.size)
+}
 
 const removal = (dead: readonly AuditRule[], by: AuditRule): FixPlan => ({
   title: `Remove ${named(dead)} (never reached)`,
