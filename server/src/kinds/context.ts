@@ -23,4 +23,6 @@ export interface CheckContext {
 export interface ExplainContext extends CheckContext {
   /** The workloads, Namespaces, Services and other objects in the files. */
   cluster: ManifestCluster
+  /** Only the result is needed, so an answer can leave out policies that cannot change it. */
+  isBrief?: boolean
 }

@@ -2,6 +2,7 @@ import type { ExplainOptions, Explanation, TraceStep } from '../api/explanation.
 import type { ProposedFix } from '../api/problem.ts'
 import type { Request } from '../api/request.ts'
 import type { Range, SourceText } from '../api/text.ts'
+import type { ExplainContext } from '../kinds/context.ts'
 import type { PlacedExplanation, PlacedStep } from '../kinds/explanation.ts'
 import { kinds } from '../kinds/index.ts'
 import type { Kind } from '../kinds/kind.ts'
@@ -94,10 +95,10 @@ export function explainerOf(
 /** Answers with paths in the objects, for callers that only need what the answer is. */
 export function placedExplainerOf(
   { objects, cluster = EMPTY_CLUSTER, asked = kinds }: Pick<Answering, 'objects' | 'cluster' | 'asked'>,
-  options: ExplainOptions,
+  options: ExplainOptions & Pick<ExplainContext, 'isBrief'>,
 ): (request: Request) => Steps<PlacedExplanation[]> {
-  const { kubernetesVersion, featureGates = {}, bucketPermission } = options
-  const settings = { gates: featureGates, bucketPermission }
+  const { kubernetesVersion, featureGates = {}, bucketPermission, isBrief = false } = options
+  const settings = { gates: featureGates, bucketPermission, isBrief }
   const contents = { objects, cluster }
   const openEngines = (all: Contents) =>
     memoize((namespace: string) => {

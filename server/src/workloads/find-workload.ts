@@ -1,9 +1,15 @@
+import { groupBy } from '../objects/group-by.ts'
 import type { Labels } from '../objects/selectors.ts'
+import { memoizeByObject } from '../yaml/memoize.ts'
 import type { Workload } from './workload.ts'
+
+const workloadsByName = memoizeByObject((workloads: readonly Workload[]) => groupBy(workloads, ({ name }) => name))
 
 /** The pods of a workload that a request names by kind and name. */
 export const namedWorkload = (workloads: readonly Workload[], kind: string, name: string): Workload | undefined =>
-  workloads.find(workload => workload.kind === kind && workload.name === name)
+  workloadsByName(workloads)
+    .get(name)
+    ?.find(workload => workload.kind === kind)
 
 /** The workload for a pod name: the Pod, a workload with that name, or one whose pods have such names. */
 export function workloadAt(
@@ -12,9 +18,12 @@ export function workloadAt(
 ): { workload: Workload; isWholeWorkload: boolean } | undefined {
   const pod = namedWorkload(workloads, 'Pod', name)
   if (pod) return { workload: pod, isWholeWorkload: false }
-  const same = workloads.find(workload => workload.name === name)
+  const byName = workloadsByName(workloads)
+  const same = byName.get(name)?.[0]
   if (same) return { workload: same, isWholeWorkload: true }
-  const [maker] = workloads.filter(workload => isNameFrom(name, workload)).sort(byLikelihood)
+  // Each suffix has one or two dashes.
+  const candidates = [-1, -2].flatMap(end => byName.get(name.split('-').slice(0, end).join('-')) ?? [])
+  const [maker] = candidates.filter(workload => isNameFrom(name, workload)).sort(byLikelihood)
   return maker && { workload: maker, isWholeWorkload: false }
 }
 

@@ -189,3 +189,17 @@ it('nothing is said about connections while the other files are unknown', () => 
     [],
   )
 })
+
+it('The last of many policies can decide about a pod that is in no file', () => {
+  const others = Array.from({ length: 30 }, (_, i) => NETWORK.replaceAll('db', `db${i}`))
+  const last = NETWORK.replace('{matchLabels: {app: db}}', '{}').replace('5432', '80')
+  others.push(NETWORK.replaceAll('db', 'cache').replace('5432', '82'))
+  const comments = ['82 => depends', '80 => allowed', '81 => denied', '5432 => depends'].map(
+    end => `# expect: shop/web -> shop/x ${end}\n`,
+  )
+  const text = comments.join('') + [...others, last, pod('web')].join('---\n')
+  assert.deepEqual(
+    check([{ uri: URI, text }]).filter(({ rule }) => rule.startsWith('expect/')),
+    [],
+  )
+})

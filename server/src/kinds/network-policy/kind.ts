@@ -35,7 +35,7 @@ export default defineKind<PolicyContext>({
   },
   editing,
   neighbours: namespaceIn,
-  explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context.cluster),
+  explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
   reach: (objects, context, scope) => {
     const index = indexPolicies(policiesByNamespace(objects), object => policyOf(object, context), context.cluster)
     return reachIn(context.cluster, index, scope)

@@ -1,4 +1,5 @@
 import type { Request, RequestProblem } from '../../api/request.ts'
+import type { ExplainContext } from '../../kinds/context.ts'
 import type { KindId, PlacedExplanation } from '../../kinds/explanation.ts'
 import { kinds } from '../../kinds/index.ts'
 import type { Kind } from '../../kinds/kind.ts'
@@ -23,11 +24,13 @@ export interface RequestAnswers {
 /** `main`: the index of the request that a command is for. */
 export type CommentAnswer = { problem: RequestProblem } | { answers: RequestAnswers[]; main: number }
 
+type CommentOptions = FeatureOptions & Pick<ExplainContext, 'isBrief'>
+
 /** Reads the objects once for several comments. Related objects in other files are included. */
 export function openAnswers(
   objects: readonly Recognised[],
   part: ClusterPart,
-  options: FeatureOptions,
+  options: CommentOptions,
 ): (request: string) => CommentAnswer {
   const { namespace } = options
   const engines = Array.from(new Set(objects.map(({ kind }) => kind)), kind => engineOf(kind, objects, part, options))
@@ -53,7 +56,7 @@ function engineOf(
   kind: Kind,
   objects: readonly Recognised[],
   part: ClusterPart,
-  options: FeatureOptions,
+  options: CommentOptions,
 ): CommentEngine {
   const { around: findAround, ...settings } = options
   const open = (contents: Contents): CommentEngine => ({
@@ -67,8 +70,8 @@ function engineOf(
   if (!around) return open({ objects: objects.filter(found => found.kind === kind), cluster: clusterOf([part]) })
   // Every document of a folder can have such comments, and all ask the same objects.
   const known = around.shared(newEngines)
-  const { kubernetesVersion, featureGates, bucketPermission, namespace } = settings
-  const key = JSON.stringify([kubernetesVersion, featureGates, bucketPermission, namespace])
+  const { kubernetesVersion, featureGates, bucketPermission, namespace, isBrief } = settings
+  const key = JSON.stringify([kubernetesVersion, featureGates, bucketPermission, namespace, isBrief])
   const engine =
     known.get(key) ?? open({ objects: around.objects.map(object => ({ object, kind })), cluster: around.cluster })
   known.set(key, engine)

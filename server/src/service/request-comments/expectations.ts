@@ -39,7 +39,7 @@ export function* checkExpectations(
     const expectations = comments.filter(({ keyword }) => keyword.text === 'expect')
     const isKnown = objects.every(({ kind }) => !kind.neighbours || options.around)
     if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
-    const ask = once(() => openAnswers(objects, clusterPartIn(uri, document, options), options))
+    const ask = once(() => openAnswers(objects, clusterPartIn(uri, document, options), { ...options, isBrief: true }))
     const findings: Finding[] = []
     for (const comment of expectations) {
       findings.push(...(objects.length === 0 ? misplacedExpectation(comment) : checkExpectation(comment, ask())))

@@ -39,6 +39,27 @@ export function evaluateSide(side: TrafficSide, asking: ResolvedConnection, inde
   return { side, subject, other, policies, others, ...decideSide(side, asking, subject, other, policies, index) }
 }
 
+const SAMPLED_POLICIES = 20
+
+/**
+ * Every policy may select a pod that no file shows. If a few of them, together with those that select it for certain,
+ * leave the answer open, the others cannot decide it. If they deny it, only those that admit the other end can.
+ */
+export function evaluateSideBriefly(side: TrafficSide, asking: ResolvedConnection, index: PolicyIndex): SideJudgement {
+  const [subject, other] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
+  if (subject.type === 'address' || !subject.unknown) return evaluateSide(side, asking, index)
+  const certain = index.around({ ...subject, unknown: false }, DIRECTIONS[side])
+  const evaluateWith = (some: readonly PlacedPolicy[]) =>
+    evaluateSide(side, asking, {
+      ...index,
+      around: () => [...new Set([...certain, ...some])].sort((a, b) => a.number - b.number),
+    })
+  const sampled = evaluateWith(index.around(subject, DIRECTIONS[side]).slice(0, SAMPLED_POLICIES))
+  if (sampled.verdict === 'denied') return evaluateWith(index.admitting(subject.namespace, DIRECTIONS[side], other))
+  const isAllowed = sampled.policies.some(({ selects, allows }) => selects === true && allows === true)
+  return isAllowed || sampled.verdict === 'depends' ? sampled : evaluateSide(side, asking, index)
+}
+
 const selectedBy = ({ policy, namespace, isTemplate }: PlacedPolicy, subject: PodEndpoint): Answer =>
   all([judgeSelector(policy.podSelector, subject, isTemplate), hasHole(namespace) ? [FILLED_IN] : true])
 

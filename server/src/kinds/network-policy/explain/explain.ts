@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { ManifestCluster } from '../../../workloads/cluster.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { memoize, once } from '../../../yaml/memoize.ts'
+import type { ExplainContext } from '../../context.ts'
 import type { PlacedExplanation } from '../../explanation.ts'
 import { flatMapInSteps, type Steps } from '../../steps.ts'
 import { listAnd } from '../../wording.ts'
@@ -19,7 +20,7 @@ import { verdictOf } from './trace/verdict.ts'
 export function connectionExplainer(
   objects: readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
-  cluster: ManifestCluster,
+  { cluster, isBrief }: ExplainContext,
 ): (request: Request) => Steps<PlacedExplanation[]> {
   const objectsIn = policiesByNamespace(objects)
   const readOnce = memoize(read)
@@ -36,7 +37,7 @@ export function connectionExplainer(
         yield* flatMapInSteps(objectsIn(end.namespace), object => [readOnce(object)])
         isRead.add(end.namespace)
       }
-      answers.push({ judged: judgeConnection(connection, index, cluster), condition })
+      answers.push({ judged: judgeConnection(connection, index, cluster, isBrief), condition })
       yield
     }
     const last = answers.at(-1)

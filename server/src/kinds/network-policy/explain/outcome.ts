@@ -3,7 +3,7 @@ import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../workloads/cluster.ts'
 import { assumptionsOf } from './assumptions.ts'
 import { endpointsOf } from './endpoint.ts'
-import { evaluateSide, type ResolvedConnection } from './evaluate-side.ts'
+import { evaluateSide, evaluateSideBriefly, type ResolvedConnection } from './evaluate-side.ts'
 import { isUnresolved } from './judge-port.ts'
 import type { NetworkPolicyRuleJudgement, PolicyJudgement, SideJudgement } from './judgement.ts'
 import type { PolicyIndex } from './policies.ts'
@@ -69,9 +69,11 @@ export function judgeConnection(
   connection: Connection,
   index: PolicyIndex,
   cluster: ManifestCluster,
+  isBrief = false,
 ): JudgedConnection {
   const asking: ResolvedConnection = endpointsOf(connection, cluster)
-  const egress = evaluateSide('egress', asking, index)
-  const ingress = evaluateSide('ingress', asking, index)
+  const evaluate = isBrief ? evaluateSideBriefly : evaluateSide
+  const egress = evaluate('egress', asking, index)
+  const ingress = evaluate('ingress', asking, index)
   return { asking, egress, ingress, outcome: outcomeOf(egress, ingress, cluster) }
 }

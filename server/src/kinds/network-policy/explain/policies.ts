@@ -11,9 +11,9 @@ import type { Workload } from '../../../workloads/workload.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { memoize, memoizeByObject, once } from '../../../yaml/memoize.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
-import type { Direction, IPBlock, NetworkPolicy } from '../model.ts'
+import { type Direction, type IPBlock, type NetworkPolicy, rulesForDirection } from '../model.ts'
 import { bucketsBySelector } from '../selector-index.ts'
-import type { PodEndpoint } from './ends.ts'
+import type { Endpoint, PodEndpoint } from './ends.ts'
 
 /** A policy and the object that it was read from. */
 export interface PlacedPolicy {
@@ -34,6 +34,8 @@ export interface PolicyIndex {
   isolating(namespace: string, direction: Direction): readonly PlacedPolicy[]
   /** Those of them that may select a pod, in the same order. The others certainly do not. */
   around(pod: PodEndpoint, direction: Direction): readonly PlacedPolicy[]
+  /** The isolating ones with a rule that may match the other end. Some are repeated. */
+  admitting(namespace: string, direction: Direction, other: Endpoint): readonly PlacedPolicy[]
   /** Those of other engines. */
   others: readonly OtherPolicy[]
   /** Whether a template selects pods whose labels templates of the same chart fill in, and so no pods of other files. */
@@ -71,6 +73,14 @@ export function indexPolicies(
   const bySelector = memoizePair((namespace: string, direction: Direction) =>
     bucketsBySelector(isolating(namespace, direction), knownLabels),
   )
+  const byPeer = memoizePair((namespace: string, direction: Direction) =>
+    bucketsBySelector(
+      isolating(namespace, direction).flatMap(placed =>
+        labelsOfPeers(placed, direction).map(labels => ({ placed, labels })),
+      ),
+      ({ labels }) => labels,
+    ),
+  )
   const ownLabels = once(() => new Set(workloads.filter(hasOpenLabels).map(one => releaseOf(one.object.uri))))
   return {
     others: otherPolicies,
@@ -79,9 +89,13 @@ export function indexPolicies(
     inNamespace,
     isolating,
     around: (pod, direction) =>
-      pod.unknown || pod.partial || hasHoles(pod.labels)
+      mayHaveOtherLabels(pod)
         ? isolating(pod.namespace, direction)
         : bySelector(pod.namespace, direction)(pod.labels).toSorted((a, b) => a.number - b.number),
+    admitting: (namespace, direction, other) =>
+      other.type === 'address' || mayHaveOtherLabels(other)
+        ? isolating(namespace, direction)
+        : byPeer(namespace, direction)(other.labels).map(({ placed }) => placed),
     blockOf: memoizeByObject(({ cidr, except }) => ({ cidr: parseCidr(cidr), except: except.map(parseCidr) })),
   }
 }
@@ -101,6 +115,22 @@ const hasHoles = (labels: Labels): boolean => [...labels.values()].some(hasHole)
 /** The labels that a pod certainly needs. */
 const knownLabels = ({ policy: { podSelector } }: PlacedPolicy): Labels =>
   isFilledIn(podSelector) ? new Map() : podSelector.matchLabels
+
+const mayHaveOtherLabels = ({ unknown, partial, labels }: PodEndpoint): boolean =>
+  unknown || partial || hasHoles(labels)
+
+/** For each peer, the labels that a pod certainly needs. */
+function labelsOfPeers({ policy, isTemplate }: PlacedPolicy, direction: Direction): Labels[] {
+  const none: Labels = new Map()
+  if (isTemplate || policy.partial) return [none]
+  return rulesForDirection(policy, direction).flatMap(({ peers }) =>
+    peers.length === 0
+      ? [none]
+      : peers.map(({ podSelector, ipBlock }) =>
+          !podSelector || ipBlock || isFilledIn(podSelector) ? none : podSelector.matchLabels,
+        ),
+  )
+}
 
 function placed(object: KubernetesObject, policy: NetworkPolicy, number: number): PlacedPolicy {
   const { name, generateName } = policy.metadata
