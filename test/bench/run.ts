@@ -10,6 +10,9 @@ import { parseFigures } from './parse-after-edit.ts'
 import { programFigures } from './programs.ts'
 import { ONE_POLICY, WORKLOADS } from './workloads.ts'
 
+// Node 20 reads these certificates at each start, which takes longer than the rest of its start.
+delete process.env.NODE_EXTRA_CA_CERTS
+
 const ratio = (slow: number, fast: number): string => `${(slow / Math.max(fast, 0.001)).toFixed(1)}x`
 
 /** With words as arguments, only the workloads whose name contains one of them. */

@@ -23,19 +23,20 @@ export function recordedOperations(policy: AuditPolicy, version: Minor) {
   )
 }
 
+const isCatchAll = (rule: AuditRule): boolean => CONDITIONS.every(({ name }) => rule[name].length === 0)
+
 /**
  * Another problem explains why the rule drops requests: an unknown level, a misspelled condition, or no condition although
  * rules follow.
  */
 const isMistaken = (rule: AuditRule | undefined, last: number): boolean =>
   rule !== undefined &&
-  (rule.level !== 'None' ||
-    rule.losesCondition === true ||
-    (rule.index < last && CONDITIONS.every(({ name }) => rule[name].length === 0)))
+  (rule.level !== 'None' || rule.losesCondition === true || (rule.index < last && isCatchAll(rule)))
 
 /** The important requests of which the policy records nothing, by the rule that decides. */
 export function blindSpots(policy: AuditPolicy, version: Minor) {
-  const missing = recordedOperations(policy, version).filter(
+  const logsAll = policy.rules.some(isCatchAll) && policy.rules.every(({ level }) => level !== 'None')
+  const missing = (logsAll ? [] : recordedOperations(policy, version)).filter(
     ({ operation, outcome: { level, ruleIndex } }) =>
       operation.isBlindSpot && level === 'None' && !isMistaken(policy.rules[ruleIndex], policy.rules.length - 1),
   )
