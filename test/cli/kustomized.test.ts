@@ -149,8 +149,10 @@ apiVersion: networking.k8s.io/v1
 metadata: { name: manager, namespace: system }
 spec: { ingress: [], egress: [{}] }`
 
-/** What kustomize does cannot be known, or overlays do different things. */
-const OPEN: Record<string, Record<string, string>> = {
+const inline = (patch: string, target = '') =>
+  `patches: [{ ${target && `target: { ${target} }, `}patch: ${JSON.stringify(patch)} }]`
+
+const PATCHES: Record<string, Record<string, string>> = {
   'a patch in a file': { 'prod/kustomization.yaml': 'patches: [{ path: role.yaml }]', 'prod/role.yaml': ROLE },
   'a patch with a target': {
     'prod/kustomization.yaml': 'patches: [{ path: ops.yaml, target: { kind: NetworkPolicy } }]',
@@ -172,6 +174,65 @@ apiVersion: apps/v1
 metadata: { name: manager, namespace: system }
 spec: { template: { metadata: { labels: { app: other } } } }`,
   },
+  'a patch that deletes an object': { 'prod/kustomization.yaml': inline(`${POLICY}\n$patch: delete`) },
+  'a patch that deletes a field': {
+    'prod/kustomization.yaml': inline(POLICY.replace('ingress: []', 'podSelector: { matchLabels: null }')),
+  },
+  'labels for a pod template without metadata': {
+    'prod/kustomization.yaml': `commonLabels: { app: manager }\n${inline('- { op: remove, path: /spec/template/metadata }', 'kind: Deployment')}`,
+  },
+  'a removed item': {
+    'prod/kustomization.yaml': inline('- { op: remove, path: /rules/1 }', 'kind: Role, name: "lead.*"'),
+  },
+  'an added subject, by its name before the prefix': {
+    'named/kustomization.yaml': 'namePrefix: my-\nnamespace: prod',
+    'prod/kustomization.yaml': `resources: [../named]\n${inline('- { op: remove, path: /subjects/0 }\n- { op: add, path: /subjects/-, value: { kind: ServiceAccount, name: manager, namespace: system } }', 'kind: RoleBinding, name: leader')}`,
+  },
+  'a patch that renames an account': {
+    'prod/kustomization.yaml': inline(
+      '- { op: replace, path: /metadata/name, value: my-manager }',
+      'kind: ServiceAccount',
+    ),
+  },
+}
+
+/** Kustomizations take in the base, unless they say otherwise. */
+const writeOverlays = (files: Record<string, string>): string =>
+  write(
+    Object.fromEntries(
+      Object.entries(files).map(([name, text]) =>
+        name.endsWith('kustomization.yaml') && !/^(?:resources|kind):/.test(text)
+          ? [name, `resources: [../base]\n${text}\n`]
+          : [name, text],
+      ),
+    ),
+  )
+
+describe('Answers about the files are those about what kustomize builds after', () => {
+  for (const [title, files] of Object.entries(PATCHES)) {
+    it(title, async () => {
+      const project = writeOverlays(files)
+      const built = [await renderText({ kustomize: 'prod' }, project)]
+      for (const request of REQUESTS)
+        assert.deepEqual(answers(textsIn(project), request), answers(built, request), request)
+    })
+  }
+})
+
+it('A question about the namespace of an overlay gets the answer of that overlay', async () => {
+  const project = writeOverlays({
+    'prod/kustomization.yaml': `namespace: prod\nnamePrefix: my-\n${inline(POLICY)}`,
+    'system/kustomization.yaml': inline(ROLE),
+  })
+  for (const kustomize of ['prod', 'system']) {
+    const built = [await renderText({ kustomize }, project)]
+    for (const request of REQUESTS.filter(one => /\bprod[/: ]/.test(one) === (kustomize === 'prod')))
+      assert.equal(answers(textsIn(project), request)[0]?.[0], answers(built, request)[0]?.[0], request)
+  }
+})
+
+/** What kustomize does cannot be known, or overlays do different things. */
+const OPEN: Record<string, Record<string, string>> = {
   'a resource of one overlay': {
     'prod/kustomization.yaml': 'namespace: system',
     'test/kustomization.yaml': 'resources: [../base, deny.yaml]\nnamespace: system',
@@ -183,25 +244,23 @@ spec: { template: { metadata: { labels: { app: other } } } }`,
     'deny/kustomization.yaml': 'resources: [deny.yaml]\nnamespace: system',
     'deny/deny.yaml': POLICY.replaceAll('manager', 'deny').replace('spec: {', 'spec: { podSelector: {}, '),
   },
-  'different namespaces around a prefix': {
-    'named/kustomization.yaml': 'namePrefix: my-',
-    'prod/kustomization.yaml': 'resources: [../named]\nnamespace: prod',
-    'test/kustomization.yaml': 'resources: [../named]\nnamespace: system',
+  'a patch of one overlay': { 'prod/kustomization.yaml': inline(ROLE), 'test/kustomization.yaml': '' },
+  'a replacement': {
+    'prod/kustomization.yaml':
+      'replacements: [{ source: { kind: ConfigMap }, targets: [{ select: { kind: Role }, fieldPaths: [rules.1.verbs.0] }] }]',
   },
-  'different prefixes': { 'prod/kustomization.yaml': 'namePrefix: my-', 'test/kustomization.yaml': '' },
+  'a transformer': {
+    'prod/kustomization.yaml': 'transformers: [move.yaml]',
+    'prod/move.yaml':
+      '{ apiVersion: builtin, kind: PatchTransformer, metadata: { name: a }, target: { kind: Role }, patch: "- { op: remove, path: /rules }" }',
+  },
   'different labels': { 'prod/kustomization.yaml': 'commonLabels: { env: prod }', 'test/kustomization.yaml': '' },
-  'different namespaces': { 'prod/kustomization.yaml': 'namespace: prod', 'test/kustomization.yaml': '' },
 }
 
 describe('An answer about the files depends if the one about what kustomize builds differs because of', () => {
   for (const [title, files] of Object.entries(OPEN)) {
     it(title, async () => {
-      const overlays = Object.entries(files).map(([name, text]) =>
-        name.endsWith('kustomization.yaml') && !/^(?:resources|kind):/.test(text)
-          ? [name, `resources: [../base]\n${text}\n`]
-          : [name, text],
-      )
-      const project = write(Object.fromEntries(overlays))
+      const project = writeOverlays(files)
       const allowedIn = (texts: SourceText[], request: string) => answers(texts, request)[0]?.[0] ?? true
       const folders = ['prod', 'test'].filter(name => `${name}/kustomization.yaml` in files)
       const built = await Promise.all(folders.map(kustomize => renderText({ kustomize }, project)))

@@ -86,9 +86,8 @@ test('After a choice, answers are about the rendered objects, and lead to the fi
   const { text } = await client.connection.sendRequest<{ text: string }>('whichrule/renderedText', {})
   assert.match(text, /environment: production/)
   await client.connection.sendRequest('whichrule/deploy', { choice: null })
-  const open = await verdictOf(client, request)
-  assert(open?.kind === 'network-policy')
-  assert.notEqual(open.outcome.allowed, false)
+  assert.deepEqual(await client.connection.sendRequest('whichrule/renderedText', {}), { text: '' })
+  assert.equal((await verdictOf(client, request))?.verdict, denied.verdict)
 })
 
 test('If a deployment cannot be rendered, the message is that of the program, and answers stay', async () => {

@@ -1,4 +1,4 @@
-import { isKustomization, pathOf, readKustomization } from '../service/kustomize/kustomization.ts'
+import { filesOf, isKustomization, pathOf, readKustomization, withFolders } from '../service/kustomize/kustomization.ts'
 import { placedDocuments } from '../service/placed-documents.ts'
 import type { FileGroup } from './files-to-check.ts'
 import type { Terminal } from './terminal.ts'
@@ -7,10 +7,11 @@ import type { Terminal } from './terminal.ts'
 export function reportMissingBases(groups: readonly FileGroup[], { err }: Terminal): void {
   const files = groups.flatMap(group => group.files)
   const given = new Set(files.flatMap(({ uri }) => withFolders(pathOf(uri))))
-  for (const { folder, files: taken, remote } of placedDocuments(
-    files.filter(({ uri }) => isKustomization(uri)),
-  ).flatMap(readKustomization)) {
-    const missing = taken.find(path => !given.has(path)) ?? remote[0]
+  for (const kustomization of placedDocuments(files.filter(({ uri }) => isKustomization(uri))).flatMap(
+    readKustomization,
+  )) {
+    const { folder, remote } = kustomization
+    const missing = filesOf(kustomization).find(path => !given.has(path)) ?? remote[0]
     if (missing === undefined) continue
     const place = folder || '.'
     err(
@@ -19,6 +20,3 @@ export function reportMissingBases(groups: readonly FileGroup[], { err }: Termin
     return
   }
 }
-
-/** "a/b" to "a" and "a/b". */
-const withFolders = (path: string): string[] => path.split('/').map((_, i, steps) => steps.slice(0, i + 1).join('/'))

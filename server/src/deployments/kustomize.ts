@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { isAbsolute, join, relative, resolve } from 'node:path'
 import { withSlashes } from '../files/configuration.ts'
-import { readKustomization } from '../service/kustomize/kustomization.ts'
+import { filesOf, readKustomization } from '../service/kustomize/kustomization.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { applyEdits, editsFor } from '../yaml/edit.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
@@ -63,7 +63,7 @@ function sourcesOf(folder: string): Pick<Rendering, 'patches' | 'sources'> {
     const file = FILES.map(name => join(path, name)).find(existsSync)
     if (file === undefined) return
     for (const own of readDocuments(file).flatMap(document => readKustomization({ uri: file, document }))) {
-      own.files.forEach(look)
+      filesOf(own).forEach(look)
       patches.push(...own.patches)
     }
   }

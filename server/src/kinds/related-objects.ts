@@ -1,5 +1,6 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import type { ManifestCluster } from '../workloads/cluster.ts'
+import type { StreamDocument } from '../yaml/document.ts'
 import { sharing } from '../yaml/memoize.ts'
 
 /** What else is in the files that are checked together with an object. */
@@ -10,16 +11,19 @@ export interface RelatedObjects {
   readonly objects: readonly KubernetesObject[]
   /** The objects for which Kind.neighbours returns this key. */
   neighbours(key: string): readonly KubernetesObject[]
+  /** The documents of all files. */
+  documents(): readonly { uri: string; document: StreamDocument }[]
   /** Computes a value once for all objects. */
   shared<T>(work: (around: RelatedObjects) => T): T
 }
 
-export function findRelatedObjects(given: Pick<RelatedObjects, 'cluster' | 'objects' | 'neighbours'>): RelatedObjects {
+export function findRelatedObjects(given: Omit<RelatedObjects, 'shared'>): RelatedObjects {
   const around: RelatedObjects = {
     cluster: given.cluster,
     get objects() {
       return given.objects
     },
+    documents: given.documents,
     neighbours: given.neighbours,
     shared: work => shared(work),
   }

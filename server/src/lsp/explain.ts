@@ -34,8 +34,8 @@ function* explainFrom(
   const { kubernetesVersion, featureGates, bucketPermission, namespace } = options
   const answer = explainerOf(
     {
+      ...index.contents(),
       objects: [...loneObjects(uri, shown, params), ...neighbours(index, params)],
-      cluster: index.cluster(),
       placed: object => placedObject(object, index, session.converter),
       mostSteps: MOST_STEPS,
     },

@@ -6,8 +6,8 @@ import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { requestProblem } from '../request/problem.ts'
 import { holdersIn, permissionsIn } from '../service/permissions.ts'
-import type { Recognised } from '../service/recognised.ts'
 import { filesOfIndex } from '../service/request-files.ts'
+import type { Contents } from '../service/target-namespaces.ts'
 import { isObject, textParam } from './params.ts'
 import { placedObject } from './placed-object.ts'
 import type { Limited } from './protocol.ts'
@@ -17,8 +17,8 @@ import type { OpenText } from './session.ts'
 export async function permissions(text: OpenText, params: unknown): Promise<Limited<Permissions>> {
   const user = textParam(params, 'user')
   const groups = groupsIn(params)
-  const { objects, placed } = await everything(text)
-  const found = permissionsIn(objects, { user, ...(groups && { groups }) }, text.options, placed)
+  const { contents, placed } = await everything(text)
+  const found = permissionsIn(contents, { user, ...(groups && { groups }) }, text.options, placed)
   return { ...found, permissions: found.permissions.slice(0, MOST_ROWS), ...leftOut(found.permissions) }
 }
 
@@ -32,24 +32,24 @@ type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | 
 
 /** Answers whichrule/holders. Of several requests (a kubectl command), the main one is used. */
 export async function holders(text: OpenText, params: unknown): Promise<HoldersAnswer> {
-  const { objects, placed, files } = await everything(text)
+  const { contents, placed, files } = await everything(text)
   const parsed = parseRequest(textParam(params, 'request'), files, text.options.namespace)
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
-  const found = holdersIn(objects, request, text.options, placed)
+  const found = holdersIn(contents, request, text.options, placed)
   const shown = { holders: found.holders.slice(0, MOST_ROWS), ...leftOut(found.holders) }
   return { request, title: requestTitle(request), ...found, ...shown }
 }
 
 async function everything({ session, uri }: OpenText): Promise<{
-  objects: readonly Recognised[]
+  contents: Contents
   files: RequestFiles
   placed: (object: KubernetesObject) => KubernetesObject
 }> {
   const index = await session.workspace.whenRead(uri)
   return {
-    objects: index.objects(),
+    contents: index.contents(),
     files: filesOfIndex(index),
     placed: object => placedObject(object, index, session.converter),
   }

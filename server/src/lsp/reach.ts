@@ -27,8 +27,7 @@ function* reachFrom(index: TextIndex, { session, options }: OpenText, params: un
   const [place, workload] = [optionalTextIn(params, 'namespace'), optionalTextIn(params, 'workload')]
   const found = yield* reachOf(
     {
-      objects: index.objects(),
-      cluster: index.cluster(),
+      ...index.contents(),
       placed: object => placedObject(object, index, session.converter),
     },
     {

@@ -44,7 +44,7 @@ const CLUSTER_SCOPED: ReadonlySet<string> = new Set(
   ),
 )
 
-function isNamespaced({ apiVersion, kind }: KubernetesObject): boolean {
+export function isNamespaced({ apiVersion, kind }: KubernetesObject): boolean {
   if (apiVersion === undefined || kind === undefined) return false
   const group = apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
   return !CLUSTER_SCOPED.has(`${group}/${kind}`)

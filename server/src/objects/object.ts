@@ -3,7 +3,7 @@ import type { Minor } from '../kubernetes/version.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import type { Embedding } from '../yaml/embedded.ts'
 import { sharing } from '../yaml/memoize.ts'
-import type { Path } from '../yaml/path.ts'
+import type { Path, Place } from '../yaml/path.ts'
 import type { MappingNode, Span } from '../yaml/tree.ts'
 
 /** One object in a file: a document, an item of a List, or a policy inside another object. */
@@ -28,41 +28,40 @@ export interface KubernetesObject {
   clusterVersion?: Minor | undefined
   apiVersion: string | undefined
   kind: string | undefined
-  /** What kustomize changes before the object is applied. Names and labels here are as written; see `asBuilt`. */
-  build?: Build
+  /** The labels that any kustomization adds to it. */
+  addedLabels?: readonly AddedLabels[] | undefined
+  /** The values in `root` that patches have written, the latest last. */
+  patches?: readonly PatchedValue[] | undefined
+  /** The folder of a kustomization that changes it in a way that only kustomize knows. */
+  changedBy?: string
   /** Converts a span of `document` to a range in the file at `uri`. */
   toRange(span: Span): Range
   /** Computes a value once for this object. It must not depend on anything else. */
   shared<T>(work: (object: KubernetesObject) => T): T
 }
 
-/** The changes of names and labels that kustomize makes. */
-export interface Build {
-  prefix: string
-  suffix: string
-  labels: readonly AddedLabels[]
-  /** The labels that any kustomization adds to selectors, with its folder. */
-  selectorLabels: readonly (readonly [key: string, value: string, folder: string])[]
-  /** The new names of the objects that are built together, by `nameKey`: first those of the innermost kustomization. */
-  names: readonly ReadonlyMap<string, string>[]
-  /** The service accounts among them, as their files name them: "system/manager". */
-  accounts: readonly ReadonlySet<string>[]
-  /** The folders of the outermost kustomizations that contain the object; none if its file is only next to one. */
-  overlays: readonly string[]
-  /** What only kustomize knows, each with the folder of a kustomization that changes it. */
-  unknown: Unknown
+/** The value at `path` of an object's root is written in another object, at `at`. */
+export interface PatchedValue {
+  path: Path
+  object: KubernetesObject
+  at: Path
+}
+
+/** Where a place of an object is written: in its own file, or in a patch. */
+export function writtenAt(object: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
+  const own = at.path.slice(object.path.length)
+  const patch = object.patches?.findLast(({ path }) => isSamePath(path, own.slice(0, path.length)))
+  if (!patch) return { object, at }
+  return { object: patch.object, at: { part: at.part, path: [...patch.at, ...own.slice(patch.path.length)] } }
 }
 
 export interface AddedLabels {
   /** Only to the objects, also to the templates of pods, or also to selectors. */
   to: 'objects' | 'templates' | 'selectors'
   added: readonly (readonly [key: string, value: string])[]
+  /** The folder of the kustomization. */
+  folder: string
 }
-
-/** "overlays": only some overlays contain the object. "object": a patch names it. */
-type UnknownPart = 'namespaces' | 'names' | 'selectors' | 'policies' | 'roles' | 'workloads' | 'overlays' | 'object'
-
-export type Unknown = Readonly<Record<UnknownPart, string | undefined>>
 
 /** An object that caches values computed from it. */
 export function remembering(given: Omit<KubernetesObject, 'shared'>): KubernetesObject {

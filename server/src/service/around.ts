@@ -1,7 +1,6 @@
 import type { Kind } from '../kinds/kind.ts'
 import { findRelatedObjects, type RelatedObjects } from '../kinds/related-objects.ts'
 import { groupBy } from '../objects/group-by.ts'
-import type { KubernetesObject } from '../objects/object.ts'
 import { clusterOf } from '../workloads/cluster.ts'
 import { memoize, once } from '../yaml/memoize.ts'
 import { clusterPartIn } from './document-contents.ts'
@@ -19,14 +18,10 @@ export function openAround(
   const cluster = once(() => clusterOf(documents.map(({ uri, document }) => clusterPartIn(uri, document, settings))))
   const objectsOf = (kind: Kind) =>
     documents.flatMap(one => read(one).flatMap(found => (found.kind === kind ? [found.object] : [])))
-  return memoize(kind => aroundKind(kind, objectsOf(kind), cluster()))
-}
-
-function aroundKind(
-  kind: Kind,
-  objects: readonly KubernetesObject[],
-  cluster: RelatedObjects['cluster'],
-): RelatedObjects {
-  const groups = once(() => groupBy(objects, object => kind.neighbours?.(object) ?? ''))
-  return findRelatedObjects({ cluster, objects, neighbours: key => groups().get(key) ?? [] })
+  return memoize(kind => {
+    const objects = objectsOf(kind)
+    const groups = once(() => groupBy(objects, object => kind.neighbours?.(object) ?? ''))
+    const neighbours = (key: string) => groups().get(key) ?? []
+    return findRelatedObjects({ cluster: cluster(), objects, neighbours, documents: () => documents })
+  })
 }

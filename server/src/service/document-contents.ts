@@ -1,12 +1,13 @@
 import type { SourceText } from '../api/text.ts'
 import { objectsOf } from '../kinds/objects.ts'
-import { type ClusterPart, clusterPart, EMPTY_PART } from '../workloads/cluster.ts'
+import { remembering } from '../objects/object.ts'
+import { type ClusterPart, clusterOf, clusterPart, EMPTY_PART } from '../workloads/cluster.ts'
 import { mayHoldParts } from '../workloads/pod-places.ts'
 import type { StreamDocument } from '../yaml/document.ts'
-import { asBuilt } from './kustomize/as-built.ts'
-import { readKustomizations } from './kustomize/kustomize-use.ts'
+import { withLabels } from './kustomize/labels.ts'
 import { placedDocuments } from './placed-documents.ts'
 import { asDeployed, type ReadSettings, type Recognised, recognised } from './recognised.ts'
+import type { Contents } from './target-namespaces.ts'
 
 /**
  * A document's contents that explanations need: supported objects, and the pods, namespaces and services that they are
@@ -21,15 +22,19 @@ export function readContents(uri: string, document: StreamDocument, settings: Re
   return { ours: recognised(uri, document, settings), part: clusterPartIn(uri, document, settings) }
 }
 
-/** The contents of all documents in the files, with what the kustomizations among them do. */
-export function readAllContents(texts: readonly SourceText[], settings: ReadSettings = {}): DocumentContents[] {
+/** The contents of all documents in the files. */
+export function readAllContents(texts: readonly SourceText[], settings: ReadSettings = {}): Contents {
   const documents = placedDocuments(texts)
-  const all = { ...settings, findKustomizeUse: readKustomizations(documents) }
-  return documents.map(({ uri, document }) => readContents(uri, document, all))
+  const found = documents.map(({ uri, document }) => readContents(uri, document, settings))
+  return { documents, objects: found.flatMap(({ ours }) => ours), cluster: clusterOf(found.map(({ part }) => part)) }
 }
 
 /** The pods, namespaces and services of a document, as they are deployed. */
 export function clusterPartIn(uri: string, document: StreamDocument, settings: ReadSettings = {}): ClusterPart {
   if (!mayHoldParts(document.document.text)) return EMPTY_PART
-  return clusterPart(objectsOf(uri, document).map(object => asBuilt(asDeployed(object, settings))))
+  const objects = objectsOf(uri, document).map(object => asDeployed(object, settings))
+  const labels = settings.findKustomizeUse?.(uri)?.labels
+  return clusterPart(
+    labels ? objects.map(one => remembering({ ...one, root: withLabels(one.root, one.kind, labels) })) : objects,
+  )
 }

@@ -2,40 +2,25 @@ import type { ExplainOptions, Explanation, TraceStep } from '../api/explanation.
 import type { ProposedFix } from '../api/problem.ts'
 import type { Request } from '../api/request.ts'
 import type { Range, SourceText } from '../api/text.ts'
-import type { ExplainContext } from '../kinds/context.ts'
 import type { PlacedExplanation, PlacedStep } from '../kinds/explanation.ts'
 import { kinds } from '../kinds/index.ts'
-import type { Kind } from '../kinds/kind.ts'
 import { finish, type Steps } from '../kinds/steps.ts'
-import type { Minor } from '../kubernetes/version.ts'
-import { groupBy } from '../objects/group-by.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { writtenAt } from '../objects/object.ts'
 import { isEnd } from '../request/connection.ts'
 import { isFields } from '../request/document/value.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { isMount } from '../request/mount.ts'
 import { parseRequest } from '../request/parse-request.ts'
-import { clusterOf, EMPTY_CLUSTER, type ManifestCluster } from '../workloads/cluster.ts'
 import type { FixPlan } from '../yaml/change.ts'
-import { memoize, once } from '../yaml/memoize.ts'
 import { formatPlace, type Place } from '../yaml/path.ts'
+import { placedExplainerOf } from './answers.ts'
 import { readAllContents } from './document-contents.ts'
-import { asWritten } from './kustomize/as-written.ts'
-import { versionsOf } from './options.ts'
 import { toFix } from './problems.ts'
 import { rangeFinder } from './ranges.ts'
-import type { Recognised } from './recognised.ts'
 import { filesOf } from './request-files.ts'
 import { shorten, type TreeShape } from './shorten.ts'
-import {
-  appliedIn,
-  type Contents,
-  certainContents,
-  combineExplanations,
-  contentsIn,
-  targetNamespaces,
-  WITH_BRANCHES,
-} from './target-namespaces.ts'
+import type { Contents } from './target-namespaces.ts'
 
 /**
  * One explanation for each kind that the request applies to and that the files contain. A request given as text can be
@@ -55,9 +40,7 @@ export function openExplainer(
   texts: readonly SourceText[],
   options: ExplainOptions = {},
 ): (request: Request) => Explanation[] {
-  const found = readAllContents(texts, { ...options, namespace: undefined })
-  const cluster = clusterOf(found.map(({ part }) => part))
-  const explainer = explainerOf({ objects: found.flatMap(({ ours }) => ours), cluster }, options)
+  const explainer = explainerOf(readAllContents(texts, { ...options, namespace: undefined }), options)
   return request => finish(explainer(request))
 }
 
@@ -65,11 +48,7 @@ export function openExplainer(
 export const titleOfKind = (id: Explanation['kind']): string => kinds.find(kind => kind.id === id)?.title ?? id
 
 /** The objects that answer, already read, and their cluster. */
-export interface Answering {
-  objects: readonly Recognised[]
-  cluster?: ManifestCluster
-  /** The kinds that answer. Default: all. */
-  asked?: readonly Kind[]
+export interface Answering extends Contents {
   /** The current place of an object, for callers that keep objects while files are edited. */
   placed?: (object: KubernetesObject) => KubernetesObject
   /** About the most steps of one answer. Default: all. */
@@ -92,72 +71,6 @@ export function explainerOf(
   }
 }
 
-/** Answers with paths in the objects, for callers that only need what the answer is. */
-export function placedExplainerOf(
-  { objects, cluster = EMPTY_CLUSTER, asked = kinds }: Pick<Answering, 'objects' | 'cluster' | 'asked'>,
-  options: ExplainOptions & Pick<ExplainContext, 'isBrief'>,
-): (request: Request) => Steps<PlacedExplanation[]> {
-  const { kubernetesVersion, featureGates = {}, bucketPermission, isBrief = false } = options
-  const settings = { gates: featureGates, bucketPermission, isBrief }
-  const contents = { objects, cluster }
-  const openEngines = (all: Contents) =>
-    memoize((namespace: string) => {
-      const there = contentsIn(all, namespace)
-      return asked.map(kind => {
-        const own = there.objects.filter(found => found.kind === kind).map(({ object }) => object)
-        return explainerByVersion(own, kubernetesVersion, (objects, version) =>
-          kind.explain(objects, { ...settings, version, cluster: there.cluster }),
-        )
-      })
-    })
-  const enginesIn = openEngines(contents)
-  const certain = certainContents(contents)
-  const certainEnginesIn = certain && openEngines(certain)
-  return function* (request) {
-    const namespaces = options.namespace === undefined ? targetNamespaces(request, contents) : [options.namespace]
-    const found: PlacedExplanation[] = []
-    for (const i of asked.keys()) {
-      const answers: (readonly PlacedExplanation[])[] = []
-      for (const name of namespaces) {
-        const own = yield* ask(enginesIn(name)[i], request)
-        const certain = certainEnginesIn && (yield* ask(certainEnginesIn(name)[i], request))
-        answers.push(certain ? combineExplanations([own, certain], [WITH_BRANCHES]) : own)
-      }
-      const combined = combineExplanations(answers, namespaces.map(appliedIn))
-      found.push(...combined.map(answer => completed(asWritten(answer, request, contents), objects)))
-    }
-    return found
-  }
-}
-
-/** The answer with the steps that objects of other kinds add to it. */
-function completed(answer: PlacedExplanation, objects: readonly Recognised[]): PlacedExplanation {
-  const added = once(() =>
-    kinds.flatMap(kind => {
-      const own = kind.completes ? objects.filter(found => found.kind === kind).map(({ object }) => object) : []
-      return own.length > 0 ? (kind.completes?.(own, answer) ?? []) : []
-    }),
-  )
-  return { ...answer, trace: () => [...answer.trace(), ...added()] }
-}
-
-/** Policies for different clusters can be in one folder, and each answers by the version of its own. */
-function explainerByVersion(
-  objects: readonly KubernetesObject[],
-  kubernetesVersion: string | undefined,
-  open: (objects: readonly KubernetesObject[], version: Minor) => Explainer,
-): Explainer {
-  const versionOf = (object?: KubernetesObject): Minor => versionsOf(kubernetesVersion, object).to
-  const groups = groupBy(objects, versionOf)
-  if (groups.size < 2) return open(objects, versionOf(objects[0]))
-  const explainers = Array.from(groups, ([version, own]) => open(own, version))
-  return function* (request) {
-    const found: PlacedExplanation[] = []
-    for (const explainer of explainers) found.push(...(yield* explainer(request)))
-    return found
-  }
-}
-
 function requestsOf(request: Request | string, files: RequestFiles, namespace: string | undefined): Request[] {
   if (typeof request !== 'string') return isAnswerable(request) ? [request] : []
   const parsed = parseRequest(request, files, namespace)
@@ -169,12 +82,6 @@ function isAnswerable(request: unknown): boolean {
   if (!isFields(request)) return false
   if ('volume' in request) return isMount(request)
   return !('from' in request) || (isEnd(request.from) && isEnd(request.to))
-}
-
-type Explainer = ReturnType<Kind['explain']>
-
-function* ask(engine: Explainer | undefined, request: Request): Steps<PlacedExplanation[]> {
-  return engine ? yield* engine(request) : []
 }
 
 const shortAnswer = (answer: PlacedExplanation, most: number | undefined): PlacedExplanation =>
@@ -234,15 +141,17 @@ interface Finders {
 
 function toStep(around: KubernetesObject, step: PlacedStep, finders: Finders): TraceStep {
   const { role = 'condition', label, result, reason, subject, at, near, fix, steps, object = around } = step
-  const proposed = fix && finders.fixOf(object, fix)
+  const written = writtenAt(object, at)
+  // The paths of a patched object are not those of its file.
+  const proposed = fix && !object.patches && finders.fixOf(object, fix)
   return {
     role: at.path.length <= object.path.length && !at.span ? 'note' : role,
     label,
     result,
     reason,
     ...(subject !== undefined && { subject }),
-    uri: object.uri,
-    range: finders.standingOf(object).rangeOf(at),
+    uri: written.object.uri,
+    range: finders.standingOf(written.object).rangeOf(written.at),
     path: formatPlace(object.outerPath, at),
     ...(near && { near }),
     ...(proposed && { fix: proposed }),

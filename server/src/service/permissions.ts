@@ -8,21 +8,25 @@ import type { Kind } from '../kinds/kind.ts'
 import { listAnd } from '../kinds/wording.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { writtenAt } from '../objects/object.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { EMPTY_CLUSTER } from '../workloads/cluster.ts'
 import { memoize } from '../yaml/memoize.ts'
 import { formatPlace, type Place } from '../yaml/path.ts'
 import { readAllContents } from './document-contents.ts'
-import { unknownBuild } from './kustomize/as-written.ts'
 import { versionsOf } from './options.ts'
 import { rangeFinder } from './ranges.ts'
 import type { Recognised } from './recognised.ts'
 import { filesOf } from './request-files.ts'
-import { accountsOf, certainContents, contentsIn, targetsAmong, WITH_BRANCHES } from './target-namespaces.ts'
+import type { Contents } from './target-namespaces.ts'
+import { certainContents, contentsIn, targetsAmong, WITH_BRANCHES } from './target-namespaces.ts'
+import { changedIn, differenceOf, unknownPart } from './variants/differences.ts'
+import { type Subject, subjectsOf } from './variants/subjects.ts'
+import { openVariants } from './variants/variants.ts'
 
 /** What a user can do, with the lines that allow it. */
 export const permissions = (texts: readonly SourceText[], who: Who, options: ExplainOptions = {}): Permissions =>
-  permissionsIn(objectsOf(texts), who, options)
+  permissionsIn(readAllContents(texts), who, options)
 
 /**
  * Who can send a request. The request's user is ignored, and of several requests (a kubectl command), the main one is
@@ -35,7 +39,7 @@ export function whoMay(
 ): Holders {
   const asked =
     typeof request === 'string' ? mainRequest(parseRequest(request, filesOf(texts), options.namespace)) : request
-  return asked ? holdersIn(objectsOf(texts), asked, options) : { holders: [], unknown: [], byDefault: [] }
+  return asked ? holdersIn(readAllContents(texts), asked, options) : { holders: [], unknown: [], byDefault: [] }
 }
 
 /** The current place of an object, for callers that keep objects while files are edited. */
@@ -45,15 +49,14 @@ const asItIs: Placing = object => object
 
 /** Uses objects that were already read. */
 export function permissionsIn(
-  objects: readonly Recognised[],
+  contents: Contents,
   who: Who,
   options: ExplainOptions,
   placed: Placing = asItIs,
 ): Permissions {
   const { user, groups = impliedGroups(who.user) } = who
   const withRange = openRanges(placed)
-  const namespaces = accountsOf({ user }).map(one => one.namespace)
-  return likelyAnswer(objects, options, namespaces, ask => {
+  return widestAnswer(contents, options, subjectsOf({ verb: '', user }), ask => {
     const found = ask((kind, own, context) => kind.permissions?.(own, context, { user, groups }))
     return {
       user,
@@ -67,13 +70,13 @@ export function permissionsIn(
 
 /** Uses objects that were already read. */
 export function holdersIn(
-  objects: readonly Recognised[],
+  contents: Contents,
   request: ApiRequest,
   options: ExplainOptions,
   placed: Placing = asItIs,
 ): Holders {
   const withRange = openRanges(placed)
-  return likelyAnswer(objects, options, [request.namespace ?? ''], ask => {
+  return widestAnswer(contents, options, [{ type: 'account', namespace: request.namespace }], ask => {
     const found = ask((kind, own, context) => kind.holders?.(own, context, request))
     return {
       holders: found.flatMap(one => one.holders.map(withRange)),
@@ -88,26 +91,57 @@ type Ask = <T>(
   question: (kind: Kind, own: readonly KubernetesObject[], context: ExplainContext) => T | undefined,
 ) => T[]
 
+/** The answer of the variant that allows the most, with the condition under which it is right. */
+function widestAnswer<T extends Permissions | Holders>(
+  contents: Contents,
+  options: ExplainOptions,
+  subjects: readonly Subject[],
+  ask: (ask: Ask) => T,
+): T {
+  const variants = openVariants(contents, options)
+  const named = subjects.map(({ namespace = '' }) => namespace)
+  const all = variants.about(subjects).map(variant => {
+    const answer = likelyAnswer(variant.contents(), options, named, ask)
+    return { variant, answer, rows: grantsIn(answer) }
+  })
+  const { variant, answer, rows } = all.reduce((widest, one) => (one.rows.length > widest.rows.length ? one : widest))
+  const other = all.find(one => one.rows.join() !== rows.join())
+  const uris = new Set(rowsOf(answer).map(({ uri }) => uri))
+  const difference = other
+    ? differenceOf(
+        variant,
+        other.variant,
+        [...variant.sources.keys()].filter(({ uri }) => uris.has(uri)),
+      )
+    : unknownPart(
+        all.flatMap(one => changedIn(one.variant, 'rbac', subjects)),
+        variants.missing(subjects),
+      )
+  return difference
+    ? { ...answer, onlyIf: listAnd([difference.condition, ...(answer.onlyIf ? [answer.onlyIf] : [])]) }
+    : answer
+}
+
+const rowsOf = (answer: Permissions | Holders) => ('holders' in answer ? answer.holders : answer.permissions)
+
+/** What the rows say, wherever it is written. */
+const grantsIn = (answer: Permissions | Holders): string[] =>
+  [...rowsOf(answer), ...answer.unknown].map(row => JSON.stringify({ ...row, uri: '', document: 0, range: 0 })).sort()
+
 /**
  * If the namespace that the files are applied to is unknown and one of these changes the answer, the answer for that
  * namespace. The answer says under which conditions it is right.
  */
 function likelyAnswer<T extends Permissions | Holders>(
-  objects: readonly Recognised[],
+  contents: Contents,
   options: ExplainOptions,
   named: readonly string[],
   answer: (ask: Ask) => T,
 ): T {
-  const contents = { objects, cluster: EMPTY_CLUSTER }
   const namespaces = options.namespace === undefined ? targetsAmong(named, contents) : [options.namespace]
   const answers = namespaces.map(namespace => answer(openAsk(contentsIn(contents, namespace).objects, options)))
   const last = answers.at(-1) as T
   const likely = answers.findIndex(one => placesIn(one) !== placesIn(last))
-  const hasNames = !('user' in last) || accountsOf(last).length > 0
-  const unknown = unknownBuild(
-    objects.map(({ object }) => object),
-    hasNames ? ['roles', 'names'] : ['roles'],
-  )
   const answered = answers[likely] ?? last
   const certain = certainContents(contents)
   const namespace = namespaces[likely] ?? namespaces.at(-1)
@@ -115,14 +149,13 @@ function likelyAnswer<T extends Permissions | Holders>(
   const conditions = [
     ...(least && placesIn(least) !== placesIn(answered) ? [WITH_BRANCHES.condition] : []),
     ...(likely < 0 ? [] : [`these files are applied to ${namespaces[likely]}`]),
-    ...(unknown ? [unknown.condition] : []),
   ]
   return conditions.length === 0 ? answered : { ...answered, onlyIf: listAnd(conditions) }
 }
 
 /** Answers with the same places are the same, whatever the namespace is called in their texts. */
 function placesIn(answer: Permissions | Holders): string {
-  const rows = 'holders' in answer ? answer.holders : answer.permissions
+  const rows = rowsOf(answer)
   const placesOf = (all: readonly (typeof rows)[number][] | Holders['unknown']) =>
     all.map(({ uri, document, path }) => [uri, document, path])
   return JSON.stringify([placesOf(rows), placesOf(answer.unknown)])
@@ -141,16 +174,12 @@ function openAsk(
     })
 }
 
-const objectsOf = (texts: readonly SourceText[]): Recognised[] => readAllContents(texts).flatMap(({ ours }) => ours)
-
 /** Converts paths to ranges, with one walk through each object's tree. */
 function openRanges(placed: Placing) {
   const finderOf = memoize((object: KubernetesObject) => rangeFinder(placed(object)))
-  return <T extends { object: KubernetesObject; at: Place }>({ object, at, ...own }: T) => ({
-    ...own,
-    uri: object.uri,
-    document: placed(object).index,
-    range: finderOf(object)(at),
-    path: formatPlace(object.outerPath, at),
-  })
+  return <T extends { object: KubernetesObject; at: Place }>({ object: built, at: place, ...own }: T) => {
+    const { object, at } = writtenAt(built, place)
+    const path = formatPlace(built.outerPath, place)
+    return { ...own, uri: object.uri, document: placed(object).index, range: finderOf(object)(at), path }
+  }
 }

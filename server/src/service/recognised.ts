@@ -54,7 +54,10 @@ function recognisedIn(
 
 /** Whether a file can contain an object that matters to any answer. A quick text search, because most files do not. */
 export const mayBeManifest = ({ uri, text }: SourceText): boolean =>
-  mayContainSupportedObject(text, kinds) || mayHoldParts(text) || isKustomization(uri)
+  mayContainSupportedObject(text, kinds) || mayHoldParts(text) || isKustomization(uri) || OF_KUSTOMIZE.test(text)
+
+/** JSON patches, replacements and transformers. */
+const OF_KUSTOMIZE = /\bop"?:|\bfieldPaths:|Transformer\b/
 
 /** Whether a file contains a supported object. */
 export const hasSupportedObjects = ({ uri, text }: SourceText): boolean =>

@@ -9,13 +9,15 @@ import { readerOf } from '../objects/struct-reader.ts'
 import type { ManifestCluster } from '../workloads/cluster.ts'
 import { memoizeByObject } from '../yaml/memoize.ts'
 import { certainPart } from './certain-part.ts'
-import { asBuilt } from './kustomize/as-built.ts'
+import type { PlacedDocument } from './placed-documents.ts'
 import type { Recognised } from './recognised.ts'
 
 /** Supported objects and their cluster. */
 export interface Contents {
   objects: readonly Recognised[]
   cluster: ManifestCluster
+  /** The documents of all files. With them, answers are about what kustomize builds, and about each variant. */
+  documents?: readonly PlacedDocument[] | undefined
 }
 
 /** The contents without what conditions of templates and subcharts can omit; undefined if there is nothing. */
@@ -31,7 +33,7 @@ export function certainContents({ objects, cluster }: Contents): Contents | unde
 
 /** The contents after the files are applied to a namespace, which may be unknown. */
 export const contentsIn = ({ objects, cluster }: Contents, namespace = FILES_NAMESPACE): Contents => ({
-  objects: latestObjects(objects.map(({ object, kind }) => ({ object: appliedTo(asBuilt(object), namespace), kind }))),
+  objects: latestObjects(objects.map(({ object, kind }) => ({ object: appliedTo(object, namespace), kind }))),
   cluster: cluster.appliedTo(namespace),
 })
 
@@ -44,7 +46,7 @@ export const targetNamespaces = (request: Request, contents: Contents): string[]
   targetsAmong(namespacesIn(request, contents), contents)
 
 const dependOnTargetNamespace = memoizeByObject((objects: Contents['objects']): boolean =>
-  objects.some(({ object }) => dependsOnTargetNamespace(asBuilt(object))),
+  objects.some(({ object }) => dependsOnTargetNamespace(object)),
 )
 
 /** The same for a question that only these namespaces can matter to. */

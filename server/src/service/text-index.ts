@@ -8,9 +8,11 @@ import { memoize } from '../yaml/memoize.ts'
 import { hasSameContent } from '../yaml/same-content.ts'
 import type { FindAround } from './around.ts'
 import { readContents } from './document-contents.ts'
+import { isKustomization } from './kustomize/kustomization.ts'
 import { type FindKustomizeUse, kustomizeInput, readKustomizations } from './kustomize/kustomize-use.ts'
 import type { Recognised } from './recognised.ts'
 import { hasExpectations } from './request-comments/read.ts'
+import type { Contents } from './target-namespaces.ts'
 
 /**
  * The contents of many files, updated file by file: an edit only costs the documents that it touches. Objects are
@@ -25,6 +27,8 @@ export interface TextIndex {
   findKustomizeUse: FindKustomizeUse
   /** Every object whose kind depends on related objects, in the order of the files. */
   objects(): readonly Recognised[]
+  /** Everything that answers are about. */
+  contents(): Contents
   /** Increases with every change that can affect the document's problems; 0 if nothing else affects them. */
   stateOf(document: YamlDocument): number
   /** Whether its place was taken by a document with the same content, which does not change the state of others. */
@@ -59,6 +63,7 @@ export function openTextIndex(): TextIndex {
   const arounds = new Map<Kind, { state: number; around: RelatedObjects }>()
   let findUse = readKustomizations([])
   let hasNewUses = false
+  let edits = 0
   let state = 0
   let clusterState = 0
   /** The same without changes of comments and formatting. */
@@ -68,6 +73,11 @@ export function openTextIndex(): TextIndex {
   const heldIn = ({ documents }: YamlStream): Held[] => documents.map(({ document }) => known.get(document) ?? NOTHING)
   const inOrder = keptFor((): Held[] => [...texts].sort(byUri).flatMap(([, stream]) => heldIn(stream)))
   const objects = keptFor(() => inOrder(state).flatMap(held => held.objects))
+  const documentsNow = keptFor(() =>
+    [...texts]
+      .sort(byUri)
+      .flatMap(([uri, { documents }]) => documents.map(at => ({ uri, document: { ...at, offset: 0, line: 0 } }))),
+  )
   const clusterNow = keptFor(() => clusterOf(inOrder(state).map(({ part }) => part)))
 
   function groupNamed(name: string): GroupState {
@@ -105,9 +115,7 @@ export function openTextIndex(): TextIndex {
     if (!hasNewUses) return
     hasNewUses = false
     const before = findUse
-    findUse = readKustomizations(
-      [...texts].sort(byUri).flatMap(([uri, { documents }]) => documents.map(document => ({ uri, document }))),
-    )
+    findUse = readKustomizations(documentsNow(edits))
     for (const [uri, { documents }] of texts) {
       if (before(uri)?.text === findUse(uri)?.text) continue
       for (const at of documents) {
@@ -131,6 +139,7 @@ export function openTextIndex(): TextIndex {
       get objects() {
         return objects(state).flatMap(found => (found.kind === kind ? [found.object] : []))
       },
+      documents: () => documentsNow(edits),
       neighbours: memoize((key: string) => inGroup(groupName(kind, key))),
     })
 
@@ -150,8 +159,11 @@ export function openTextIndex(): TextIndex {
       }
       if (stream) texts.set(uri, stream)
       else texts.delete(uri)
+      edits++
+      const isPatch = findUse(uri)?.isPatch === true
+      if (isPatch || isKustomization(uri)) content = ++state
       const inputOf = (documents: StreamDocuments) =>
-        documents.map(document => kustomizeInput({ uri, document })).join('\n')
+        documents.map(document => kustomizeInput({ uri, document }, isPatch)).join('\n')
       hasNewUses ||= inputOf(gone) !== inputOf(come)
     },
     get: uri => texts.get(uri),
@@ -174,6 +186,10 @@ export function openTextIndex(): TextIndex {
     objects() {
       applyUses()
       return objects(state)
+    },
+    contents() {
+      applyUses()
+      return { objects: objects(state), cluster: clusterNow(clusterState), documents: documentsNow(edits) }
     },
     stateOf(document) {
       applyUses()

@@ -77,7 +77,7 @@ describe('The permissions of a user', () => {
     )
   })
 
-  it('does not name the role of a patch that only adds subjects', () => {
+  it('depend on the base of a patch, if it is not in the files', () => {
     const patch = `apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: b, namespace: shop}
@@ -85,13 +85,9 @@ subjects: [{kind: User, name: bob}]
 `
     const files = [
       { uri: 'patch.yaml', text: patch },
-      { uri: 'kustomization.yaml', text: 'patches: [{ path: patch.yaml }]\n' },
+      { uri: 'kustomization.yaml', text: 'resources: [../base]\npatches: [{ path: patch.yaml }]\n' },
     ]
-    const { unknown } = permissions(files, { user: 'bob' })
-    assert.deepEqual(
-      unknown.map(({ role }) => role),
-      ['a role'],
-    )
+    assert.equal(permissions(files, { user: 'bob' }).onlyIf, 'the objects from ../base do not matter')
   })
 
   it('tells the groups that a name implies', () => {

@@ -91,7 +91,10 @@ spec: { ingress: [{ from: [{ podSelector: { matchLabels: { app: report } } }] }]
     return answer?.kind === 'network-policy' && answer.outcome.allowed
   }
   assert.equal(allowed({ 'patch.yaml': patch }), false)
-  assert.equal(allowed({ 'patch.yaml': patch, 'kustomization.yaml': 'patches: [{ path: patch.yaml }]\n' }), 'depends')
+  assert.equal(
+    allowed({ 'patch.yaml': patch, 'kustomization.yaml': 'resources: [../base]\npatches: [{ path: patch.yaml }]\n' }),
+    'depends',
+  )
 })
 
 describe('The namespace of a kustomization', () => {
@@ -147,7 +150,7 @@ subjects: [{ kind: ServiceAccount, name: gateway, namespace: sandbox }]
       ['roleRef'],
     )
   })
-  it('is unknown if overlays set different ones', () => {
+  it('is that of each overlay', () => {
     const files = {
       'base/a.yaml': OPERATOR,
       'base/kustomization.yaml': 'resources: [a.yaml]\n',
@@ -155,7 +158,9 @@ subjects: [{ kind: ServiceAccount, name: gateway, namespace: sandbox }]
       'two/kustomization.yaml': 'namespace: two\nresources: [../base]\n',
     }
     assert.deepEqual(worst(files), [])
-    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:one:operator'), 'depends')
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:one:operator'), true)
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:two:operator'), true)
+    assert.equal(isAllowed(files, 'list pods -n web --as system:serviceaccount:three:operator'), false)
   })
   it('is that of the outermost kustomization, and none if they take in each other', () => {
     const files = {
@@ -202,20 +207,19 @@ spec: { podSelector: { matchLabels: { app: web } } }
     assert.deepEqual(answers(files, connection), [[false, 'Denied at ingress by storage/my-web']])
     assert.equal(whoMay(textsOf({ ...base, ...files }), account).holders[0]?.name, 'my-operator')
   })
-  it('are a condition of the answer if overlays change them differently', () => {
+  it('make the overlay a condition only of answers that differ', () => {
     const files = {
       'prod/kustomization.yaml': overlay('namePrefix: my-\ncommonLabels: { env: prod }\n'),
       'test/kustomization.yaml': overlay(''),
     }
-    const without = (part: string) => `the changes that prod makes to ${part} do not matter`
-    assert.deepEqual(answers(files, account), [['depends', `Denied if ${without('names')}`]])
+    assert.equal(answers(files, account)[0]?.[0], true)
     assert.deepEqual(answers(files, 'list pods -n web --as alice'), [[false, 'Denied']])
-    assert.deepEqual(answers(files, connection), [['depends', `Denied if ${without('selectors')}`]])
+    assert.equal(answers(files, connection)[0]?.[0], false)
+    assert.deepEqual(answers(files, connection.replace(',env=prod', '')), [['depends', 'Denied if test is applied']])
     const all = textsOf({ ...base, ...files })
-    assert.equal(permissions(all, { user: 'system:serviceaccount:storage:operator' }).onlyIf, without('names'))
-    assert.equal(permissions(all, { user: 'alice' }).onlyIf, undefined)
-    assert.equal(whoMay(all, 'list pods -n web').onlyIf, without('names'))
-    assert.equal(reach(all).onlyIf, without('selectors'))
+    assert.equal(permissions(all, { user: 'system:serviceaccount:storage:operator' }).onlyIf, undefined)
+    assert.equal(whoMay(all, 'list pods -n web').onlyIf, 'prod is applied')
+    assert.equal(reach(all).onlyIf, 'test is applied')
   })
   it('are written as in the file in problems and suggestions', () => {
     const typo = OPERATOR.replace('name: reader }\nsubjects', 'name: raeder }\nsubjects')

@@ -1,7 +1,5 @@
-import type { AddedLabels } from '../../objects/object.ts'
-import type { StreamDocument } from '../../yaml/document.ts'
-import { deref, fieldOf } from '../../yaml/fields.ts'
-import type { Span } from '../../yaml/tree.ts'
+import { wholeObject } from '../../kinds/whole-object.ts'
+import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import { toValue } from '../../yaml/value.ts'
 import type { PlacedDocument } from '../placed-documents.ts'
 
@@ -13,15 +11,18 @@ export interface Kustomization {
   prefix: string
   suffix: string
   labels: readonly AddedLabels[]
-  /** The files and folders that it takes in, including components and patches. */
-  files: readonly string[]
-  patches: readonly string[]
+  /** The files and folders that it takes in. */
+  resources: readonly string[]
   /** The folders of components, which change everything that this kustomization takes in. */
   components: readonly string[]
-  /** The URLs and Git repositories from which it downloads resources. */
+  /** The files and folders in comments such as "#- ../network-policy", which users can switch on. */
+  commented: readonly string[]
+  /** The files with patches and other changes. */
+  patches: readonly string[]
+  /** The URLs, Git repositories and Helm charts from which it gets more resources. */
   remote: readonly string[]
-  /** The text of its patches: those that it contains, and the targets of all. */
-  patchText: string
+  isComponent: boolean
+  object: KubernetesObject
 }
 
 export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
@@ -30,35 +31,46 @@ export const isKustomization = (uri: string): boolean =>
   KUSTOMIZATION_FILES.includes(uri.slice(uri.lastIndexOf('/') + 1))
 
 export function readKustomization({ uri, document }: PlacedDocument): Kustomization[] {
-  const root = isKustomization(uri) ? deref(document.document.root) : undefined
-  if (root?.type !== 'mapping') return []
-  const written = toValue(root) as Record<string, unknown>
+  const object = isKustomization(uri) ? wholeObject(uri, document) : undefined
+  if (!object) return []
+  const written = fieldsOf(toValue(object.root))
+  const folder = pathOf(uri, '..')
   const pathsIn = (key: string): string[] =>
     listOf(written[key]).flatMap(one => {
       const path = typeof one === 'string' ? one : textOf(fieldsOf(one).path)
       // Patches can also be written into the list.
       return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
     })
-  const patches = [...new Set(PATCHES.flatMap(pathsIn))]
   const taken = RESOURCES.flatMap(key => listOf(written[key]).map(textOf))
+  const charts = listOf(written.helmCharts).map(chart => `the chart ${textOf(fieldsOf(chart).name)}`)
+  const commented = document.document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
   return [
     {
-      folder: pathOf(uri, '..'),
+      folder,
       namespace: textOf(written.namespace),
       prefix: textOf(written.namePrefix),
       suffix: textOf(written.nameSuffix),
-      labels: labelsIn(written),
-      files: [...new Set([...RESOURCES.flatMap(pathsIn), ...patches])],
-      patches,
+      labels: labelsIn(written, folder),
+      resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
       components: [...new Set(pathsIn('components'))],
-      remote: taken.filter(path => REMOTE.test(path)),
-      patchText: PATCHES.map(key => textIn(document, fieldOf(root, key)?.value)).join('\n'),
+      commented: commented.map(path => pathOf(uri, `../${path}`)),
+      patches: [...new Set(PATCHES.flatMap(pathsIn))],
+      remote: [...taken.filter(path => REMOTE.test(path)).map(url => url.replace(/\?.*/, '')), ...charts],
+      isComponent: written.kind === 'Component',
+      object,
     },
   ]
 }
 
-const textIn = ({ document }: StreamDocument, span: Span | undefined): string =>
-  span === undefined ? '' : document.text.slice(span.start, span.end)
+/** All files and folders that a kustomization needs. */
+export const filesOf = ({ resources, components, patches }: Kustomization): string[] => [
+  ...resources,
+  ...components,
+  ...patches,
+]
+
+/** The name of a folder or file in texts: "overlays/prod". */
+export const titleOf = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
 
 const RESOURCES = ['resources', 'bases', 'components']
 
@@ -68,13 +80,13 @@ const REMOTE = /:|^github\.com\/|\?ref=/
 /** Fields that change parts of objects. */
 const PATCHES = ['patches', 'patchesStrategicMerge', 'patchesJson6902', 'replacements', 'transformers']
 
-function labelsIn({ labels, commonLabels }: Record<string, unknown>): AddedLabels[] {
+function labelsIn({ labels, commonLabels }: Record<string, unknown>, folder: string): AddedLabels[] {
   return [...listOf(labels), { pairs: commonLabels, includeSelectors: true }]
     .map(fieldsOf)
     .flatMap(({ pairs, includeSelectors, includeTemplates }) => {
       const added = Object.entries(fieldsOf(pairs)).map(([key, value]) => [key, textOf(value)] as const)
       const to = includeSelectors === true ? 'selectors' : includeTemplates === true ? 'templates' : 'objects'
-      return added.length === 0 ? [] : [{ to, added }]
+      return added.length === 0 ? [] : [{ to, added, folder }]
     })
 }
 
@@ -102,3 +114,7 @@ function decoded(uri: string): string {
     return uri
   }
 }
+
+/** "a/b" to "a" and "a/b". */
+export const withFolders = (path: string): string[] =>
+  path.split('/').map((_, i, steps) => steps.slice(0, i + 1).join('/'))

@@ -7,16 +7,18 @@ import { finish, type Steps } from '../../kinds/steps.ts'
 import { listAnd } from '../../kinds/wording.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { clusterOf, EMPTY_CLUSTER } from '../../workloads/cluster.ts'
+import { writtenAt } from '../../objects/object.ts'
 import type { Workload } from '../../workloads/workload.ts'
 import { memoize } from '../../yaml/memoize.ts'
 import { formatPlace } from '../../yaml/path.ts'
 import { readAllContents } from '../document-contents.ts'
 import type { Answering } from '../explain.ts'
-import { unknownBuild } from '../kustomize/as-written.ts'
 import { versionsOf } from '../options.ts'
 import { rangeFinder } from '../ranges.ts'
 import { certainContents, contentsIn, WITH_BRANCHES } from '../target-namespaces.ts'
+import { changedIn, networkDifference, unknownPart } from '../variants/differences.ts'
+import type { Subject } from '../variants/subjects.ts'
+import { openVariants } from '../variants/variants.ts'
 
 /** The connections that are allowed between the workloads in the files, with the policies and rules that decide. */
 export const reach = (texts: readonly SourceText[], options: ReachOptions = {}): Reach =>
@@ -26,16 +28,13 @@ export type ReachedWorkload = Pick<Workload, 'namespace' | 'kind' | 'name'>
 
 /** Reads the files only once, for several scopes. */
 export function openReach(texts: readonly SourceText[], options: ExplainOptions = {}) {
-  const found = readAllContents(texts)
-  const { objects, cluster } = contentsIn(
-    { objects: found.flatMap(({ ours }) => ours), cluster: clusterOf(found.map(({ part }) => part)) },
-    options.namespace,
-  )
+  const contents = readAllContents(texts)
+  const { cluster } = contentsIn(openVariants(contents, options).together().contents(), options.namespace)
   return {
     /** Workloads that can be the scope. */
     workloads: cluster.workloads satisfies readonly ReachedWorkload[],
     ask: (scope: Pick<ReachOptions, 'workload'>, mostPairs = COMPLETE): Reach =>
-      finish(reachOf({ objects, cluster }, { ...options, ...scope }, mostPairs)),
+      finish(reachOf(contents, { ...options, ...scope }, mostPairs)),
   }
 }
 
@@ -45,22 +44,26 @@ const COMPLETE = 1_500_000
 export const READABLE = 100_000
 
 /** For objects that are already parsed. */
-export function* reachOf(
-  { objects, cluster = EMPTY_CLUSTER, placed }: Answering,
-  options: ReachOptions,
-  mostPairs: number,
-): Steps<Reach> {
+export function* reachOf({ placed, ...contents }: Answering, options: ReachOptions, mostPairs: number): Steps<Reach> {
   const { kubernetesVersion, featureGates = {}, namespace } = options
-  const there = contentsIn({ objects, cluster }, namespace)
+  const variants = openVariants(contents, options)
+  const subjects = subjectsIn(options)
+  const all = variants.about(subjects)
+  const variant =
+    subjects.length === 0
+      ? variants.together()
+      : all.reduce((most, one) => (one.sources.size > most.sources.size ? one : most))
+  const there = contentsIn(variant.contents(), namespace)
   const context = { version: versionsOf(kubernetesVersion).to, gates: featureGates, cluster: there.cluster }
   const kind = kinds.find(({ reach }) => reach !== undefined)
   const own = there.objects.filter(found => found.kind === kind).map(({ object }) => object)
   const found = kind?.reach?.(own, context, { ...scopeOf(options), mostPairs })
   if (!found) return NOTHING
-  const unknown = unknownBuild(own, ['policies', 'selectors'])
+  const unknown =
+    networkDifference(variant, all) ?? unknownPart(changedIn(variant, 'network-policy', []), variants.missing(subjects))
   const answer = withRanges(yield* found, placed ?? (object => object))
   const conditions = [
-    ...(certainContents({ objects, cluster }) ? [WITH_BRANCHES.condition] : []),
+    ...(certainContents(variant.contents()) ? [WITH_BRANCHES.condition] : []),
     ...(unknown ? [unknown.condition] : []),
   ]
   return conditions.length > 0 ? { ...answer, onlyIf: listAnd(conditions) } : answer
@@ -84,7 +87,8 @@ function withRanges(reach: PlacedReach, placed: NonNullable<Answering['placed']>
     const object = placed(found)
     return { uri: object.uri, document: object.index, rangeOf: rangeFinder(object) }
   })
-  const standing = ({ object, at }: Pick<PlacedReach['policies'][number], 'object' | 'at'>) => {
+  const standing = (built: Pick<PlacedReach['policies'][number], 'object' | 'at'>) => {
+    const { object, at } = writtenAt(built.object, built.at)
     const { rangeOf, ...place } = standingOf(object)
     return { ...place, range: rangeOf(at) }
   }
@@ -108,6 +112,11 @@ function withRanges(reach: PlacedReach, placed: NonNullable<Answering['placed']>
 type ReachSelection = Omit<ReachScope, 'mostPairs'>
 
 const EVERYTHING: ReachSelection = { title: '', isIn: () => true }
+
+function subjectsIn({ workload }: Pick<ReachOptions, 'workload'>): Subject[] {
+  const parts = workload?.split('/')
+  return parts ? [{ type: 'pods', namespace: parts.length > 1 ? parts[0] : undefined, name: parts.at(-1) }] : []
+}
 
 /** The workloads that the options select. */
 function scopeOf({ workload }: Pick<ReachOptions, 'workload'>): ReachSelection {

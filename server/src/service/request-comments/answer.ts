@@ -8,7 +8,7 @@ import type { RequestFiles } from '../../request/kubectl/objects.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { type ClusterPart, clusterOf } from '../../workloads/cluster.ts'
 import { memoize } from '../../yaml/memoize.ts'
-import { placedExplainerOf } from '../explain.ts'
+import { placedExplainerOf } from '../answers.ts'
 import type { FeatureOptions } from '../feature-options.ts'
 import { decidingRequest } from '../overall.ts'
 import type { Recognised } from '../recognised.ts'
@@ -64,7 +64,7 @@ function engineOf(
       contents.objects.map(({ object }) => object),
       contents.cluster.definitions,
     ),
-    explain: placedExplainerOf({ ...contents, asked: [kind] }, settings),
+    explain: placedExplainerOf(contents, settings, [kind]),
   })
   const around = kind.neighbours && findAround?.(kind)
   if (!around) return open({ objects: objects.filter(found => found.kind === kind), cluster: clusterOf([part]) })
@@ -73,7 +73,12 @@ function engineOf(
   const { kubernetesVersion, featureGates, bucketPermission, namespace, isBrief } = settings
   const key = JSON.stringify([kubernetesVersion, featureGates, bucketPermission, namespace, isBrief])
   const engine =
-    known.get(key) ?? open({ objects: around.objects.map(object => ({ object, kind })), cluster: around.cluster })
+    known.get(key) ??
+    open({
+      objects: around.objects.map(object => ({ object, kind })),
+      cluster: around.cluster,
+      documents: around.documents(),
+    })
   known.set(key, engine)
   return engine
 }

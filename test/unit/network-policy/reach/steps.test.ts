@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { readAllContents } from '../../../../server/src/service/document-contents.ts'
 import { READABLE, reachOf } from '../../../../server/src/service/reach/reach.ts'
-import { clusterOf } from '../../../../server/src/workloads/cluster.ts'
 
 it('The search for peers that no file shows can pause after each peer', () => {
   const text = `apiVersion: v1
@@ -16,6 +15,6 @@ metadata: {name: web, namespace: shop}
 spec: {podSelector: {}, ingress: [{from: [${'{podSelector: {}},'.repeat(100)}]}]}
 `
   const found = readAllContents([{ uri: 'own.yaml', text }], {})
-  const contents = { objects: found.flatMap(({ ours }) => ours), cluster: clusterOf(found.map(({ part }) => part)) }
+  const contents = found
   assert([...reachOf(contents, {}, READABLE)].length > 100)
 })

@@ -72,9 +72,9 @@ spec:
         const fixes: FixPlan[] = [{ title, preferred: true, changes: [{ op: 'remove', path: [...path, key] }] }]
         report('written', atEntry([...path, key]), { key, value }, { fixes })
       }
-      const [added] = object.build?.selectorLabels ?? []
+      const { added: [added] = [], folder = '' } = object.addedLabels?.find(({ to }) => to === 'selectors') ?? {}
       if (!added) continue
-      const [key, value, folder] = added
+      const [key, value] = added
       const place = folder.split('/').slice(-2).join('/') || 'this kustomization'
       report('added', atKey(path), { key, value, folder: place }, { fixes: [withExpressions(peer)] })
     }

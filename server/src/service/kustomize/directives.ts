@@ -1,0 +1,34 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import { keyName } from '../../yaml/key.ts'
+import type { Entry, MappingNode, Node } from '../../yaml/tree.ts'
+
+/** "$patch", "$retainKeys" and others, which say how to merge a patch. */
+const isDirective = ({ key }: Entry): boolean => keyName(key).startsWith('$')
+
+export const hasDirective = ({ document, root }: KubernetesObject): boolean =>
+  document.text.slice(root.start, root.end).includes('$patch') && holdsDirective(root)
+
+const holdsDirective = (node: Node): boolean =>
+  node.type === 'mapping'
+    ? node.entries.some(entry => isDirective(entry) || holdsDirective(entry.value))
+    : node.type === 'sequence' && node.items.some(({ value }) => holdsDirective(value))
+
+/** Only mappings are merged. kustomize replaces the lists of policies, roles and bindings, so their items are whole. */
+export function asPart(root: MappingNode): MappingNode {
+  const entries = root.entries.filter(entry => !isDirective(entry))
+  return {
+    ...root,
+    open: true,
+    entries: entries.map(entry => ({ ...entry, value: withoutDirectives(entry.value) })),
+  }
+}
+
+function withoutDirectives(node: Node): Node {
+  if (node.type === 'mapping') return asPart(node)
+  if (node.type !== 'sequence') return node
+  const isPart = (value: Node): value is MappingNode => value.type === 'mapping' && holdsDirective(value)
+  return {
+    ...node,
+    items: node.items.map(item => (isPart(item.value) ? { ...item, value: asPart(item.value) } : item)),
+  }
+}

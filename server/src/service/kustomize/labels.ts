@@ -1,0 +1,36 @@
+import { changedAt, withTexts } from '../../objects/changed-tree.ts'
+import type { AddedLabels } from '../../objects/object.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
+
+/** Where kustomize adds labels: kustomize 5.7, builtinpluginconsts/commonlabels.go. */
+const LABELS = [
+  { of: 'objects', at: 'metadata.labels' },
+  { of: 'templates', at: 'spec.template.metadata.labels' },
+  { of: 'templates', at: 'spec.jobTemplate.spec.template.metadata.labels' },
+  { of: 'selectors', at: 'spec.selector', kind: 'Service' },
+  // Selectors without matchLabels stay as they are.
+  { of: 'selectors', at: 'spec.podSelector.matchLabels', isOld: true },
+  { of: 'selectors', at: 'spec.ingress.from.podSelector.matchLabels', isOld: true },
+  { of: 'selectors', at: 'spec.egress.to.podSelector.matchLabels', isOld: true },
+] as const
+
+/** Labels for selectors are also added to pod templates, and these to objects. */
+const LEVELS = ['objects', 'templates', 'selectors']
+
+export function withLabels(root: MappingNode, kind: string | undefined, labels: readonly AddedLabels[]): MappingNode {
+  let changed = root
+  for (const place of LABELS) {
+    const own = labels.filter(({ to }) => LEVELS.indexOf(place.of) <= LEVELS.indexOf(to))
+    if (own.length === 0 || ('kind' in place && place.kind !== kind)) continue
+    if (place.of === 'templates')
+      changed = changedAt(changed, place.at.split('.').slice(0, -1), metadata =>
+        metadata?.type === 'mapping' ? metadata : withTexts(undefined, []),
+      )
+    changed = changedAt(changed, place.at.split('.'), old => {
+      if (old === undefined && 'isOld' in place) return undefined
+      const added = own.flatMap(one => one.added)
+      return old === undefined || old.type === 'mapping' ? withTexts(old, added) : old
+    })
+  }
+  return changed
+}

@@ -1,0 +1,66 @@
+import { textOfField } from '../../objects/changed-tree.ts'
+import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
+import type { Path } from '../../yaml/path.ts'
+import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
+
+/** The lists that answers depend on and that are merged item by item, with their patchMergeKey. All others are replaced. */
+const MERGE_KEYS: readonly (readonly [list: RegExp, key: string])[] = [
+  [/\b(?:containers|initContainers|volumes)$/, 'name'],
+  [/\bvolumeMounts$/, 'mountPath'],
+  [/ontainers\.\d+\.ports$/, 'containerPort'],
+  [/^spec\.ports$/, 'port'],
+]
+
+export const directiveOf = (node: Node | undefined): string =>
+  node?.type === 'mapping' ? textOfField(node, '$patch') : ''
+
+/** A strategic merge patch: kustomize 5.7, kyaml/yaml/merge2. `written`: the paths of the values that come from the patch. */
+export function mergePatch(root: MappingNode, patch: MappingNode): { root: MappingNode; written: Path[] } {
+  const written: Path[] = []
+
+  function mergeMappings(old: Node | undefined, patch: MappingNode, path: Path): MappingNode {
+    const isMerged = old?.type === 'mapping' && (path.length === 0 || directiveOf(patch) !== 'replace')
+    if (!isMerged) written.push(path)
+    const entries = new Map(isMerged ? fieldsOf(old).all.map(({ key, entry }) => [key, entry]) : [])
+    for (const { key, entry } of fieldsOf(patch).all) {
+      const value = deref(entry.value)
+      if (!value || key.startsWith('$') || IDENTITY.includes([...path, key].join('.'))) continue
+      if (directiveOf(value) === 'delete' || (value.type === 'scalar' && value.value === null)) entries.delete(key)
+      else entries.set(key, { ...entry, value: merge(deref(entries.get(key)?.value), value, [...path, key]) })
+    }
+    return { ...(isMerged ? old : patch), entries: [...entries.values()] }
+  }
+
+  function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path): SequenceNode {
+    const added = patch.items.filter(({ value }) => directiveOf(value) !== 'replace')
+    const key = MERGE_KEYS.find(([list]) => list.test(path.join('.')))?.[1]
+    if (key === undefined || old?.type !== 'sequence' || added.length < patch.items.length) {
+      written.push(path)
+      return { ...patch, items: added }
+    }
+    const keyOf = (node: Node | undefined) =>
+      node?.type === 'mapping' && fieldOf(node, key)
+        ? `${textOfField(node, key)} ${textOfField(node, 'protocol') || 'TCP'}`
+        : node
+    const items = new Map(old.items.map(item => [keyOf(deref(item.value)), item]))
+    for (const [i, item] of added.entries()) {
+      const value = deref(item.value)
+      const name = keyOf(value)
+      if (directiveOf(value) === 'delete') items.delete(name)
+      else if (value) items.set(name, { ...item, value: merge(deref(items.get(name)?.value), value, [...path, i]) })
+    }
+    return { ...old, items: [...items.values()] }
+  }
+
+  function merge(old: Node | undefined, patch: Node, path: Path): Node {
+    if (patch.type === 'mapping') return mergeMappings(old, patch, path)
+    if (patch.type === 'sequence') return mergeLists(old, patch, path)
+    written.push(path)
+    return patch
+  }
+
+  return { root: mergeMappings(root, patch, []), written }
+}
+
+/** These fields only say which object a patch is for. */
+const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace']

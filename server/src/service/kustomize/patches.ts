@@ -1,0 +1,104 @@
+import { isNamespaced } from '../../objects/applied-to.ts'
+import { textOfField } from '../../objects/changed-tree.ts'
+import type { KubernetesObject, PatchedValue } from '../../objects/object.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { isDeep } from '../../yaml/deep.ts'
+import { deref } from '../../yaml/fields.ts'
+import type { Path } from '../../yaml/path.ts'
+import { openStream } from '../../yaml/stream.ts'
+import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
+import type { PlacedDocument } from '../placed-documents.ts'
+import { textObject } from '../text-object.ts'
+import { jsonPatch } from './json-patch.ts'
+import { type Kustomization, pathOf } from './kustomization.ts'
+import { directiveOf, mergePatch } from './merge-patch.ts'
+import { type Resource, withRoot, withUnknownChange } from './resource.ts'
+import { isTarget } from './target.ts'
+
+/** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
+export interface Patch {
+  /** undefined if it cannot be read. */
+  root: Node | undefined
+  /** The item, with "target" and "options". */
+  item: StructReader
+  /** Where it is written. */
+  object: KubernetesObject
+  at: Path
+}
+
+export function readPatches(
+  { object }: Kustomization,
+  key: string,
+  documentsAt: (path: string) => readonly PlacedDocument[],
+): Patch[] {
+  return readerOf(object.root, [])
+    .items(key)
+    .flatMap(({ node, path }): Patch[] => {
+      const item = readerOf(node, path)
+      const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
+      if (text === '') return [{ root: node, item, object, at: path }]
+      const found = /[:\n]/.test(text)
+        ? openStream(text).documents.map(({ document }) => ({ document, object, at: path }))
+        : documentsAt(pathOf(object.uri, `../${text}`)).map(({ uri, document }) => ({
+            document: document.document,
+            object: textObject(uri, document),
+            at: [],
+          }))
+      if (found.length === 0) return [{ root: undefined, item, object, at: path }]
+      return found.flatMap(({ document: { root, problems }, ...place }) =>
+        root && root.type !== 'scalar'
+          ? [{ root: problems.length > 0 || isDeep(root) ? undefined : root, item, ...place }]
+          : [],
+      )
+    })
+}
+
+/** The resource after a patch; undefined if the patch deletes it. */
+export function patched(resource: Resource, patch: Patch, folder: string): Resource | undefined {
+  const { root, item } = patch
+  const target = item.struct('target')
+  const isSelected = target ? isTarget(target, resource) : isNamedBy(root, resource)
+  if (isSelected === false) return resource
+  if (isSelected && directiveOf(root) === 'delete') return undefined
+  if (isSelected && root?.type === 'sequence')
+    return withOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
+  const isMerge = isSelected && root?.type === 'mapping' && !item.given('options') && directiveOf(root) === ''
+  if (!isMerge) return withUnknownChange(resource, folder)
+  const merged = mergePatch(resource.object.root, root)
+  const values = merged.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
+  return withValues(resource, merged.root, values)
+}
+
+/** Without a target, a patch is for the object that has or had its kind and name. */
+function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolean {
+  if (patch?.type !== 'mapping' || textOfField(patch, 'kind') !== object.kind) return false
+  const metadata = readerOf(patch, []).struct('metadata')
+  const [name, namespace] = [metadata?.text('name'), metadata?.text('namespace') || 'default']
+  return (
+    names.some(one => one.name === name) &&
+    (!isNamespaced(object) || names.some(one => (one.namespace || 'default') === namespace))
+  )
+}
+
+function withOperations(resource: Resource, { items }: SequenceNode, { object, at }: Patch): Resource | undefined {
+  let { root } = resource.object
+  const values: PatchedValue[] = []
+  for (const [i, item] of items.entries()) {
+    const operation = deref(item.value)
+    if (operation?.type !== 'mapping' || textOfField(operation, 'path') === '/kind') return undefined
+    if (textOfField(operation, 'op') === 'test' || !canMatter(resource, textOfField(operation, 'path'))) continue
+    const result = jsonPatch(root, operation)
+    if (!result) return undefined
+    root = result.root
+    values.push({ path: result.written, object, at: [...at, i, 'value'] })
+  }
+  return withValues(resource, root, values)
+}
+
+const withValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>
+  withRoot(resource, root, [...(resource.object.patches ?? []), ...values])
+
+/** Whether an answer can depend on a field, whose path has slashes or dots. Most changes are about the others. */
+export const canMatter = ({ object: { kind } }: Resource, path: string): boolean =>
+  !/ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas/.test(path.slice(0, 200)) &&
+  (kind?.endsWith('Role') === true || !/metadata[./]annotations/.test(path))

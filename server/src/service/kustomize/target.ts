@@ -1,0 +1,51 @@
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import type { Resource } from './resource.ts'
+
+/** Whether the target of a patch selects a resource; undefined if only kustomize knows. kustomize 5.7, api/resmap: Select. */
+export function isTarget(target: StructReader, { object, names }: Resource): boolean | undefined {
+  if (matches(target.text('kind'), [object.kind ?? '']) === false) return false
+  const [version = '', group = ''] = (object.apiVersion ?? '').split('/').reverse()
+  const firstAndLast = [...names.slice(0, 1), ...names.slice(-1)]
+  const metadata = readerOf(object.root, []).struct('metadata')
+  const answers = [
+    matches(target.text('kind'), [object.kind ?? '']),
+    matches(target.text('group'), [group]),
+    matches(target.text('version'), [version]),
+    matches(
+      target.text('name'),
+      firstAndLast.map(one => one.name),
+    ),
+    matches(
+      target.text('namespace'),
+      firstAndLast.map(one => one.namespace || 'default'),
+    ),
+    hasPairs(target.text('labelSelector'), metadata?.textMap('labels')),
+    hasPairs(target.text('annotationSelector'), metadata?.textMap('annotations')),
+  ]
+  return answers.includes(false) ? false : answers.includes(undefined) ? undefined : true
+}
+
+/** A pattern is a regular expression. Those that people usually write are understood: "(web|db)", "web-.*". */
+function matches(pattern: string, texts: readonly string[]): boolean | undefined {
+  if (pattern === '') return true
+  const choices = pattern
+    .replace(/^\((.*)\)$/, '$1')
+    .split('|')
+    .map(choice => choice.split('.*'))
+  if (choices.some(parts => parts.length > 2 || /[^\w.:-]/.test(parts.join('')))) return undefined
+  return choices.some(([start = '', end]) =>
+    texts.some(text =>
+      end === undefined ? text === start : text.startsWith(start) && text.slice(start.length).endsWith(end),
+    ),
+  )
+}
+
+/** Selectors such as "app=web,tier". */
+function hasPairs(selector: string, pairs: ReadonlyMap<string, string> | undefined): boolean | undefined {
+  if (selector === '') return true
+  if (/[^\w.,=/-]/.test(selector)) return undefined
+  return selector.split(',').every(term => {
+    const [key = '', value] = term.split(/==?/)
+    return value === undefined ? pairs?.has(key) === true : pairs?.get(key) === value
+  })
+}

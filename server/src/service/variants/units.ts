@@ -1,0 +1,106 @@
+import { isNamespaced } from '../../objects/applied-to.ts'
+import { groupBy } from '../../objects/group-by.ts'
+import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { POD_PLACES } from '../../workloads/pod-places.ts'
+import { type Build, openBuilder } from '../kustomize/build.ts'
+import { pathOf, withFolders } from '../kustomize/kustomization.ts'
+import type { Project } from '../kustomize/project.ts'
+import { nameOf } from '../kustomize/resource.ts'
+
+/** What is applied as a whole: an overlay, a folder of plain files, or one of its files if they repeat objects. */
+export interface Unit extends Build {
+  path: string
+}
+
+export function readUnits(project: Project): Unit[] {
+  const build = openBuilder(project)
+  const overlays = project.overlays.map(by => {
+    const { resources, missing } = build(by)
+    const path = by.folder
+    return { path, missing, resources: by.isComponent ? resources.map(one => ({ optional: path, ...one })) : resources }
+  })
+  const folders = [...groupBy(project.plainFiles, path => pathOf(path, '..'))].flatMap(([path, paths]) => {
+    const files = paths.map(path => ({ path, resources: project.resourcesAt(path) }))
+    return combineUnits(files, 1).isComplete ? [{ path, resources: files.flatMap(file => file.resources) }] : files
+  })
+  return [...overlays, ...folders]
+}
+
+/** The kinds that answers about connections and about requests depend on. */
+export const NETWORK_KINDS = ['NetworkPolicy', 'Namespace', 'Service', ...Object.keys(POD_PLACES)]
+export const RBAC_KINDS = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding']
+const KINDS = new Set([...NETWORK_KINDS, ...RBAC_KINDS, 'ServiceAccount'])
+
+/** The same for objects that a cluster cannot have at once. A template can choose between objects with the same name. */
+export function identityOf(object: KubernetesObject): string | undefined {
+  const { kind = '', apiVersion } = object
+  if (!KINDS.has(kind) || canDiffer(object)) return undefined
+  const { namespace, name } = nameOf(object)
+  return name === '' ? undefined : `${apiVersion} ${kind} ${isNamespaced(object) ? namespace : ''}/${name}`
+}
+
+/** Units that claim a key with different values are alternatives. Many units can declare a Namespace in the same way. */
+function claimsOf({ path, resources }: Unit): Map<string, string> {
+  const claims = new Map<string, string>()
+  for (const { object, optional, names } of resources) {
+    const identity = optional === undefined ? object.shared(identityOf) : undefined
+    if (identity === undefined) continue
+    claims.set(identity, object.kind === 'Namespace' ? labelsOf(object) : path)
+    if (!isNamespaced(object)) continue
+    const { namespace, name } = nameOf(object)
+    // An object without a namespace can be applied to that of any other.
+    claims.set(`${object.kind} ${name}`, namespace === '' ? path : ANY)
+    // Overlays that only rename the objects of a file select each other's pods.
+    claims.set(`${object.uri} ${namespace}/${names[0]?.name}`, path)
+  }
+  return claims
+}
+
+/** No path has this character. */
+const ANY = '\0'
+
+const labelsOf = ({ root }: KubernetesObject): string =>
+  [...(readerOf(root, []).struct('metadata')?.textMap('labels') ?? [])].sort().join()
+
+/**
+ * Sets of units that can be in one cluster, so that each unit is in at least one. Each is as large as possible. There are
+ * at most `most`, and then `isComplete` says whether they are enough.
+ */
+export function combineUnits(units: readonly Unit[], most: number): { sets: Unit[][]; isComplete: boolean } {
+  const all = withFolderClaims(units.map(unit => ({ unit, claims: claimsOf(unit) })))
+  const left = new Set(all)
+  const sets: Unit[][] = []
+  while (left.size > 0 && sets.length < most) {
+    const claimed = new Map<string, string>()
+    const set: Unit[] = []
+    for (const one of new Set([...left, ...all])) {
+      if ([...one.claims].some(([key, value]) => (claimed.get(key) ?? value) !== value)) continue
+      for (const [key, value] of one.claims) claimed.set(key, value)
+      set.push(one.unit)
+      left.delete(one)
+    }
+    sets.push(set)
+  }
+  return { sets, isComplete: left.size === 0 }
+}
+
+/** If clusters/dev/apps and clusters/prod/apps are alternatives, so is everything in clusters/dev and clusters/prod. */
+function withFolderClaims<T extends { unit: Unit; claims: Map<string, string> }>(all: readonly T[]): readonly T[] {
+  const first = new Map<string, T>()
+  const alternatives = new Set<string>()
+  for (const one of all) {
+    for (const [key, value] of one.claims) {
+      const other = first.get(key) ?? one
+      first.set(key, other)
+      if (other.claims.get(key) === value) continue
+      const [a, b] = [one.unit.path.split('/'), other.unit.path.split('/')]
+      const end = a.findIndex((step, i) => step !== b[i]) + 1
+      if (end === a.length || a.slice(end).join() !== b.slice(end).join()) continue
+      alternatives.add(a.slice(0, end).join('/')).add(b.slice(0, end).join('/'))
+    }
+  }
+  for (const { unit, claims } of all)
+    for (const folder of withFolders(unit.path)) if (alternatives.has(folder)) claims.set(pathOf(folder, '..'), folder)
+  return all
+}

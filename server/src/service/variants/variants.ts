@@ -1,0 +1,115 @@
+import type { CheckOptions } from '../../api/problem.ts'
+import { detectKind } from '../../kinds/detect-kind.ts'
+import { kinds } from '../../kinds/index.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { clusterOf, clusterPart } from '../../workloads/cluster.ts'
+import { memoize, memoizeByObject, once } from '../../yaml/memoize.ts'
+import { readProject } from '../kustomize/project.ts'
+import type { Resource } from '../kustomize/resource.ts'
+import type { PlacedDocument } from '../placed-documents.ts'
+import type { Contents } from '../target-namespaces.ts'
+import { type Subject, subjectFinder } from './subjects.ts'
+import { combineUnits, identityOf, readUnits, type Unit } from './units.ts'
+
+/** One cluster that the files can describe. */
+export interface Variant {
+  /** Each object, with the overlay, folder or file that has to be applied to get it. */
+  sources: ReadonlyMap<KubernetesObject, string>
+  contents(): Contents
+}
+
+export interface Variants {
+  /** Those to compare for a question. Each contains the subjects, if any file does. */
+  about(subjects: readonly Subject[]): Variant[]
+  /** The files without the changes of kustomize. */
+  asWritten: Variant
+  /** Everything at once. */
+  together(): Variant
+  /** A source of objects that may concern the subjects, and that is not known. */
+  missing(subjects: readonly Subject[]): string | undefined
+}
+
+/** The number of objects in all variants together that can be compared in a few seconds. */
+const MOST_OBJECTS = 300_000
+
+/** undefined if the files can only be applied in one way, as they are. */
+const readChoices = memoizeByObject((documents: readonly PlacedDocument[]) => {
+  const project = readProject(documents)
+  if (project.overlays.length === 0 && project.plainFiles.length < 2) return undefined
+  const units = readUnits(project)
+  const size = units.reduce((sum, { resources }) => sum + resources.length, 1)
+  const { sets, isComplete } = combineUnits(units, Math.max(2, MOST_OBJECTS / size))
+  if (project.overlays.length === 0 && sets.length < 2) return undefined
+  return { units, sets, isComplete, homesOf: subjectFinder(units) }
+})
+
+export function openVariants(given: Contents, options: Pick<CheckOptions, 'bucketPermission'>): Variants {
+  const choices = given.documents && readChoices(given.documents)
+  const asWritten: Variant = { sources: new Map(), contents: () => given }
+  if (!choices) return { asWritten, about: () => [asWritten], together: () => asWritten, missing: () => undefined }
+  const { units, sets, isComplete, homesOf } = choices
+  const read = contentsReader(given, options)
+  const toVariant = (sources: Variant['sources']): Variant => ({
+    sources,
+    contents: once(() => read([...sources.keys()])),
+  })
+  const known = new Map<string, Variant[]>()
+  return {
+    asWritten,
+    about: subjects =>
+      sets.flatMap((set, number) => {
+        // A question about a pod of overlays/prod is not about clusters without that overlay.
+        const homes = subjects
+          .map(homesOf)
+          .flatMap(all => all.find(({ unit }) => set.includes(unit)) ?? all.slice(0, 1))
+        const added = homes.map(({ unit }) => unit).filter(unit => !set.includes(unit))
+        const needed = homes.flatMap(({ optional }) => optional ?? [])
+        const key = JSON.stringify([number, added.map(({ path }) => path), needed])
+        if (!known.has(key)) {
+          const least = sourcesIn([...added, ...set], optional => needed.includes(optional))
+          const most = sourcesIn([...added, ...set], () => true)
+          known.set(key, (most.size > least.size ? [least, most] : [least]).map(toVariant))
+        }
+        return known.get(key) ?? []
+      }),
+    together: once(() => toVariant(sourcesIn(units, () => true))),
+    missing(subjects) {
+      const homes = subjects.map(homesOf)
+      const isKnown = homes.length > 0 && homes.every(all => all.length > 0)
+      const concerned = isKnown ? homes.flat().map(({ unit }) => unit) : units
+      return isComplete ? concerned.find(unit => unit.missing !== undefined)?.missing : 'further overlays'
+    },
+  }
+}
+
+/** If several files have an object, the first counts, and optional ones come last. */
+function sourcesIn(units: readonly Unit[], isWanted: (optional: string) => boolean): Variant['sources'] {
+  const sources = new Map<KubernetesObject, string>()
+  const owners = new Map<string | undefined, string>()
+  const add = ({ object, optional }: Resource, unit: Unit) => {
+    const [identity, source] = [object.shared(identityOf), optional ?? unit.path]
+    if (identity !== undefined && (owners.get(identity) ?? source) !== source) return
+    owners.set(identity, source)
+    sources.set(object, source)
+  }
+  for (const unit of units) for (const one of unit.resources) if (one.optional === undefined) add(one, unit)
+  for (const unit of units)
+    for (const one of unit.resources) if (one.optional !== undefined && isWanted(one.optional)) add(one, unit)
+  return sources
+}
+
+const partOf = (object: KubernetesObject) => clusterPart([object])
+
+/** Only the kinds of the given objects answer. Those that are evaluated alone, or are in strings, stay as they are. */
+function contentsReader({ objects }: Contents, options: Pick<CheckOptions, 'bucketPermission'>) {
+  const kept = objects.filter(({ kind, object }) => !kind.neighbours || object.outerPath.length > 0)
+  const asked = new Set(objects.map(({ kind }) => kind))
+  const recognize = memoize((object: KubernetesObject) => {
+    const kind = detectKind(object, kinds, options)
+    return kind?.neighbours && asked.has(kind) ? { object, kind } : undefined
+  })
+  return (built: readonly KubernetesObject[]): Contents => ({
+    objects: [...built.map(recognize).filter(one => one !== undefined), ...kept],
+    cluster: clusterOf(built.map(object => object.shared(partOf))),
+  })
+}
