@@ -179,7 +179,7 @@ spec: { template: { metadata: { labels: { app: other } } } }`,
     'prod/kustomization.yaml': inline(POLICY.replace('ingress: []', 'podSelector: { matchLabels: null }')),
   },
   'labels for a pod template without metadata': {
-    'prod/kustomization.yaml': `commonLabels: { app: manager }\n${inline('- { op: remove, path: /spec/template/metadata }', 'kind: Deployment')}`,
+    'prod/kustomization.yaml': `labels: [{ pairs: { app: manager }, includeTemplates: true }]\n${inline('- { op: remove, path: /spec/template/metadata }', 'kind: Deployment')}`,
   },
   'a removed item': {
     'prod/kustomization.yaml': inline('- { op: remove, path: /rules/1 }', 'kind: Role, name: "lead.*"'),

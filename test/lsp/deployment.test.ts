@@ -87,7 +87,7 @@ test('After a choice, answers are about the rendered objects, and lead to the fi
   assert.match(text, /environment: production/)
   await client.connection.sendRequest('whichrule/deploy', { choice: null })
   assert.deepEqual(await client.connection.sendRequest('whichrule/renderedText', {}), { text: '' })
-  assert.equal((await verdictOf(client, request))?.verdict, denied.verdict)
+  assert.equal((await verdictOf(client, request))?.uri, OPEN)
 })
 
 test('If a deployment cannot be rendered, the message is that of the program, and answers stay', async () => {
