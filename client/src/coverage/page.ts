@@ -29,16 +29,16 @@ export function coveragePage(title: string, found: CoverageResult, nonce: string
   const { groups, changes, note } = found
   const notes = note === undefined ? [] : [`<p>${escapeHtml(note)}</p>`]
   const tables = groups.map(group => {
-    const rows = group.rows.map(({ title, logged, isLogged, rule, request }) => ({
+    const rows = group.rows.map(({ title, logged, isLogged, rule, request, requests }) => ({
       look: isLogged ? 'all' : 'none',
       cells: [
         escapeHtml(title),
         escapeHtml(logged),
         partHtml(rule).replace('rule ', 'rule&nbsp;'),
-        escapeHtml(request),
+        `<details><summary>${escapeHtml(request || 'Show')}</summary>${notesHtml(requests.map(escapeHtml))}</details>`,
       ],
     }))
-    return `<h2>${escapeHtml(group.title)}</h2>\n${tableHtml(['Operation', 'Logged', 'Rule', 'For example'], rows)}`
+    return `<h2>${escapeHtml(group.title)}</h2>\n${tableHtml(['Operation', 'Logged', 'Rule', 'Requests'], rows)}`
   })
   const compared = changes
     ? [

@@ -5,6 +5,8 @@ import type { ApiRequest } from './request.ts'
 export interface Coverage {
   /** One entry for each request of each operation. */
   operations: RecordedRequest[]
+  /** Requests of the same operations by other users or in another namespace, if they get a level that none above gets. */
+  exceptions: RecordedRequest[]
   /** The requests that the policy records in another way than the baseline, one example for each difference. */
   changes?: RecordingChange[]
   /**
@@ -27,6 +29,8 @@ export interface RecordedRequest extends Recording {
   group: string
   /** "get secrets db -n shop --as alice" */
   request: string
+  /** What its events contain. */
+  contains: 'nothing' | 'metadata' | 'the request body' | 'the response body' | 'both bodies'
 }
 
 export interface Recording {

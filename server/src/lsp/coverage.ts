@@ -1,9 +1,8 @@
-import { groupBy } from '../objects/group-by.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { coverageOf, policyIn } from '../service/coverage.ts'
 import {
   changesInWords,
-  coverageRows,
+  coverageGroups,
   decidingRuleInWords,
   levelInWords,
   templateInWords,
@@ -30,10 +29,11 @@ export function coverageRequest(open: OpenText): CoverageResult | null {
   const changes = changesInWords(recorded)
   const note = templateInWords(recorded)
   return {
-    groups: [...groupBy(recorded.operations, ({ group }) => group)].map(([title, operations]) => ({
+    groups: coverageGroups(recorded).map(([title, rows]) => ({
       title,
-      rows: coverageRows(operations).map(row => ({
+      rows: rows.map(row => ({
         ...{ title: row.title, request: row.request, logged: levelInWords(row), isLogged: row.level !== 'None' },
+        requests: row.requests,
         rule: {
           text: decidingRuleInWords(row),
           ...(row.rule >= 0 && {

@@ -116,6 +116,8 @@ export interface CoverageRow {
   isLogged: boolean
   rule: ReachPart
   request: string
+  /** All requests of the row, each with what its events contain. */
+  requests: string[]
 }
 
 export const CoverageRequest = new RequestType<{ textDocument: { uri: string } }, CoverageResult | null, void>(

@@ -7,15 +7,26 @@ export interface CoverageTableRow extends Recording {
   title: string
   /** An example, if the requests of the operation are not all recorded in the same way. */
   request: string
+  /** All requests of the row, each with what its events contain. */
+  requests: string[]
 }
 
+/** The rows of the table, by their heading. */
+export const coverageGroups = ({ operations, exceptions }: Coverage): [string, CoverageTableRow[]][] =>
+  Array.from(
+    groupBy([...operations, ...exceptions], ({ group }) => group),
+    ([group, own]) => [group, coverageRows(own)],
+  )
+
 /** One row for each operation, or for each way in which its requests are recorded. */
-export const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] =>
+const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] =>
   [...groupBy(requests, ({ title }) => title)].flatMap(([title, own]) => {
     const ways = [...groupBy(own, ({ level, rule }) => `${level} ${rule}`).values()]
-    return ways.flatMap(([first], i) => {
+    return ways.flatMap((same, i) => {
+      const [first] = same
+      const requests = same.map(({ request, contains }) => `${request}: logs ${contains}`)
       const request = ways.length > 1 ? (first?.request ?? '') : ''
-      return first ? [{ title: i === 0 ? title : '', request, level: first.level, rule: first.rule }] : []
+      return first ? [{ title: i === 0 ? title : '', request, requests, level: first.level, rule: first.rule }] : []
     })
   })
 

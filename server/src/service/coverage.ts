@@ -1,9 +1,14 @@
-import type { Coverage, Recording } from '../api/coverage.ts'
+import type { Coverage, RecordedRequest, Recording } from '../api/coverage.ts'
 import type { AuditOutcome } from '../api/explanation.ts'
 import type { ApiRequest } from '../api/request.ts'
 import type { SourceText } from '../api/text.ts'
 import { outcomeChanges } from '../kinds/audit-policy/compare/changes.ts'
-import { recordedOperations } from '../kinds/audit-policy/coverage/recorded.ts'
+import {
+  type Operation,
+  operations,
+  type TypicalRequest,
+  variationsOf,
+} from '../kinds/audit-policy/coverage/operations.ts'
 import { load } from '../kinds/audit-policy/loading/load.ts'
 import { validateFile } from '../kinds/audit-policy/loading/validate-file.ts'
 import { isUncertain } from '../kinds/audit-policy/match/answer.ts'
@@ -48,18 +53,21 @@ export function coverageOf(
   const version = versionsOf(kubernetesVersion, object).to
   const policy = acceptedPolicy(object, version)
   if (!policy) return undefined
-  const typical = recordedOperations(policy, version).map(({ operation: { id, title, group }, request, outcome }) => ({
-    ...{ id, title, group, request: request.text },
-    ...recordingOf(outcome),
-  }))
   const evaluate = compile(policy, version)
-  const further = requestsOf(own).map(({ title, text, request }) => ({
-    ...{ id: title, title, group: OWN, request: text },
-    ...recordingOf(evaluate(request)),
-  }))
-  const operations = [...typical, ...further]
+  const record = (
+    { id, title, group }: Pick<Operation, 'id' | 'title' | 'group'>,
+    { text, request }: Pick<TypicalRequest, 'text' | 'request'>,
+  ): RecordedRequest => {
+    const outcome = evaluate(request)
+    return { id, title, group, request: text, ...recordingOf(outcome), contains: contentOf(outcome) }
+  }
+  const typical = operations().flatMap(operation => operation.requests.map(request => record(operation, request)))
+  const exceptions = operations()
+    .flatMap(operation => variationsOf(operation).map(request => record(operation, request)))
+    .filter(({ id, level }) => !typical.some(one => one.id === id && one.level === level))
+  const further = requestsOf(own).map(one => record({ id: one.title, title: one.title, group: OWN }, one))
   const template = templateIn(object, version)
-  const found = template ? { operations, template } : { operations }
+  const found = { operations: [...typical, ...further], exceptions, ...(template && { template }) }
   const before = old && acceptedPolicy(old, version)
   if (!before) return found
   const changes = outcomeChanges(before, policy, version)?.map(({ request, before, after }) => ({
@@ -82,6 +90,13 @@ const requestsOf = (own: OwnOperations) =>
 const OWN = 'Your operations'
 
 const recordingOf = ({ level, ruleIndex }: AuditOutcome): Recording => ({ level, rule: ruleIndex })
+
+function contentOf({ events }: AuditOutcome): RecordedRequest['contains'] {
+  const last = events?.at(-1)
+  if (!last) return 'nothing'
+  if (last.requestObject) return last.responseObject ? 'both bodies' : 'the request body'
+  return last.responseObject ? 'the response body' : 'metadata'
+}
 
 export interface AcceptedPolicy {
   policy: AuditPolicy

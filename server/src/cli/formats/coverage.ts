@@ -1,7 +1,6 @@
 import type { Coverage } from '../../api/coverage.ts'
 import { type LogWords, logInWords } from '../../audit-log/words.ts'
-import { groupBy } from '../../objects/group-by.ts'
-import { changesInWords, coverageRows, decidingRuleInWords, levelInWords } from '../../service/coverage-rows.ts'
+import { changesInWords, coverageGroups, decidingRuleInWords, levelInWords } from '../../service/coverage-rows.ts'
 import { type Paint, paintFor } from '../colour.ts'
 import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
@@ -16,8 +15,8 @@ export function formatCoverage(found: Coverage, format: (typeof COVERAGE_FORMATS
 function text(found: Coverage, paint: Paint): string {
   const { operations } = found
   const width = Math.max(...operations.map(({ title }) => title.length))
-  const groups = [...groupBy(operations, ({ group }) => group)].map(([group, requests]) => {
-    const rows = coverageRows(requests).map(row => {
+  const groups = coverageGroups(found).map(([group, own]) => {
+    const rows = own.map(row => {
       const level = levelInWords(row).padEnd(15)
       const shown = row.level === 'None' ? paint.result('no-match', level) : level
       return `  ${row.title.padEnd(width)}  ${shown}  ${decidingRuleInWords(row).padEnd(8)}  ${paint.dim(row.request)}`.trimEnd()
@@ -28,10 +27,9 @@ function text(found: Coverage, paint: Paint): string {
 }
 
 function markdown(found: Coverage): string {
-  const { operations } = found
-  const rows = [...groupBy(operations, ({ group }) => group)].flatMap(([group, requests]) => [
+  const rows = coverageGroups(found).flatMap(([group, own]) => [
     `| **${group}** | | | |`,
-    ...coverageRows(requests).map(row => {
+    ...own.map(row => {
       const request = row.request === '' ? '' : `\`${row.request}\``
       return `| ${row.title.replaceAll('|', '\\|')} | ${levelInWords(row)} | ${decidingRuleInWords(row)} | ${request} |`
     }),

@@ -1,15 +1,18 @@
 import type { AuditOutcome } from '../../../api/explanation.ts'
 import type { ApiRequest } from '../../../api/request.ts'
-import { isKnownGroup, resourceIn, resourcesInGroup } from '../../../kubernetes/resources.ts'
+import { resourceIn, resourcesInGroup, resourcesNamed } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import { type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
-import { urlPrefix } from '../../access-lists/url-patterns.ts'
+import { groupBy } from '../../../objects/group-by.ts'
+import { normalizeRequest, type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
+import { operations } from '../coverage/operations.ts'
+import { LEVELS } from '../levels.ts'
 import { ruleMatches } from '../match/conditions.ts'
 import { outcomeFor, ruleOutcome } from '../match/evaluate.ts'
-import type { AuditPolicy, AuditRule } from '../model.ts'
+import type { AuditPolicy } from '../model.ts'
 import * as part from './boxes.ts'
-import { distinctRequests, type Stage } from './distinct-requests.ts'
+import { distinctRequests } from './distinct-requests.ts'
 import { sendersFor } from './senders.ts'
+import { OBJECT, resourceStages, URL, urlStages } from './stages.ts'
 
 /** A request that two policies record differently. */
 export interface OutcomeChange {
@@ -19,28 +22,60 @@ export interface OutcomeChange {
 }
 
 /**
- * One example for each pair of rules that record requests differently. [] proves that every request is recorded in the same
+ * One example for each pair of rules that record requests differently, lost events first. [] proves that every request is recorded in the same
  * way. undefined if the policies are too different to decide.
  */
 export function outcomeChanges(before: AuditPolicy, after: AuditPolicy, version: Minor): OutcomeChange[] | undefined {
   const policies = [before, after]
   const rules = policies.flatMap(policy => policy.rules)
   const senders = sendersFor(rules)
-  const changes = new Map<string, OutcomeChange>()
+  // The operations that matter are the best examples.
+  let all = operations().flatMap(({ requests }) => requests.map(({ request }) => normalizeRequest(request)))
   for (const kind of ['resource', 'url'] as const) {
     const boxes = policies.map(policy => part.boxesOf(policy.rules, kind))
     const stages = senders && (kind === 'resource' ? resourceStages : urlStages)(rules, version, senders)
     const requests = stages && distinctRequests(boxes, stages, kind === 'resource' ? OBJECT : URL)
     if (!requests) return undefined
-    for (const request of requests) {
-      const [old, now] = [recorded(before, request, version), recorded(after, request, version)]
-      const key = `${old.ruleIndex} ${now.ruleIndex}`
-      if (!changes.has(key) && !isSameRecord(old, now))
-        changes.set(key, { request: toApiRequest(request), before: old, after: now })
+    all = all.concat(requests)
+  }
+  const compare = (request: RequestAttributes) => {
+    const [old, now] = [recorded(before, request, version), recorded(after, request, version)]
+    return {
+      request,
+      before: old,
+      after: now,
+      rules: isSameRecord(old, now) ? '' : `${old.ruleIndex} ${now.ruleIndex}`,
     }
   }
-  return [...changes.values()]
+  const changes = [...groupBy(all.map(compare), ({ rules }) => rules)].flatMap(([rules, same]) => {
+    const first = same.find(({ request }) => resourceIn(request.apiGroup, request.resource)) ?? same[0]
+    if (rules === '' || !first) return []
+    const { request, before, after } = compare(
+      realRequests(first.request).find(one => compare(one).rules === rules) ?? first.request,
+    )
+    return [{ request: toApiRequest(request), before, after }]
+  })
+  return changes.sort((a, b) => lossOf(b) - lossOf(a))
 }
+
+/** Similar requests that clients send: for a resource that exists, with a namespace and a name only where it has them. */
+function realRequests(request: RequestAttributes): RequestAttributes[] {
+  if (!request.resourceRequest) return []
+  const own = resourceIn(request.apiGroup, request.resource)
+  const name = ['list', 'watch'].includes(request.verb) ? '' : request.name
+  return (own ? [own] : [...resourcesNamed(request.resource), ...resourcesInGroup(request.apiGroup)]).map(
+    ({ group, resource, namespaced }) => ({
+      ...request,
+      apiGroup: group,
+      resource,
+      name,
+      namespace: namespaced ? request.namespace : '',
+    }),
+  )
+}
+
+const lossOf = ({ before, after }: OutcomeChange): number =>
+  after.events?.length === 0 ? 2 : Math.sign(LEVELS.indexOf(before.level) - LEVELS.indexOf(after.level))
 
 function recorded(policy: AuditPolicy, request: RequestAttributes, version: Minor): AuditOutcome {
   const rule = policy.rules.find(one => ruleMatches(one, request, version))
@@ -57,101 +92,4 @@ function isSameRecord(a: AuditOutcome, b: AuditOutcome): boolean {
     JSON.stringify(events) === JSON.stringify(others) &&
     (!hasBody || a.omitManagedFields === b.omitManagedFields)
   )
-}
-
-const OBJECT: RequestAttributes = {
-  ...{ user: 'alice', groups: [], verb: '', resourceRequest: true, path: '' },
-  ...{ apiGroup: '', apiVersion: '', resource: '', subresource: '', namespace: '', name: '' },
-}
-const URL: RequestAttributes = { ...OBJECT, resourceRequest: false }
-
-type StageValues = Stage['values']
-
-/** Each text, and one that no rule has. */
-const withOther = (key: keyof typeof OTHER, common: readonly string[], listed: readonly string[]): StageValues =>
-  [...new Set([...common, ...listed, OTHER[key]])].map(value => ({ [key]: value }))
-
-const OTHER = {
-  apiGroup: 'example.com',
-  resource: 'widgets',
-  subresource: 'anything-else',
-  namespace: 'elsewhere',
-  name: 'other',
-}
-
-/** Resources of a group, for examples. */
-const someOf = (group: string): string[] =>
-  resourcesInGroup(group)
-    .map(({ resource }) => resource)
-    .slice(0, 3)
-
-const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection']
-
-/** For an OPTIONS request. */
-const NO_VERB = ''
-
-function resourceStages(rules: readonly AuditRule[], version: Minor, senders: StageValues): Stage[] {
-  const entries = rules.flatMap(rule => rule.resources)
-  const groups = [...new Set(entries.map(({ group }) => group))].filter(group => group !== '*')
-  const patterns = entries.flatMap(({ resources }) => resources)
-  const parts = (at: 0 | 1) => patterns.flatMap(pattern => pattern.split('/')[at] ?? []).filter(text => text !== '*')
-  return [
-    { ...part.SENDER, values: senders, kindOf: ({ user }) => (user === undefined ? 'failed' : '') },
-    { ...part.VERB, values: [...VERBS, NO_VERB].map(verb => ({ verb })), kindOf: ({ verb = '' }) => verb },
-    {
-      ...part.API_GROUP(version),
-      values: withOther('apiGroup', ['', 'apps'], groups),
-      // kube-apiserver does not read the bodies of aggregated API servers.
-      kindOf: ({ apiGroup = '' }) => (apiGroup.endsWith('metrics.k8s.io') ? 'aggregated' : ''),
-    },
-    {
-      ...part.RESOURCE,
-      values: withOther('resource', ['pods', ...['', 'apps', ...groups].flatMap(someOf)], parts(0)),
-      isUsual: ({ apiGroup, resource }) => !isKnownGroup(apiGroup) || resourceIn(apiGroup, resource) !== undefined,
-    },
-    {
-      ...part.SUBRESOURCE,
-      values: withOther('subresource', ['', 'status', 'exec'], parts(1)),
-      kindOf: ({ subresource = '' }) => (STREAMS.has(subresource) ? 'stream' : ''),
-    },
-    {
-      ...part.NAMESPACE,
-      values: withOther(
-        'namespace',
-        ['shop', ''],
-        rules.flatMap(({ namespaces }) => namespaces),
-      ),
-    },
-    {
-      ...part.NAME,
-      values: withOther(
-        'name',
-        ['x', ''],
-        entries.flatMap(({ resourceNames }) => resourceNames),
-      ),
-      isPossible: ({ verb, subresource, name }) => name === '' || subresource !== '' || !NAMELESS.has(verb),
-    },
-  ]
-}
-
-const STREAMS = new Set(['attach', 'exec', 'log', 'portforward', 'proxy'])
-const NAMELESS = new Set(['create', 'deletecollection'])
-
-function urlStages(rules: readonly AuditRule[], _: Minor, senders: StageValues): Stage[] {
-  const urls = rules.flatMap(({ nonResourceURLs }) => nonResourceURLs)
-  const paths = urls.flatMap(url => {
-    const prefix = urlPrefix(url)
-    return prefix === undefined ? [url] : [prefix, `${prefix}${prefix.endsWith('/') ? '' : '/'}x`, `${prefix}x`]
-  })
-  const isUrl = (path: string): boolean => path.startsWith('/')
-  const verbs = [...new Set(['get', 'post', ...rules.flatMap(rule => rule.verbs), 'options'])]
-  return [
-    { ...part.SENDER, values: senders, kindOf: ({ user }) => (user === undefined ? 'failed' : '') },
-    { ...part.VERB, values: verbs.map(verb => ({ verb })), kindOf: ({ verb }) => (verb === 'watch' ? 'watch' : '') },
-    {
-      ...part.URL_PATH,
-      values: [...new Set(['/version', '/debug/pprof/heap', ...paths.filter(isUrl)])].map(path => ({ path })),
-      kindOf: ({ path = '' }) => (path.startsWith('/debug/pprof/') ? 'profile' : ''),
-    },
-  ]
 }

@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
-import { once } from '../../../yaml/memoize.ts'
+import { memoizeByObject, once } from '../../../yaml/memoize.ts'
 import rows from './operations.json' with { type: 'json' }
 
 /** Something that people search for in an audit log, with typical requests. */
@@ -46,6 +46,19 @@ export const operations = once((): readonly Operation[] =>
     ),
   })),
 )
+
+/** The same actions by the other authenticated senders, and in the other namespace. Policies often treat these differently. */
+export const variationsOf = memoizeByObject(({ requests }: Operation): TypicalRequest[] => {
+  const actions = requests.filter(({ sender }) => AUTHENTICATED.includes(sender)).map(({ action }) => action)
+  const moved = actions.map(action =>
+    action.replace(/-n (shop|kube-system)/, (_, name) => (name === 'shop' ? '-n kube-system' : '-n shop')),
+  )
+  return [...new Set([...actions, ...moved])].flatMap(action =>
+    AUTHENTICATED.flatMap(sender => typicalRequest(action, sender)),
+  )
+})
+
+const AUTHENTICATED: readonly SenderType[] = ['person', 'admin', 'workload']
 
 function typicalRequest(action: string, sender: SenderType): TypicalRequest[] {
   const user = action.includes(' /') ? SENDERS[sender].replace('--as', 'as') : SENDERS[sender]
