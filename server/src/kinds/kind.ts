@@ -1,5 +1,6 @@
 import type { Who } from '../api/permissions.ts'
 import type { ApiRequest, Request } from '../api/request.ts'
+import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
@@ -9,6 +10,7 @@ import type { KindId, PlacedExplanation, PlacedStep } from './explanation.ts'
 import type { Finding } from './finding.ts'
 import type { PlacedHolders, PlacedPermissions } from './permissions.ts'
 import type { PlacedReach, ReachScope } from './reach.ts'
+import type { Reference } from './reference.ts'
 import type { Risk } from './risk.ts'
 import { type Rule, type RuleInfo, sharedFor } from './rule.ts'
 import type { Steps } from './steps.ts'
@@ -53,6 +55,10 @@ export interface Kind {
   ): (request: Request) => Steps<PlacedExplanation[]>
   /** Steps that its objects add to an answer of another kind. */
   completes?(objects: readonly KubernetesObject[], answer: PlacedExplanation): PlacedStep[]
+  /** The Kubernetes version of those of its objects that use a file. */
+  versionFor?(uri: string, objects: readonly KubernetesObject[]): Minor | undefined
+  /** Where an object of any kind names or selects others, as far as that concerns this kind. `own`: its objects. */
+  references?(object: KubernetesObject, own: readonly KubernetesObject[]): Reference[]
   /** The connections that its objects allow between workloads. Only for kinds that control connections. */
   reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Steps<PlacedReach>
   /** The permissions of a user. */

@@ -4,12 +4,14 @@ import {
   CodeLensRequest,
   CompletionRequest,
   CompletionResolveRequest,
+  DefinitionRequest,
   DocumentDiagnosticRequest,
   DocumentOnTypeFormattingRequest,
   DocumentSymbolRequest,
   FoldingRangeRequest,
   HoverRequest,
   InlayHintRequest,
+  ReferencesRequest,
 } from 'vscode-languageserver'
 import { auditLogRequest } from './audit-log.ts'
 import { actionUri, codeActions, resolveAction } from './code-actions.ts'
@@ -23,6 +25,7 @@ import { explainRequest, requestExamples } from './explain.ts'
 import { foldingRanges } from './folding.ts'
 import { hover } from './hover.ts'
 import { inlayHints } from './inlay-hints.ts'
+import { definition, references } from './navigation.ts'
 import { holders, permissions } from './permissions.ts'
 import {
   AuditLogRequest,
@@ -48,6 +51,8 @@ export function answerRequests(requests: Requests, session: Session): void {
   answerDeployments(requests, session)
   answer(DocumentDiagnosticRequest.type, pullDiagnostics(session))
   answerText(HoverRequest.type, null, hover)
+  answerText(DefinitionRequest.type, [], definition)
+  answerText(ReferencesRequest.type, [], references)
   answerText(CompletionRequest.type, [], completion)
   answerItem(CompletionResolveRequest.type, completionUri, resolveCompletion)
   answerText(CodeActionRequest.type, [], codeActions)

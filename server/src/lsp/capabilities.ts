@@ -14,6 +14,8 @@ export function capabilitiesFor(client: Client): ServerCapabilities {
       diagnosticProvider: { identifier: 'whichrule', interFileDependencies: true, workspaceDiagnostics: false },
     }),
     hoverProvider: true,
+    definitionProvider: true,
+    referencesProvider: true,
     completionProvider: {
       // Some of them only where a value is expected (completion.ts).
       triggerCharacters: [' ', '\n', '"', "'", '[', ',', '/', ':', '.', '*'],

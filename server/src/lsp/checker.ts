@@ -18,6 +18,7 @@ import type { Baselines } from './baselines.ts'
 import type { Converter } from './convert.ts'
 import { perDocument, type Results } from './per-document.ts'
 import { documentsOfProblems, type Locate } from './place-diagnostic.ts'
+import { optionsFor } from './server-version.ts'
 import { type DiagnosticWriter, moveRange, toDiagnostic } from './to-diagnostic.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -129,7 +130,7 @@ export function lookAt(
 ): LookupContext {
   const { index, isRead } = workspace.around(uri)
   return {
-    options,
+    options: optionsFor(uri, index, options),
     around: isRead ? index.around : undefined,
     findKustomizeUse: index.findKustomizeUse,
     use: index.findKustomizeUse(uri)?.text,

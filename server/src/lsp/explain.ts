@@ -66,7 +66,8 @@ const loneObjects = (uri: string, stream: YamlStream, params: unknown): Recognis
   ).filter(({ kind }) => !kind.neighbours)
 
 /** These are evaluated together, whichever of them is asked. */
-const neighbours = (index: TextIndex, params: unknown): Recognised[] => index.objects().filter(isAsked(params))
+const neighbours = (index: TextIndex, params: unknown): Recognised[] =>
+  index.objects().filter(found => found.kind.completes || isAsked(params)(found))
 
 function documentsAsked({ documents }: YamlStream, params: unknown): readonly StreamDocument[] {
   const { document } = isObject(params) ? params : {}

@@ -85,8 +85,8 @@ async function openText(session: Session, uri: string, token: CancellationToken)
   // The file may have been closed, or opened again, while the client was asked for its settings.
   const document = session.documents.get(uri)
   if (!document || scope.silent) return undefined
-  const { options } = scope
-  const look = lookAt(session, uri, options)
+  const look = lookAt(session, uri, scope.options)
+  const { options } = look
   const features = { ...options, around: look.around }
   return { session, document, uri, stream: document.stream(), scope, options, look, features }
 }

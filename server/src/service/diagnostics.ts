@@ -9,7 +9,7 @@ import type { Minor, VersionRange } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { withSeverity } from '../rules/severity.ts'
 import type { StreamDocument } from '../yaml/document.ts'
-import { memoize } from '../yaml/memoize.ts'
+import { memoize, once } from '../yaml/memoize.ts'
 import { parseFile } from '../yaml/open-file.ts'
 import { atValue } from '../yaml/path.ts'
 import { openStream } from '../yaml/stream.ts'
@@ -26,6 +26,7 @@ import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
 import { rangeFinder } from './ranges.ts'
 import { isForcedAuditPolicy, type ReadSettings, type Recognised, recognised } from './recognised.ts'
 import { checkExpectations } from './request-comments/expectations.ts'
+import { withServerVersion } from './server-version.ts'
 import { suppressed } from './suppressed.ts'
 import { notAMapping, syntaxFindings } from './syntax.ts'
 import { textObject } from './text-object.ts'
@@ -41,9 +42,11 @@ export function check(texts: readonly SourceText[], given: CheckOptions = {}): P
   const settings = { ...options, findKustomizeUse: readKustomizations(documents) }
   const read = memoize(({ uri, document }: PlacedDocument) => recognised(uri, document, settings))
   const findAround = openAround(documents, settings, read)
+  const all = once(() => documents.flatMap(read))
+  const ours = (one: PlacedDocument) => read(one).map(found => withServerVersion(found, all))
   return [
     ...(first ? optionProblems(first.uri, given).flatMap(problem => withSeverity(problem, options.rules)) : []),
-    ...documents.flatMap(one => checkDocument(one.uri, one.document, settings, findOld, findAround, read(one))),
+    ...documents.flatMap(one => checkDocument(one.uri, one.document, settings, findOld, findAround, ours(one))),
   ]
 }
 

@@ -7,6 +7,7 @@ import type { StreamDocument } from '../yaml/document.ts'
 import { withLabels } from './kustomize/labels.ts'
 import { placedDocuments } from './placed-documents.ts'
 import { asDeployed, type ReadSettings, type Recognised, recognised } from './recognised.ts'
+import { withServerVersion } from './server-version.ts'
 import type { Contents } from './target-namespaces.ts'
 
 /**
@@ -26,7 +27,12 @@ export function readContents(uri: string, document: StreamDocument, settings: Re
 export function readAllContents(texts: readonly SourceText[], settings: ReadSettings = {}): Contents {
   const documents = placedDocuments(texts)
   const found = documents.map(({ uri, document }) => readContents(uri, document, settings))
-  return { documents, objects: found.flatMap(({ ours }) => ours), cluster: clusterOf(found.map(({ part }) => part)) }
+  const all = found.flatMap(({ ours }) => ours)
+  return {
+    documents,
+    objects: all.map(one => withServerVersion(one, () => all)),
+    cluster: clusterOf(found.map(({ part }) => part)),
+  }
 }
 
 /** The pods, namespaces and services of a document, as they are deployed. */

@@ -9,6 +9,7 @@ import { appliedTo } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { mayHoldParts } from '../workloads/pod-places.ts'
 import type { StreamDocument } from '../yaml/document.ts'
+import { memoizeByObject } from '../yaml/memoize.ts'
 import { openStream } from '../yaml/stream.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
@@ -67,3 +68,8 @@ export const hasSupportedObjects = ({ uri, text }: SourceText): boolean =>
 /** Only the first document of a file is read as the option requires. */
 export const isForcedAuditPolicy = (document: StreamDocument, { as }: Pick<CheckOptions, 'as'>): boolean =>
   as !== undefined && document.index === 0
+
+/** The objects of each kind. */
+export const objectsByKind = memoizeByObject((all: readonly Recognised[]) =>
+  kinds.map(kind => ({ kind, own: all.filter(found => found.kind === kind).map(({ object }) => object) })),
+)

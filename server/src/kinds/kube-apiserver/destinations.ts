@@ -1,29 +1,32 @@
 import type { KubernetesObject } from '../../objects/object.ts'
+import { legible } from '../../yaml/hole.ts'
 import { atEntry } from '../../yaml/path.ts'
 import type { PlacedExplanation, PlacedStep } from '../explanation.ts'
-import { readFlags } from './read-flags.ts'
+import { isKubeconfig, readKubeconfig } from './kubeconfig.ts'
+import { reviewOf, serversUsing } from './named-files.ts'
 import { fileOf, isSet, mountOf, pathOnNode, type ServerReview } from './review.ts'
-import { serverOf } from './server-of.ts'
 
 /** Where the servers that use an audit policy write the events that it logs. */
 export function destinationsOf(servers: readonly KubernetesObject[], answer: PlacedExplanation): PlacedStep[] {
   if (answer.kind !== 'audit-policy' || answer.outcome.level === 'None') return []
-  return servers.flatMap(object => {
-    const server = serverOf(object)
-    if (!server) return []
-    const review = { server, flags: readFlags(server.arguments) }
-    return usesPolicy(review, object, answer.object) ? stepsOf(review).map(step => ({ ...step, object })) : []
+  const policy = answer.object
+  const around = servers.filter(({ outer }) => outer === policy.outer)
+  return serversUsing(policy.uri, 'audit-policy-file', around.length > 0 ? around : servers).flatMap(object => {
+    const review = object.shared(reviewOf)
+    return review ? stepsOf(review, webhookOf(object, servers)).map(step => ({ ...step, object })) : []
   })
 }
 
-/** By the name of the file: the folder on the node is not the one in the repository. */
-function usesPolicy(review: ServerReview, server: KubernetesObject, policy: KubernetesObject): boolean {
-  const file = fileOf(review, 'audit-policy-file')
-  const isSameObject = server.uri === policy.uri && server.index === policy.index
-  return file !== undefined && (isSameObject || policy.uri.split('/').at(-1) === file.value.split('/').at(-1))
+/** The URL in the server's kubeconfig, without a password or token that it may contain. */
+function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[]): string | undefined {
+  const found = objects
+    .filter(isKubeconfig)
+    .filter(({ uri }) => serversUsing(uri, 'audit-webhook-config-file', objects).includes(server))
+  const url = found.length === 1 && found[0] ? readKubeconfig(found[0]).cluster?.text('server') : undefined
+  return url && legible(url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/, ''))
 }
 
-function stepsOf(review: ServerReview): PlacedStep[] {
+function stepsOf(review: ServerReview, url: string | undefined): PlacedStep[] {
   const { flags, server } = review
   const steps: PlacedStep[] = []
   const add = (name: string, label: string, reason: string, result: PlacedStep['result'] = 'match') => {
@@ -41,7 +44,7 @@ function stepsOf(review: ServerReview): PlacedStep[] {
   if (webhook && webhook.text !== '') {
     const mode = flags.given.get('audit-webhook-mode')?.text ?? 'batch'
     const how = mode === 'batch' ? 'in batches' : 'before the request is answered'
-    add(webhook.name, 'audit webhook', `sent to the server in ${webhook.text}, ${how}`)
+    add(webhook.name, 'audit webhook', `sent to ${url || `the server in ${webhook.text}`}, ${how}`)
   }
   if (steps.length === 0 && !server.partial)
     add('audit-policy-file', 'audit log', 'nothing is written: --audit-log-path is missing', 'no-match')

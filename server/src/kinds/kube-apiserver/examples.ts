@@ -30,3 +30,4 @@ export const POLICY_FLAG = `audit-policy-file: ${POLICY_FOLDER}/policy.yaml`
 export const LOG_FLAG = `audit-log-path: ${LOG_FOLDER}/audit.log`
 export const LOG_MOUNT = LOG_FOLDER
 export const POLICY_MOUNT = POLICY_FOLDER
+export const WEBHOOK_FLAG = `audit-webhook-config-file: ${POLICY_FOLDER}/webhook.yaml`

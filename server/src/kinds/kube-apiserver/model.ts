@@ -8,7 +8,7 @@ export interface ApiServer {
   /** Arguments that kubeadm cannot read, with the type that it expects. */
   misread: readonly { path: Path; wanted: 'list' | 'mapping' | 'string' }[]
   /** The files and folders that a kind node gets from the computer that runs it; undefined for other nodes. */
-  nodeFiles?: readonly string[]
+  nodeFiles?: readonly { containerPath: string; hostPath: string }[]
   /** Some arguments or mounts are unknown: a template or another file adds them. */
   partial: boolean
   /** Where its arguments are, or the server itself if it has none. */
@@ -21,6 +21,8 @@ export interface ApiServer {
 export interface Argument {
   text: string
   path: Path
+  /** The change that replaces what follows "=". */
+  withValue(value: string): Change
 }
 
 /** A part of the node's file system in the container, or another volume. */
@@ -33,6 +35,8 @@ export interface Mount {
   path: Path
   /** kubeadm adds it, so it is not in the file. */
   isOwn?: true
+  /** The changes that make it another mount, with the same name. */
+  replace(mount: NewMount): Change[]
 }
 
 /** "any" can be a file or a folder. A "pod" volume is deleted with the pod. */

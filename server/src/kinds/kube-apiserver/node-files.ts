@@ -9,7 +9,10 @@ export function nodeFilesOf({ outer, outerPath }: KubernetesObject): Pick<ApiSer
   const nodes = cluster.items('nodes').filter(({ index }) => outerPath[0] !== 'nodes' || outerPath[1] === index)
   const mounts = nodes.map(({ node, path }) => {
     const reader = readerOf(node, path)
-    return reader.items('extraMounts').map(mount => readerOf(mount.node, mount.path).text('containerPath'))
+    return reader
+      .items('extraMounts')
+      .map(mount => readerOf(mount.node, mount.path))
+      .map(mount => ({ containerPath: mount.text('containerPath'), hostPath: mount.text('hostPath') }))
   })
   return cluster.text('apiVersion').startsWith('kind.x-k8s.io/') ? { nodeFiles: mounts.flat() } : {}
 }

@@ -29,7 +29,7 @@ export interface Flags {
 }
 
 /** Reads the flags for auditing like github.com/spf13/pflag. Others are not checked. */
-export function readFlags(words: readonly Argument[]): Flags {
+export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Flags {
   const given = new Map<string, GivenFlag>()
   const bad: BadFlag[] = []
   for (let i = 0; i < words.length; i++) {

@@ -5,7 +5,7 @@ import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { appended, inserted, withFreeNames } from './appended.ts'
 import { sourceOfHostPath } from './host-path.ts'
-import type { ApiServer, Argument, Mount, ServerParts } from './model.ts'
+import type { ApiServer, Argument, Mount, NewMount, ServerParts } from './model.ts'
 
 /** The kube-apiserver that kubeadm starts for a ClusterConfiguration. */
 export function readKubeadm(root: MappingNode, path: Path, apiVersion: string | undefined): ApiServer {
@@ -41,6 +41,7 @@ const ownMount = (mountPath: string, path: Path): Mount => ({
   hostPath: mountPath,
   path,
   isOwn: true,
+  replace: () => [],
 })
 
 interface KubeadmArguments extends Pick<ApiServer, 'misread'> {
@@ -59,7 +60,11 @@ function readArguments(server: ReturnType<typeof deref>, path: Path, apiVersion 
   if (all?.type === 'sequence') {
     const words = all.items.map(({ value }, i): Argument => {
       const argument = readerOf(value, [...own, i])
-      return { text: `--${argument.text('name')}=${argument.text('value')}`, path: argument.path }
+      return {
+        text: `--${argument.text('name')}=${argument.text('value')}`,
+        path: argument.path,
+        withValue: setterOf([...argument.path, 'value']),
+      }
     })
     return { words, misread: asList ? [] : [{ path: own, wanted: 'mapping' }], asList }
   }
@@ -68,11 +73,16 @@ function readArguments(server: ReturnType<typeof deref>, path: Path, apiVersion 
   const words = entries.map(({ key, value, path }) => ({
     text: `--${key}=${value?.type === 'scalar' ? value.text : ''}`,
     path,
+    withValue: setterOf(path),
   }))
   if (asList) return { words, misread: [{ path: own, wanted: 'list' }], asList }
   const wrong = entries.filter(({ value }) => value?.type !== 'scalar' || typeof value.value !== 'string')
   return { words, misread: wrong.map(({ path }) => ({ path, wanted: 'string' })), asList }
 }
+
+const setterOf =
+  (path: Path) =>
+  (value: string): Change => ({ op: 'set', path, value })
 
 const readVolume = (volume: StructReader): Mount => ({
   mountPath: volume.text('mountPath'),
@@ -80,15 +90,18 @@ const readVolume = (volume: StructReader): Mount => ({
   source: sourceOfHostPath(volume.text('pathType')),
   hostPath: volume.text('hostPath'),
   path: volume.path,
+  replace: mount => [{ op: 'set', path: volume.path, value: toVolume({ ...mount, name: volume.text('name') }) }],
+})
+
+const toVolume = ({ name, path, type, readOnly }: NewMount) => ({
+  ...{ name, hostPath: path, mountPath: path },
+  ...(readOnly && { readOnly }),
+  pathType: type,
 })
 
 function addToKubeadm(cluster: StructReader, server: StructReader, asList: boolean, parts: ServerParts): Change[] {
   const list = Object.entries(parts.arguments).map(([name, value]) => ({ name, value }))
-  const volumes = withFreeNames(parts.mounts, server, 'extraVolumes').map(({ name, path, type, readOnly }) => ({
-    ...{ name, hostPath: path, mountPath: path },
-    ...(readOnly && { readOnly }),
-    pathType: type,
-  }))
+  const volumes = withFreeNames(parts.mounts, server, 'extraVolumes').map(toVolume)
   if (!cluster.given('apiServer')) {
     const extraArgs = asList ? list : parts.arguments
     return [{ op: 'insert', path: cluster.path, key: 'apiServer', value: { extraArgs, extraVolumes: volumes } }]

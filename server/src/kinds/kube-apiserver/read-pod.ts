@@ -4,7 +4,7 @@ import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { appended, withFreeNames } from './appended.ts'
 import { sourceOfHostPath } from './host-path.ts'
-import type { ApiServer, Argument, Mount, ServerParts } from './model.ts'
+import type { ApiServer, Argument, Mount, NewMount, ServerParts } from './model.ts'
 
 /** The kube-apiserver of a static pod; undefined if the pod runs something else. */
 export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
@@ -34,18 +34,21 @@ const isApiServer = (container: StructReader): boolean =>
   (container.text('name') === 'kube-apiserver' && !container.given('command'))
 
 const wordsOf = (container: StructReader, key: string): Argument[] =>
-  container.texts(key).map((text, i) => ({ text, path: [...container.path, key, i] }))
+  container.texts(key).map((text, i) => {
+    const path = [...container.path, key, i]
+    return { text, path, withValue: value => ({ op: 'set', path, value: `${text.split('=')[0]}=${value}` }) }
+  })
 
-type Volume = Pick<Mount, 'source' | 'hostPath'>
+type Volume = Pick<Mount, 'source' | 'hostPath'> & { path?: Path }
 
 function volumeOf(volume: StructReader): [string, Volume] {
   const host = volume.struct('hostPath')
   const source = host ? sourceOfHostPath(host.text('type')) : volume.given('emptyDir') ? 'pod' : 'any'
-  return [volume.text('name'), { source, hostPath: host?.text('path') }]
+  return [volume.text('name'), { source, hostPath: host?.text('path'), path: volume.path }]
 }
 
 function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>): Mount {
-  const { source, hostPath } = volumes.get(mount.text('name')) ?? { source: 'any', hostPath: undefined }
+  const { source, hostPath, path }: Volume = volumes.get(mount.text('name')) ?? { source: 'any', hostPath: undefined }
   const subPath = mount.text('subPath')
   return {
     mountPath: mount.text('mountPath'),
@@ -53,20 +56,27 @@ function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>): M
     source: subPath !== '' && source === 'folder' ? 'any' : source,
     hostPath: hostPath && subPath ? `${hostPath}/${subPath}` : hostPath,
     path: mount.path,
+    replace(other) {
+      const named = { ...other, name: mount.text('name') }
+      return path
+        ? [
+            { op: 'set', path: mount.path, value: toMount(named) },
+            { op: 'set', path, value: toVolume(named) },
+          ]
+        : []
+    },
   }
 }
+
+const toMount = ({ name, path, readOnly }: NewMount) => ({ name, mountPath: path, ...(readOnly && { readOnly }) })
+const toVolume = ({ name, path, type }: NewMount) => ({ name, hostPath: { path, type } })
 
 function addToPod(spec: StructReader, container: StructReader, list: string, parts: ServerParts): Change[] {
   const words = Object.entries(parts.arguments).map(([name, value]) => `--${name}=${value}`)
   const added = withFreeNames(parts.mounts, spec, 'volumes')
-  const mounts = added.map(({ name, path, readOnly }) => ({
-    ...{ name, mountPath: path },
-    ...(readOnly && { readOnly }),
-  }))
-  const volumes = added.map(({ name, path, type }) => ({ name, hostPath: { path, type } }))
   return [
     ...words.map((value): Change => ({ op: 'append', path: [...container.path, list], value })),
-    ...appended(container, 'volumeMounts', mounts),
-    ...appended(spec, 'volumes', volumes),
+    ...appended(container, 'volumeMounts', added.map(toMount)),
+    ...appended(spec, 'volumes', added.map(toVolume)),
   ]
 }

@@ -1,6 +1,7 @@
 import type { Minor } from '../../kubernetes/version.ts'
 import { hasHole } from '../../yaml/hole.ts'
 import { defaultOf, definitionOf } from './flags.ts'
+import type { Kubeconfig } from './kubeconfig.ts'
 import type { ApiServer, Mount } from './model.ts'
 import type { Flags, GivenFlag } from './read-flags.ts'
 
@@ -8,6 +9,8 @@ import type { Flags, GivenFlag } from './read-flags.ts'
 export interface ServerReview {
   server: ApiServer
   flags: Flags
+  /** If the object is not a server, but the kubeconfig of one: its content, and its folder in the container. */
+  webhook?: Kubeconfig & { usedBy: ServerReview; folder: string }
 }
 
 /** A flag with the path of a file; undefined if it has none, or one that a template fills in. */

@@ -1,5 +1,7 @@
 import type { FixPlan } from '../../yaml/change.ts'
 import type { ApiServer, NewMount } from './model.ts'
+import type { GivenFlag } from './read-flags.ts'
+import { isMountedItself } from './review.ts'
 
 export const POLICY_PATH = '/etc/kubernetes/audit/policy.yaml'
 export const LOG_PATH = '/var/log/kubernetes/audit/audit.log'
@@ -40,3 +42,16 @@ export const setUp = (server: ApiServer): FixPlan => ({
     mounts: [policyMount(POLICY_PATH), logMount(LOG_PATH)],
   }),
 })
+
+/** Mounts a path of the node: instead of the mount that is exactly at `file` or at that path, or else in addition. */
+export function mountFromNode(server: ApiServer, added: NewMount, file = added.path): FixPlan {
+  const old = server.mounts.find(one => isMountedItself(file, one) || isMountedItself(added.path, one))
+  const changes = old ? old.replace(added) : server.add({ arguments: {}, mounts: [added] })
+  return { title: `Mount ${added.path} from the node`, changes }
+}
+
+/** Gives a flag another value. There is no fix if the value is a word of its own. */
+export function setFlag(server: ApiServer, { name, path }: GivenFlag, value: string): FixPlan[] {
+  const change = server.arguments.find(word => word.path === path && word.text.includes('='))?.withValue(value)
+  return change ? [{ title: `Set --${name} to ${value}`, changes: [change] }] : []
+}

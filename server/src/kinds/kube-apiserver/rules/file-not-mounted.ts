@@ -2,7 +2,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, LOG_MOUNT, POLICY_FLAG, serverExample } from '../examples.ts'
 import { fileOf, isMountedItself, isWithin, mountOf, pathOnNode, type ServerReview } from '../review.ts'
-import { policyMount } from '../setup.ts'
+import { mountFromNode, policyMount } from '../setup.ts'
 
 /** Files that kube-apiserver reads when it starts. */
 const FILES = { 'audit-policy-file': 'audit policy', 'audit-webhook-config-file': 'webhook configuration' } as const
@@ -31,21 +31,18 @@ export default defineRule<ServerReview>()({
       if (!flag) continue
       const mount = mountOf(flag.value, review)
       const data = { path: flag.value, file }
+      const added = { ...policyMount(flag.value), ...(name !== 'audit-policy-file' && { name: 'audit-webhook' }) }
+      const fixes = [mountFromNode(server, added)]
       if (!mount) {
-        if (server.partial) continue
-        const added = { ...policyMount(flag.value), ...(name !== 'audit-policy-file' && { name: 'audit-webhook' }) }
-        const fix = {
-          title: `Mount ${flag.value} from the node`,
-          changes: server.add({ arguments: {}, mounts: [added] }),
-        }
-        report('missing', atEntry(flag.path), data, { fixes: [fix] })
+        if (!server.partial) report('missing', atEntry(flag.path), data, { fixes })
       } else if (mount.source === 'folder' && isMountedItself(flag.value, mount)) {
-        report('folder', atEntry(mount.path), data)
+        report('folder', atEntry(mount.path), data, { fixes })
       } else if (mount.source === 'pod') {
-        report('empty', atEntry(mount.path), data)
+        report('empty', atEntry(mount.path), data, { fixes })
       } else {
         const path = pathOnNode(flag.value, mount)
-        const isThere = path === undefined || !server.nodeFiles || server.nodeFiles.some(file => isWithin(path, file))
+        const isThere =
+          path === undefined || !server.nodeFiles || server.nodeFiles.some(file => isWithin(path, file.containerPath))
         if (!isThere) report('node', atEntry(mount.isOwn ? flag.path : mount.path), { path, file })
       }
     }

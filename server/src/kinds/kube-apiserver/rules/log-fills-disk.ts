@@ -3,6 +3,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
 import { fileOf, type ServerReview, settingOf } from '../review.ts'
+import { setFlag } from '../setup.ts'
 
 /** Since this version, maxsize 0 means that a log file is never replaced. */
 const ZERO_IS_UNLIMITED = minorOf('1.36')
@@ -14,7 +15,7 @@ export default defineRule<ServerReview>()({
     finds: 'An audit log whose old files are never deleted, or whose file is never replaced by a new one.',
     why: 'The log grows until the disk of the control plane is full, and then etcd stops as well. Before Kubernetes 1.36, kube-apiserver keeps all old log files unless a flag limits their age or number.',
     ignores: 'Logs that one of the two flags limits.',
-    fixes: 'Keeps ten old files.',
+    fixes: 'Keeps ten old files of 100 MB.',
     version: '1.35',
     bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
     good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-maxbackup: "10"'] }),
@@ -30,11 +31,12 @@ export default defineRule<ServerReview>()({
     if (!log || server.partial || review.flags.bad.length > 0) return
     const isZero = (name: string) => Number(settingOf(review, name, version)) === 0
     const size = review.flags.given.get('audit-log-maxsize')
-    if (size && version >= ZERO_IS_UNLIMITED && isZero(size.name)) report('unlimited', atEntry(size.path))
+    if (size && version >= ZERO_IS_UNLIMITED && isZero(size.name))
+      report('unlimited', atEntry(size.path), {}, { fixes: setFlag(server, size, '100') })
     if (!isZero('audit-log-maxage') || !isZero('audit-log-maxbackup')) return
-    const isGiven = review.flags.given.has('audit-log-maxbackup')
+    const given = review.flags.given.get('audit-log-maxbackup')
     const changes = server.add({ arguments: { 'audit-log-maxbackup': '10' }, mounts: [] })
-    const fixes = isGiven ? [] : [{ title: 'Keep ten old log files', changes }]
+    const fixes = given ? setFlag(server, given, '10') : [{ title: 'Keep ten old log files', changes }]
     report('kept', atEntry(log.path), {}, { fixes })
   },
 })

@@ -2,7 +2,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, POLICY_MOUNT, serverExample } from '../examples.ts'
 import { fileOf, isMountedItself, mountOf, type ServerReview } from '../review.ts'
-import { logMount } from '../setup.ts'
+import { logMount, mountFromNode } from '../setup.ts'
 
 export default defineRule<ServerReview>()({
   id: 'apiserver-flags/log-not-kept',
@@ -26,19 +26,15 @@ export default defineRule<ServerReview>()({
     const log = fileOf(review, 'audit-log-path')
     if (!log) return
     const mount = mountOf(log.value, review)
+    const added = logMount(log.value)
+    const fixes = [mountFromNode(server, added, log.value)]
     if (!mount) {
-      if (server.partial) return
-      const added = logMount(log.value)
-      const fix = {
-        title: `Mount ${added.path} from the node`,
-        changes: server.add({ arguments: {}, mounts: [added] }),
-      }
-      report('lost', atEntry(log.path), { folder: added.path }, { fixes: [fix] })
+      if (!server.partial) report('lost', atEntry(log.path), { folder: added.path }, { fixes })
     } else if (mount.readOnly) {
       const changes = [{ op: 'remove' as const, path: [...mount.path, 'readOnly'] }]
       const fixes = mount.isOwn ? [] : [{ title: 'Remove readOnly', changes }]
       report('read-only', atEntry(mount.isOwn ? log.path : mount.path), {}, { severity: 'error', fixes })
-    } else if (mount.source === 'pod') report('pod', atEntry(mount.path))
-    else if (isMountedItself(log.value, mount)) report('file', atEntry(mount.path))
+    } else if (mount.source === 'pod') report('pod', atEntry(mount.path), {}, { fixes })
+    else if (isMountedItself(log.value, mount)) report('file', atEntry(mount.path), {}, { fixes })
   },
 })

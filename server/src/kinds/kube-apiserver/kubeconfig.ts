@@ -1,0 +1,33 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { fieldOf } from '../../yaml/fields.ts'
+
+/** The parts of a kubeconfig that its current context selects. Each is undefined if nothing has its name. */
+export interface Kubeconfig {
+  root: StructReader
+  context: StructReader | undefined
+  cluster: StructReader | undefined
+  user: StructReader | undefined
+}
+
+export const isKubeconfig = ({ kind, apiVersion, root }: KubernetesObject): boolean =>
+  kind === 'Config' && apiVersion === 'v1' && fieldOf(root, 'clusters') !== undefined
+
+/** k8s.io/client-go/tools/clientcmd, 1.34: a missing name is "", and selects an entry without a name. */
+export function readKubeconfig(object: KubernetesObject): Kubeconfig {
+  const root = readerOf(object.root, object.path)
+  const named = (part: string, name = '') => {
+    const entry = entriesOf(root, part).find(one => one.text('name') === name)
+    return entry && (entry.struct(part) ?? readerOf(undefined, entry.path))
+  }
+  const context = named('context', root.text('current-context'))
+  return {
+    root,
+    context,
+    cluster: named('cluster', context?.text('cluster')),
+    user: named('user', context?.text('user')),
+  }
+}
+
+export const entriesOf = (root: StructReader, part: string): StructReader[] =>
+  root.items(`${part}s`).map(({ node, path }) => readerOf(node, path))

@@ -1,0 +1,59 @@
+import type { Minor } from '../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readFlags } from './read-flags.ts'
+import { fileOf, mountOf, pathOnNode, type ServerReview } from './review.ts'
+import { serverOf } from './server-of.ts'
+
+export type FileFlag = 'audit-policy-file' | 'audit-webhook-config-file'
+
+export function reviewOf(object: KubernetesObject): ServerReview | undefined {
+  const server = serverOf(object)
+  return server && { server, flags: readFlags(server.arguments) }
+}
+
+/**
+ * The servers whose flag names a file, or that are written in it. Only its name counts, because the folder on the node is
+ * not the one in the repository. If a repository has several clusters, the nearest servers are meant.
+ */
+export function serversUsing(uri: string, flag: FileFlag, objects: readonly KubernetesObject[]): KubernetesObject[] {
+  const using = objects.slice(0, MOST_SERVERS).filter(object => {
+    const names = object.shared(namesOfFiles)[flag]
+    return names.length > 0 && (object.uri === uri || names.includes(nameOf(uri)))
+  })
+  const nearest = Math.max(...using.map(object => commonSteps(object.uri, uri)))
+  return using.filter(object => commonSteps(object.uri, uri) === nearest)
+}
+
+/** Each policy is compared with each server. */
+const MOST_SERVERS = 200
+
+/** The version of the servers that use an audit policy, if they agree. */
+export function serverVersionOf(uri: string, objects: readonly KubernetesObject[]): Minor | undefined {
+  const [version, ...others] = new Set(serversUsing(uri, 'audit-policy-file', objects).map(one => one.clusterVersion))
+  return others.length === 0 ? version : undefined
+}
+
+/** A file can have different names in the container, on the node, and on the computer that runs a kind cluster. */
+function namesOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
+  const review = object.shared(reviewOf)
+  const namesOf = (flag: FileFlag): string[] => {
+    const path = review && fileOf(review, flag)?.value
+    if (!review || path === undefined) return []
+    const mount = mountOf(path, review)
+    const onNode = (mount && pathOnNode(path, mount)) ?? path
+    const outside = review.server.nodeFiles?.find(({ containerPath }) => containerPath === onNode)?.hostPath
+    return (outside === undefined ? [path, onNode] : [outside]).map(nameOf)
+  }
+  return {
+    'audit-policy-file': namesOf('audit-policy-file'),
+    'audit-webhook-config-file': namesOf('audit-webhook-config-file'),
+  }
+}
+
+const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
+function commonSteps(a: string, b: string): number {
+  const steps = b.split('/')
+  const differing = a.split('/').findIndex((step, i) => step !== steps[i])
+  return differing < 0 ? steps.length : differing
+}

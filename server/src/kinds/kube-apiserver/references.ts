@@ -1,0 +1,19 @@
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { atEntry } from '../../yaml/path.ts'
+import type { Reference } from '../reference.ts'
+import { isKubeconfig } from './kubeconfig.ts'
+import { type FileFlag, reviewOf, serversUsing } from './named-files.ts'
+
+const FILES: readonly [FileFlag, (target: KubernetesObject) => boolean][] = [
+  ['audit-policy-file', ({ apiVersion = '' }) => apiVersion.startsWith('audit.k8s.io/')],
+  ['audit-webhook-config-file', isKubeconfig],
+]
+
+/** The flags of kube-apiserver that name files. */
+export const fileReferences = (object: KubernetesObject, servers: readonly KubernetesObject[]): Reference[] =>
+  FILES.flatMap(([flag, isContent]) => {
+    const given = object.shared(reviewOf)?.flags.given.get(flag)
+    const leadsTo = (target: KubernetesObject) =>
+      isContent(target) && serversUsing(target.uri, flag, servers).some(one => isSameObject(one, object))
+    return given ? [{ object, at: atEntry(given.path), leadsTo }] : []
+  })

@@ -1,0 +1,82 @@
+import type { StructReader } from '../../../objects/struct-reader.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atEntry, atKey } from '../../../yaml/path.ts'
+import { defineRule } from '../../rule.ts'
+import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../examples.ts'
+import { entriesOf } from '../kubeconfig.ts'
+import { mountOf, type ServerReview } from '../review.ts'
+
+const example = (last: string): string => `${serverExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}---
+# webhook.yaml
+apiVersion: v1
+kind: Config
+clusters:
+  - name: collector
+    cluster:
+      server: https://collector.example.com/events
+contexts:
+  - name: audit
+    context:
+      cluster: collector
+${last}`
+
+/** kube-apiserver 1.34 was started with each of these mistakes. */
+export default defineRule<ServerReview>()({
+  id: 'apiserver-flags/webhook-config',
+  severity: 'error',
+  docs: {
+    finds: 'A kubeconfig for the audit webhook with which kube-apiserver does not start.',
+    why: 'The current context has to lead to a cluster with a server, and the certificates have to be in the container of kube-apiserver.',
+    ignores: 'A kubeconfig that no kube-apiserver in the checked files names with --audit-webhook-config-file.',
+    fixes: 'Uses the only context or cluster of the file.',
+    bad: example(''),
+    good: example('current-context: audit\n'),
+  },
+  messages: {
+    name: 'kube-apiserver does not start: "{key}" has to name a {part} of this file.',
+    server: 'kube-apiserver does not start: "server" has to be the URL of the webhook, with http:// or https://.',
+    insecure: 'kube-apiserver does not start: insecure-skip-tls-verify cannot be used with a certificate authority.',
+    key: 'kube-apiserver does not start: the client certificate needs client-key or client-key-data.',
+    file: 'kube-apiserver does not start: nothing is mounted at {path} in its container.',
+  },
+  check({ webhook }, { report }) {
+    if (!webhook) return
+    const { root, context, cluster, user, usedBy, folder } = webhook
+    if (!cluster) {
+      const [owner, key, part] = context ? [context, 'cluster', 'cluster'] : [root, 'current-context', 'context']
+      const at = owner.given(key) ? atEntry([...owner.path, key]) : atKey([...root.path, 'contexts'])
+      return report('name', at, { key, part }, { fixes: useOnly(entriesOf(root, part), owner, key) })
+    }
+    const server = cluster.text('server')
+    if (server === '' || (!server.includes('://') && /\/./.test(server)))
+      report('server', atKey([...cluster.path, 'server']))
+    if (
+      cluster.bool('insecure-skip-tls-verify') &&
+      has(cluster, 'certificate-authority') &&
+      !server.startsWith('http:')
+    )
+      report('insecure', atEntry([...cluster.path, 'insecure-skip-tls-verify']))
+    if (user && has(user, 'client-certificate') && !has(user, 'client-key')) report('key', atKey(user.path))
+    for (const [owner, key] of [
+      [cluster, 'certificate-authority'],
+      [user, 'client-certificate'],
+      [user, 'client-key'],
+    ] as const) {
+      const written = owner?.text(key) ?? ''
+      if (!owner || written === '' || written.includes('..')) continue
+      const path = written.startsWith('/') ? written : `${folder}/${written}`
+      if (!usedBy.server.partial && !mountOf(path, usedBy)) report('file', atEntry([...owner.path, key]), { path })
+    }
+  },
+})
+
+const has = (owner: StructReader, key: string): boolean => owner.text(key) + owner.text(`${key}-data`) !== ''
+
+function useOnly([only, ...others]: readonly StructReader[], owner: StructReader, key: string): FixPlan[] {
+  if (!only || others.length > 0) return []
+  const value = only.text('name')
+  const change = owner.given(key)
+    ? { op: 'set' as const, path: [...owner.path, key], value }
+    : ({ op: 'insert', path: owner.path, key, value } as const)
+  return [{ title: `Set ${key}: ${value}`, changes: [change] }]
+}

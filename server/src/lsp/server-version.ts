@@ -1,0 +1,23 @@
+import type { CheckOptions } from '../api/problem.ts'
+import { formatMinor, type Minor } from '../kubernetes/version.ts'
+import { recognised } from '../service/recognised.ts'
+import { withServerVersion } from '../service/server-version.ts'
+import type { TextIndex } from '../service/text-index.ts'
+import { memoize, memoizeByObject } from '../yaml/memoize.ts'
+
+/** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
+export function optionsFor(uri: string, index: TextIndex, options: CheckOptions): CheckOptions {
+  const first = index.get(uri)?.documents[0]
+  const [found] =
+    options.kubernetesVersion === undefined && first?.document.text.includes('audit.k8s.io')
+      ? recognised(uri, first)
+      : []
+  if (!found || found.object.clusterVersion !== undefined) return options
+  const version = withServerVersion(found, index.objects).object.clusterVersion
+  return version === undefined ? options : withVersion(options)(version)
+}
+
+/** Results stay valid as long as the options are the same object. */
+const withVersion = memoizeByObject((options: CheckOptions) =>
+  memoize((version: Minor): CheckOptions => ({ ...options, kubernetesVersion: formatMinor(version) })),
+)
