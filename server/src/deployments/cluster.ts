@@ -25,6 +25,8 @@ const RESOURCES: readonly (readonly string[])[] = [
     'ciliumclusterwidenetworkpolicies.cilium.io',
     'networkpolicies.crd.projectcalico.org',
     'globalnetworkpolicies.crd.projectcalico.org',
+    'networkpolicies.crd.antrea.io',
+    'clusternetworkpolicies.crd.antrea.io',
     'adminnetworkpolicies.policy.networking.k8s.io',
     'baselineadminnetworkpolicies.policy.networking.k8s.io',
     'clusternetworkpolicies.policy.networking.k8s.io',

@@ -14,13 +14,14 @@ import type { Recognised } from './recognised.ts'
 import {
   appliedIn,
   type Contents,
-  certainContents,
   combineExplanations,
   contentsIn,
   dependingOn,
   targetNamespaces,
   WITH_BRANCHES,
+  WITH_SOME_BRANCHES,
 } from './target-namespaces.ts'
+import { templateCases } from './template-cases.ts'
 import { combineVariants, isDecision, unknownPart, type VariantAnswer } from './variants/differences.ts'
 import { subjectsOf } from './variants/subjects.ts'
 import { openVariants, type Variant } from './variants/variants.ts'
@@ -35,7 +36,9 @@ export function placedExplainerOf(
   asked: readonly Kind[] = kinds,
 ): Explainer {
   const variants = openVariants(contents, options)
-  const explainerIn = memoize((variant: Variant) => variantExplainer(variant.contents(), options))
+  const explainerIn = memoize((variant: Variant) =>
+    variantExplainer({ ...variant.contents(), documents: contents.documents }, options),
+  )
 
   function* decide(kind: Kind, request: Request): Steps<PlacedExplanation[]> {
     const subjects = subjectsOf(request)
@@ -79,15 +82,27 @@ function variantExplainer(contents: Contents, options: AnswerOptions) {
       })
     })
   const enginesIn = openEngines(contents)
-  const certain = certainContents(contents)
-  const certainEnginesIn = certain && openEngines(certain)
+  const casesOf = memoize((kind: Kind) =>
+    templateCases({ ...contents, objects: contents.objects.filter(found => found.kind === kind) }).map(build =>
+      once(() => openEngines(build())),
+    ),
+  )
   return function* (kind: Kind, request: Request): Steps<PlacedExplanation[]> {
     const namespaces = options.namespace === undefined ? targetNamespaces(request, contents) : [options.namespace]
     const answers: (readonly PlacedExplanation[])[] = []
     for (const name of namespaces) {
-      const own = yield* enginesIn(name)(kind)(request)
-      const certain = certainEnginesIn && (yield* certainEnginesIn(name)(kind)(request))
-      answers.push(certain ? combineExplanations([own, certain], [WITH_BRANCHES]) : own)
+      let own: readonly PlacedExplanation[] = yield* enginesIn(name)(kind)(request)
+      for (const [i, engines] of (own.some(isDecision) ? casesOf(kind) : []).entries()) {
+        const other = yield* engines()(name)(kind)(request)
+        const combined =
+          i === 0
+            ? combineExplanations([own, other], [WITH_BRANCHES])
+            : combineExplanations([other, own], [WITH_SOME_BRANCHES])
+        if (!combined.some(one => isDecision(one) && one.outcome.allowed === 'depends')) continue
+        own = combined
+        break
+      }
+      answers.push(own)
     }
     return [...combineExplanations(answers, namespaces.map(appliedIn))]
   }

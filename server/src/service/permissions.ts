@@ -19,7 +19,8 @@ import { rangeFinder } from './ranges.ts'
 import type { Recognised } from './recognised.ts'
 import { filesOf } from './request-files.ts'
 import type { Contents } from './target-namespaces.ts'
-import { certainContents, contentsIn, targetsAmong, WITH_BRANCHES } from './target-namespaces.ts'
+import { contentsIn, targetsAmong, WITH_BRANCHES } from './target-namespaces.ts'
+import { certainContents } from './template-cases.ts'
 import { changedIn, differenceOf, unknownPart } from './variants/differences.ts'
 import { type Subject, subjectsOf } from './variants/subjects.ts'
 import { openVariants } from './variants/variants.ts'
@@ -101,7 +102,7 @@ function widestAnswer<T extends Permissions | Holders>(
   const variants = openVariants(contents, options)
   const named = subjects.map(({ namespace = '' }) => namespace)
   const all = variants.about(subjects).map(variant => {
-    const answer = likelyAnswer(variant.contents(), options, named, ask)
+    const answer = likelyAnswer({ ...variant.contents(), documents: contents.documents }, options, named, ask)
     return { variant, answer, rows: grantsIn(answer) }
   })
   const { variant, answer, rows } = all.reduce((widest, one) => (one.rows.length > widest.rows.length ? one : widest))

@@ -8,7 +8,6 @@ import { readObjectMeta } from '../objects/object-meta.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 import type { ManifestCluster } from '../workloads/cluster.ts'
 import { memoizeByObject } from '../yaml/memoize.ts'
-import { certainPart } from './certain-part.ts'
 import type { PlacedDocument } from './placed-documents.ts'
 import type { Recognised } from './recognised.ts'
 
@@ -18,17 +17,6 @@ export interface Contents {
   cluster: ManifestCluster
   /** The documents of all files. With them, answers are about what kustomize builds, and about each variant. */
   documents?: readonly PlacedDocument[] | undefined
-}
-
-/** The contents without what conditions of templates and subcharts can omit; undefined if there is nothing. */
-export function certainContents({ objects, cluster }: Contents): Contents | undefined {
-  const optional = cluster.charts.flatMap(chart => chart.optional)
-  const certain = objects.flatMap(({ object, kind }) => {
-    const part = optional.some(folder => object.uri.startsWith(folder)) ? undefined : certainPart(object)
-    return part ? [{ object: part, kind }] : []
-  })
-  const isSame = certain.length === objects.length && certain.every(({ object }, i) => object === objects[i]?.object)
-  return isSame ? undefined : { objects: certain, cluster }
 }
 
 /** The contents after the files are applied to a namespace, which may be unknown. */
@@ -99,6 +87,11 @@ export const appliedIn = (namespace: string): Difference => ({
 export const WITH_BRANCHES: Difference = {
   reason: "the template's conditions",
   condition: "the template's conditions are true",
+}
+
+export const WITH_SOME_BRANCHES: Difference = {
+  ...WITH_BRANCHES,
+  condition: "only some of the template's conditions are true",
 }
 
 /** The answers of one engine in different cases, the most likely first. Those that differ depend on the case. */

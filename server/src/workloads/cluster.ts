@@ -86,7 +86,7 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
     storage: objects.flatMap(object => readStorage(object) ?? []),
     access: objects.flatMap(object => readAccess(object) ?? []),
     charts: objects.flatMap(object => readChart(object) ?? []),
-    otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
+    otherPolicies: objects.flatMap(object => readOtherPolicy(object)),
     definitions: objects.flatMap(object => readDefinition(object) ?? []),
   }
   const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)

@@ -26,6 +26,7 @@ const WORDS = [
   'dependencies:',
   'cilium.io',
   'projectcalico.org',
+  'crd.antrea.io',
   'policy.networking.k8s.io',
   'CustomResourceDefinition',
 ]

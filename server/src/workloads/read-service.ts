@@ -21,6 +21,12 @@ export function readService(object: KubernetesObject): Service | undefined {
     }),
   )
   const addresses = [...new Set([spec?.text('clusterIP') ?? '', ...(spec?.texts('clusterIPs') ?? [])])]
+  const balancers = own.struct('status')?.struct('loadBalancer')?.items('ingress') ?? []
+  const external = [
+    spec?.text('loadBalancerIP') ?? '',
+    ...(spec?.texts('externalIPs') ?? []),
+    ...balancers.map(({ node, path }) => readerOf(node, path).text('ip')),
+  ]
   return {
     object,
     name: metadata.name,
@@ -29,6 +35,7 @@ export function readService(object: KubernetesObject): Service | undefined {
     selector: spec?.textMap('selector') ?? new Map(),
     ports,
     clusterIPs: addresses.flatMap(text => parseIp(text) ?? []),
+    addresses: [...addresses, ...external].flatMap(text => parseIp(text) ?? []),
     partial: metadata.partial || [own, spec, ...entries].some(reader => reader?.partial()),
   }
 }

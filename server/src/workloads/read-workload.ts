@@ -2,6 +2,7 @@ import { type IpAddress, parseIp } from '../kubernetes/ip.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import { readerOf, type StructReader } from '../objects/struct-reader.ts'
+import { isOutputAt } from '../yaml/template/written.ts'
 import { POD_PLACES } from './pod-places.ts'
 import type { ContainerPort, Workload } from './workload.ts'
 
@@ -27,6 +28,7 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
     podPath: podMetadata?.path ?? object.path,
     ports: containers.ports,
     hostNetwork: spec?.bool('hostNetwork') ?? false,
+    mayUseHostNetwork: isOutputAt(object.root, ...place.path, 'spec', 'hostNetwork'),
     ...addresses,
     partial:
       [own, pod, spec].some(reader => reader?.partial()) || (podMetadata?.partial ?? false) || containers.partial,

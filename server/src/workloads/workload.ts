@@ -20,6 +20,8 @@ export interface Workload {
   podPath: Path
   ports: ContainerPort[]
   hostNetwork: boolean
+  /** A template fills in hostNetwork. */
+  mayUseHostNetwork?: boolean
   /** status.podIPs and status.podIP, for Pods that were exported from a cluster. */
   podIPs: IpAddress[]
   /** status.hostIPs and status.hostIP. */
@@ -55,6 +57,8 @@ export interface Service {
   selector: Labels
   ports: ServicePort[]
   clusterIPs: IpAddress[]
+  /** All addresses that lead to its pods, also those of a load balancer. */
+  addresses: IpAddress[]
   partial: boolean
 }
 

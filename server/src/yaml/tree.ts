@@ -35,6 +35,8 @@ export interface MappingNode extends NodeOf {
   entries: Entry[]
   /** A template may add entries, or omit some of these. */
   open: boolean
+  /** It is open because of a template's output, not only because of conditions. */
+  hasOutput?: boolean
 }
 
 /** Spans from the key, or the "?", anchor or tag before it, to the end of the value. */
@@ -49,6 +51,8 @@ export interface SequenceNode extends NodeOf {
   items: Item[]
   /** A template may add items, or omit some of these. */
   open: boolean
+  /** It is open because of a template's output, not only because of conditions. */
+  hasOutput?: boolean
 }
 
 /** Spans from the dash (block) or from the value (flow) to the end of the value. */

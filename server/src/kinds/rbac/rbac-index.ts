@@ -20,6 +20,7 @@ import {
   type Subject,
 } from './model.ts'
 import { readRbac } from './read.ts'
+import { codeOfName, possibleSubjects } from './templated.ts'
 
 /** A subject of a binding that matches, or may match. */
 export interface MatchedSubject {
@@ -55,6 +56,8 @@ export interface RbacIndex {
   /** A ClusterRole if namespace is "". */
   role(namespace: string, name: string): PlacedRole | undefined
   roleOf(binding: PlacedBinding): GrantedRole
+  /** The roles whose name a template writes with the same code as that in the binding. */
+  rolesNamedLike(binding: PlacedBinding): readonly PlacedRole[]
   /** The rules after aggregation. */
   rulesOf(role: Pick<PlacedRole, 'model'>): readonly EffectiveRule[]
   /** The roles that every cluster has, by title. */
@@ -101,8 +104,11 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   const byName = new Map(roles.map(role => [role.model.metadata.name, role]))
   const byDocument = groupBy(placed, ({ object }) => object.outer)
   const byRole = groupBy(bindings, ({ model, namespace }) => roleKey(model, namespace))
+  const byCode = groupBy(roles, ({ object }) => codeOfName(object, 'metadata'))
+  const rolesNamedLike = ({ object }: PlacedBinding) => byCode.get(codeOfName(object, 'roleRef') ?? '') ?? []
   return {
     bindings,
+    rolesNamedLike,
     order: new Map(bindings.map((binding, number) => [binding, number])),
     roles,
     placeOf: object => byDocument.get(object.outer)?.find(one => isSameObject(one.object, object)),
@@ -111,9 +117,11 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     rulesOf: role => rulesOf(role.model),
     defaults,
     bindingsOf: role => byRole.get(keyOfRole(role)) ?? [],
-    roleOf({ model, namespace }) {
+    roleOf(binding) {
+      const { model, namespace } = binding
       const key = roleKey(model, namespace)
-      const found = given(model, byKey.get(key) ?? defaults.get(key), namespace, rulesOf)
+      const named = rolesNamedLike(binding).findLast(role => keyOfRole(role) === key)
+      const found = given(model, named ?? byKey.get(key) ?? defaults.get(key), namespace, rulesOf)
       return found.role ? found : { ...found, sameName: byName.get(model.roleRef.name) }
     },
     ...subjects,
@@ -160,7 +168,7 @@ function indexSubjects(
   const open: { name: string; bound: MatchedSubject }[] = []
   const isOutsideChart = openAccounts(accounts)
   for (const binding of bindings) {
-    for (const subject of binding.model.subjects) {
+    for (const subject of possibleSubjects(binding)) {
       const name = subjectName(subject, binding.model)
       if (name === undefined) continue
       if (hasHole(name) || hasHole(subject.kind)) open.push({ name, bound: { binding, subject } })

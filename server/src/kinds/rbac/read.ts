@@ -2,6 +2,10 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { readObjectMeta } from '../../objects/object-meta.ts'
 import { readSelector } from '../../objects/selectors.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { HOLE } from '../../yaml/hole.ts'
+import type { Path } from '../../yaml/path.ts'
+import { isOutputAt } from '../../yaml/template/written.ts'
+import type { Node } from '../../yaml/tree.ts'
 import { rbacKindOf } from './kind-of.ts'
 import type { AggregationRule, PolicyRule, RbacObject, RoleRef, Subject } from './model.ts'
 
@@ -39,9 +43,10 @@ export function readRbac(object: KubernetesObject, complete = object.document.pr
 const somePartial = (parts: readonly { partial: boolean }[]): boolean => parts.some(({ partial }) => partial)
 
 const readRules = (object: StructReader): PolicyRule[] =>
-  object.items('rules').map(({ node, path, index }) => readRule(readerOf(node, path), index))
+  object.items('rules').map(({ node, path, index }) => readRule(node, path, index))
 
-function readRule(reader: StructReader, index: number): PolicyRule {
+function readRule(node: Node, path: Path, index: number): PolicyRule {
+  const reader = readerOf(node, path)
   const lists = {
     verbs: reader.texts('verbs'),
     apiGroups: reader.texts('apiGroups'),
@@ -49,6 +54,9 @@ function readRule(reader: StructReader, index: number): PolicyRule {
     resourceNames: reader.texts('resourceNames'),
     nonResourceURLs: reader.texts('nonResourceURLs'),
   }
+  // An empty list would allow all names.
+  if (reader.partial() && lists.resourceNames.length === 0 && isOutputAt(node, 'resourceNames'))
+    lists.resourceNames.push(HOLE)
   return { index, path: reader.path, ...lists, partial: reader.partial() }
 }
 

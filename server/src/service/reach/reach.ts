@@ -15,7 +15,8 @@ import { readAllContents } from '../document-contents.ts'
 import type { Answering } from '../explain.ts'
 import { versionsOf } from '../options.ts'
 import { rangeFinder } from '../ranges.ts'
-import { certainContents, contentsIn, WITH_BRANCHES } from '../target-namespaces.ts'
+import { contentsIn, WITH_BRANCHES } from '../target-namespaces.ts'
+import { certainContents } from '../template-cases.ts'
 import { changedIn, networkDifference, unknownPart } from '../variants/differences.ts'
 import type { Subject } from '../variants/subjects.ts'
 import { openVariants } from '../variants/variants.ts'
@@ -63,7 +64,7 @@ export function* reachOf({ placed, ...contents }: Answering, options: ReachOptio
     networkDifference(variant, all) ?? unknownPart(changedIn(variant, 'network-policy', []), variants.missing(subjects))
   const answer = withRanges(yield* found, placed ?? (object => object))
   const conditions = [
-    ...(certainContents(variant.contents()) ? [WITH_BRANCHES.condition] : []),
+    ...(certainContents({ ...variant.contents(), documents: contents.documents }) ? [WITH_BRANCHES.condition] : []),
     ...(unknown ? [unknown.condition] : []),
   ]
   return conditions.length > 0 ? { ...answer, onlyIf: listAnd(conditions) } : answer

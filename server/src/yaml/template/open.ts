@@ -86,6 +86,11 @@ function placesIn({ node, limit }: CollectionRange, regions: Regions): Collectio
   })
 }
 
+function markOutput({ node }: CollectionRange): void {
+  node.open = true
+  node.hasOutput = true
+}
+
 /** The most steps for finding the collections of template lines. */
 const MAX_STEPS = 1_000_000
 
@@ -106,17 +111,17 @@ function openForLines(
     const column = columnAt(childrenOf(place.node)[0]?.start ?? place.node.start)
     for (const line of linesIn(lines, place.from, place.limit)) {
       if (++steps > MAX_STEPS) {
-        place.node.open = true
+        markOutput(place)
         break
       }
       if (line.kind !== 'output') continue
-      if (column === line.column) place.node.open = true
+      if (column === line.column) markOutput(place)
       if (filled.has(line)) continue
       const known = nearest.get(line)
       if (known === undefined || (column > known.column && column <= line.column)) nearest.set(line, { place, column })
     }
   }
-  for (const { place } of nearest.values()) place.node.open = true
+  for (const { place } of nearest.values()) markOutput(place)
 }
 
 /** Marks the collections of a new tree that template parts can extend. */
@@ -132,7 +137,8 @@ export function openCollections(root: Node | undefined, { text, parts, lines }: 
   const waiting: CollectionRange[] = [{ node: top, from: 0, limit: text.length, branch: 0, root: true }]
   for (let place = waiting.pop(); place; place = waiting.pop()) {
     places.push(place)
-    if (isConditional(place, regions) || holdsHoles(place, lines)) place.node.open = true
+    if (isConditional(place, regions)) place.node.open = true
+    if (holdsHoles(place, lines)) markOutput(place)
     for (const line of fillMissing(place, lines, columnAt)) filled.add(line)
     for (const line of linesOfScalars(place, lines)) scalars.add(line)
     for (const inner of placesIn(place, regions)) waiting.push(inner)

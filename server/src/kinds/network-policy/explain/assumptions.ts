@@ -59,7 +59,7 @@ const SERVICE_RANGES = [
 
 function isServiceAddress(ip: IpAddress, { services }: ManifestCluster): boolean {
   return (
-    services.some(({ clusterIPs }) => clusterIPs.some(isSameAddress(ip))) ||
+    services.some(({ addresses }) => addresses.some(isSameAddress(ip))) ||
     SERVICE_RANGES.some(range => containsIp(range, ip))
   )
 }

@@ -5,6 +5,7 @@ import { canDiffer } from '../../../objects/object.ts'
 import { type Labels, selects } from '../../../objects/selectors.ts'
 import type { ManifestCluster } from '../../../workloads/cluster.ts'
 import { likeWorkload, namedWorkload, workloadAt } from '../../../workloads/find-workload.ts'
+import { runningLabels } from '../../../workloads/pod-labels.ts'
 import { withNameLabel } from '../../../workloads/read-namespace.ts'
 import type { ContainerPort, Service, Workload } from '../../../workloads/workload.ts'
 import { DNS_POD } from '../dns-pod.ts'
@@ -19,7 +20,7 @@ export function endpointsOf(
   cluster: ManifestCluster,
 ): { connection: Connection; from: Endpoint; to: Endpoint } {
   const { protocol, port } = connection
-  const [from, to] = [endpointOf(connection.from, cluster), endpointOf(connection.to, cluster)]
+  const [from, to] = [endpointOf(connection.from, cluster), endpointOf(connection.to, cluster, connection.port)]
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
   const target = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
   if (typeof target === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: target } }
@@ -33,8 +34,8 @@ interface ResolvedEnd {
   service?: Service
 }
 
-function endpointOf(end: End, cluster: ManifestCluster): ResolvedEnd {
-  if ('ip' in end) return addressEndpoint(end.ip, cluster)
+function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
+  if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
   if ('service' in end) return serviceEndpoint(end.namespace, end.service, cluster)
   // Only a host outside the cluster has no namespace here.
   if ('podName' in end && end.namespace === undefined)
@@ -54,7 +55,13 @@ function endpointOf(end: End, cluster: ManifestCluster): ResolvedEnd {
   const pod = podEndpoint({ title, namespace, workload, given: labels }, cluster)
   const { namespaceLabels } = end
   if (!namespaceLabels) return { end: pod }
-  return { end: { ...pod, namespaceLabels: withNameLabel(namespace, new Map(Object.entries(namespaceLabels))) } }
+  return {
+    end: {
+      ...pod,
+      isNamespacePartial: false,
+      namespaceLabels: withNameLabel(namespace, new Map(Object.entries(namespaceLabels))),
+    },
+  }
 }
 
 /** A pod or workload with this name; a Service if there is none. */
@@ -65,8 +72,8 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
     if (isService) return serviceEndpoint(namespace, name, cluster)
   }
   const title = titleIn(namespace, name)
-  const pod = podEndpoint({ title, namespace, workload: found?.workload, given }, cluster)
-  return { end: { ...pod, podName: found?.isWholeWorkload ? undefined : name } }
+  const podName = found?.isWholeWorkload ? undefined : name
+  return { end: podEndpoint({ title, namespace, workload: found?.workload, given, podName }, cluster) }
 }
 
 const isDns = (namespace: string, name: string): boolean => namespace === 'kube-system' && name === 'kube-dns'
@@ -108,22 +115,27 @@ interface KnownPod {
   workload: Workload | undefined
   /** Labels in the request, which override those in the file. */
   given: Labels | undefined
+  podName?: string | undefined
 }
 
-function podEndpoint({ title, namespace, workload, given }: KnownPod, cluster: ManifestCluster): PodEndpoint {
+function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, cluster: ManifestCluster): PodEndpoint {
+  const running = workload && !given ? runningLabels(workload, podName) : undefined
+  const written = cluster.namespaces.get(namespace)
   return {
     type: 'pod',
     title,
     namespace,
     namespaceLabels: cluster.namespaceLabels(namespace),
-    labels: given ?? workload?.labels ?? new Map(),
+    isNamespacePartial: written?.partial === true && canDiffer(written.object),
+    labels: given ?? running?.labels ?? new Map(),
+    openKeys: running?.openKeys ?? [],
     ports: workload?.ports ?? [],
     portsKnown: workload !== undefined,
     podIPs: workload?.podIPs ?? [],
     serviceIPs: [],
     hostIPs: workload?.hostIPs ?? [],
     hostNetwork: workload?.hostNetwork ?? false,
-    podName: undefined,
+    podName,
     workload,
     unknown: workload === undefined && given === undefined,
     partial: given === undefined && workload !== undefined && workload.partial && canDiffer(workload.object),
@@ -131,18 +143,18 @@ function podEndpoint({ title, namespace, workload, given }: KnownPod, cluster: M
 }
 
 /** The labels of a pod's namespace. They are unknown if it is unknown what the files are applied to. */
-export const namespaceOfPod = ({ namespace, namespaceLabels }: PodEndpoint): Labeled => ({
+export const namespaceOfPod = ({ namespace, namespaceLabels, isNamespacePartial = false }: PodEndpoint): Labeled => ({
   title: namespace === FILES_NAMESPACE ? namespace : `namespace ${namespace}`,
   labels: namespaceLabels,
   unknown: namespace === FILES_NAMESPACE,
-  partial: false,
+  partial: isNamespacePartial,
 })
 
 /**
  * The address of a pod in the files means that pod, unless it uses hostNetwork and so has its node's address. The address
- * of a Service means its pods.
+ * of a Service means its pods; an external one only on the Service's ports, because nodes and other Services can share it.
  */
-function addressEndpoint(text: string, cluster: ManifestCluster): ResolvedEnd {
+function addressEndpoint(text: string, cluster: ManifestCluster, port: number | undefined): ResolvedEnd {
   const ip = parseIp(text)
   const pods = [...cluster.workloads, ...cluster.replicas]
   const pod = ip && pods.find(({ podIPs, hostNetwork }) => !hostNetwork && podIPs.some(isSameAddress(ip)))
@@ -151,7 +163,11 @@ function addressEndpoint(text: string, cluster: ManifestCluster): ResolvedEnd {
     const title = `${text} (${titleIn(namespace, name)})`
     return { end: { ...podEndpoint({ title, namespace, workload: pod, given: undefined }, cluster), podName: name } }
   }
-  const service = ip && cluster.services.find(({ clusterIPs }) => clusterIPs.some(isSameAddress(ip)))
+  const service =
+    ip &&
+    cluster.services.find(one =>
+      (one.ports.some(entry => entry.port === port) ? one.addresses : one.clusterIPs).some(isSameAddress(ip)),
+    )
   const found = service && serviceEndpoint(service.namespace, service.name, cluster)
   if (ip && found?.end.type === 'pod') {
     return { ...found, end: { ...found.end, title: `${text} (${found.end.title})`, serviceIPs: [ip] } }

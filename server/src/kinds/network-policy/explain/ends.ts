@@ -12,6 +12,8 @@ export interface PodEndpoint extends Labeled {
   title: string
   namespace: string
   namespaceLabels: Labels
+  /** A template may add labels to its namespace. */
+  isNamespacePartial?: boolean
   ports: readonly ContainerPort[]
   /** False if its ports are unknown. */
   portsKnown: boolean

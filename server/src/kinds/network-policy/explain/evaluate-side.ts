@@ -3,6 +3,7 @@ import { selects } from '../../../objects/selectors.ts'
 import type { OtherPolicy } from '../../../workloads/other-policy.ts'
 import { isInAnyChart } from '../../../workloads/release.ts'
 import { hasHole } from '../../../yaml/hole.ts'
+import { isolates } from '../defaults.ts'
 import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 import { type Answer, all, any, type Condition, FILLED_IN, hasConditions } from './answer.ts'
 import { type Endpoint, isSameAddress, namespaceOfPod, type PodEndpoint } from './endpoint.ts'
@@ -28,7 +29,7 @@ export function evaluateSide(side: TrafficSide, asking: ResolvedConnection, inde
     return { side, subject, other, policies: [], others: () => [], ...ALLOWED, why: 'address' }
   const policies: PolicyJudgement[] = []
   for (const placed of index.around(subject, DIRECTIONS[side])) {
-    const isSelected = !isOutsideChart(placed, subject, index) && selectedBy(placed, subject)
+    const isSelected = !isOutsideChart(placed, subject, index) && selectedBy(placed, subject, side)
     if (isSelected !== false)
       policies.push(judgePolicy(placed, isSelected, rulesFor(side, placed), asking, subject, index))
   }
@@ -60,8 +61,11 @@ export function evaluateSideBriefly(side: TrafficSide, asking: ResolvedConnectio
   return isAllowed || sampled.verdict === 'depends' ? sampled : evaluateSide(side, asking, index)
 }
 
-const selectedBy = ({ policy, namespace, isTemplate }: PlacedPolicy, subject: PodEndpoint): Answer =>
-  all([judgeSelector(policy.podSelector, subject, isTemplate), hasHole(namespace) ? [FILLED_IN] : true])
+const selectedBy = ({ policy, namespace, isTemplate }: PlacedPolicy, subject: PodEndpoint, side: TrafficSide): Answer =>
+  all([
+    judgeSelector(policy.podSelector, subject, isTemplate),
+    hasHole(namespace) || !isolates(policy, DIRECTIONS[side]) ? [FILLED_IN] : true,
+  ])
 
 const isOutsideChart = (placed: PlacedPolicy, { workload }: PodEndpoint, index: PolicyIndex): boolean =>
   workload !== undefined && !isInAnyChart(workload.object.uri) && index.selectsOwnPods(placed)
@@ -106,7 +110,7 @@ export function decideWithoutRules(
   if (subject.hostNetwork) return { ...onPlugin(subject), why: 'host-network' }
   if (!isSelected) return { ...ALLOWED, why: 'unselected' }
   if (other.type === 'pod' && other.hostNetwork) return { ...onPlugin(other), why: 'host-network-peer' }
-  return isLoopback(from, to) ? { ...ALLOWED, why: 'loopback' } : undefined
+  return isLoopback(from, to) && !subject.unknown ? { ...ALLOWED, why: 'loopback' } : undefined
 }
 
 function decideSide(
@@ -125,14 +129,25 @@ function decideSide(
     return { ...byRules, verdict: 'depends', why: 'other-engine', conditions: [{ on: engine.title, holds: () => '' }] }
   if (decided) return decided
   if (byRules.verdict === 'allowed') return { ...byRules, why: 'policies' }
-  return isOwnNode(subject, other) ? { ...ALLOWED, why: 'node-local' } : { ...byRules, why: 'policies' }
+  if (isOwnNode(subject, other)) return { ...ALLOWED, why: 'node-local' }
+  const conditions = byRules.verdict === 'denied' ? conditionsOfDenial(asking) : []
+  return { ...byRules, ...(conditions.length > 0 && { verdict: 'depends', conditions }), why: 'policies' }
+}
+
+/** A name that no file shows can be one pod or a workload with replicas, and a template can turn on hostNetwork. */
+function conditionsOfDenial({ from, to }: ResolvedConnection): Condition[] {
+  if (isLoopback(from, to))
+    return [{ on: `whether ${to.title} is one pod`, holds: () => `the ends are two replicas of ${to.title}` }]
+  return [from, to]
+    .filter(end => end.type === 'pod' && end.workload?.mayUseHostNetwork)
+    .map(({ title }) => ({ ...FILLED_IN, holds: () => `${title} does not use hostNetwork` }))
 }
 
 /** Whether a policy of another engine is about a pod. */
-export function isAbout({ namespace, namespaces, pods, isUnread }: OtherPolicy, pod: PodEndpoint): Answer {
+export function isAbout({ namespace, namespaces, pods }: OtherPolicy, pod: PodEndpoint): Answer {
   if (namespace !== undefined && namespace !== pod.namespace && !hasHole(namespace)) return false
   const inNamespace = !namespaces || judgeSelector(namespaces, namespaceOfPod(pod))
-  return all([inNamespace, !pods || judgeSelector(pods, pod), isUnread ? [] : true])
+  return all([inNamespace, !pods || judgeSelector(pods, pod)])
 }
 
 /**

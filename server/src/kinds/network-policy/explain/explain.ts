@@ -86,5 +86,5 @@ function answering({ egress, ingress }: JudgedConnection): KubernetesObject | un
   )[0]
 }
 
-const anyOf = ({ workloads, namespaces, services }: ManifestCluster): KubernetesObject | undefined =>
-  (workloads[0] ?? namespaces.values().next().value ?? services[0])?.object
+const anyOf = ({ workloads, namespaces, services, otherPolicies }: ManifestCluster): KubernetesObject | undefined =>
+  (workloads[0] ?? namespaces.values().next().value ?? services[0] ?? otherPolicies[0])?.object

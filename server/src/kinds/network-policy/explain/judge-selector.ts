@@ -12,6 +12,8 @@ export interface Labeled {
   unknown: boolean
   /** A template may add labels. */
   partial: boolean
+  /** The labels that it may have or lack, whatever `labels` says. */
+  openKeys?: readonly string[]
 }
 
 /** Whether a selector matches, whatever the labels are that the files do not show. A template may add conditions to it. */
@@ -22,7 +24,9 @@ export function judgeSelector(selector: LabelSelector, labeled: Labeled, isTempl
   for (const condition of conditions) {
     const had = labeled.labels.get(condition.key)
     const isOpenLabel = had === undefined && (labeled.unknown || labeled.partial)
-    if ((had !== undefined && hasHole(had)) || condition.values.some(hasHole)) isFilledIn = true
+    if ((had !== undefined && hasHole(had)) || condition.values.some(hasHole) || (isTemplate && condition.partial))
+      isFilledIn = true
+    else if (labeled.openKeys?.includes(condition.key)) needed.push(condition)
     else if (isOpenLabel && labeled.unknown) needed.push(condition)
     else if (isOpenLabel) isFilledIn = true
     else if (!meets(labeled.labels, condition)) return false

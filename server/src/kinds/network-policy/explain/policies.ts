@@ -6,10 +6,12 @@ import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
 import { readerOf } from '../../../objects/struct-reader.ts'
 import { EMPTY_CLUSTER, type ManifestCluster } from '../../../workloads/cluster.ts'
 import type { OtherPolicy } from '../../../workloads/other-policy.ts'
+import { VARYING_LABELS } from '../../../workloads/pod-labels.ts'
 import { isInAnyChart, releaseOf } from '../../../workloads/release.ts'
 import type { Workload } from '../../../workloads/workload.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { memoize, memoizeByObject, once } from '../../../yaml/memoize.ts'
+import { isOutputAt } from '../../../yaml/template/written.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { type Direction, type IPBlock, type NetworkPolicy, rulesForDirection } from '../model.ts'
 import { bucketsBySelector } from '../selector-index.ts'
@@ -70,12 +72,15 @@ export function indexPolicies(
   const isolating = memoizePair((namespace: string, direction: Direction) =>
     inNamespace(namespace).filter(({ policy }) => isolates(policy, direction)),
   )
+  const possiblyIsolating = memoizePair((namespace: string, direction: Direction) =>
+    inNamespace(namespace).filter(one => isolates(one.policy, direction) || hasOpenTypes(one)),
+  )
   const bySelector = memoizePair((namespace: string, direction: Direction) =>
-    bucketsBySelector(isolating(namespace, direction), knownLabels),
+    bucketsBySelector(possiblyIsolating(namespace, direction), knownLabels),
   )
   const byPeer = memoizePair((namespace: string, direction: Direction) =>
     bucketsBySelector(
-      isolating(namespace, direction).flatMap(placed =>
+      possiblyIsolating(namespace, direction).flatMap(placed =>
         labelsOfPeers(placed, direction).map(labels => ({ placed, labels })),
       ),
       ({ labels }) => labels,
@@ -90,11 +95,11 @@ export function indexPolicies(
     isolating,
     around: (pod, direction) =>
       mayHaveOtherLabels(pod)
-        ? isolating(pod.namespace, direction)
+        ? possiblyIsolating(pod.namespace, direction)
         : bySelector(pod.namespace, direction)(pod.labels).toSorted((a, b) => a.number - b.number),
     admitting: (namespace, direction, other) =>
       other.type === 'address' || mayHaveOtherLabels(other)
-        ? isolating(namespace, direction)
+        ? possiblyIsolating(namespace, direction)
         : byPeer(namespace, direction)(other.labels).map(({ placed }) => placed),
     blockOf: memoizeByObject(({ cidr, except }) => ({ cidr: parseCidr(cidr), except: except.map(parseCidr) })),
   }
@@ -110,11 +115,20 @@ const hasOpenLabels = ({ object, labels, partial }: Workload): boolean =>
 
 const isFilledIn = ({ partial, matchLabels }: LabelSelector): boolean => partial || hasHoles(matchLabels)
 
+const isOpenSelector = (selector: LabelSelector): boolean =>
+  isFilledIn(selector) || VARYING_LABELS.some(key => selector.matchLabels.has(key))
+
+/** Whether a template writes policyTypes, or the egress rules that its default depends on. */
+const hasOpenTypes = ({ object: { root }, policy: { policyTypes } }: PlacedPolicy): boolean =>
+  policyTypes.some(hasHole) ||
+  isOutputAt(root, 'spec', 'policyTypes') ||
+  (policyTypes.length === 0 && (isOutputAt(root, 'spec') || isOutputAt(root, 'spec', 'egress')))
+
 const hasHoles = (labels: Labels): boolean => [...labels.values()].some(hasHole)
 
 /** The labels that a pod certainly needs. */
 const knownLabels = ({ policy: { podSelector } }: PlacedPolicy): Labels =>
-  isFilledIn(podSelector) ? new Map() : podSelector.matchLabels
+  isOpenSelector(podSelector) ? new Map() : podSelector.matchLabels
 
 const mayHaveOtherLabels = ({ unknown, partial, labels }: PodEndpoint): boolean =>
   unknown || partial || hasHoles(labels)
@@ -127,7 +141,7 @@ function labelsOfPeers({ policy, isTemplate }: PlacedPolicy, direction: Directio
     peers.length === 0
       ? [none]
       : peers.map(({ podSelector, ipBlock }) =>
-          !podSelector || ipBlock || isFilledIn(podSelector) ? none : podSelector.matchLabels,
+          !podSelector || ipBlock || isOpenSelector(podSelector) ? none : podSelector.matchLabels,
         ),
   )
 }

@@ -1,6 +1,6 @@
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasHole } from '../../../yaml/hole.ts'
-import { once } from '../../../yaml/memoize.ts'
+import { memoize, once } from '../../../yaml/memoize.ts'
 import type { MatchResult } from '../../access-lists/url-patterns.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { type DefaultRole, mayBeExtended } from '../default-roles.ts'
@@ -82,12 +82,15 @@ type BindingOutcome = Pick<BindingJudgement, 'given' | 'answer' | 'rule' | 'near
 /** Each role is evaluated once, however many bindings grant it. */
 function openJudge(request: RequestAttributes, index: RbacIndex): JudgeBinding {
   const known = new Map<PlacedRole | string, BindingOutcome>()
-  const isRefusing = (role: PlacedRole | undefined): boolean =>
-    role !== undefined && !role.model.partial && firstAllowing(index.rulesOf(role), request).answer === 'no'
-  /** A template that fills in the name of the role means one whose own name a template fills in, if there are any. */
-  const namedRoles = ({ model: { roleRef } }: PlacedBinding): (PlacedRole | undefined)[] => {
-    const roles = hasHole(roleRef.name) ? index.roles.filter(({ model }) => hasHole(model.metadata.name)) : []
-    return roles.length > 0 ? roles : [undefined]
+  const answerOf = memoize((role: PlacedRole): MatchResult => {
+    const { answer } = firstAllowing(index.rulesOf(role), request)
+    return answer === 'no' && role.model.partial ? 'depends' : answer
+  })
+  /** A name that a template fills in can mean any role, unless the same code names roles of the chart. */
+  const isCertain = (binding: PlacedBinding, { given, answer }: BindingOutcome): boolean => {
+    if (!hasHole(binding.model.roleRef.name)) return answer !== 'no' || given.complete
+    const roles = index.rolesNamedLike(binding)
+    return roles.length > 0 && roles.every(role => answerOf(role) === answer)
   }
   const ask = (binding: PlacedBinding) => {
     const given = grantedFor(request, index.roleOf(binding))
@@ -96,13 +99,13 @@ function openJudge(request: RequestAttributes, index: RbacIndex): JudgeBinding {
     if (found) return found
     const { answer, rule } = firstAllowing(given.rules, request)
     const nearest = once(() => (rule ? undefined : nearestRule(given.rules, request)))
-    const isTemplatedSubject = answer === 'no' && !given.complete && !namedRoles(binding).every(isRefusing)
-    const asked: BindingOutcome = { given, rule, nearest, answer: isTemplatedSubject ? 'depends' : answer }
+    const asked: BindingOutcome = { given, rule, nearest, answer }
     known.set(role, asked)
     return asked
   }
   return (binding, subject) => {
-    const { answer, ...asked } = ask(binding)
+    const asked = ask(binding)
+    const answer = isCertain(binding, asked) ? asked.answer : 'depends'
     const scope = matchNamespace(binding, request)
     const isSure = scope === 'yes' && subject !== undefined && !isOpen(subject)
     return { ...asked, binding, subject, scope, answer: answer === 'yes' && !isSure ? 'depends' : answer }
@@ -153,7 +156,8 @@ function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): Read
 }
 
 /** A RoleBinding applies only to requests in its namespace, never to requests without one. */
-export function matchNamespace({ namespace, model }: PlacedBinding, request: RequestAttributes): MatchResult {
+export function matchNamespace({ namespace, model, object }: PlacedBinding, request: RequestAttributes): MatchResult {
+  if (hasHole(object.kind ?? '') && (namespace === '' || namespace !== request.namespace)) return 'depends'
   if (model.kind === 'ClusterRoleBinding' || namespace === request.namespace) return 'yes'
   return hasHole(namespace) && request.namespace !== '' ? 'depends' : 'no'
 }

@@ -29,8 +29,8 @@ function unseenInWords(sides: readonly SideJudgement[]): string[] {
   const unseen = sides.flatMap(({ subject }) =>
     subject.type === 'pod' && subject.unknown && subject.podName !== undefined ? [subject.title] : [],
   )
-  if (unseen.length > 1) return [`${listAnd(unseen)} are not in these files; their labels do not matter`]
-  return unseen.map(title => `${title} is not in these files; its labels do not matter`)
+  if (new Set(unseen).size > 1) return [`${listAnd(unseen)} are not in these files; their labels do not matter`]
+  return unseen.slice(0, 1).map(title => `${title} is not in these files; its labels do not matter`)
 }
 
 function answerInWords(
