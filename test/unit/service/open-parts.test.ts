@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
-import { explain } from '../../../server/src/index.ts'
+import { explain, reach } from '../../../server/src/index.ts'
+import { formatReach } from '../../../server/src/service/reach/formats.ts'
 
 const object = (apiVersion: string, kind: string, body: string, name = 'one') =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: ${name}, namespace: a}\n${body}\n`
@@ -242,4 +243,19 @@ describe('Answers about what templates, controllers and other engines add', () =
       })
       assert.equal(answer && 'allowed' in answer.outcome && answer.outcome.allowed, allowed, answer?.verdict)
     })
+})
+
+describe('What reaches what', () => {
+  const textOf = (documents: string[]) =>
+    formatReach(reach([{ uri: 'all.yaml', text: documents.join('---\n') }]), 'text')
+  it('depends on templated policyTypes', () => {
+    assert.doesNotMatch(textOf([...PODS, policy('podSelector: {}\n  policyTypes: {{ .Values.types }}')]), /✓/)
+  })
+  it('has one row for many policies that deny', () => {
+    const names = Array.from({ length: 60 }, (_, i) => `w${i}`)
+    assert.match(
+      textOf(names.flatMap(name => [workload(name), policy(`podSelector: {matchLabels: {app: ${name}}}`, name)])),
+      /denied by 60 different policies/,
+    )
+  })
 })

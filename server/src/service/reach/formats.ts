@@ -3,6 +3,7 @@ import { type EndpointGroup, reachingOf, type WorkloadConnections } from './list
 import { markdownOf } from './markdown.ts'
 import { notesOf } from './picture/notes.ts'
 import { type PictureNode, pictureOf } from './picture/picture.ts'
+import { withDeniedJoined } from './short-lists.ts'
 import { svgOf } from './svg/svg.ts'
 import { allowedPortsInWords, reasonInWords } from './words.ts'
 
@@ -33,7 +34,10 @@ function partOf({ members, reaches, isReachedBy }: WorkloadConnections): string 
   const width = [...reaches, ...isReachedBy].reduce((most, { ports }) => Math.max(most, ports.length), 0)
   const row = ({ allowed, ports, titles, reason }: EndpointGroup) =>
     `    ${SIGN[allowed]} ${ports.padEnd(width)}  ${titlesInWords(titles)}  (${reason})`
-  const section = (title: string, lists: readonly EndpointGroup[]) => [`  ${title}`, ...lists.map(row)]
+  const section = (title: string, lists: readonly EndpointGroup[]) => [
+    `  ${title}`,
+    ...withDeniedJoined(lists).map(row),
+  ]
   const head = members.map(({ title, uri, range }) => `${title}  ${uri}:${range.start.line + 1}`)
   return [...head, ...section('reaches', reaches), ...section('is reached by', isReachedBy), ''].join('\n')
 }

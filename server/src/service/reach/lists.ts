@@ -13,6 +13,8 @@ export interface EndpointGroup {
   parts: ReasonPart[]
 }
 
+type VerdictWords = Omit<EndpointGroup, 'titles'>
+
 /** One workload, or several that all policies treat alike, with their connections in both directions. */
 export interface WorkloadConnections {
   members: ReachWorkload[]
@@ -23,12 +25,15 @@ export interface WorkloadConnections {
 /** The connections of each workload in the scope; equivalent workloads share a list. Lists are built on first use. */
 export function reachingOf(reach: Reach): { groups: number[][]; listsFor(group: number[]): WorkloadConnections } {
   const spaces = sizesOf(reach)
+  const wordsFor = memoize((direction: 'from' | 'to') =>
+    memoize((verdict: number) => endpointGroup(reach, verdict, direction)),
+  )
   return {
     groups: groupsInScope(reach),
     listsFor: numbers => ({
       members: numbers.flatMap(i => reachWorkloadAt(reach, i) ?? []),
-      reaches: listed(reach, numbers, 'to', spaces),
-      isReachedBy: listed(reach, numbers, 'from', spaces),
+      reaches: listed(reach, numbers, 'to', spaces, wordsFor('to')),
+      isReachedBy: listed(reach, numbers, 'from', spaces, wordsFor('from')),
     }),
   }
 }
@@ -53,13 +58,19 @@ export function reachWorkloadAt({ ends }: Reach, i: number): ReachWorkload | und
 const isSeveral = (reach: Reach, i: number): boolean => reachWorkloadAt(reach, i)?.kind !== 'Pod'
 
 /** Allowed connections come first, then those that depend on the network plugin, then the others. */
-function listed(reach: Reach, members: readonly number[], direction: 'from' | 'to', spaces: Sizes): EndpointGroup[] {
+function listed(
+  reach: Reach,
+  members: readonly number[],
+  direction: 'from' | 'to',
+  spaces: Sizes,
+  wordsOf: (verdict: number) => VerdictWords,
+): EndpointGroup[] {
   const [own = 0] = members
-  const lists = new Map<string, EndpointGroup & { ends: Set<number> }>()
+  const lists = new Map<string, { words: VerdictWords; titles: string[]; ends: Set<number> }>()
   const listOf = memoize((number: number) => {
-    const words = endpointGroup(reach, number, direction)
-    const key = JSON.stringify([words.ports, words.reason])
-    const list = lists.get(key) ?? { ...words, ends: new Set(), titles: [] }
+    const words = wordsOf(number)
+    const key = `${words.ports}\n${words.reason}`
+    const list = lists.get(key) ?? { words, ends: new Set(), titles: [] }
     lists.set(key, list)
     return list
   })
@@ -69,13 +80,16 @@ function listed(reach: Reach, members: readonly number[], direction: 'from' | 't
   }
   for (const { title, verdict } of reachWorkloadAt(reach, own)?.outside[direction] ?? [])
     listOf(verdict).titles.push(title)
-  return Array.from(lists.values(), ({ ends, titles, ...words }) => ({
-    ...words,
+  return Array.from(lists.values(), ({ ends, titles, words: { allowed, ports, reason, parts } }) => ({
+    allowed,
+    ports,
+    reason,
+    parts,
     titles: [...titlesOf(reach, ends, members, spaces), ...titles],
   })).sort((a, b) => ORDER.indexOf(a.allowed) - ORDER.indexOf(b.allowed))
 }
 
-function endpointGroup(reach: Reach, number: number, direction: 'from' | 'to'): Omit<EndpointGroup, 'titles'> {
+function endpointGroup(reach: Reach, number: number, direction: 'from' | 'to'): VerdictWords {
   const verdict = reach.verdicts[number]
   if (!verdict) return { allowed: 'none', ports: '', reason: '', parts: [] }
   const parts = reasonParts(reach, verdict, direction === 'to' ? 'egress' : 'ingress')

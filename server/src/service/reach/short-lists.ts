@@ -53,6 +53,10 @@ const shortened = (rows: readonly EndpointGroup[]): EndpointGroup[] =>
     }),
   )
 
+/** Long lists keep all allowed rows, and have one for what is denied. */
+export const withDeniedJoined = (rows: readonly EndpointGroup[]): readonly EndpointGroup[] =>
+  rows.length <= MOST_ROWS ? rows : [...rows.filter(hasConnections), ...denied(rows)]
+
 const hasConnections = ({ allowed }: EndpointGroup): boolean => allowed !== 'none'
 
 const missingIn = (rows: readonly EndpointGroup[]): number =>

@@ -92,6 +92,7 @@ export const rulesFor = (side: TrafficSide, { policy }: PlacedPolicy): readonly 
 type SideDecision = Pick<SideJudgement, 'verdict' | 'why' | 'conditions' | 'likely' | 'by'>
 
 const ALLOWED = { verdict: 'allowed', conditions: [], likely: 'allowed' } as const
+const UNSELECTED = { ...ALLOWED, why: 'unselected' } as const
 const DENIED = { verdict: 'denied', conditions: [], likely: 'denied' } as const
 const DEPENDS = { verdict: 'depends', conditions: [], likely: 'allowed' } as const
 
@@ -108,7 +109,7 @@ export function decideWithoutRules(
   isSelected: boolean,
 ): SideDecision | undefined {
   if (subject.hostNetwork) return { ...onPlugin(subject), why: 'host-network' }
-  if (!isSelected) return { ...ALLOWED, why: 'unselected' }
+  if (!isSelected) return UNSELECTED
   if (other.type === 'pod' && other.hostNetwork) return { ...onPlugin(other), why: 'host-network-peer' }
   return isLoopback(from, to) && !subject.unknown ? { ...ALLOWED, why: 'loopback' } : undefined
 }

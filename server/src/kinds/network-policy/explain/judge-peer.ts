@@ -36,7 +36,7 @@ export function judgePeer(peer: Peer, end: Endpoint, context: PeerContext): Peer
 /** The same for the files as written and without the reason, which is faster for all pods and rules. */
 export function meansPeer(peer: Peer, end: Endpoint, context: PeerContext): boolean {
   const { ipBlock, podSelector, namespaceSelector } = peer
-  if (ipBlock) return judgePeer(peer, end, context).cause.type === 'in-block'
+  if (ipBlock) return hasAddress(end) && judgeBlock(ipBlock, end, context).cause.type === 'in-block'
   if (end.type === 'address' || !(podSelector || namespaceSelector)) return false
   const isInNamespace = namespaceSelector
     ? selects(namespaceSelector, end.namespaceLabels)
@@ -89,6 +89,8 @@ function judgeUnseen(block: IPBlock, title: string, isAddress: boolean): PeerMat
   const holds = () => `${block.cidr} contains the address of ${title}`
   return isAddress ? { ...found, matches: [{ on: `the address of ${title}`, holds }] } : found
 }
+
+const hasAddress = (end: Endpoint): boolean => end.type === 'address' || end.podIPs.length + end.serviceIPs.length > 0
 
 const addressesOf = (end: Endpoint): readonly IpAddress[] => {
   if (end.type === 'pod') return [...(end satisfies PodEndpoint).podIPs, ...end.serviceIPs]

@@ -119,7 +119,7 @@ const isOpenSelector = (selector: LabelSelector): boolean =>
   isFilledIn(selector) || VARYING_LABELS.some(key => selector.matchLabels.has(key))
 
 /** Whether a template writes policyTypes, or the egress rules that its default depends on. */
-const hasOpenTypes = ({ object: { root }, policy: { policyTypes } }: PlacedPolicy): boolean =>
+export const hasOpenTypes = ({ object: { root }, policy: { policyTypes } }: PlacedPolicy): boolean =>
   policyTypes.some(hasHole) ||
   isOutputAt(root, 'spec', 'policyTypes') ||
   (policyTypes.length === 0 && (isOutputAt(root, 'spec') || isOutputAt(root, 'spec', 'egress')))

@@ -54,11 +54,13 @@ export function openPolicySets(
 
 function asked(rules: NumberedRule[], some: PolicySet['some']): Pick<PolicySet, 'rules' | 'rulesFor' | 'some'> {
   const known: RuleSet[] = []
+  const none = some([])
   return {
     rules,
     some,
     rulesFor(other) {
-      const found = known[other.number] ?? some(rules.filter(({ means }) => means(other)))
+      const isMeant = ({ means }: NumberedRule) => means(other)
+      const found = known[other.number] ?? (rules.some(isMeant) ? some(rules.filter(isMeant)) : none)
       known[other.number] = found
       return found
     },

@@ -1,10 +1,11 @@
 import type { LabelSelector } from '../../../objects/selectors.ts'
+import { memoize } from '../../../yaml/memoize.ts'
 import { FILLED_IN } from '../explain/answer.ts'
 import type { PodEndpoint } from '../explain/ends.ts'
 import { isAbout, policiesFor, rulesFor } from '../explain/evaluate-side.ts'
 import { judgeSelector } from '../explain/judge-selector.ts'
 import type { TrafficSide } from '../explain/judgement.ts'
-import type { PolicyIndex } from '../explain/policies.ts'
+import { hasOpenTypes, type PolicyIndex } from '../explain/policies.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import type { PodClass } from './pod-classes.ts'
 import { openPolicySets, type PolicySet } from './policy-sets.ts'
@@ -34,6 +35,7 @@ export function openSelections(
   register: RuleNumbering,
 ): (side: TrafficSide, pods: PodClass) => Selection {
   const setOf = openPolicySets(register)
+  const withOpenTypes = memoize((namespace: string) => index.inNamespace(namespace).filter(hasOpenTypes))
   const known = { egress: [] as Selection[], ingress: [] as Selection[] }
   return (side, pods) => {
     const found = known[side][pods.number] ?? select(side, pods)
@@ -53,7 +55,10 @@ export function openSelections(
           isAboutSame(placed.policy.podSelector, pods.pod) &&
           (selecting.length > 0 || !rulesFor(side, placed).some(isForAll)),
       )
-    const isFilledIn = isOpen || mayGrow || (pods.pod.partial && selecting.length + others.length > 0)
+    const mayIsolate = withOpenTypes(pods.pod.namespace).some(
+      one => judgeSelector(one.policy.podSelector, pods.pod) !== false,
+    )
+    const isFilledIn = isOpen || mayIsolate || mayGrow || (pods.pod.partial && selecting.length + others.length > 0)
     return {
       side,
       pods,

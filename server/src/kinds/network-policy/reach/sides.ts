@@ -48,7 +48,7 @@ export function openSides(): Sides {
   const judge = ({ set, side, pods, dependsOn }: Selection, other: Other, rules: RuleSet) => {
     const isFilledIn = other.end.type === 'pod' && other.end.partial
     const destination = side === 'ingress' ? { end: pods.pod, names: pods.names } : other
-    const at = rules.hasNames ? destination : { ...destination, names: NO_NAMES }
+    const at = rules.hasNames ? destination : { end: destination.end, names: NO_NAMES }
     return intern(ruledKey(set, rules, at.names), dependsOn ?? (isFilledIn ? FILLED_IN.on : undefined), () =>
       sideOf('policies', set.policies, rules.portsAt(at)),
     )
