@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import type { CheckOptions, Problem } from '../api/problem.ts'
+import type { CheckOptions, Problem, Severity } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { decodeText } from '../files/decode.ts'
 import { LARGEST_FOUND, readFile } from '../files/read-file.ts'
@@ -30,7 +30,7 @@ import {
   VERSION_HELP,
   versionOption,
 } from './options.ts'
-import { type CheckReport, isFailure, riskOf } from './report.ts'
+import { type CheckReport, isAtLeast, isFailure, riskOf, SEVERITIES, withSeverity } from './report.ts'
 import type { Terminal } from './terminal.ts'
 import { type TextFile, writeText } from './text-file.ts'
 
@@ -42,6 +42,8 @@ ${PATHS_HELP}
 
 Options:
   --format FORMAT            ${CHECK_FORMATS.join(', ')}. Default: text.
+  --severity SEVERITY        List every problem down to this severity: error, warning, information or hint.
+                             Default: errors and warnings, with repeated warnings counted. For json: all.
 ${NAMESPACE_HELP}
 ${DEPLOYMENT_HELP}
 ${VERSION_HELP} A range such as 1.33-1.36
@@ -73,6 +75,7 @@ const OPTIONS = {
   ...BUCKET_OPTIONS,
   ...DEPLOYMENT_OPTIONS,
   format: { type: 'string' },
+  severity: { type: 'string' },
   baseline: { type: 'string' },
   as: { type: 'string' },
   fix: { type: 'boolean' },
@@ -85,6 +88,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const { values: typed, positionals } = readArguments(args, OPTIONS)
   const values = withDeployment(typed, terminal)
   const format = choiceOption('format', values.format, CHECK_FORMATS) ?? 'text'
+  const severity = choiceOption('severity', values.severity, SEVERITIES)
+  const least = severity ?? (format === 'json' ? 'hint' : 'warning')
   const given = {
     kubernetesVersion: versionOption(values['kubernetes-version']),
     featureGates: gatesOption(values['feature-gates']),
@@ -101,18 +106,26 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const files = workload.groups.flatMap(group => group.files)
   const baseline = values.baseline === undefined ? undefined : await readBaseline(values.baseline, files, terminal)
   if (values.fix) failIncomplete(workload.groups, terminal)
-  const results = workload.groups.map(group => checkGroup(group, { ...given, baseline }, values))
+  const results = workload.groups.map(group => checkGroup(group, { ...given, baseline }, { ...values, least }))
   const written: GroupResult[] = []
   for (const result of results) written.push(await writeFixed(result, { ...given, baseline }, terminal))
-  if (values.fix) writeLeft(written, values.unsafe === true, terminal)
+  if (values.fix)
+    writeLeft(
+      written.flatMap(({ problems }) => problems.filter(isAtLeast(least))),
+      values.unsafe === true,
+      terminal,
+    )
   const all = toReport(workload, written, given, terminal)
   // Programs get all problems, people only the first of those with the same cause.
   const report = format === 'json' ? all : { ...all, problems: all.problems.filter(isCause) }
-  await terminal.out(checkFormats[format](report, terminal), format)
+  const shown = withSeverity(report, least)
+  await terminal.out(checkFormats[format]({ ...shown, isBrief: severity === undefined }, terminal), format)
   return isFailure(report) ? 1 : 0
 }
 
 interface FixOptions {
+  /** Only problems that are shown are fixed. */
+  least: Severity
   fix?: boolean | undefined
   unsafe?: boolean | undefined
 }
@@ -125,7 +138,7 @@ interface GroupResult {
   refused: string[]
 }
 
-function checkGroup(group: FileGroup, given: CheckOptions, { fix, unsafe = false }: FixOptions): GroupResult {
+function checkGroup(group: FileGroup, given: CheckOptions, { fix, unsafe = false, least }: FixOptions): GroupResult {
   const options = optionsOf(group, given)
   const texts = group.files.map(({ uri, text }) => ({ uri, text }))
   const checkAmong = (changed: readonly SourceText[]) => checkTexts([...changed, ...group.around], options)
@@ -134,7 +147,7 @@ function checkGroup(group: FileGroup, given: CheckOptions, { fix, unsafe = false
   const writable = new Set(group.files.filter(file => file.writable).map(({ uri }) => uri))
   return {
     group,
-    ...fixTexts(texts, checkAmong, { isWritable: uri => writable.has(uri), unsafe }),
+    ...fixTexts(texts, checkAmong, { isWritable: uri => writable.has(uri), unsafe, isShown: isAtLeast(least) }),
   }
 }
 
@@ -175,8 +188,8 @@ function failIncomplete(groups: readonly FileGroup[], terminal: Terminal): void 
 }
 
 /** Reports how many fixes need a decision, and why. */
-function writeLeft(results: readonly GroupResult[], unsafe: boolean, terminal: Terminal): void {
-  const risks = results.flatMap(({ problems }) => problems.filter(isCause).flatMap(({ fixes }) => riskOf(fixes) ?? []))
+function writeLeft(problems: readonly Problem[], unsafe: boolean, terminal: Terminal): void {
+  const risks = problems.filter(isCause).flatMap(({ fixes }) => riskOf(fixes) ?? [])
   if (risks.length === 0) return
   const fixes = risks.length === 1 ? '1 fix' : `${risks.length} fixes`
   // With --unsafe, only those are left whose problem appeared after another fix.

@@ -6,6 +6,10 @@ export interface CheckReport {
   kubernetesVersion: string
   /** In the order of the files and of the lines. */
   problems: Problem[]
+  /** The problems that are left out because of their severity. */
+  minor?: readonly Problem[]
+  /** Repeated warnings are only counted. */
+  isBrief?: boolean
   /** The current content of each file, by the problems' `uri`; includes configuration files with problems. */
   texts: ReadonlyMap<string, string>
   /** The checked files, in order. */
@@ -33,6 +37,17 @@ export interface View {
 export type CheckFormat = (report: CheckReport, view: View) => string
 
 export const SEVERITIES: readonly Severity[] = ['error', 'warning', 'information', 'hint']
+
+export const isAtLeast =
+  (least: Severity) =>
+  ({ severity }: Problem): boolean =>
+    SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf(least)
+
+/** The report without problems that are less severe. */
+export function withSeverity(report: CheckReport, least: Severity): CheckReport {
+  const isShown = isAtLeast(least)
+  return { ...report, problems: report.problems.filter(isShown), minor: report.problems.filter(one => !isShown(one)) }
+}
 
 /** Why a problem needs --unsafe; undefined if it has a safe fix, or none that --fix applies. */
 export const riskOf = (fixes: readonly Fix[]): FixRisk | undefined =>

@@ -19,6 +19,7 @@ export interface FixedTexts {
 
 export interface FixSettings {
   isWritable?: (uri: string) => boolean
+  isShown?: (problem: Problem) => boolean
   /** Also applies preferred fixes that are not safe. */
   unsafe?: boolean
 }
@@ -39,7 +40,7 @@ export const fixTexts = (texts: readonly SourceText[], check: Check, settings?: 
 export function* fixInSteps(
   texts: readonly SourceText[],
   check: Check,
-  { isWritable = () => true, unsafe = false }: FixSettings = {},
+  { isWritable = () => true, isShown = () => true, unsafe = false }: FixSettings = {},
 ): Steps<FixedTexts> {
   const state: FixedTexts = { texts: [...texts], problems: check([...texts]), fixed: new Map(), refused: [] }
   const agenda = openAgenda()
@@ -49,7 +50,7 @@ export function* fixInSteps(
   for (let pass = 0; pass < MOST_PASSES; pass++) {
     const known = agenda.find(state.problems, textsByUri(state.texts))
     const fixes = nextFixes(state.problems, problem => {
-      const wanted = known.has(problem) && isCause(problem) ? problem.fixes.filter(isWanted) : []
+      const wanted = known.has(problem) && isCause(problem) && isShown(problem) ? problem.fixes.filter(isWanted) : []
       for (const fix of wanted) owners.set(fix, problem)
       return wanted
     })

@@ -1,5 +1,6 @@
 import type { Problem, RelatedPlace } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
+import { groupBy } from '../../objects/group-by.ts'
 import { type Paint, paintFor } from '../colour.ts'
 import { printable } from '../printable.ts'
 import { type CheckReport, riskOf, SEVERITIES, type View } from '../report.ts'
@@ -8,9 +9,33 @@ import { excerptOf, splitLines } from './excerpt.ts'
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
 export function text(report: CheckReport, { colour }: View): string {
   const paint = paintFor(colour)
-  const blocks = problemBlocks(report.problems, report.texts, paint)
-  return `${blocks}${blocks === '' ? '' : '\n'}${paint.bold(totals(report))}\n`
+  const { problems, texts, isBrief, minor = [] } = report
+  const byRule = groupBy(
+    problems.filter(({ severity }) => isBrief && severity === 'warning'),
+    ({ rule }) => rule,
+  )
+  const repeated = [...byRule].filter(([, same]) => same.length > MOST_OF_A_RULE)
+  const counted = new Set(repeated.flatMap(([, same]) => same.slice(1)))
+  const blocks = problemBlocks(
+    problems.filter(one => !counted.has(one)),
+    texts,
+    paint,
+  )
+  const more = [...repeated.map(([rule, same]) => `${same.length - 1} more of ${rule}`), ...bySeverity(minor)]
+  const least = SEVERITIES.findLast(one => minor.some(({ severity }) => severity === one)) ?? 'warning'
+  const rest =
+    more.length === 0 ? '' : `${paint.dim(`Not shown: ${more.join(', ')}. List them with --severity ${least}.`)}\n`
+  return `${blocks}${blocks === '' ? '' : '\n'}${paint.bold(totals(report))}\n${rest}`
 }
+
+/** Of more warnings with the same rule, only the first is shown. */
+const MOST_OF_A_RULE = 2
+
+const bySeverity = (problems: readonly Problem[]): string[] =>
+  SEVERITIES.flatMap(severity => {
+    const number = problems.filter(problem => problem.severity === severity).length
+    return number === 0 ? [] : [severity === 'information' ? `${number} informational` : count(number, severity)]
+  })
 
 /** Only the blocks, separated by empty lines; `texts` by URI. */
 export function problemBlocks(
@@ -56,22 +81,24 @@ function relatedNote(place: RelatedPlace, uri: string): string {
 const position = ({ start }: Range): string => `${start.line + 1}:${start.character + 1}`
 
 /** "3 problems (1 error, 2 warnings) in 2 files. --fix fixes 1." */
-function totals({ problems, files, writable, notUtf8, ignored, unread, empty }: CheckReport): string {
+function totals({ problems, minor = [], files, writable, notUtf8, ignored, unread, empty }: CheckReport): string {
   const others = [
     ...(ignored > 0 ? [`${ignored} more ignored`] : []),
     ...(unread > 0 ? [`${unread} more not read`] : []),
   ]
   const where = count(files.length, 'file') + (others.length > 0 ? ` (${others.join(', ')})` : '')
   const without = emptyNote(files.length, empty())
-  if (problems.length === 0) return `No problems in ${where}${without}.`
-  const bySeverity = SEVERITIES.flatMap(severity => {
-    const number = problems.filter(problem => problem.severity === severity).length
-    return number === 0 ? [] : [severity === 'information' ? `${number} informational` : count(number, severity)]
-  })
+  const none =
+    minor.length === 0
+      ? 'problems'
+      : minor.some(({ severity }) => severity === 'warning')
+        ? 'errors'
+        : 'errors or warnings'
+  if (problems.length === 0) return `No ${none} in ${where}${without}.`
   const fixes = fixNote(problems.filter(({ uri }) => writable.has(uri)))
   const left = problems.filter(({ fixes, uri }) => notUtf8.has(uri) && fixes.some(fix => fix.preferred)).length
   const leave = left === 0 ? '' : ` --fix skips ${left} in files that are not in UTF-8.`
-  return `${count(problems.length, 'problem')} (${bySeverity.join(', ')}) in ${where}${without}.${fixes}${leave}`
+  return `${count(problems.length, 'problem')} (${bySeverity(problems).join(', ')}) in ${where}${without}.${fixes}${leave}`
 }
 
 function fixNote(problems: readonly Problem[]): string {
