@@ -188,6 +188,29 @@ spec: { template: { metadata: { labels: { app: other } } } }`,
     'named/kustomization.yaml': 'namePrefix: my-\nnamespace: prod',
     'prod/kustomization.yaml': `resources: [../named]\n${inline('- { op: remove, path: /subjects/0 }\n- { op: add, path: /subjects/-, value: { kind: ServiceAccount, name: manager, namespace: system } }', 'kind: RoleBinding, name: leader')}`,
   },
+  'a List of patches': {
+    'prod/kustomization.yaml': inline(`apiVersion: v1\nkind: List\nitems:\n- ${ROLE.replaceAll('\n', '\n  ')}`),
+  },
+  'a patch that makes an object local': {
+    'prod/kustomization.yaml': inline(
+      '- { op: add, path: /metadata/annotations, value: { config.kubernetes.io/local-config: "true" } }',
+      'kind: Role',
+    ),
+  },
+  'a patch for an annotation that a base adds': {
+    'named/kustomization.yaml': 'commonAnnotations: { team: a }',
+    'prod/kustomization.yaml': `resources: [../named]\n${inline(ROLE, 'kind: R.le, annotationSelector: team=a')}`,
+  },
+  'a patch that deletes a moved account': {
+    'named/kustomization.yaml': 'namespace: prod',
+    'prod/kustomization.yaml': `resources: [../named]\n${inline(`${ROLE}\n$patch: delete`, 'kind: ServiceAccount')}`,
+  },
+  'a renaming that references do not follow': {
+    'prod/kustomization.yaml': inline(
+      '- { op: replace, path: /metadata/name, value: my-manager }',
+      'kind: ServiceAccount, name: manager',
+    ).replace('patches', 'patchesJson6902'),
+  },
   'a patch that renames an account': {
     'prod/kustomization.yaml': inline(
       '- { op: replace, path: /metadata/name, value: my-manager }',
@@ -253,6 +276,14 @@ const OPEN: Record<string, Record<string, string>> = {
     'prod/kustomization.yaml': 'transformers: [move.yaml]',
     'prod/move.yaml':
       '{ apiVersion: builtin, kind: PatchTransformer, metadata: { name: a }, target: { kind: Role }, patch: "- { op: remove, path: /rules }" }',
+  },
+  'a replaced name of an account': {
+    'prod/kustomization.yaml':
+      'replacements: [{ source: { kind: ConfigMap }, targets: [{ select: { kind: ServiceAccount } }] }]',
+  },
+  'labels in further fields': {
+    'prod/kustomization.yaml':
+      'labels: [{ pairs: { app: b }, fields: [{ kind: Deployment, path: spec/template/metadata/labels }] }]',
   },
   'different labels': { 'prod/kustomization.yaml': 'commonLabels: { env: prod }', 'test/kustomization.yaml': '' },
 }

@@ -23,6 +23,7 @@ import {
 } from './target-namespaces.ts'
 import { templateCases } from './template-cases.ts'
 import { combineVariants, isDecision, unknownPart, type VariantAnswer } from './variants/differences.ts'
+import { combineMounts, type VariantMounts } from './variants/mounts.ts'
 import { subjectsOf } from './variants/subjects.ts'
 import { openVariants, type Variant } from './variants/variants.ts'
 
@@ -58,11 +59,22 @@ export function placedExplainerOf(
       .map(one => dependingOn(one, unknown))
   }
 
+  function* mount(kind: Kind, request: Request): Steps<PlacedExplanation[]> {
+    const subjects = subjectsOf(request)
+    const all: VariantMounts[] = []
+    for (const variant of variants.about(subjects)) {
+      all.push({ variant, answers: yield* explainerIn(variant)(kind, request) })
+      yield
+    }
+    return combineMounts(all, subjects, variants.missing(subjects))
+  }
+
   return function* (request) {
     const found: PlacedExplanation[][] = []
     for (const kind of asked) {
       const decides = kind.id === ('verb' in request ? 'rbac' : 'network-policy')
-      found.push(yield* decides ? decide(kind, request) : explainerIn(variants.together())(kind, request))
+      if (kind.id === 'csi-driver' && 'volume' in request) found.push(yield* mount(kind, request))
+      else found.push(yield* decides ? decide(kind, request) : explainerIn(variants.together())(kind, request))
     }
     return found.flat().map(answer => completed(answer, contents.objects))
   }

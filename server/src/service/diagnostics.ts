@@ -19,6 +19,7 @@ import { editedDocument, firstAccepted } from './first-accepted.ts'
 import { firstOfEachRule } from './first-of-each-rule.ts'
 import { openJudge } from './judge-fixes.ts'
 import { readKustomizations } from './kustomize/kustomize-use.ts'
+import { unlessOverwritten } from './kustomize/overwritten.ts'
 import { keepValidOptions, optionProblems } from './option-problems.ts'
 import { formatMinors, minorsOf, versionsOf } from './options.ts'
 import type { PlacedDocument } from './placed-documents.ts'
@@ -121,6 +122,7 @@ function* findIn(
   const unreadable = textFindings(document, options, host !== undefined)
   const broken = host ? foundIn(host.object, host.kind.id, unreadable) : foundInText(uri, document, 'yaml', unreadable)
   const all = [...broken]
+  const overwritten = options.findKustomizeUse?.(uri)?.overwritten
   let errors = 0
   for (const one of ours) {
     if (errors > MOST_ERRORS) return [...all, ...stoppedAt(one)]
@@ -133,7 +135,7 @@ function* findIn(
       old: findOld(object, kind),
       ...(findOld.other && { before: findOld.other }),
       ...(findAround && { around: () => findAround(kind) }),
-    })
+    }).map(one => (overwritten?.size ? { ...one, finding: unlessOverwritten(one.finding, object, overwritten) } : one))
     all.push(...held, ...(object.document.problems.length > 0 ? endingBefore([...broken, ...held], found) : found))
     // A rule can be switched off, or not be an error in this project.
     errors += found.flatMap(({ finding }) => withSeverity(finding, options.rules)).filter(isError).length

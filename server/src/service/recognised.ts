@@ -11,6 +11,7 @@ import { mayHoldParts } from '../workloads/pod-places.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { memoizeByObject } from '../yaml/memoize.ts'
 import { openStream } from '../yaml/stream.ts'
+import { mayHaveDeployer } from './kustomize/deployers.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
 import { kustomized } from './kustomize/kustomized.ts'
@@ -55,10 +56,14 @@ function recognisedIn(
 
 /** Whether a file can contain an object that matters to any answer. A quick text search, because most files do not. */
 export const mayBeManifest = ({ uri, text }: SourceText): boolean =>
-  mayContainSupportedObject(text, kinds) || mayHoldParts(text) || isKustomization(uri) || OF_KUSTOMIZE.test(text)
+  mayContainSupportedObject(text, kinds) ||
+  mayHoldParts(text) ||
+  isKustomization(uri) ||
+  OF_KUSTOMIZE.test(text) ||
+  mayHaveDeployer(text)
 
-/** JSON patches, replacements and transformers. */
-const OF_KUSTOMIZE = /\bop"?:|\bfieldPaths:|Transformer\b/
+/** JSON patches, replacements, configurations and transformers. */
+const OF_KUSTOMIZE = /\bop"?:|\bfield(?:Paths|Specs):|\bpath: (?:spec|metadata|subjects)\/|Transformer\b/
 
 /** Whether a file contains a supported object. */
 export const hasSupportedObjects = ({ uri, text }: SourceText): boolean =>

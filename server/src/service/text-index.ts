@@ -8,6 +8,7 @@ import { memoize } from '../yaml/memoize.ts'
 import { hasSameContent } from '../yaml/same-content.ts'
 import type { FindAround } from './around.ts'
 import { readContents } from './document-contents.ts'
+import { mayHaveDeployer } from './kustomize/deployers.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import { type FindKustomizeUse, kustomizeInput, readKustomizations } from './kustomize/kustomize-use.ts'
 import type { Recognised } from './recognised.ts'
@@ -161,7 +162,8 @@ export function openTextIndex(): TextIndex {
       else texts.delete(uri)
       edits++
       const isPatch = findUse(uri)?.isPatch === true
-      if (isPatch || isKustomization(uri)) content = ++state
+      const isDeployer = [...gone, ...come].some(({ document }) => mayHaveDeployer(document.text))
+      if (isPatch || isDeployer || isKustomization(uri)) content = ++state
       const inputOf = (documents: StreamDocuments) =>
         documents.map(document => kustomizeInput({ uri, document }, isPatch)).join('\n')
       hasNewUses ||= inputOf(gone) !== inputOf(come)

@@ -6,6 +6,10 @@ const POD = 'apiVersion: v1\nkind: Pod\nmetadata: { name: db, namespace: shop, l
 const DENY =
   'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: deny, namespace: shop }\nspec: { podSelector: {} }\n'
 const ALLOW = DENY.replace('podSelector: {}', 'podSelector: {}, ingress: [{}]')
+const DELETE = "patches: [{ target: { kind: NetworkPolicy }, patch: '$patch: delete' }]"
+const FLUX = 'apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nspec:\n  path: ./apps\n  '
+const APPS = { 'apps/db.yaml': POD, 'apps/deny.yaml': DENY }
+const CHANGED = 'Denied if the changes that sync.yaml makes to NetworkPolicy deny do not matter'
 const REQUEST = 'shop/(app=web) -> shop/db 5432'
 
 const textsOf = (files: Record<string, string>) => Object.entries(files).map(([uri, text]) => ({ uri, text }))
@@ -55,6 +59,48 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
     },
     'Denied if strict is applied',
   ],
+  ['Flux can patch a folder', { ...APPS, 'sync.yaml': FLUX + DELETE }, CHANGED],
+  [
+    'Flux changes nothing with the same namespace',
+    { ...APPS, 'sync.yaml': `${FLUX}targetNamespace: shop` },
+    'Denied at ingress by shop/deny',
+  ],
+  [
+    'Argo CD can patch a folder',
+    {
+      ...APPS,
+      'sync.yaml': `apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: { source: { path: apps, kustomize: { ${DELETE} } } }`,
+    },
+    CHANGED,
+  ],
+  [
+    'Each optional policy also counts alone',
+    {
+      'kustomization.yaml': 'resources: [db.yaml]',
+      'db.yaml': POD,
+      'deny.yaml': DENY,
+      'open.yaml': ALLOW.replace('deny', 'open'),
+    },
+    'Denied if deny.yaml is applied',
+  ],
+  [
+    'Independent alternatives are mixed',
+    {
+      'apps/a.yaml': POD,
+      'apps/b.yaml': POD.replace('app: db', 'app: b'),
+      'net/a.yaml': ALLOW,
+      'net/b.yaml': DENY.replace('{}', '{ matchLabels: { app: db } }'),
+    },
+    'Denied if net/b.yaml is applied',
+  ],
+  [
+    'Values of vars are not known',
+    {
+      'a/kustomization.yaml': 'resources: [db.yaml]\nvars: [{ name: A }]',
+      'a/db.yaml': `${POD.replace('app: db', 'app: $(A)')}---\n${DENY}`,
+    },
+    'Denied if the changes that a makes to Pod db do not matter',
+  ],
   [
     'Remote resources can contain policies',
     { 'kustomization.yaml': 'resources: [db.yaml, "github.com/a/b?ref=v1"]', 'db.yaml': POD },
@@ -92,4 +138,52 @@ it('A rule that a patch adds leads to the patch', () => {
   )
   assert.deepEqual(places, ['role.yaml:4', 'more.yaml:3'])
   assert.match(JSON.stringify(explain(texts, 'get secrets a --as ada')[0]?.trace), /"uri":"more.yaml"/)
+})
+
+it('A mount depends on the overlay that patches its driver', () => {
+  const driver = 'apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: { name: a.io }\n'
+  const texts = textsOf({
+    'base/kustomization.yaml': 'resources: [all.yaml]',
+    'base/all.yaml': `${driver}spec: {}\n---\n${POD}spec: { volumes: [{ name: a, csi: { driver: a.io } }] }`,
+    'dev/kustomization.yaml': 'resources: [../base]',
+    'prod/kustomization.yaml': 'resources: [../base]\npatches: [{ path: inline.yaml }]',
+    'prod/inline.yaml': `${driver}spec: { volumeLifecycleModes: [Ephemeral] }`,
+  })
+  assert.match(explain(texts, 'mount shop/db volume a')[0]?.verdict ?? '', /^If dev is applied: /)
+})
+
+it('The name in a patch can be a placeholder', () => {
+  const texts = textsOf({
+    'kustomization.yaml': 'resources: [deny.yaml]\npatches: [{ path: all.yaml, target: { kind: NetworkPolicy } }]',
+    'deny.yaml': DENY,
+    'all.yaml': DENY.replace('deny', '"*"'),
+  })
+  assert.deepEqual(
+    check(texts).filter(({ severity }) => severity === 'error'),
+    [],
+  )
+})
+
+it('A patch that would take too long counts as an unknown change', () => {
+  const texts = textsOf({
+    'kustomization.yaml': 'resources: [deny.yaml]\npatches: [{ path: all.yaml, target: { kind: NetworkPolicy } }]',
+    'deny.yaml': DENY,
+    'all.yaml': Array.from({ length: 3000 }, (_, i) => `- { op: add, path: /a${i}, value: 1 }`).join('\n'),
+  })
+  assert.match(explain(texts, REQUEST)[0]?.verdict ?? '', /^Denied if the changes/)
+})
+
+it('A placeholder in a base is only an error if an overlay keeps it', () => {
+  const files = {
+    'base/kustomization.yaml': 'resources: [a.yaml]',
+    'base/a.yaml': ALLOW.replace('[{}]', '[{ from: [{ ipBlock: { cidr: PATCH_ME } }] }]'),
+    'prod/kustomization.yaml': 'resources: [../base]\npatches: [{ path: a.yaml }]',
+    'prod/a.yaml': ALLOW,
+  }
+  const severities = [
+    files,
+    { ...files, 'prod/a.yaml': DENY },
+    { ...files, 'dev/kustomization.yaml': 'resources: [../base]' },
+  ].map(one => check(textsOf(one)).find(({ rule }) => rule === 'apiserver/invalid')?.severity)
+  assert.deepEqual(severities, ['warning', 'error', 'error'])
 })

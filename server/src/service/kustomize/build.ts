@@ -1,36 +1,37 @@
+import { changeAll, openBudget, STEPS_OF_A_CHANGE, sizeOf } from './budget.ts'
 import { type Kustomization, titleOf } from './kustomization.ts'
-import { renamed, withReferences } from './names.ts'
-import { patched, readPatches } from './patches.ts'
+import { renamed } from './names.ts'
+import { generatedBy, toOutput } from './output.ts'
+import { patched, patchedSilently, readPatches } from './patches.ts'
 import type { Project } from './project.ts'
 import { type Resource, withUnknownChange } from './resource.ts'
-import { replaced, transformed } from './transformers.ts'
+import { configured, replaced, transformed } from './transformers.ts'
 
 /** What `kubectl kustomize` prints for a folder, as far as the files show it. */
 export interface Build {
   resources: readonly Resource[]
   /** A URL, chart or folder that adds more resources, which are not known. */
   missing?: string | undefined
+  /** Texts such as $(NAME) may be replaced. */
+  hasVars?: boolean
 }
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
-const BEFORE_NAMES = { patchesStrategicMerge: patched, patches: patched }
-const AFTER_NAMES = { patchesJson6902: patched, replacements: replaced, transformers: transformed }
+const BEFORE_NAMES = {
+  patchesStrategicMerge: patched,
+  patches: patched,
+  configurations: configured,
+  labels: configured,
+}
+const AFTER_NAMES = { patchesJson6902: patchedSilently, replacements: replaced, transformers: transformed }
 
-/**
- * Each level of kustomizations can double the objects. After this many steps, where one is a small change of one object,
- * or below this depth, the resources of a kustomization count as missing.
- */
-const MOST = { steps: 2_000_000, depth: 50 }
-const STEPS_OF_A_LEVEL = 40
+/** Below this depth, or if there is no time left, the resources of a kustomization count as missing. */
+const DEEPEST = 50
 
 /** Builds kustomizations without running kustomize, each only once. */
 export function openBuilder(project: Project): (kustomization: Kustomization) => Build {
   const known = new Map<Kustomization, Build>()
-  let steps = 0
-  const canSpend = (more: number): boolean => {
-    steps += more
-    return steps <= MOST.steps
-  }
+  const canSpend = openBudget()
 
   function build(by: Kustomization, depth: number): Build {
     if (!known.has(by)) {
@@ -51,37 +52,43 @@ export function openBuilder(project: Project): (kustomization: Kustomization) =>
   /** A component gets the resources that were taken in before it. */
   function addTo(before: Build, by: Kustomization, depth: number): Build {
     const tooLarge = { resources: before.resources, missing: `${titleOf(by.folder)} (too large to read)` }
-    if (depth > MOST.depth || !canSpend(1 + by.resources.length + by.components.length)) return tooLarge
+    if (depth > DEEPEST || !canSpend(STEPS_OF_A_CHANGE + 5 * sizeOf(by.object.root))) return tooLarge
     const taken = [before, ...by.resources.map(path => take(path, depth))]
     const optional = project
       .optionalFor(by)
       .flatMap(path => take(path, depth).resources.map(one => ({ optional: path, ...one })))
     let all: Build = {
-      resources: [...taken.flatMap(one => one.resources), ...optional],
+      resources: [...taken.flatMap(one => one.resources), ...optional, ...generatedBy(by)],
+      hasVars: by.hasVars || taken.some(one => one.hasVars),
       missing: by.remote[0] ?? taken.find(one => one.missing !== undefined)?.missing,
     }
     for (const path of by.components) {
       const component = project.kustomizationAt(path)
       all = component ? addTo(all, component, depth + 1) : { ...all, missing: titleOf(path) }
     }
-    const labels = by.labels.reduce((sum, { added }) => sum + added.length, 0)
-    if (!canSpend(all.resources.length * (STEPS_OF_A_LEVEL + labels))) return tooLarge
+    const added = by.labels.reduce((sum, { added }) => sum + added.length, by.annotations.length)
+    const stepsFor = ({ names, labels, prefixes, suffixes }: Resource) =>
+      STEPS_OF_A_CHANGE +
+      added +
+      names.length +
+      labels.length +
+      (prefixes + suffixes + by.prefix + by.suffix).length / 10
+    if (!all.resources.every(one => canSpend(stepsFor(one)))) return tooLarge
     const named = change(all.resources, by, BEFORE_NAMES).map(one => renamed(one, by))
-    return { ...all, resources: withReferences(change(named, by, AFTER_NAMES)) }
+    return { ...all, resources: change(named, by, AFTER_NAMES) }
   }
 
   function change(before: readonly Resource[], by: Kustomization, changes: Record<string, typeof patched>) {
     let resources = before
     for (const [key, apply] of Object.entries(changes)) {
       for (const patch of readPatches(by, key, project.documentsAt)) {
-        const size = patch.root ? patch.root.end - patch.root.start : 0
-        if (!canSpend(resources.length * (1 + size / 100)))
-          return resources.map(one => withUnknownChange(one, by.folder))
-        resources = resources.map(one => apply(one, patch, by.folder)).filter(one => one !== undefined)
+        const next = changeAll(resources, patch, canSpend, one => apply(one, patch, by.folder))
+        if (!next) return resources.map(one => withUnknownChange(one, by.folder))
+        resources = next
       }
     }
     return resources
   }
 
-  return by => build(by, 0)
+  return by => toOutput(build(by, 0), by.folder, canSpend)
 }

@@ -11,6 +11,8 @@ export interface Kustomization {
   prefix: string
   suffix: string
   labels: readonly AddedLabels[]
+  annotations: AddedLabels['added']
+  hasVars: boolean
   /** The files and folders that it takes in. */
   resources: readonly string[]
   /** The folders of components, which change everything that this kustomization takes in. */
@@ -19,7 +21,7 @@ export interface Kustomization {
   commented: readonly string[]
   /** The files with patches and other changes. */
   patches: readonly string[]
-  /** The URLs, Git repositories and Helm charts from which it gets more resources. */
+  /** The URLs, Git repositories, Helm charts and generators from which it gets more resources. */
   remote: readonly string[]
   isComponent: boolean
   object: KubernetesObject
@@ -34,28 +36,37 @@ export function readKustomization({ uri, document }: PlacedDocument): Kustomizat
   const object = isKustomization(uri) ? wholeObject(uri, document) : undefined
   if (!object) return []
   const written = fieldsOf(toValue(object.root))
+  // kustomize ignores the case of keys.
+  const field = (key: string) => Object.entries(written).find(([own]) => own.toLowerCase() === key.toLowerCase())?.[1]
   const folder = pathOf(uri, '..')
   const pathsIn = (key: string): string[] =>
-    listOf(written[key]).flatMap(one => {
+    listOf(field(key)).flatMap(one => {
       const path = typeof one === 'string' ? one : textOf(fieldsOf(one).path)
       // Patches can also be written into the list.
       return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
     })
-  const taken = RESOURCES.flatMap(key => listOf(written[key]).map(textOf))
+  const taken = RESOURCES.flatMap(key => listOf(field(key)).map(textOf))
   const charts = listOf(written.helmCharts).map(chart => `the chart ${textOf(fieldsOf(chart).name)}`)
+  const generators = listOf(written.generators).map(() => `the generators of ${titleOf(folder)}`)
   const commented = document.document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
   return [
     {
       folder,
-      namespace: textOf(written.namespace),
-      prefix: textOf(written.namePrefix),
-      suffix: textOf(written.nameSuffix),
-      labels: labelsIn(written, folder),
+      namespace: textOf(field('namespace')),
+      prefix: textOf(field('namePrefix')),
+      suffix: textOf(field('nameSuffix')),
+      labels: labelsIn(field('labels'), field('commonLabels'), folder),
+      annotations: pairsOf(field('commonAnnotations')),
+      hasVars: listOf(field('vars')).length > 0,
       resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
       components: [...new Set(pathsIn('components'))],
       commented: commented.map(path => pathOf(uri, `../${path}`)),
       patches: [...new Set(PATCHES.flatMap(pathsIn))],
-      remote: [...taken.filter(path => REMOTE.test(path)).map(url => url.replace(/\?.*/, '')), ...charts],
+      remote: [
+        ...taken.filter(path => REMOTE.test(path)).map(url => url.replace(/\?.*/, '')),
+        ...charts,
+        ...generators,
+      ],
       isComponent: written.kind === 'Component',
       object,
     },
@@ -78,17 +89,26 @@ const RESOURCES = ['resources', 'bases', 'components']
 const REMOTE = /:|^github\.com\/|\?ref=/
 
 /** Fields that change parts of objects. */
-const PATCHES = ['patches', 'patchesStrategicMerge', 'patchesJson6902', 'replacements', 'transformers']
+const PATCHES = [
+  'patches',
+  'patchesStrategicMerge',
+  'patchesJson6902',
+  'replacements',
+  'transformers',
+  'configurations',
+]
 
-function labelsIn({ labels, commonLabels }: Record<string, unknown>, folder: string): AddedLabels[] {
+function labelsIn(labels: unknown, commonLabels: unknown, folder: string): AddedLabels[] {
   return [...listOf(labels), { pairs: commonLabels, includeSelectors: true }]
     .map(fieldsOf)
     .flatMap(({ pairs, includeSelectors, includeTemplates }) => {
-      const added = Object.entries(fieldsOf(pairs)).map(([key, value]) => [key, textOf(value)] as const)
+      const added = pairsOf(pairs)
       const to = includeSelectors === true ? 'selectors' : includeTemplates === true ? 'templates' : 'objects'
       return added.length === 0 ? [] : [{ to, added, folder }]
     })
 }
+
+const pairsOf = (pairs: unknown) => Object.entries(fieldsOf(pairs)).map(([key, value]) => [key, textOf(value)] as const)
 
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
 

@@ -5,6 +5,7 @@ import { memoize } from '../../yaml/memoize.ts'
 import type { PlacedDocument } from '../placed-documents.ts'
 import { openBuilder } from './build.ts'
 import { isKustomization, pathOf } from './kustomization.ts'
+import { findOverwritten, keyInFile, type Overwritten } from './overwritten.ts'
 import { readProject } from './project.ts'
 import { nameOf } from './resource.ts'
 
@@ -19,6 +20,7 @@ export interface KustomizeUse {
   anyLabels: readonly AddedLabels[]
   /** The service accounts of each overlay, as their files name them: "system/manager". */
   accounts: readonly ReadonlySet<string>[]
+  overwritten: Overwritten
   /** Uses with the same text are the same. */
   text: string
 }
@@ -34,9 +36,16 @@ export function readKustomizations(documents: readonly PlacedDocument[]): FindKu
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
     )
     const accounts = new Set(written.map(({ namespace, name }) => `${namespace}/${name}`))
-    return resources.flatMap(({ object, namespace, labels }) => {
+    return resources.flatMap(({ object, names, namespace, labels }) => {
       const uris = new Set([object.uri, ...(object.patches ?? []).map(patch => patch.object.uri)])
-      return Array.from(uris, uri => ({ uri, namespace, labels, accounts }))
+      return Array.from(uris, uri => ({
+        uri,
+        object,
+        key: keyInFile(object.kind, names[0]?.name),
+        namespace,
+        labels,
+        accounts,
+      }))
     })
   })
   const waysTo = groupBy(ways, ({ uri }) => uri)
@@ -56,8 +65,16 @@ export function readKustomizations(documents: readonly PlacedDocument[]): FindKu
     const anyLabels = [...counts.keys()]
     const labels = anyLabels.filter(one => counts.get(one)?.length === own.length)
     const accounts = [...new Set(own.map(one => one.accounts))]
-    const text = [isPatch, namespace, labels.map(hash), anyLabels.map(hash), accounts.map(hash)].join(' ')
-    return { isPatch, namespace, labels, anyLabels, accounts, text }
+    const overwritten = findOverwritten(own.filter(({ object }) => object.uri === uri))
+    const text = [
+      isPatch,
+      namespace,
+      labels.map(hash),
+      anyLabels.map(hash),
+      accounts.map(hash),
+      hashOf(JSON.stringify([...overwritten])),
+    ].join(' ')
+    return { isPatch, namespace, labels, anyLabels, accounts, overwritten, text }
   })
 }
 
@@ -68,8 +85,10 @@ function hashOf(text: string): number {
   return hash
 }
 
-/** What other files depend on if they are built together: kustomizations, patches, and the names of objects. */
+/** What other files depend on if they are built together: kustomizations, patches, the names of objects, and vars. */
 export const kustomizeInput = ({ uri, document }: PlacedDocument, isPatch: boolean): string =>
   isPatch || isKustomization(uri)
     ? document.document.text
-    : JSON.stringify(objectsOf(uri, document).map(object => [object.kind, nameOf(object)]))
+    : JSON.stringify(
+        objectsOf(uri, document).map(object => [object.kind, nameOf(object), object.document.text.includes('$(')]),
+      )

@@ -1,4 +1,5 @@
 import { inTargetNamespace } from '../../objects/applied-to.ts'
+import { changedAt, replaceTexts } from '../../objects/changed-tree.ts'
 import { type KubernetesObject, remembering } from '../../objects/object.ts'
 import { HOLE } from '../../yaml/hole.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
@@ -12,9 +13,13 @@ import { changedAccounts } from './names.ts'
  */
 export function kustomized(object: KubernetesObject, use: KustomizeUse | undefined): KubernetesObject {
   const moved = use ? inNamespace(object, use) : object.root
-  const root = use?.isPatch || hasDirective(object) ? asPart(moved) : moved
+  const root =
+    use?.isPatch || hasDirective(object) ? asPart(changedAt(moved, ['metadata', 'name'], withoutPlaceholder)) : moved
   return !use && root === object.root ? object : remembering({ ...object, root, addedLabels: use?.anyLabels })
 }
+
+/** kustomize ignores the name in a patch with a target, so people write "*" or "NOT_USED". */
+const withoutPlaceholder = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? HOLE : name))
 
 /**
  * Service accounts that are built together keep their bindings. Without a namespace, a subject of a ClusterRoleBinding gets

@@ -27,10 +27,16 @@ export function withLabels(root: MappingNode, kind: string | undefined, labels: 
         metadata?.type === 'mapping' ? metadata : withTexts(undefined, []),
       )
     changed = changedAt(changed, place.at.split('.'), old => {
-      if (old === undefined && 'isOld' in place) return undefined
+      const isEmpty = old === undefined || (old.type === 'scalar' && old.value === null)
+      if (isEmpty && 'isOld' in place) return old
       const added = own.flatMap(one => one.added)
-      return old === undefined || old.type === 'mapping' ? withTexts(old, added) : old
+      return isEmpty ? withTexts(undefined, added) : old.type === 'mapping' ? withTexts(old, added) : old
     })
   }
   return changed
 }
+
+export const withMetadata = (root: MappingNode, key: string, added: AddedLabels['added']): MappingNode =>
+  added.length === 0
+    ? root
+    : changedAt(root, ['metadata', key], old => withTexts(old?.type === 'mapping' ? old : undefined, added))

@@ -1,5 +1,6 @@
 import { textOfField } from '../../objects/changed-tree.ts'
-import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { deref, fieldsOf } from '../../yaml/fields.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
 
@@ -14,8 +15,12 @@ const MERGE_KEYS: readonly (readonly [list: RegExp, key: string])[] = [
 export const directiveOf = (node: Node | undefined): string =>
   node?.type === 'mapping' ? textOfField(node, '$patch') : ''
 
-/** A strategic merge patch: kustomize 5.7, kyaml/yaml/merge2. `written`: the paths of the values that come from the patch. */
-export function mergePatch(root: MappingNode, patch: MappingNode): { root: MappingNode; written: Path[] } {
+/**
+ * A strategic merge patch: kustomize 5.7, kyaml/yaml/merge2. `written`: the paths of the values that come from the patch.
+ * undefined where kustomize does not do what the patch says.
+ */
+export function mergePatch(root: MappingNode, patch: MappingNode): { root: MappingNode; written: Path[] } | undefined {
+  let isKnown = true
   const written: Path[] = []
 
   function mergeMappings(old: Node | undefined, patch: MappingNode, path: Path): MappingNode {
@@ -33,23 +38,29 @@ export function mergePatch(root: MappingNode, patch: MappingNode): { root: Mappi
 
   function mergeLists(old: Node | undefined, patch: SequenceNode, path: Path): SequenceNode {
     const added = patch.items.filter(({ value }) => directiveOf(value) !== 'replace')
+    if (
+      patch.items.some(
+        ({ value }) => directiveOf(value) !== '' && (directiveOf(value) === 'replace') !== isAlone(value),
+      )
+    )
+      isKnown = false
     const key = MERGE_KEYS.find(([list]) => list.test(path.join('.')))?.[1]
     if (key === undefined || old?.type !== 'sequence' || added.length < patch.items.length) {
       written.push(path)
       return { ...patch, items: added }
     }
-    const keyOf = (node: Node | undefined) =>
-      node?.type === 'mapping' && fieldOf(node, key)
-        ? `${textOfField(node, key)} ${textOfField(node, 'protocol') || 'TCP'}`
-        : node
+    const keyOf = (node: Node | undefined) => (node?.type === 'mapping' && textOfField(node, key)) || node
     const items = new Map(old.items.map(item => [keyOf(deref(item.value)), item]))
-    for (const [i, item] of added.entries()) {
+    // The protocol is a second key of ports. If only some have one, kustomize drops changes or ports.
+    const protocols = new Set([...old.items, ...added].map(({ value }) => readerOf(value, []).text('protocol')))
+    if (protocols.size > 1 || items.size < old.items.length) isKnown = false
+    const first = added.flatMap((item, i) => {
       const value = deref(item.value)
-      const name = keyOf(value)
-      if (directiveOf(value) === 'delete') items.delete(name)
-      else if (value) items.set(name, { ...item, value: merge(deref(items.get(name)?.value), value, [...path, i]) })
-    }
-    return { ...old, items: [...items.values()] }
+      const before = deref(items.get(keyOf(value))?.value)
+      items.delete(keyOf(value))
+      return value && directiveOf(value) !== 'delete' ? [{ ...item, value: merge(before, value, [...path, i]) }] : []
+    })
+    return { ...old, items: [...first, ...items.values()] }
   }
 
   function merge(old: Node | undefined, patch: Node, path: Path): Node {
@@ -59,8 +70,11 @@ export function mergePatch(root: MappingNode, patch: MappingNode): { root: Mappi
     return patch
   }
 
-  return { root: mergeMappings(root, patch, []), written }
+  const merged = mergeMappings(root, patch, [])
+  return isKnown ? { root: merged, written } : undefined
 }
+
+const isAlone = (directive: Node): boolean => directive.type === 'mapping' && directive.entries.length === 1
 
 /** These fields only say which object a patch is for. */
 const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace']

@@ -12,7 +12,7 @@ import { textObject } from '../text-object.ts'
 import { jsonPatch } from './json-patch.ts'
 import { type Kustomization, pathOf } from './kustomization.ts'
 import { directiveOf, mergePatch } from './merge-patch.ts'
-import { type Resource, withRoot, withUnknownChange } from './resource.ts'
+import { type Resource, withNameKept, withRoot, withUnknownChange } from './resource.ts'
 import { isTarget } from './target.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
@@ -26,31 +26,33 @@ export interface Patch {
   at: Path
 }
 
-export function readPatches(
-  { object }: Kustomization,
+/** Many items can name the same large file, so they are read one by one. */
+export function* readPatches(
+  { object }: Pick<Kustomization, 'object'>,
   key: string,
   documentsAt: (path: string) => readonly PlacedDocument[],
-): Patch[] {
-  return readerOf(object.root, [])
-    .items(key)
-    .flatMap(({ node, path }): Patch[] => {
-      const item = readerOf(node, path)
-      const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
-      if (text === '') return [{ root: node, item, object, at: path }]
-      const found = /[:\n]/.test(text)
-        ? openStream(text).documents.map(({ document }) => ({ document, object, at: path }))
-        : documentsAt(pathOf(object.uri, `../${text}`)).map(({ uri, document }) => ({
-            document: document.document,
-            object: textObject(uri, document),
-            at: [],
-          }))
-      if (found.length === 0) return [{ root: undefined, item, object, at: path }]
-      return found.flatMap(({ document: { root, problems }, ...place }) =>
-        root && root.type !== 'scalar'
-          ? [{ root: problems.length > 0 || isDeep(root) ? undefined : root, item, ...place }]
-          : [],
-      )
-    })
+  list = readerOf(object.root, []),
+): Generator<Patch> {
+  for (const { node, path } of list.items(key)) {
+    const item = readerOf(node, path)
+    const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
+    const found = /[:\n]/.test(text)
+      ? openStream(text).documents.map(({ document }) => ({ document, object, at: path }))
+      : documentsAt(pathOf(object.uri, `../${text}`)).map(({ uri, document }) => ({
+          document: document.document,
+          object: textObject(uri, document),
+          at: [],
+        }))
+    if (found.length === 0) yield { root: text === '' ? node : undefined, item, object, at: path }
+    for (const { document, object, at } of found) {
+      const { root, problems } = document
+      if (!root || root.type === 'scalar') continue
+      const own = readerOf(root, at)
+      if (problems.length > 0 || isDeep(root)) yield { root: undefined, item, object, at }
+      else if (!own.text('kind').endsWith('List')) yield { root, item, object, at }
+      else for (const one of own.items('items')) yield { root: one.node, item, object, at: one.path }
+    }
+  }
 }
 
 /** The resource after a patch; undefined if the patch deletes it. */
@@ -65,8 +67,16 @@ export function patched(resource: Resource, patch: Patch, folder: string): Resou
   const isMerge = isSelected && root?.type === 'mapping' && !item.given('options') && directiveOf(root) === ''
   if (!isMerge) return withUnknownChange(resource, folder)
   const merged = mergePatch(resource.object.root, root)
+  if (!merged) return withUnknownChange(resource, folder)
   const values = merged.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
   return withValues(resource, merged.root, values)
+}
+
+/** After "patchesJson6902", kustomize does not remember the name before, so references to it stay as they are. */
+export function patchedSilently(resource: Resource, patch: Patch, folder: string): Resource | undefined {
+  const after = patched(resource, patch, folder)
+  if (!after || after === resource) return after
+  return { ...after, names: [...resource.names.slice(0, -1), ...after.names.slice(-1)] }
 }
 
 /** Without a target, a patch is for the object that has or had its kind and name. */
@@ -86,13 +96,14 @@ function withOperations(resource: Resource, { items }: SequenceNode, { object, a
   for (const [i, item] of items.entries()) {
     const operation = deref(item.value)
     if (operation?.type !== 'mapping' || textOfField(operation, 'path') === '/kind') return undefined
-    if (textOfField(operation, 'op') === 'test' || !canMatter(resource, textOfField(operation, 'path'))) continue
+    if (textOfField(operation, 'op') === 'test') continue
     const result = jsonPatch(root, operation)
+    if (!result && !canMatter(resource, textOfField(operation, 'path'))) continue
     if (!result) return undefined
     root = result.root
     values.push({ path: result.written, object, at: [...at, i, 'value'] })
   }
-  return withValues(resource, root, values)
+  return withNameKept(resource, withValues(resource, root, values))
 }
 
 const withValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>
@@ -101,4 +112,4 @@ const withValues = (resource: Resource, root: MappingNode, values: readonly Patc
 /** Whether an answer can depend on a field, whose path has slashes or dots. Most changes are about the others. */
 export const canMatter = ({ object: { kind } }: Resource, path: string): boolean =>
   !/ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas/.test(path.slice(0, 200)) &&
-  (kind?.endsWith('Role') === true || !/metadata[./]annotations/.test(path))
+  (/Role$|^StorageClass$/.test(kind ?? '') || !/metadata[./]annotations/.test(path))

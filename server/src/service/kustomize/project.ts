@@ -2,6 +2,7 @@ import { objectsOf } from '../../kinds/objects.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { memoize } from '../../yaml/memoize.ts'
 import type { PlacedDocument } from '../placed-documents.ts'
+import { type Deployer, mayHaveDeployer, readDeployers } from './deployers.ts'
 import { hasDirective } from './directives.ts'
 import { filesOf, isKustomization, type Kustomization, pathOf, readKustomization } from './kustomization.ts'
 import { type Resource, toResource } from './resource.ts'
@@ -12,6 +13,7 @@ export interface Project {
   overlays: readonly Kustomization[]
   /** The files that belong to no kustomization. */
   plainFiles: readonly string[]
+  deployers: readonly Deployer[]
   kustomizationAt(folder: string): Kustomization | undefined
   documentsAt(path: string): readonly PlacedDocument[]
   resourcesAt(path: string): readonly Resource[]
@@ -40,6 +42,9 @@ export function readProject(documents: readonly PlacedDocument[]): Project {
   return {
     overlays: all.filter(({ folder }) => !taken.has(folder) && !commented.has(folder)),
     plainFiles: others.filter(path => !byFolder.has(pathOf(path, '..')) && !commented.has(path)),
+    deployers: documents
+      .filter(({ document }) => mayHaveDeployer(document.document.text))
+      .flatMap(({ uri, document }) => objectsOf(uri, document).flatMap(readDeployers)),
     kustomizationAt: folder => byFolder.get(folder),
     documentsAt,
     resourcesAt: memoize(path =>

@@ -11,6 +11,13 @@ export interface Resource {
   /** The namespace that a kustomization has set last; "" if none has. */
   namespace: string
   labels: readonly AddedLabels[]
+  /** Those that its name got, each after a slash. */
+  prefixes: string
+  suffixes: string
+  /** About the number of its values, with those of its patches. */
+  size: number
+  /** For an object of a generator: what kustomize appends to its name last. */
+  hash?: string
   /** Its file or folder, if a kustomization does not take that in yet, although it is meant for it. */
   optional?: string
 }
@@ -25,6 +32,10 @@ export const toResource = (object: KubernetesObject): Resource => ({
   names: [nameOf(object)],
   namespace: '',
   labels: [],
+  prefixes: '',
+  suffixes: '',
+  // The schemas of definitions are long, but deep, so a change copies little of them.
+  size: object.kind === 'CustomResourceDefinition' ? 100 : (object.root.end - object.root.start) / 20,
 })
 
 export const nameOf = (object: KubernetesObject): ObjectName => object.shared(readName)
@@ -48,3 +59,7 @@ export const withUnknownChange = (resource: Resource, folder: string): Resource 
   ...resource,
   object: remembering({ ...resource.object, changedBy: folder }),
 })
+
+/** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */
+export const withNameKept = (before: Resource, after: Resource): Resource =>
+  after.names === before.names ? { ...after, names: [...after.names, nameOf(after.object)] } : after

@@ -1,3 +1,4 @@
+import { isNamespaced } from '../../objects/applied-to.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Resource } from './resource.ts'
 
@@ -17,7 +18,7 @@ export function isTarget(target: StructReader, { object, names }: Resource): boo
     ),
     matches(
       target.text('namespace'),
-      firstAndLast.map(one => one.namespace || 'default'),
+      firstAndLast.map(one => (isNamespaced(object) ? one.namespace || 'default' : '_non_namespaceable_')),
     ),
     hasPairs(target.text('labelSelector'), metadata?.textMap('labels')),
     hasPairs(target.text('annotationSelector'), metadata?.textMap('annotations')),
@@ -35,10 +36,17 @@ function matches(pattern: string, texts: readonly string[]): boolean | undefined
   if (choices.some(parts => parts.length > 2 || /[^\w.:-]/.test(parts.join('')))) return undefined
   return choices.some(([start = '', end]) =>
     texts.some(text =>
-      end === undefined ? text === start : text.startsWith(start) && text.slice(start.length).endsWith(end),
+      end === undefined
+        ? isLike(start, text)
+        : isLike(start, text.slice(0, start.length)) &&
+          isLike(end, text.slice(Math.max(start.length, text.length - end.length))),
     ),
   )
 }
+
+/** A dot matches any character. */
+const isLike = (pattern: string, text: string): boolean =>
+  pattern.length === text.length && [...pattern].every((one, i) => one === '.' || one === text[i])
 
 /** Selectors such as "app=web,tier". */
 function hasPairs(selector: string, pairs: ReadonlyMap<string, string> | undefined): boolean | undefined {

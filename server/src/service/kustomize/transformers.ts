@@ -1,5 +1,5 @@
-import { readerOf } from '../../objects/struct-reader.ts'
-import { withLabels } from './labels.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { withMetadata } from './labels.ts'
 import { canMatter, type Patch } from './patches.ts'
 import { type Resource, withRoot, withUnknownChange } from './resource.ts'
 import { isTarget } from './target.ts'
@@ -22,20 +22,41 @@ export function replaced(resource: Resource, { root }: Patch, folder: string): R
   return isChanged || !root ? withUnknownChange(resource, folder) : resource
 }
 
-const HARMLESS = ['ImageTagTransformer', 'ReplicaCountTransformer', 'AnnotationsTransformer', 'HashTransformer']
+const HARMLESS = ['ImageTagTransformer', 'ReplicaCountTransformer', 'HashTransformer']
+const METADATA = new Map([
+  ['LabelTransformer', 'labels'],
+  ['AnnotationsTransformer', 'annotations'],
+])
 
 /** The resource after an item of "transformers". */
 export function transformed(resource: Resource, { root }: Patch, folder: string): Resource {
   const transformer = readerOf(root, [])
   const [kind, target] = [transformer.text('kind'), transformer.struct('target')]
   if (HARMLESS.includes(kind) || (target && isTarget(target, resource) === false)) return resource
-  if (kind !== 'LabelTransformer') return withUnknownChange(resource, folder)
-  const paths = transformer
-    .items('fieldSpecs')
-    .map(({ node }) => readerOf(node, []))
-    .flatMap(spec => (isTarget(spec, resource) === false ? [] : [spec.text('path')]))
-  if (paths.length === 0) return resource
-  if (paths.some(path => path !== 'metadata/labels')) return withUnknownChange(resource, folder)
-  const added = [...transformer.textMap('labels')]
-  return withRoot(resource, withLabels(resource.object.root, resource.object.kind, [{ to: 'objects', added, folder }]))
+  const key = METADATA.get(kind)
+  if (key === undefined) return withUnknownChange(resource, folder)
+  const specs = specsFor(resource, transformer, 'fieldSpecs')
+  const isOwn = (spec: StructReader) => spec.text('path') === `metadata/${key}`
+  if (specs.some(spec => !isOwn(spec) && canMatter(resource, spec.text('path'))))
+    return withUnknownChange(resource, folder)
+  const exists = readerOf(resource.object.root, []).struct('metadata')?.given(key)
+  if (!specs.some(spec => isOwn(spec) && (exists || spec.bool('create')))) return resource
+  return withRoot(resource, withMetadata(resource.object.root, key, [...transformer.textMap(key)]))
 }
+
+const FIELD_LISTS = ['fields', 'fieldSpecs', 'commonLabels', 'templateLabels', 'namespace', 'namePrefix', 'nameSuffix']
+
+/** The resource after an item of "configurations" or "labels", which can name further fields for labels and names. */
+export function configured(resource: Resource, { root }: Patch, folder: string): Resource {
+  const own = readerOf(root, [])
+  const isChanged = [own, ...own.items('nameReference').map(({ node }) => readerOf(node, []))]
+    .flatMap(one => FIELD_LISTS.flatMap(key => specsFor(resource, one, key)))
+    .some(spec => canMatter(resource, spec.text('path')))
+  return isChanged ? withUnknownChange(resource, folder) : resource
+}
+
+const specsFor = (resource: Resource, owner: StructReader, key: string): StructReader[] =>
+  owner
+    .items(key)
+    .map(({ node }) => readerOf(node, []))
+    .filter(spec => isTarget(spec, resource) !== false)

@@ -70,14 +70,21 @@ export function networkDifference(own: Variant, all: readonly Variant[]): Differ
 
 const onlyIn = (own: Variant, other: Variant) => [...own.sources].filter(([object]) => !other.sources.has(object))
 
-const allChanged = memoizeByObject(({ sources }: Variant) =>
+export const allChanged = memoizeByObject(({ sources }: Variant) =>
   [...sources.keys()].filter(one => one.changedBy !== undefined),
 )
 
 /** The objects with changes that only kustomize knows, as far as they can matter to answers of a kind. */
 export function changedIn(variant: Variant, kind: Decision['kind'], subjects: readonly Subject[]): KubernetesObject[] {
+  if (allChanged(variant).length === 0) return []
+  // The pods of a Service can have any name.
+  const services = [...variant.sources.keys()].filter(
+    one => one.kind === 'Service' && subjects.some(({ type, name }) => type === 'pods' && name === nameOf(one).name),
+  )
   const isSubject = (object: KubernetesObject) =>
-    subjects.length === 0 || subjects.some(({ name }) => name?.includes(nameOf(object).name))
+    subjects.length === 0 ||
+    subjects.some(({ name }) => name?.includes(nameOf(object).name)) ||
+    (object.kind !== 'Service' && services.some(one => nameOf(one).namespace === nameOf(object).namespace))
   const [always, ifSubject] =
     kind === 'rbac' ? [RBAC_KINDS, ['ServiceAccount']] : [['NetworkPolicy', 'Namespace'], NETWORK_KINDS]
   return allChanged(variant).filter(

@@ -14,6 +14,7 @@ export interface Subject {
 
 export function subjectsOf(request: Request): Subject[] {
   if ('from' in request) return [request.from, request.to].flatMap(end => ('ip' in end ? [] : [subjectAt(end)]))
+  if ('volume' in request) return [{ type: 'pods', namespace: request.pod.namespace, name: request.pod.name }]
   if (!('verb' in request)) return []
   const accounts = accountsOf(request)
   return (accounts.length > 0 ? accounts : [{ namespace: request.namespace }]).map(one => ({ type: 'account', ...one }))

@@ -4,6 +4,7 @@ import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { POD_PLACES } from '../../workloads/pod-places.ts'
 import { type Build, openBuilder } from '../kustomize/build.ts'
+import { withDeployers } from '../kustomize/deployers.ts'
 import { pathOf, withFolders } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { nameOf } from '../kustomize/resource.ts'
@@ -24,7 +25,7 @@ export function readUnits(project: Project): Unit[] {
     const files = paths.map(path => ({ path, resources: project.resourcesAt(path) }))
     return combineUnits(files, 1).isComplete ? [{ path, resources: files.flatMap(file => file.resources) }] : files
   })
-  return [...overlays, ...folders]
+  return withDeployers<Unit>([...overlays, ...folders], project.deployers)
 }
 
 /** The kinds that answers about connections and about requests depend on. */
@@ -70,20 +71,32 @@ const labelsOf = ({ root }: KubernetesObject): string =>
 export function combineUnits(units: readonly Unit[], most: number): { sets: Unit[][]; isComplete: boolean } {
   const all = withFolderClaims(units.map(unit => ({ unit, claims: claimsOf(unit) })))
   const left = new Set(all)
-  const sets: Unit[][] = []
-  while (left.size > 0 && sets.length < most) {
+  const sets: (typeof all)[] = []
+  const startingWith = (first: Iterable<(typeof all)[number]>) => {
     const claimed = new Map<string, string>()
-    const set: Unit[] = []
-    for (const one of new Set([...left, ...all])) {
-      if ([...one.claims].some(([key, value]) => (claimed.get(key) ?? value) !== value)) continue
-      for (const [key, value] of one.claims) claimed.set(key, value)
-      set.push(one.unit)
-      left.delete(one)
-    }
+    return [...new Set([...first, ...all])].filter(({ claims }) => {
+      for (const [key, value] of claims) if ((claimed.get(key) ?? value) !== value) return false
+      for (const [key, value] of claims) claimed.set(key, value)
+      return true
+    })
+  }
+  while (left.size > 0 && sets.length < most) {
+    const set = startingWith(left)
+    for (const one of set) left.delete(one)
     sets.push(set)
   }
-  return { sets, isComplete: left.size === 0 }
+  // Independent choices, such as between two policies and between two workloads, can be made in any way.
+  for (const set of all.length <= MOST_MIXED.units ? sets : []) {
+    for (const one of all) {
+      if (set.includes(one) || sets.length >= Math.min(most, MOST_MIXED.sets)) continue
+      const mixed = startingWith([one, ...set])
+      if (!sets.some(known => mixed.every(part => known.includes(part)))) sets.push(mixed)
+    }
+  }
+  return { sets: sets.map(set => set.map(({ unit }) => unit)), isComplete: left.size === 0 }
 }
+
+const MOST_MIXED = { units: 50, sets: 16 }
 
 /** If clusters/dev/apps and clusters/prod/apps are alternatives, so is everything in clusters/dev and clusters/prod. */
 function withFolderClaims<T extends { unit: Unit; claims: Map<string, string> }>(all: readonly T[]): readonly T[] {

@@ -31,6 +31,7 @@ export interface Variants {
 
 /** The number of objects in all variants together that can be compared in a few seconds. */
 const MOST_OBJECTS = 300_000
+const MOST_ALONE = 10
 
 /** undefined if the files can only be applied in one way, as they are. */
 const readChoices = memoizeByObject((documents: readonly PlacedDocument[]) => {
@@ -39,7 +40,7 @@ const readChoices = memoizeByObject((documents: readonly PlacedDocument[]) => {
   const units = readUnits(project)
   const size = units.reduce((sum, { resources }) => sum + resources.length, 1)
   const { sets, isComplete } = combineUnits(units, Math.max(2, MOST_OBJECTS / size))
-  if (project.overlays.length === 0 && sets.length < 2) return undefined
+  if (project.overlays.length + project.deployers.length === 0 && sets.length < 2) return undefined
   return { units, sets, isComplete, homesOf: subjectFinder(units) }
 })
 
@@ -68,7 +69,14 @@ export function openVariants(given: Contents, options: Pick<CheckOptions, 'bucke
         if (!known.has(key)) {
           const least = sourcesIn([...added, ...set], optional => needed.includes(optional))
           const most = sourcesIn([...added, ...set], () => true)
-          known.set(key, (most.size > least.size ? [least, most] : [least]).map(toVariant))
+          // One policy can allow what another one denies, so each also counts alone.
+          const parts = new Set(
+            [...most].flatMap(([one, part]) => (one.kind === 'NetworkPolicy' && !least.has(one) ? [part] : [])),
+          )
+          const alone = (parts.size > 1 ? [...parts] : [])
+            .slice(0, MOST_ALONE)
+            .map(part => sourcesIn([...added, ...set], one => one === part || needed.includes(one)))
+          known.set(key, (most.size > least.size ? [least, most, ...alone] : [least]).map(toVariant))
         }
         return known.get(key) ?? []
       }),

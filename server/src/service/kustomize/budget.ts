@@ -1,0 +1,55 @@
+import { deref } from '../../yaml/fields.ts'
+import { memoizeByObject } from '../../yaml/memoize.ts'
+import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
+import type { Patch } from './patches.ts'
+import type { Resource } from './resource.ts'
+
+/** Counts steps of work, and returns whether there is time for them. */
+export type CanSpend = (steps: number) => boolean
+
+/** Each level of kustomizations can double the objects, and each patch can change all. This many steps take about a second. */
+const MOST_STEPS = 2_000_000
+
+export function openBudget(): CanSpend {
+  let left = MOST_STEPS
+  return steps => {
+    left -= steps
+    return left >= 0
+  }
+}
+
+/** The number of values after aliases are expanded, up to the most steps. Long texts count several times. */
+export const sizeOf = memoizeByObject((root: Node): number => {
+  const waiting = [root]
+  let size = 0
+  while (waiting.length > 0 && size + waiting.length < MOST_STEPS) {
+    const node = deref(waiting.pop())
+    size += node?.type === 'scalar' ? 1 + node.text.length / 20 : 1
+    if (node && isCollection(node)) for (const { value } of childrenOf(node)) waiting.push(value)
+  }
+  return size + waiting.length
+})
+
+export const STEPS_OF_A_CHANGE = 40
+
+/** The resources after a patch; undefined if there is no time left. */
+export function changeAll(
+  resources: readonly Resource[],
+  { root, item }: Patch,
+  canSpend: CanSpend,
+  apply: (resource: Resource) => Resource | undefined,
+): Resource[] | undefined {
+  const size = root ? sizeOf(root) : 0
+  const target = [...item.textMap('target').values()].join().length
+  if (!canSpend(STEPS_OF_A_CHANGE + size + resources.length * (2 + target / 8 + size / 10))) return undefined
+  // Each operation of a JSON patch copies the mappings on its path.
+  const copies = root?.type === 'sequence' ? root.items.length : 1
+  const changed: Resource[] = []
+  for (const before of resources) {
+    const steps = STEPS_OF_A_CHANGE + 15 * size + 3 * copies * (before.size + copies)
+    const after = steps < MOST_STEPS && apply(before)
+    if (after === false || (after !== before && !canSpend(steps))) return undefined
+    if (after) changed.push(after === before ? after : { ...after, size: before.size + size })
+  }
+  return changed
+}
