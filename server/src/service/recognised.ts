@@ -60,7 +60,11 @@ export const mayBeManifest = ({ uri, text }: SourceText): boolean =>
   mayHoldParts(text) ||
   isKustomization(uri) ||
   OF_KUSTOMIZE.test(text) ||
-  mayHaveDeployer(text)
+  mayHaveDeployer(text) ||
+  mayBeNamedByRole(text)
+
+/** kustomize also renames these in the resourceNames of roles. Large ones, such as dashboards, would take too much memory. */
+const mayBeNamedByRole = (text: string): boolean => text.length < 20_000 && /^kind: (?:ConfigMap|Secret)\b/m.test(text)
 
 /** JSON patches, replacements, configurations and transformers. */
 const OF_KUSTOMIZE = /\bop"?:|\bfield(?:Paths|Specs):|\bpath: (?:spec|metadata|subjects)\/|Transformer\b/

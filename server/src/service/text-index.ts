@@ -166,7 +166,9 @@ export function openTextIndex(): TextIndex {
       if (isPatch || isDeployer || isKustomization(uri)) content = ++state
       const inputOf = (documents: StreamDocuments) =>
         documents.map(document => kustomizeInput({ uri, document }, isPatch)).join('\n')
-      hasNewUses ||= inputOf(gone) !== inputOf(come)
+      if (inputOf(gone) === inputOf(come)) return
+      hasNewUses = true
+      if (findUse(uri)) content = ++state
     },
     get: uri => texts.get(uri),
     cluster() {

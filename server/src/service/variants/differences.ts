@@ -1,5 +1,6 @@
 import type { PlacedExplanation, PlacedStep } from '../../kinds/explanation.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { POD_PLACES } from '../../workloads/pod-places.ts'
 import { memoizeByObject } from '../../yaml/memoize.ts'
 import { titleOf } from '../kustomize/kustomization.ts'
 import { nameOf } from '../kustomize/resource.ts'
@@ -77,10 +78,13 @@ export const allChanged = memoizeByObject(({ sources }: Variant) =>
 /** The objects with changes that only kustomize knows, as far as they can matter to answers of a kind. */
 export function changedIn(variant: Variant, kind: Decision['kind'], subjects: readonly Subject[]): KubernetesObject[] {
   if (allChanged(variant).length === 0) return []
-  // The pods of a Service can have any name.
-  const services = [...variant.sources.keys()].filter(
-    one => one.kind === 'Service' && subjects.some(({ type, name }) => type === 'pods' && name === nameOf(one).name),
-  )
+  // The pods of a Service can have any name. If a workload has that of the Service, they are taken to be its pods.
+  const services = subjects.flatMap(({ type, name }) => {
+    const named = type === 'pods' ? [...variant.sources.keys()].filter(one => nameOf(one).name === name) : []
+    return named.some(({ kind = '' }) => Object.hasOwn(POD_PLACES, kind))
+      ? []
+      : named.filter(({ kind }) => kind === 'Service')
+  })
   const isSubject = (object: KubernetesObject) =>
     subjects.length === 0 ||
     subjects.some(({ name }) => name?.includes(nameOf(object).name)) ||
