@@ -4,17 +4,8 @@ import { renamed } from './names.ts'
 import { generatedBy, toOutput } from './output.ts'
 import { patched, patchedSilently, readPatches } from './patches.ts'
 import type { Project } from './project.ts'
-import { type Resource, withUnknownChange } from './resource.ts'
+import { type Build, type Resource, withUnknownChange } from './resource.ts'
 import { configured, replaced, transformed } from './transformers.ts'
-
-/** What `kubectl kustomize` prints for a folder, as far as the files show it. */
-export interface Build {
-  resources: readonly Resource[]
-  /** A URL, chart or folder that adds more resources, which are not known. */
-  missing?: string | undefined
-  /** Texts such as $(NAME) may be replaced. */
-  hasVars?: boolean
-}
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
 const BEFORE_NAMES = {

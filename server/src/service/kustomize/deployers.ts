@@ -1,10 +1,9 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { changeAll, openBudget } from './budget.ts'
-import type { Build } from './build.ts'
 import { pathOf, titleOf } from './kustomization.ts'
 import { patched, readPatches } from './patches.ts'
-import { nameOf, type Resource, withUnknownChange } from './resource.ts'
+import { type Build, nameOf, type Resource, withUnknownChange } from './resource.ts'
 
 /** A Kustomization of Flux or an Application of Argo CD, which changes a folder's objects before it applies them. */
 export interface Deployer {

@@ -6,11 +6,10 @@ import { HOLE } from '../../yaml/hole.ts'
 import { keyName } from '../../yaml/key.ts'
 import type { Node } from '../../yaml/tree.ts'
 import type { CanSpend } from './budget.ts'
-import type { Build } from './build.ts'
 import type { Kustomization } from './kustomization.ts'
 import { canMatter } from './patches.ts'
 import { withReferences } from './references.ts'
-import { type Resource, toResource, withRoot, withUnknownChange } from './resource.ts'
+import { type Build, type Resource, toResource, withRoot, withUnknownChange } from './resource.ts'
 
 const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
 

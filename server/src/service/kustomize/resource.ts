@@ -22,6 +22,15 @@ export interface Resource {
   optional?: string
 }
 
+/** What `kubectl kustomize` prints for a folder, as far as the files show it. */
+export interface Build {
+  resources: readonly Resource[]
+  /** A URL, chart or folder that adds more resources, which are not known. */
+  missing?: string | undefined
+  /** Texts such as $(NAME) may be replaced. */
+  hasVars?: boolean
+}
+
 export interface ObjectName {
   namespace: string
   name: string

@@ -3,11 +3,11 @@ import { groupBy } from '../../objects/group-by.ts'
 import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { POD_PLACES } from '../../workloads/pod-places.ts'
-import { type Build, openBuilder } from '../kustomize/build.ts'
+import { openBuilder } from '../kustomize/build.ts'
 import { withDeployers } from '../kustomize/deployers.ts'
 import { pathOf, withFolders } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { type Build, nameOf } from '../kustomize/resource.ts'
 
 /** What is applied as a whole: an overlay, a folder of plain files, or one of its files if they repeat objects. */
 export interface Unit extends Build {
