@@ -9,12 +9,12 @@ const vsix = await packedExtension()
 
 test(`in VS Code ${newestVersion} a user reads an audit log from the coverage page`, async () => {
   await withVsCode({ version: newestVersion, vsix, folder, file: 'policy.yaml' }, async code => {
-    const link = code.page
-      .frameLocator('iframe.webview.ready')
-      .frameLocator('#active-frame')
-      .getByText('Show what fills an audit log')
+    const page = code.page.frameLocator('iframe.webview.ready').frameLocator('#active-frame')
     await code.run('Whichrule: Show Audit Coverage')
-    await link.click()
+    await page.locator('summary').first().click()
+    await page.getByText('create pods/exec web-0 -n shop --as alice: logs metadata').waitFor()
+    await code.screenshot('audit-coverage')
+    await page.getByText('Show what fills an audit log').click()
     const path = code.page.locator('.quick-input-box input')
     await path.waitFor()
     await code.screenshot('audit-log-dialog')

@@ -5,7 +5,7 @@ import type { ApiRequest } from './request.ts'
 export interface Coverage {
   /** One entry for each request of each operation. */
   operations: RecordedRequest[]
-  /** Requests of the same operations by other users or in another namespace, if they get a level that none above gets. */
+  /** Requests of the same operations by other users or in another namespace, if they get another level or another rule drops them. */
   exceptions: RecordedRequest[]
   /** The requests that the policy records in another way than the baseline, one example for each difference. */
   changes?: RecordingChange[]
@@ -14,6 +14,10 @@ export interface Coverage {
    * they depend on its values.
    */
   template?: { leftOut: number[] }
+  /** The file contains further policies. The answers are about the first one. */
+  hasOtherPolicies?: true
+  /** There can be further changes, in parts that template values decide or in other policies of the file. */
+  isPartlyCompared?: true
   /** The policies are too different to find all changes. */
   undecided?: true
   /** What the policy does with the events of audit logs. Only the command line reads them, with --log. */
@@ -43,6 +47,8 @@ export interface RecordingChange {
   request: ApiRequest
   before: Recording
   after: Recording
+  /** What the levels do not show: "no event at RequestReceived". */
+  detail?: string
 }
 
 export interface LogVolume {

@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import type { SourceText } from '../api/text.ts'
 import { auditLogQuery, ENGINES } from '../audit-log/sql.ts'
 import { acceptedPolicyOf, coverage as coverageOf, policyIn } from '../service/coverage.ts'
-import { templateInWords } from '../service/coverage-rows.ts'
+import { limitsInWords } from '../service/coverage-rows.ts'
 import { readArguments } from './arguments.ts'
 import { readLogs } from './audit-log.ts'
 import { readBaseline } from './baseline.ts'
@@ -30,7 +30,7 @@ Options:
 ${VERSION_HELP}
   --help                     Show this help.
 
-Exit status: 0 success, 1 the baseline logs requests differently, or the file contains no audit policy that
+Exit status: 0 success, 1 the baseline may log requests differently, or the file contains no audit policy that
 kube-apiserver accepts, 2 the command failed, or a file could not be read.
 
 Examples:
@@ -72,7 +72,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     )
     return 1
   }
-  const note = templateInWords(found)
+  const note = limitsInWords(found)
   if (note) terminal.err(`whichrule: ${note}`)
   if (engine) {
     await terminal.out(auditLogQuery(engine, accepted))
@@ -81,7 +81,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const log = logs && (await readLogs(logs, accepted, terminal))
   await terminal.out(formatCoverage({ ...found, ...(log && { log }) }, format, terminal), format)
   if (values.baseline === undefined) return 0
-  if (found.changes) return found.changes.length > 0 ? 1 : 0
+  if (found.changes) return found.changes.length > 0 || found.isPartlyCompared ? 1 : 0
   if (!found.undecided) {
     terminal.err(
       'whichrule: nothing was compared, because the baseline has no audit policy that kube-apiserver accepts.',

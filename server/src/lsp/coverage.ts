@@ -1,11 +1,11 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { coverageOf, policyIn } from '../service/coverage.ts'
+import { coverageOf, policiesIn } from '../service/coverage.ts'
 import {
   changesInWords,
   coverageGroups,
   decidingRuleInWords,
   levelInWords,
-  templateInWords,
+  limitsInWords,
 } from '../service/coverage-rows.ts'
 import { rangeFinder } from '../service/ranges.ts'
 import { recognised } from '../service/recognised.ts'
@@ -14,20 +14,24 @@ import type { CoverageResult } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
 /** The first audit policy of an open file. */
-export const policyOf = ({ uri, stream }: OpenText): KubernetesObject | undefined =>
-  stream.documents.flatMap(at => recognised(uri, at)).find(({ kind }) => kind.id === 'audit-policy')?.object
+export const policyOf = (open: OpenText): KubernetesObject | undefined => policiesOf(open)[0]
+
+const policiesOf = ({ uri, stream }: OpenText): KubernetesObject[] =>
+  stream.documents
+    .flatMap(at => recognised(uri, at))
+    .flatMap(({ kind, object }) => (kind.id === 'audit-policy' ? [object] : []))
 
 /** Answers whichrule/coverage. */
 export function coverageRequest(open: OpenText): CoverageResult | null {
   const { uri, stream, options, session, scope } = open
   const found = policyOf(open)
   const text = session.baselines.textOf(uri)
-  const old = text === undefined ? undefined : policyIn({ uri, text })
-  const recorded = found && coverageOf(found, { ...options, operations: scope.settings.operations }, old)
+  const old = text === undefined ? undefined : policiesIn({ uri, text })
+  const recorded = found && coverageOf(policiesOf(open), { ...options, operations: scope.settings.operations }, old)
   if (!recorded) return null
   const rangeOf = rangeFinder(found)
   const changes = changesInWords(recorded)
-  const note = templateInWords(recorded)
+  const note = limitsInWords(recorded)
   return {
     groups: coverageGroups(recorded).map(([title, rows]) => ({
       title,

@@ -14,9 +14,13 @@ export interface CoverageTableRow extends Recording {
 /** The rows of the table, by their heading. */
 export const coverageGroups = ({ operations, exceptions }: Coverage): [string, CoverageTableRow[]][] =>
   Array.from(
-    groupBy([...operations, ...exceptions], ({ group }) => group),
+    groupBy([...operations, ...exceptions].map(asLogged), ({ group }) => group),
     ([group, own]) => [group, coverageRows(own)],
   )
+
+/** If all stages of a request are omitted, it is not logged at any level. */
+const asLogged = (one: RecordedRequest): RecordedRequest =>
+  one.contains === 'nothing' ? { ...one, level: 'None' } : one
 
 /** One row for each operation, or for each way in which its requests are recorded. */
 const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] =>
@@ -33,8 +37,13 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
 export const levelInWords = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
 export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
 
-/** undefined if the policy is not a template. */
-export function templateInWords({ template }: Coverage): string | undefined {
+/** What the answers leave out, if anything. */
+export function limitsInWords(found: Coverage): string | undefined {
+  const others = found.hasOtherPolicies && 'The file contains several audit policies. The answers are about the first.'
+  return [others, templateInWords(found)].filter(Boolean).join(' ') || undefined
+}
+
+function templateInWords({ template }: Coverage): string | undefined {
   if (!template) return undefined
   const { leftOut } = template
   const rules = leftOut.length === 1 ? 'rule' : 'rules'
@@ -43,18 +52,24 @@ export function templateInWords({ template }: Coverage): string | undefined {
 }
 
 /** A sentence about what an earlier version recorded differently, and an example for each difference. */
-export function changesInWords({ changes, undecided }: Coverage): { title: string; examples: string[] } | undefined {
+export function changesInWords({
+  changes,
+  undecided,
+  isPartlyCompared,
+}: Coverage): { title: string; examples: string[] } | undefined {
   if (undecided) {
     const title = 'The policies are too different to find all requests that are logged differently.'
     return { title, examples: [] }
   }
   if (!changes) return undefined
-  if (changes.length === 0) return { title: 'All requests are logged as before.', examples: [] }
+  const limit = isPartlyCompared ? 'Template code and further policies in the file were not compared. ' : ''
+  const same = isPartlyCompared ? `${limit}The rest has no differences.` : 'All requests are logged as before.'
+  if (changes.length === 0) return { title: same, examples: [] }
   return {
-    title: 'Logged differently than before (one example for each pair of old and new rule):',
-    examples: changes.map(({ request, before, after }) => {
+    title: `${limit}Logged differently than before (one example for each pair of old and new rule):`,
+    examples: changes.map(({ request, before, after, detail }) => {
       const [was, is] = [before, after].map(one => `${levelInWords(one)} (${decidingRuleInWords(one)})`)
-      return `${formatRequest(request)}: ${was} before, ${is} now`
+      return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
     }),
   }
 }

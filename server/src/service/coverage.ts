@@ -2,13 +2,14 @@ import type { Coverage, RecordedRequest, Recording } from '../api/coverage.ts'
 import type { AuditOutcome } from '../api/explanation.ts'
 import type { ApiRequest } from '../api/request.ts'
 import type { SourceText } from '../api/text.ts'
-import { outcomeChanges } from '../kinds/audit-policy/compare/changes.ts'
+import { changeDetail, outcomeChanges } from '../kinds/audit-policy/compare/changes.ts'
 import {
   type Operation,
   operations,
   type TypicalRequest,
   variationsOf,
 } from '../kinds/audit-policy/coverage/operations.ts'
+import { droppedInScopes } from '../kinds/audit-policy/coverage/recorded.ts'
 import { load } from '../kinds/audit-policy/loading/load.ts'
 import { validateFile } from '../kinds/audit-policy/loading/validate-file.ts'
 import { isUncertain } from '../kinds/audit-policy/match/answer.ts'
@@ -34,22 +35,24 @@ type OwnOperations = Readonly<Record<string, readonly string[]>>
 
 /** What the first audit policy in a file records; undefined if there is none that kube-apiserver accepts. */
 export function coverage(file: SourceText, { baseline, ...options }: CoverageOptions = {}): Coverage | undefined {
-  const object = policyIn(file)
-  return object && coverageOf(object, options, baseline && policyIn(baseline))
+  return coverageOf(policiesIn(file), options, baseline && policiesIn(baseline))
 }
 
 /** The first audit policy in a file. */
-export const policyIn = (file: SourceText): KubernetesObject | undefined =>
+export const policyIn = (file: SourceText): KubernetesObject | undefined => policiesIn(file)[0]
+
+export const policiesIn = (file: SourceText): KubernetesObject[] =>
   placedDocuments([file])
     .flatMap(({ uri, document }) => recognised(uri, document))
-    .find(({ kind }) => kind.id === 'audit-policy')?.object
+    .flatMap(({ kind, object }) => (kind.id === 'audit-policy' ? [object] : []))
 
-/** The same for an object that is already parsed, and for the one that it was. */
+/** The same for the policies of a file that is already parsed, and for those that it had. */
 export function coverageOf(
-  object: KubernetesObject,
+  [object, ...others]: readonly KubernetesObject[],
   { kubernetesVersion, operations: own = {} }: Omit<CoverageOptions, 'baseline'>,
-  old?: KubernetesObject,
+  [old, ...oldOthers]: readonly KubernetesObject[] = [],
 ): Coverage | undefined {
+  if (!object) return undefined
   const version = versionsOf(kubernetesVersion, object).to
   const policy = acceptedPolicy(object, version)
   if (!policy) return undefined
@@ -62,21 +65,36 @@ export function coverageOf(
     return { id, title, group, request: text, ...recordingOf(outcome), contains: contentOf(outcome) }
   }
   const typical = operations().flatMap(operation => operation.requests.map(request => record(operation, request)))
-  const exceptions = operations()
+  const varied = operations()
     .flatMap(operation => variationsOf(operation).map(request => record(operation, request)))
     .filter(({ id, level }) => !typical.some(one => one.id === id && one.level === level))
+  const shown = new Set([...typical, ...varied].map(({ id, rule }) => `${id} ${rule}`))
+  const named = droppedInScopes(policy, version)
+    .flatMap(({ dropped }) => dropped.map(({ operation, request }) => record(operation, request)))
+    .filter(({ id, rule }) => !shown.has(`${id} ${rule}`))
   const further = requestsOf(own).map(one => record({ id: one.title, title: one.title, group: OWN }, one))
   const template = templateIn(object, version)
-  const found = { operations: [...typical, ...further], exceptions, ...(template && { template }) }
+  const found: Coverage = {
+    operations: [...typical, ...further],
+    exceptions: [...varied, ...named],
+    ...(template && { template }),
+    ...(others.length > 0 && { hasOtherPolicies: true }),
+  }
   const before = old && acceptedPolicy(old, version)
   if (!before) return found
-  const changes = outcomeChanges(before, policy, version)?.map(({ request, before, after }) => ({
-    request,
-    before: recordingOf(before),
-    after: recordingOf(after),
-  }))
-  return changes ? { ...found, changes } : { ...found, undecided: true }
+  const changes = outcomeChanges(before, policy, version)?.map(change => {
+    const { request, before, after } = change
+    const detail = changeDetail(change)
+    return { request, before: recordingOf(before), after: recordingOf(after), ...(detail && { detail }) }
+  })
+  if (!changes) return { ...found, undecided: true }
+  const hasTemplate = [object, old].some(({ document }) => document.template)
+  const isPart = textOf(others) !== textOf(oldOthers) || (hasTemplate && textOf([object]) !== textOf([old]))
+  return { ...found, changes, ...(isPart && { isPartlyCompared: true }) }
 }
+
+const textOf = (objects: readonly KubernetesObject[]): string =>
+  [...new Set(objects.map(({ document }) => document.text)), objects.length].join('\n')
 
 const requestsOf = (own: OwnOperations) =>
   Object.entries(own).flatMap(([title, requests]) =>

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { coverage } from '../../../server/src/index.ts'
-import { coverageGroups } from '../../../server/src/service/coverage-rows.ts'
+import { check, coverage } from '../../../server/src/index.ts'
+import { changesInWords, coverageGroups } from '../../../server/src/service/coverage-rows.ts'
+import { withEdits } from '../ranges.ts'
 
 const policy = (rules: string) => ({
   uri: 'policy.yaml',
@@ -34,4 +35,52 @@ it('Changes start with lost events, and their examples are real requests', () =>
   assert.deepEqual([lost?.after.level, more?.after.level], ['None', 'Request'])
   assert.match(lost?.request.resource ?? '', /role/)
   assert.equal(lost?.request.name, undefined)
+})
+
+const rowsOf = (rules: string) => coverageGroups(coverage(policy(rules)) ?? assert.fail()).flatMap(([, rows]) => rows)
+
+for (const [rule, example] of [
+  ['None, namespaces: [prod]', /-n prod/],
+  ['None, userGroups: [developers]', /--as-group developers/],
+  ['Request, verbs: [get], omitStages: [RequestReceived, ResponseComplete]', /^get /],
+] as const) {
+  it(`The table shows what is not logged because of level: ${rule}`, () => {
+    const row = rowsOf(`{ level: ${rule} }, { level: Metadata }`).find(({ level }) => level === 'None')
+    assert.match(row?.requests[0] ?? '', example)
+  })
+}
+
+const compared = (old: string, now: string) =>
+  changesInWords(coverage(policy(now), { baseline: policy(old) }) ?? assert.fail())
+
+it('A change at the same level says what differs', () => {
+  const exampleFor = (field: string) =>
+    compared('{ level: Request }', `{ level: Request, ${field} }`)?.examples[0] ?? ''
+  assert.match(exampleFor('omitStages: [RequestReceived]'), /with no event at RequestReceived$/)
+  assert.match(exampleFor('omitManagedFields: true'), /with no managed fields$/)
+})
+
+it('Nothing is proven about a change that was not compared', () => {
+  const plain = '{ level: Metadata }'
+  const template = (value: string) => `{ level: None, users: ["{{ .Values.${value} }}"] }, ${plain}`
+  const second = (level: string) => `${plain}]\n---\n${policy(`{ level: ${level} }`).text.slice(0, -1)}`
+  for (const [old, now] of [
+    [plain, template('a')],
+    [template('a'), plain],
+    [template('a'), template('b')],
+    [second('Metadata'), second('None')],
+  ] as const) {
+    assert.match(compared(old, now)?.title ?? '', /not compared/, now)
+    assert.match(compared(now, now)?.title ?? '', /as before/, now)
+  }
+})
+
+it('The fix for a blind spot only changes requests that were dropped', () => {
+  const baseline = policy('{ level: None, userGroups: ["system:masters"] }, { level: Request }')
+  const fix = check([baseline]).find(({ rule }) => rule === 'audit/blind-spot')?.fixes[0]
+  const changes = coverage({ ...baseline, text: withEdits(baseline.text, fix?.edits ?? []) }, { baseline })?.changes
+  assert.deepEqual(
+    changes?.map(({ before }) => before.level),
+    ['None'],
+  )
 })

@@ -118,8 +118,12 @@ it('changesBetween finds every pair of rules that record a random request differ
     verbs: list(['get', 'create', 'watch']),
     namespaces: list(['shop', ''], 1),
     resources: fc.array(entry, { maxLength: 2 }),
+    omitStages: list(['RequestReceived', 'ResponseStarted', 'ResponseComplete']),
   })
-  const policy = fc.array(rule, { minLength: 1, maxLength: 5 })
+  const urlRule = fc
+    .tuple(rule, list(['/a', '/a*', '/a/*', '/a/b', '*']))
+    .map(([one, nonResourceURLs]) => ({ ...one, namespaces: [], resources: [], nonResourceURLs }))
+  const policy = fc.array(fc.oneof(rule, rule, urlRule), { minLength: 1, maxLength: 5 })
   const request = fc.record({
     user: fc.constantFrom('alice', 'bob', 'eve'),
     groups: list(['dev', 'ops']).map(groups => [...groups, 'system:authenticated']),
@@ -130,6 +134,8 @@ it('changesBetween finds every pair of rules that record a random request differ
     namespace: fc.constantFrom('shop', 'dev', ''),
     name: fc.constantFrom('x', 'y', ''),
   })
+  const toUrls = ({ user, groups }: { user: string; groups: string[] }) =>
+    ['/a', '/ab', '/a/b', '/a/c', '/b'].map(path => ({ user, groups, verb: 'get', path }))
   const audit = (rules: object[]) => ({ apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules })
   fc.assert(
     fc.property(policy, policy, fc.array(request, { minLength: 20, maxLength: 20 }), (old, now, requests) => {
@@ -137,7 +143,7 @@ it('changesBetween finds every pair of rules that record a random request differ
       const [before, after] = policies as [AuditPolicy, AuditPolicy]
       const pairs = outcomeChanges(before, after, 37)?.map(one => `${one.before.ruleIndex} ${one.after.ruleIndex}`)
       const evaluate = policies.map(one => compile(one, 37))
-      for (const one of requests) {
+      for (const one of [...requests, ...requests.flatMap(toUrls)]) {
         const [was, is] = evaluate.map(evaluated => evaluated(one)) as [AuditOutcome, AuditOutcome]
         if (JSON.stringify([was.level, was.events]) === JSON.stringify([is.level, is.events])) continue
         if (was.events?.length === 0 && is.events?.length === 0) continue

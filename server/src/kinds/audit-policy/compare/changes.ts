@@ -5,7 +5,7 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import { groupBy } from '../../../objects/group-by.ts'
 import { normalizeRequest, type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
 import { operations } from '../coverage/operations.ts'
-import { LEVELS } from '../levels.ts'
+import { LEVELS, STAGES } from '../levels.ts'
 import { ruleMatches } from '../match/conditions.ts'
 import { outcomeFor, ruleOutcome } from '../match/evaluate.ts'
 import type { AuditPolicy } from '../model.ts'
@@ -80,6 +80,17 @@ const lossOf = ({ before, after }: OutcomeChange): number =>
 function recorded(policy: AuditPolicy, request: RequestAttributes, version: Minor): AuditOutcome {
   const rule = policy.rules.find(one => ruleMatches(one, request, version))
   return outcomeFor(ruleOutcome(policy, rule), request)
+}
+
+/** What the levels of a change do not show. */
+export function changeDetail({ before, after }: OutcomeChange): string | undefined {
+  if (after.level !== 'None' && after.events?.length === 0) return 'no event, because all stages are omitted'
+  if (before.level !== after.level) return undefined
+  const stages = STAGES.flatMap(stage => {
+    const [had, has] = [before, after].map(({ events = [] }) => events.some(event => event.stage === stage))
+    return had === has ? [] : [`${has ? 'an' : 'no'} event at ${stage}`]
+  })
+  return stages.join(' and ') || `${after.omitManagedFields ? 'no ' : ''}managed fields`
 }
 
 /** Without a body, there are no managed fields to omit. */

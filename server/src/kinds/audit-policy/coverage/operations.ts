@@ -60,8 +60,8 @@ export const variationsOf = memoizeByObject(({ requests }: Operation): TypicalRe
 
 const AUTHENTICATED: readonly SenderType[] = ['person', 'admin', 'workload']
 
-function typicalRequest(action: string, sender: SenderType): TypicalRequest[] {
-  const user = action.includes(' /') ? SENDERS[sender].replace('--as', 'as') : SENDERS[sender]
+export function typicalRequest(action: string, sender: SenderType, flags = SENDERS[sender]): TypicalRequest[] {
+  const user = action.includes(' /') ? flags.replace('--as', 'as') : flags
   const text = `${action} ${user}`
   const request = mainRequest(parseRequest(text))
   return request ? [{ text, action, sender, request }] : []

@@ -7,6 +7,7 @@ import { isUncertain } from '../match/answer.ts'
 import { CONDITIONS } from '../match/conditions.ts'
 import { compile } from '../match/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
+import { namedScopes, requestsIn } from './named-scopes.ts'
 import { type Operation, operations, type TypicalRequest } from './operations.ts'
 
 export interface RecordedOperation {
@@ -44,6 +45,17 @@ export function blindSpots(policy: AuditPolicy, version: Minor) {
     missing.filter(({ outcome }) => isCertain(policy, outcome)),
     ({ outcome }) => outcome.ruleIndex,
   )
+}
+
+/** What rules drop of the operations for the people and in the namespaces that they name. */
+export function droppedInScopes(policy: AuditPolicy, version: Minor) {
+  const evaluate = compile(policy, version)
+  return namedScopes(policy.rules).map(scope => ({
+    ...scope,
+    dropped: requestsIn(scope)
+      .map((one): RecordedOperation => ({ ...one, outcome: evaluate(one.request.request) }))
+      .filter(({ outcome }) => outcome.ruleIndex === scope.rule.index && isCertain(policy, outcome)),
+  }))
 }
 
 const firstUncertain = memoizeByObject((rules: AuditPolicy['rules']): number => rules.findIndex(isUncertain))

@@ -5,8 +5,9 @@ import { atEntry, atKey, type Path } from '../../../yaml/path.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { addMissedVerbs } from '../advice/missed-verbs.ts'
+import { isAdministrator } from '../coverage/named-scopes.ts'
 import { operations, type SenderType } from '../coverage/operations.ts'
-import { blindSpots, droppedSystemChanges, type RecordedOperation } from '../coverage/recorded.ts'
+import { blindSpots, droppedInScopes, droppedSystemChanges, type RecordedOperation } from '../coverage/recorded.ts'
 import { combinedResource } from '../match/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
@@ -17,7 +18,7 @@ export default defineRule<AuditPolicy>()({
     finds: 'Security-relevant requests that are not logged, such as reading Secrets or running commands in pods.',
     why: 'The first rule that matches a request decides. If a rule with level None matches too many requests, an attack leaves no trace in the log.',
     ignores:
-      'Requests that many clusters do not log for good reasons, such as reading ConfigMaps. To see them, run whichrule coverage. If only changes by nodes or service accounts in kube-system are dropped, the severity is information.',
+      'Requests that many clusters do not log for good reasons, such as reading ConfigMaps. To see them, run whichrule coverage. The severity is information if the rule only drops changes by nodes or service accounts in kube-system, or if it is limited to namespaces, users or groups other than kube-system and the administrators.',
     fixes:
       'Adds verbs to a rule that logs the same requests with another verb: kubectl exec sends get, not create, and deletecollection deletes all objects at once. Otherwise inserts a rule that logs these requests at level Metadata. None of this is applied automatically.',
     bad: policyExample(
@@ -42,7 +43,17 @@ verbs: [get, list, watch]`,
   },
   check(policy, { report, version, shared }) {
     if (policy.partial || policy.rules.length === 0) return
-    const spots = shared(blindSpots)
+    const spots = new Map(shared(blindSpots))
+    // Only the author knows how important the team's own users and namespaces are.
+    const mayBeIntended = new Set<number>()
+    for (const { rule, name, namespace, dropped } of droppedInScopes(policy, version)) {
+      const missing = dropped.filter(({ operation }) => operation.isBlindSpot)
+      if (missing.length === 0 || rule.losesCondition) continue
+      const typical = spots.get(rule.index)
+      spots.set(rule.index, [...(typical ?? []), ...missing])
+      if (typical) continue
+      if (name ? !isAdministrator(name) : namespace !== 'kube-system') mayBeIntended.add(rule.index)
+    }
     for (const { rule, what, text } of droppedSystemChanges(policy, version)) {
       if (spots.has(rule.index)) continue
       report('drops', atEntry(rule.path), { what, request: text }, { severity: 'information', fixes: dropReads(rule) })
@@ -50,12 +61,16 @@ verbs: [get, list, watch]`,
     for (const [index, missing] of spots) {
       const [any] = missing
       const first = missing.find(({ request }) => request.sender === 'person') ?? (any as RecordedOperation)
-      const { sender, text, action } = first.request
-      const data = { what: operationsInWords(missing), request: sender === 'person' ? text : action }
+      const { text, action } = first.request
+      const typical = shared(blindSpots).get(index) ?? []
+      const senders = sendersInWords(typical)
+      const data = { what: senders ?? operationsInWords(missing, typical), request: senders ? action : text }
+      const severity = mayBeIntended.has(index) && { severity: 'information' as const }
       const rules = [...policy.path, 'rules']
       const rule = policy.rules[index]
       const fixes = addMissedVerbs(policy, missing, version)
-      if (rule) report('drops', atEntry(rule.path), data, { fixes: [...fixes, logBefore(missing, rules, index)] })
+      if (rule)
+        report('drops', atEntry(rule.path), data, { ...severity, fixes: [...fixes, logBefore(missing, rules, rule)] })
       else report('unmatched', atKey(rules), data, { fixes: [...fixes, logRest(rules)] })
     }
   },
@@ -67,24 +82,34 @@ const SENDERS: Partial<Record<SenderType, string>> = {
   anonymous: 'anonymous requests',
 }
 
-function operationsInWords(missing: readonly RecordedOperation[]): string {
+function sendersInWords(missing: readonly RecordedOperation[]): string | undefined {
   const senders = new Set(missing.map(({ request }) => request.sender))
   const [sender] = senders
-  const own = senders.size === 1 && sender ? SENDERS[sender] : undefined
-  if (own) return own
+  return senders.size === 1 && sender ? SENDERS[sender] : undefined
+}
+
+function operationsInWords(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]): string {
   const titles = [...new Set(missing.map(({ operation }) => operation.title))]
   const isEverything = operations().every(
     ({ isBlindSpot, title, requests }) =>
-      !isBlindSpot || titles.includes(title) || requests.every(one => one.sender === 'anonymous'),
+      !isBlindSpot ||
+      typical.some(({ operation }) => operation.title === title) ||
+      requests.every(one => one.sender === 'anonymous'),
   )
-  if (isEverything) return 'requests of authenticated users'
+  const isEveryone = ['person', 'workload'].every(sender => typical.some(({ request }) => request.sender === sender))
+  if (isEverything && isEveryone) return 'requests of authenticated users'
   const [title = ''] = titles
   return titles.length === 1
     ? `requests to ${title.charAt(0).toLowerCase()}${title.slice(1)}`
     : `${titles.length} security-relevant operations`
 }
 
-function logBefore(missing: readonly RecordedOperation[], rules: Path, index: number): FixPlan {
+/** Without these conditions, the new rule would also lower the level of requests that later rules log. */
+const KEPT = ['users', 'userGroups', 'verbs', 'namespaces'] as const
+
+function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: AuditRule): FixPlan {
+  const { index } = rule
+  const kept = Object.fromEntries(KEPT.filter(name => rule[name].length > 0).map(name => [name, rule[name]]))
   const byGroup = groupBy(missing, ({ request: { request } }) => request.apiGroup ?? '')
   const resources = Array.from(byGroup, ([group, some]) => ({
     group,
@@ -92,7 +117,7 @@ function logBefore(missing: readonly RecordedOperation[], rules: Path, index: nu
   }))
   return {
     title: `Log them at level Metadata (new rule before rule ${index + 1})`,
-    changes: [{ op: 'append', path: rules, index, value: { level: 'Metadata', resources } }],
+    changes: [{ op: 'append', path: rules, index, value: { level: 'Metadata', ...kept, resources } }],
   }
 }
 

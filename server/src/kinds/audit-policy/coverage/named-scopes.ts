@@ -1,0 +1,56 @@
+import { memoizeByObject } from '../../../yaml/memoize.ts'
+import type { AuditRule } from '../model.ts'
+import { type Operation, operations, type TypicalRequest, typicalRequest } from './operations.ts'
+
+/** A sender and a namespace that a rule with level None names. The typical requests only have a few of both. */
+export interface NamedScope {
+  rule: AuditRule
+  /** The user or group; undefined if the rule is for everyone. */
+  name: string | undefined
+  /** "--as alice --as-group developers" */
+  flags: string
+  namespace: string | undefined
+}
+
+/** Each scope is tried with all operations, so their number is limited. */
+const MOST = 40
+
+/** The users and groups of the administrator's kubeconfig in kubeadm, K3s, OpenShift and RKE. */
+export const isAdministrator = (name = ''): boolean =>
+  /^(?:kubernetes-admin|kube[:-]admin|system:(?:admin|masters)|(?:kubeadm|system):cluster-admins)$/.test(name)
+
+/** Experts drop requests of components on purpose, and other problems report wildcards. */
+const isPerson = (name: string): boolean =>
+  isAdministrator(name) || /^(?!system:|serviceaccounts?:|kubelet$|kube-)\w[\w@.:/-]*$/.test(name)
+
+export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedScope[] =>
+  rules
+    .filter(({ level, nonResourceURLs }) => level === 'None' && nonResourceURLs.length === 0)
+    .flatMap(rule => {
+      const [user, group] = [rule.users, rule.userGroups].map(all => all.find(isAdministrator) ?? all.find(isPerson))
+      const namespace = rule.namespaces.find(name => /^[a-z0-9][a-z0-9-]*$/.test(name))
+      const flags = `--as ${user ?? 'alice'}${group ? ` --as-group ${group}` : ''}`
+      const isForOthers = !user && rule.users.length > 0
+      return !isForOthers && (user || group || namespace) ? [{ rule, name: user ?? group, flags, namespace }] : []
+    })
+    .slice(0, MOST),
+)
+
+/** What a person does in the operations, with the sender and the namespace of the scope. */
+export const requestsIn = ({
+  rule,
+  flags,
+  namespace,
+}: NamedScope): { operation: Operation; request: TypicalRequest }[] =>
+  operations().flatMap(operation =>
+    operation.requests
+      .filter(({ sender, request }) => sender === 'person' && request.resource && mayMatch(rule, request))
+      .map(({ action }) => (namespace ? action.replace(/-n \S+/, `-n ${namespace}`) : action))
+      .filter((action, i, all) => all.indexOf(action) === i)
+      .flatMap(action => typicalRequest(action, 'person', flags))
+      .map(request => ({ operation, request })),
+  )
+
+/** This saves most of the parsing, which would be repeated after each keystroke. */
+const mayMatch = ({ verbs }: AuditRule, { verb }: TypicalRequest['request']): boolean =>
+  verbs.length === 0 || verbs.includes(verb)
