@@ -84,3 +84,18 @@ it('The fix for a blind spot only changes requests that were dropped', () => {
     ['None'],
   )
 })
+
+const teams = Array.from({ length: 30 }, (_, i) => `team-${i}`)
+for (const [logged, dropped] of [
+  ['users: [alice]', 'userGroups: [dev]'],
+  ['users: ["system:node:worker-1"]', 'userGroups: ["system:nodes"]'],
+  ['users: [bob]', 'userGroups: ["system:bootstrappers:kubeadm:default-node-token"]'],
+  ['namespaces: [shop, elsewhere, ""]', 'resources: [{ group: example.com }]'],
+  ['nonResourceURLs: [/a/, /a/x]', 'nonResourceURLs: ["/a/*"]'],
+  [`userGroups: [${teams}]`, 'userGroups: [dev]'],
+]) {
+  it(`A new rule for ${dropped} is a change after a rule for ${logged?.slice(0, 40)}`, () => {
+    const rules = `{ level: Metadata, ${logged} }, { level: None, ${dropped} }, { level: Metadata }`
+    assert.equal(compared('{ level: Metadata }', rules)?.examples.length, 1)
+  })
+}

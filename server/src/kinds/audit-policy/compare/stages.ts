@@ -5,6 +5,7 @@ import { urlPrefix } from '../../access-lists/url-patterns.ts'
 import type { AuditRule } from '../model.ts'
 import * as part from './boxes.ts'
 import type { Stage } from './distinct-requests.ts'
+import { unlisted } from './unlisted.ts'
 
 export const OBJECT: RequestAttributes = {
   ...{ user: 'alice', groups: [], verb: '', resourceRequest: true, path: '' },
@@ -16,7 +17,7 @@ type StageValues = Stage['values']
 
 /** Each text, and one that no rule has. */
 const withOther = (key: keyof typeof OTHER, common: readonly string[], listed: readonly string[]): StageValues =>
-  [...new Set([...common, ...listed, OTHER[key]])].map(value => ({ [key]: value }))
+  [...new Set([...common, ...listed, unlisted(OTHER[key], listed)])].map(value => ({ [key]: value }))
 
 const OTHER = {
   apiGroup: 'example.com',
@@ -86,9 +87,12 @@ const NAMELESS = new Set(['create', 'deletecollection'])
 
 export function urlStages(rules: readonly AuditRule[], _: Minor, senders: StageValues): Stage[] {
   const urls = rules.flatMap(({ nonResourceURLs }) => nonResourceURLs)
-  const paths = urls.flatMap(url => {
+  // The last paths represent those that no rule lists, also below a prefix.
+  const paths = [...urls, '/*', '/debug/pprof/*'].flatMap(url => {
     const prefix = urlPrefix(url)
-    return prefix === undefined ? [url] : [prefix, `${prefix}${prefix.endsWith('/') ? '' : '/'}x`, `${prefix}x`]
+    return prefix === undefined
+      ? [url]
+      : [prefix, `${prefix}${prefix.endsWith('/') ? '' : '/'}x`, `${prefix}x`, unlisted(`${prefix}~`, urls)]
   })
   const isUrl = (path: string): boolean => path.startsWith('/')
   const verbs = [...new Set(['get', 'post', ...rules.flatMap(rule => rule.verbs), 'options'])]
