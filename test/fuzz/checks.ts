@@ -117,6 +117,8 @@ export const CHECKS: Record<string, Check> = {
         )
       }
     }),
+  definition: requests('textDocument/definition', atCursor),
+  highlights: requests('textDocument/documentHighlight', atCursor),
   hover: shows('textDocument/hover', atCursor),
   'document symbols': shows('textDocument/documentSymbol'),
   'folding ranges': requests('textDocument/foldingRange'),

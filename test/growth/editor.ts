@@ -37,6 +37,7 @@ const REQUESTS: Record<string, Ask> = {
   'code actions': actions(),
   'Fix All': actions([FIX_ALL]),
   completion: atPlaces('textDocument/completion'),
+  references: atPlaces('textDocument/references'),
   hover: atPlaces('textDocument/hover'),
   symbols: about('textDocument/documentSymbol'),
   'folding ranges': about('textDocument/foldingRange'),

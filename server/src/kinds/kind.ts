@@ -2,6 +2,7 @@ import type { Who } from '../api/permissions.ts'
 import type { ApiRequest, Request } from '../api/request.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import type { ManifestCluster } from '../workloads/cluster.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
 import { beyondCorrection } from './corrections.ts'
@@ -58,7 +59,7 @@ export interface Kind {
   /** The Kubernetes version of those of its objects that use a file. */
   versionFor?(uri: string, objects: readonly KubernetesObject[]): Minor | undefined
   /** Where an object of any kind names or selects others, as far as that concerns this kind. `own`: its objects. */
-  references?(object: KubernetesObject, own: readonly KubernetesObject[]): Reference[]
+  references?(object: KubernetesObject, own: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
   /** The connections that its objects allow between workloads. Only for kinds that control connections. */
   reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Steps<PlacedReach>
   /** The permissions of a user. */

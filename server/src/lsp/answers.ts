@@ -6,12 +6,15 @@ import {
   CompletionResolveRequest,
   DefinitionRequest,
   DocumentDiagnosticRequest,
+  DocumentHighlightRequest,
   DocumentOnTypeFormattingRequest,
   DocumentSymbolRequest,
   FoldingRangeRequest,
   HoverRequest,
   InlayHintRequest,
+  PrepareRenameRequest,
   ReferencesRequest,
+  RenameRequest,
 } from 'vscode-languageserver'
 import { auditLogRequest } from './audit-log.ts'
 import { actionUri, codeActions, resolveAction } from './code-actions.ts'
@@ -25,7 +28,7 @@ import { explainRequest, requestExamples } from './explain.ts'
 import { foldingRanges } from './folding.ts'
 import { hover } from './hover.ts'
 import { inlayHints } from './inlay-hints.ts'
-import { definition, references } from './navigation.ts'
+import { definition, highlights, prepareRename, references, rename } from './navigation.ts'
 import { holders, permissions } from './permissions.ts'
 import {
   AuditLogRequest,
@@ -53,6 +56,9 @@ export function answerRequests(requests: Requests, session: Session): void {
   answerText(HoverRequest.type, null, hover)
   answerText(DefinitionRequest.type, [], definition)
   answerText(ReferencesRequest.type, [], references)
+  answerText(DocumentHighlightRequest.type, null, highlights)
+  answerText(PrepareRenameRequest.type, null, prepareRename)
+  answerText(RenameRequest.type, null, rename)
   answerText(CompletionRequest.type, [], completion)
   answerItem(CompletionResolveRequest.type, completionUri, resolveCompletion)
   answerText(CodeActionRequest.type, [], codeActions)

@@ -16,6 +16,8 @@ export function capabilitiesFor(client: Client): ServerCapabilities {
     hoverProvider: true,
     definitionProvider: true,
     referencesProvider: true,
+    documentHighlightProvider: true,
+    renameProvider: { prepareProvider: true },
     completionProvider: {
       // Some of them only where a value is expected (completion.ts).
       triggerCharacters: [' ', '\n', '"', "'", '[', ',', '/', ':', '.', '*'],

@@ -1,15 +1,27 @@
-import type { Location, ReferenceParams } from 'vscode-languageserver'
+import {
+  type DocumentHighlight,
+  type Location,
+  LSPErrorCodes,
+  type ReferenceParams,
+  type WorkspaceEdit,
+} from 'vscode-languageserver'
 import type { ObjectPlace } from '../kinds/reference.ts'
+import { groupBy } from '../objects/group-by.ts'
+import type { KubernetesObject } from '../objects/object.ts'
 import { navigationAt } from '../service/navigation.ts'
 import { rangeOfPlace } from '../service/ranges.ts'
+import { prepareRenaming, renameEdits } from '../service/rename.ts'
+import { answeringPlaces } from '../service/request-comments/definition.ts'
 import { documentAtLine } from './convert.ts'
-import { positionIn } from './params.ts'
+import { positionIn, textParam } from './params.ts'
 import { placedObject } from './placed-object.ts'
+import { refusal } from './requests.ts'
 import type { OpenText } from './session.ts'
 
 export async function definition(text: OpenText, params: unknown): Promise<Location[]> {
-  const { found, toLocation } = await navigate(text, params)
-  return found?.origin ? found.definitions.map(toLocation) : []
+  const { found, answering, toLocation } = await navigate(text, params)
+  const rules = answering()
+  return (rules.length === 0 && found?.origin ? found.definitions : rules).map(toLocation)
 }
 
 export async function references(text: OpenText, params: ReferenceParams): Promise<Location[]> {
@@ -18,15 +30,62 @@ export async function references(text: OpenText, params: ReferenceParams): Promi
   return [...(params.context?.includeDeclaration ? found.definitions : []), ...found.references()].map(toLocation)
 }
 
-async function navigate({ session: { workspace, converter }, uri, document }: OpenText, params: unknown) {
+/** null lets the editor highlight equal words, as it does without a server. */
+export async function highlights(text: OpenText, params: unknown): Promise<DocumentHighlight[] | null> {
+  const { found, toLocation } = await navigate(text, params)
+  if (!found?.word) return null
+  const isSelector = found.word.at.part === 'entry'
+  const places = [
+    ...found.definitions.filter(({ object }) => object.uri === text.uri),
+    ...(isSelector ? [] : found.references(text.uri)),
+  ]
+  return places.length === 0
+    ? null
+    : places.slice(0, MOST_HIGHLIGHTS).map(place => ({ range: toLocation(place).range }))
+}
+
+const MOST_HIGHLIGHTS = 200
+
+export async function prepareRename(text: OpenText, params: unknown) {
+  const { found, index, toLocation } = await navigate(text, params)
+  if (!found?.word) return null
+  return { range: toLocation(found.word).range, placeholder: orRefuse(prepareRenaming(found, index)).name }
+}
+
+export async function rename(text: OpenText, params: unknown): Promise<WorkspaceEdit | null> {
+  const { found, index, placed } = await navigate(text, params)
+  if (!found) return null
+  const { edits } = orRefuse(
+    renameEdits(orRefuse(prepareRenaming(found, index)), textParam(params, 'newName'), found, placed),
+  )
+  const byFile = Array.from(
+    groupBy(edits, ({ uri }) => uri),
+    ([uri, own]) => [uri, own.map(({ range, newText }) => ({ range, newText }))],
+  )
+  return { changes: Object.fromEntries(byFile) }
+}
+
+function orRefuse<T extends object>(result: T | { problem: string }): T {
+  if ('problem' in result) throw refusal(LSPErrorCodes.RequestFailed, result.problem)
+  return result
+}
+
+async function navigate({ session: { workspace, converter }, uri, document, options }: OpenText, params: unknown) {
   const index = await workspace.whenRead(uri)
   const { line, character } = converter.position(document.stream(), positionIn(params))
   const at = documentAtLine(document.stream(), line)
+  const placed = (object: KubernetesObject) => placedObject(object, index, converter)
   return {
-    found: at && navigationAt(index.contents(), at.document, { line: line - at.line, character }),
+    index,
+    placed,
+    found: at && navigationAt(index, at.document, { line: line - at.line, character }),
+    answering: () =>
+      at
+        ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, line - at.line, { ...options, around: index.around })
+        : [],
     toLocation: ({ object, at }: ObjectPlace): Location => ({
       uri: object.uri,
-      range: rangeOfPlace(placedObject(object, index, converter), at),
+      range: rangeOfPlace(placed(object), at),
     }),
   }
 }

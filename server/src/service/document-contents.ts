@@ -1,6 +1,6 @@
 import type { SourceText } from '../api/text.ts'
 import { objectsOf } from '../kinds/objects.ts'
-import { remembering } from '../objects/object.ts'
+import { type KubernetesObject, remembering } from '../objects/object.ts'
 import { type ClusterPart, clusterOf, clusterPart, EMPTY_PART } from '../workloads/cluster.ts'
 import { mayHoldParts } from '../workloads/pod-places.ts'
 import type { StreamDocument } from '../yaml/document.ts'
@@ -38,9 +38,12 @@ export function readAllContents(texts: readonly SourceText[], settings: ReadSett
 /** The pods, namespaces and services of a document, as they are deployed. */
 export function clusterPartIn(uri: string, document: StreamDocument, settings: ReadSettings = {}): ClusterPart {
   if (!mayHoldParts(document.document.text)) return EMPTY_PART
+  return clusterPart(deployedObjects(uri, document, settings))
+}
+
+/** The objects of all kinds, with the namespace and the labels that kustomize gives them. */
+export function deployedObjects(uri: string, document: StreamDocument, settings: ReadSettings): KubernetesObject[] {
   const objects = objectsOf(uri, document).map(object => asDeployed(object, settings))
   const labels = settings.findKustomizeUse?.(uri)?.labels
-  return clusterPart(
-    labels ? objects.map(one => remembering({ ...one, root: withLabels(one.root, one.kind, labels) })) : objects,
-  )
+  return labels ? objects.map(one => remembering({ ...one, root: withLabels(one.root, one.kind, labels) })) : objects
 }

@@ -1,39 +1,69 @@
 import type { Position, Range } from '../api/text.ts'
-import { objectsOf } from '../kinds/objects.ts'
-import type { ObjectPlace } from '../kinds/reference.ts'
+import type { ObjectPlace, Reference } from '../kinds/reference.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { fieldOf } from '../yaml/fields.ts'
+import { nodeAt } from '../yaml/locate.ts'
+import { memoizeByObject } from '../yaml/memoize.ts'
 import { atValue } from '../yaml/path.ts'
+import { deployedObjects } from './document-contents.ts'
 import { rangeOfPlace } from './ranges.ts'
 import { objectsByKind } from './recognised.ts'
-import type { Contents } from './target-namespaces.ts'
+import type { TextIndex } from './text-index.ts'
 
 /** The objects that the cursor is about, and the places that refer to them. */
 export interface Navigation {
   /** The reference at the cursor. Without one, the cursor is about the object that it is in. */
-  origin: ObjectPlace | undefined
+  origin: Reference | undefined
+  /** The names of the objects. */
   definitions: ObjectPlace[]
-  references(): ObjectPlace[]
+  /** The reference or name at the cursor. */
+  word: ObjectPlace | undefined
+  /** In one file, or in all. */
+  references(uri?: string): Reference[]
+  /** The objects of all files. */
+  all: readonly KubernetesObject[]
 }
 
+/** Editors ask for highlights at each move of the cursor, so the objects are kept until kustomize treats their file differently. */
+const keptObjects = memoizeByObject(
+  (_: YamlDocument): { use?: string | undefined; objects?: KubernetesObject[] } => ({}),
+)
+
+/** References to more objects at once are not searched: a selector can select thousands. */
+const MOST_TARGETS = 100
+
 /** `position` counts from the first line of the document. */
-export function navigationAt(contents: Contents, outer: YamlDocument, position: Position): Navigation {
-  const all = (contents.documents ?? []).flatMap(({ uri, document }) => objectsOf(uri, document))
-  const referencesIn = (objects: readonly KubernetesObject[]) =>
-    objects.flatMap(one =>
-      objectsByKind(contents.objects).flatMap(({ kind, own }) => kind.references?.(one, own) ?? []),
-    )
+export function navigationAt(index: TextIndex, outer: YamlDocument, position: Position): Navigation {
+  const { documents = [], objects, cluster } = index.contents()
+  const all = documents.flatMap(({ uri, document }) => {
+    const [kept, use] = [keptObjects(document.document), index.findKustomizeUse(uri)?.text]
+    if (!kept.objects || kept.use !== use) kept.objects = deployedObjects(uri, document, index)
+    kept.use = use
+    return kept.objects
+  })
+  const referencesOf = (object: KubernetesObject) =>
+    objectsByKind(objects).flatMap(({ kind, own }) => kind.references?.(object, own, cluster) ?? [])
+  const isAtCursor = ({ object, at }: ObjectPlace) =>
+    nodeAt(object.document.root, at.path) !== undefined && contains(rangeOfPlace(object, at), position)
   const own = all.filter(one => one.outer === outer && contains(one.toRange(one.root), position))
-  const origin = referencesIn(own).find(({ object, at }) => contains(rangeOfPlace(object, at), position))
+  const origin = own.flatMap(referencesOf).find(isAtCursor)
   const targets = origin ? all.filter(origin.leadsTo) : own.slice(-1)
+  const searched = targets.slice(0, MOST_TARGETS)
+  const definitions = targets.map(object => ({
+    object,
+    at: atValue([...object.path, ...(fieldOf(object.root, 'metadata') ? ['metadata', 'name'] : ['kind'])]),
+  }))
   return {
     origin,
-    definitions: targets.map(object => ({
-      object,
-      at: atValue([...object.path, ...(fieldOf(object.root, 'metadata') ? ['metadata', 'name'] : ['kind'])]),
-    })),
-    references: () => referencesIn(all).filter(({ leadsTo }) => targets.some(leadsTo)),
+    definitions,
+    word: origin ?? definitions.find(isAtCursor),
+    references: uri =>
+      all
+        .filter(one => one.uri === (uri ?? one.uri))
+        .flatMap(referencesOf)
+        .filter(({ leadsTo }) => searched.some(leadsTo)),
+    all,
   }
 }
 

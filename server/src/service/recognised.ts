@@ -60,6 +60,7 @@ export const mayBeManifest = ({ uri, text }: SourceText): boolean =>
   mayHoldParts(text) ||
   isKustomization(uri) ||
   OF_KUSTOMIZE.test(text) ||
+  text.includes('serviceAccount') ||
   mayHaveDeployer(text) ||
   mayBeNamedByRole(text)
 

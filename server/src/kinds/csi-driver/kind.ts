@@ -6,6 +6,7 @@ import { type DriverReviewContext, driverReviewContextOf } from './driver-review
 import { editing } from './editing/editing.ts'
 import { examine } from './examine.ts'
 import { mountExplainer } from './explain/explain.ts'
+import { driverReferences } from './references.ts'
 import { driverRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { servedDriver } from './serve.ts'
@@ -33,6 +34,7 @@ export default defineKind<DriverReviewContext>({
   // There are few CSIDrivers, and each can determine which driver a nearby workload belongs to.
   neighbours: () => '',
   editing,
+  references: driverReferences,
   explain: mountExplainer,
 })
 

@@ -9,6 +9,7 @@ import { indexPolicies, namespaceIn, policiesByNamespace } from './explain/polic
 import { type PolicyContext, policyContextOf } from './policy-context.ts'
 import { policyOf } from './policy-of.ts'
 import { reachIn } from './reach/reach.ts'
+import { selectorReferences } from './references.ts'
 import { networkRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { servedPolicy } from './serve.ts'
@@ -34,6 +35,7 @@ export default defineKind<PolicyContext>({
     return schema && !isRefused ? servedPolicy(object, model, schema) : undefined
   },
   editing,
+  references: selectorReferences,
   neighbours: namespaceIn,
   explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
   reach: (objects, context, scope) => {

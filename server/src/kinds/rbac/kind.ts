@@ -12,6 +12,7 @@ import { CLUSTER_SCOPED, RBAC_GROUP, RBAC_KINDS } from './names.ts'
 import { holdersOf } from './permissions/holders.ts'
 import { permissionsOf } from './permissions/permissions.ts'
 import { type RbacContext, rbacContextOf } from './rbac-context.ts'
+import { rbacReferences } from './references.ts'
 import { rbacRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { servedRbac } from './serve.ts'
@@ -46,6 +47,7 @@ export default defineKind<RbacContext>({
     return schema && !isRefused ? servedRbac(object, model, schema) : undefined
   },
   editing,
+  references: rbacReferences,
   explain: rbacExplainer,
   permissions: (objects, context, { user, groups }) => permissionsOf(user, groups, indexUnguarded(objects, context)),
   holders: (objects, context, request) => holdersOf(request, context, indexUnguarded(objects, context)),

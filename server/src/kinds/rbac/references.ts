@@ -1,0 +1,35 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { byName, pathsOfKey, type Reference } from '../reference.ts'
+
+const KINDS_OF_RESOURCES = new Map([
+  ['roles', 'Role'],
+  ['clusterroles', 'ClusterRole'],
+  ['serviceaccounts', 'ServiceAccount'],
+])
+
+/** Where an object names roles and service accounts. */
+export function rbacReferences(object: KubernetesObject): Reference[] {
+  const own = readerOf(object.root, object.path)
+  const namespace = object.kind?.startsWith('Cluster') ? '' : own.struct('metadata')?.text('namespace')
+  const homeOf = (kind: string) => (kind === 'ClusterRole' ? '' : namespace)
+  const itemsOf = (key: string) => own.items(key).map(({ node, path }) => readerOf(node, path))
+  const role = own.struct('roleRef')
+  return [
+    ...(role ? byName(object, [...role.path, 'name'], role.text('kind'), homeOf(role.text('kind'))) : []),
+    ...itemsOf('subjects').flatMap(subject =>
+      byName(object, [...subject.path, 'name'], subject.text('kind'), subject.text('namespace') || namespace),
+    ),
+    ...itemsOf('rules').flatMap(rule => {
+      const kinds = new Set(
+        rule.texts('resources').flatMap(resource => KINDS_OF_RESOURCES.get(resource.split('/')[0] ?? '') ?? []),
+      )
+      return [...kinds].flatMap(kind =>
+        rule.items('resourceNames').flatMap(({ path }) => byName(object, path, kind, homeOf(kind))),
+      )
+    }),
+    ...['serviceAccountName', 'serviceAccount']
+      .flatMap(key => pathsOfKey(object, key))
+      .flatMap(path => byName(object, path, 'ServiceAccount', namespace)),
+  ]
+}

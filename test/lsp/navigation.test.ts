@@ -1,0 +1,148 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { DocumentHighlight, Location, WorkspaceEdit } from 'vscode-languageserver'
+import { startClient } from './client.ts'
+
+const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
+const FILES = {
+  roles: `${RBAC}
+kind: Role
+metadata: { name: reader, namespace: other }
+---
+# explain: get pods a -n shop --as system:serviceaccount:shop:front
+${RBAC}
+kind: Role
+metadata: { name: "reader", namespace: shop }
+rules:
+  - { apiGroups: [""], resources: [pods], verbs: [get] }
+`,
+  binding: `${RBAC}
+kind: RoleBinding
+metadata: { name: readers, namespace: shop }
+roleRef: { kind: Role, name: reader }
+subjects: [{ kind: ServiceAccount, name: front }]
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: front, namespace: shop }
+`,
+  pod: `apiVersion: v1
+kind: Pod
+metadata: { name: web, namespace: shop, labels: { app: web } }
+spec:
+  serviceAccountName: front
+  volumes: [{ name: data, csi: { driver: files.example.com } }]
+---
+apiVersion: v1
+kind: Namespace
+metadata: { name: shop, labels: { team: sales } }
+`,
+  policy: `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: db, namespace: data }
+spec:
+  podSelector: {}
+  ingress:
+    - from:
+        - namespaceSelector: { matchLabels: { team: sales } }
+          podSelector: { matchLabels: { app: web } }
+# explain: shop/web -> data/(app=db) 80
+# explain: ci/(app=job) -> data/(app=db) 80
+`,
+  driver: `apiVersion: storage.k8s.io/v1
+kind: CSIDriver
+metadata: { name: files.example.com }
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: { name: fast }
+provisioner: "files.example.com"
+`,
+  audit:
+    'apiVersion: audit.k8s.io/v1\nkind: Policy\n# expect: list pods => Metadata\nrules:\n- { level: None, verbs: [get] }\n- level: Metadata\n',
+}
+type File = keyof typeof FILES
+
+const uriOf = (name: string) => `file:///work/${name}.yaml`
+const placeOf = ({ uri, range }: Location) => `${/(\w+)\.yaml/.exec(uri)?.[1]}:${range.start.line + 1}`
+
+/** Asks at the first occurrence of a text. */
+async function ask<T>(
+  method: string,
+  file: File,
+  text: string,
+  params = {},
+  more: Record<string, string> = {},
+): Promise<T> {
+  const client = await startClient({ workspaceFolders: ['file:///work'] })
+  for (const [name, text] of Object.entries({ ...FILES, ...more })) client.open(text, uriOf(name))
+  const lines = FILES[file].slice(0, FILES[file].indexOf(text) + 1).split('\n')
+  const position = { line: lines.length - 1, character: lines.at(-1)?.length }
+  return client.connection.sendRequest(`textDocument/${method}`, {
+    textDocument: { uri: uriOf(file) },
+    position,
+    ...params,
+  })
+}
+
+const PLACES: [method: string, file: File, text: string, places: string[]][] = [
+  ['definition', 'binding', 'reader }', ['roles:8']],
+  ['definition', 'binding', 'front', ['binding:9']],
+  ['definition', 'binding', 'metadata', []],
+  ['definition', 'pod', 'front', ['binding:9']],
+  ['definition', 'pod', 'files.', ['driver:3']],
+  ['definition', 'driver', '"files', ['driver:3']],
+  ['definition', 'policy', 'team', ['pod:10']],
+  ['definition', 'policy', 'app: web', ['pod:3']],
+  ['definition', 'policy', 'podSelector: {}', []],
+  ['definition', 'policy', 'shop/web', ['policy:7']],
+  ['definition', 'policy', 'ci/', ['policy:5']],
+  ['definition', 'roles', 'get pods', ['roles:10']],
+  ['definition', 'audit', 'list pods', ['audit:6']],
+  ['references', 'roles', '"reader"', ['binding:4']],
+  ['references', 'roles', 'reader', []],
+  ['references', 'pod', 'web', ['policy:9']],
+  ['references', 'pod', 'front', ['binding:5', 'pod:5']],
+  ['references', 'driver', 'files', ['driver:8', 'pod:6']],
+]
+
+for (const [method, file, text, places] of PLACES) {
+  test(`The ${method} of ${text} in ${file}.yaml`, async () => {
+    assert.deepEqual((await ask<Location[]>(method, file, text)).map(placeOf), places)
+  })
+}
+
+test('A subject and its account are highlighted together, and other words are left to the editor', async () => {
+  const found = await ask<DocumentHighlight[]>('documentHighlight', 'binding', 'front')
+  assert.deepEqual(
+    found.map(({ range }) => range.start.line + 1),
+    [9, 5],
+  )
+  assert.equal(await ask('documentHighlight', 'binding', 'subjects'), null)
+})
+
+test('A role is renamed with its bindings, in quotes where YAML needs them', async () => {
+  const { changes = {} } = await ask<WorkspaceEdit>('rename', 'binding', 'reader }', { newName: 'yes' })
+  const edits = Object.entries(changes).flatMap(([uri, own]) =>
+    own.map(({ range, newText }) => `${placeOf({ uri, range })} ${newText}`),
+  )
+  assert.deepEqual(edits, ['roles:8 "yes"', 'binding:4 "yes"'])
+})
+
+const REFUSED: [text: string, newName: string, more: Record<string, string>, message: RegExp][] = [
+  ['front', 'shop', {}, /roles.yaml uses the name/],
+  ['readers', 'a', {}, /Only roles and service accounts/],
+  ['reader }', 'a/b', {}, /not a valid name/],
+  ['reader }', 'a', { copy: FILES.roles }, /another Role "reader"/],
+  ['reader }', 'a', { taken: FILES.roles.replaceAll('reader', 'a') }, /already is a Role "a"/],
+  [
+    'reader }',
+    'a',
+    { kustomization: 'patches: [{ path: a.yaml, target: { name: reader } }]' },
+    /kustomization.yaml uses/,
+  ],
+]
+
+for (const [text, newName, more, message] of REFUSED)
+  test(`Rename is refused: ${message.source}`, () =>
+    assert.rejects(ask('rename', 'binding', text, { newName }, more), message))
