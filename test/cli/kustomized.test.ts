@@ -312,8 +312,15 @@ describe('An answer about the files depends if the one about what kustomize buil
   }
 })
 
+/** kustomize sorts labels, so the order of the words can differ. */
 const answers = (texts: SourceText[], request: string) =>
-  explain(texts, request).map(({ outcome, verdict }) => ['allowed' in outcome && outcome.allowed, verdict])
+  explain(texts, request).map(({ outcome, verdict }) => [
+    'allowed' in outcome && outcome.allowed,
+    verdict
+      .split(/[ ,:]+/)
+      .sort()
+      .join(' '),
+  ])
 
 /** The folder of a project with the base and these files. */
 function write(files: Record<string, string>): string {
