@@ -18,6 +18,8 @@ const WORDS = [
   'kube-apiserver',
   'ClusterConfiguration',
   'KubeadmControlPlane',
+  // The kubeconfig of an audit webhook.
+  'clusters:',
   ...IN_BASE64,
 ]
 

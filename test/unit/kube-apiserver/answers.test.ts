@@ -13,7 +13,7 @@ const serverWith = (flags: string) => ({
 kind: ClusterConfiguration
 apiServer:
   extraArgs:
-    - {name: audit-policy-file, value: /etc/kubernetes/audit/policy.yaml}
+    - {name: audit-policy-file, value: /etc/kubernetes/pki/policy.yaml}
 ${flags}  extraVolumes:
     - {name: logs, hostPath: /srv/audit, mountPath: /var/log/audit}
 `,
@@ -40,6 +40,13 @@ test('an answer says why an event is lost', () => {
   assert.deepEqual(destinations(''), ['nothing is written: --audit-log-path is missing'])
   assert.deepEqual(destinations(LOG.replace('/var/log', '/tmp')), [
     'written to /tmp/audit/audit.log in the container, and lost with the pod',
+  ])
+})
+
+test('an answer does not invent a place for the event', () => {
+  assert.deepEqual(destinations(LOG.replace('/var/log', '$(LOGS)')), ['written to {{…}}/audit/audit.log'])
+  assert.deepEqual(destinations(LOG.replace('/var/log', '/etc/ssl/certs')), [
+    'nothing is written: kube-apiserver does not start with this --audit-log-path',
   ])
 })
 

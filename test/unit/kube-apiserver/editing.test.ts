@@ -29,6 +29,12 @@ describe('"Set up audit logging"', () => {
     return found && withEdits(text, found.edits)
   }
 
+  it('writes a list for Cluster API v1beta2', () => {
+    const header = 'apiVersion: controlplane.cluster.x-k8s.io/v1beta2\nkind: KubeadmControlPlane\n'
+    const text = `${header}spec:\n  kubeadmConfigSpec:\n    clusterConfiguration:\n      d|ns: {}\n`
+    assert.match(setUp(text) ?? '', /- name: audit-policy-file/)
+  })
+
   const servers = {
     'a static pod': pod('        - --etcd-ser|vers=https://127.0.0.1:2379\n'),
     'a kubeadm file without arguments': kubeadm('v1beta4', 'cluster|Name: shop\n'),

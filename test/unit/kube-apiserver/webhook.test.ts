@@ -13,6 +13,7 @@ current-context: c
 /** A change of the kubeconfig, and the place of the problem if kube-apiserver 1.34.3 then does not start. */
 const CHANGES: [from: string, to: string, path?: string][] = [
   ['', ''],
+  ['https://x', '$COLLECTOR/events'],
   ['current-context: c', '', 'contexts'],
   ['current-context: c', 'current-context: d', "['current-context']"],
   ['cluster: a', 'cluster: b', 'contexts[0].context.cluster'],
@@ -35,3 +36,12 @@ for (const [from, to, path] of CHANGES) {
     assert.deepEqual(pathsIn('admin.yaml'), [])
   })
 }
+
+it('A kubeconfig with the same name as a nearer one is for something else', () => {
+  const files = Object.entries({
+    'audit/kubeadm.yaml': serverExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] }),
+    'audit/webhook.yaml': CONFIG,
+    'login/webhook.yaml': CONFIG.replace('server', 'certificate-authority: /no, server'),
+  })
+  assert.deepEqual(check(files.map(([uri, text]) => ({ uri, text }))), [])
+})

@@ -25,6 +25,6 @@ function hover(object: KubernetesObject, { path }: { path: Path }, { version }: 
 function refactorings(object: KubernetesObject): Refactoring[] {
   const server = serverOf(object)
   if (!server || server.partial || server.misread.length > 0) return []
-  const { given, bad } = readFlags(server.arguments)
-  return given.size + bad.length > 0 ? [] : [setUp(server)]
+  const flags = readFlags(server.arguments)
+  return flags.given.size + flags.bad.length > 0 ? [] : setUp({ server, flags })
 }

@@ -11,10 +11,11 @@ export function serverExample({ flags, mounts = [POLICY_FOLDER, LOG_FOLDER] }: E
     const [name = '', value = ''] = one.split(': ')
     return `    - name: ${name}\n      value: ${value}\n`
   })
-  const volumes = mounts.map(path => {
+  const volumes = mounts.map((path, i) => {
     const name = path.startsWith('/etc/') ? 'audit-policy' : 'audit-logs'
     const readOnly = name === 'audit-policy' ? '      readOnly: true\n' : ''
-    return `    - name: ${name}\n      hostPath: ${path}\n      mountPath: ${path}\n${readOnly}      pathType: DirectoryOrCreate\n`
+    const suffix = mounts.indexOf(path) < i ? '-2' : ''
+    return `    - name: ${name}${suffix}\n      hostPath: ${path}\n      mountPath: ${path}\n${readOnly}      pathType: DirectoryOrCreate\n`
   })
   return `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration

@@ -21,6 +21,8 @@ export const hosts: readonly HostPlace[] = [
 export const versionPlaces: readonly HostPlace[] = [
   { kind: 'Pod', path: ['spec', 'containers', 0, 'image'] },
   { kind: 'ClusterConfiguration', path: ['kubernetesVersion'] },
+  // kind
+  { kind: 'Cluster', path: ['nodes', 0, 'image'] },
 ]
 
 /** The kind of the patches of a kind cluster, which are strings and need no apiVersion. */

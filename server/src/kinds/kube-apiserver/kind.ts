@@ -1,4 +1,5 @@
 import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
+import { hasHole } from '../../yaml/hole.ts'
 import type { CheckContext } from '../context.ts'
 import { defineKind } from '../kind.ts'
 import { flatMapInSteps } from '../steps.ts'
@@ -6,13 +7,14 @@ import { destinationsOf } from './destinations.ts'
 import { editing } from './editing.ts'
 import { isKubeconfig, readKubeconfig } from './kubeconfig.ts'
 import type { ApiServer } from './model.ts'
-import { reviewOf, serversUsing, serverVersionOf } from './named-files.ts'
+import { kubeconfigsOf, reviewOf, serversUsing, serverVersionOf } from './named-files.ts'
 import { readFlags } from './read-flags.ts'
 import { fileReferences } from './references.ts'
 import type { ServerReview } from './review.ts'
 import { fileOf } from './review.ts'
 import { rules } from './rules/index.ts'
 import { serverOf } from './server-of.ts'
+import { withHoles } from './variables.ts'
 
 /** How kube-apiserver is started, as far as it concerns auditing. */
 export default defineKind<ServerReview>({
@@ -37,9 +39,12 @@ export default defineKind<ServerReview>({
 /** A kubeconfig is only checked if a server names it. */
 function readWebhook(object: KubernetesObject, { around }: CheckContext): ServerReview {
   const nothing = { server: NO_SERVER, flags: readFlags([]) }
-  const usedBy = serversUsing(object.uri, 'audit-webhook-config-file', around?.().objects ?? [])[0]?.shared(reviewOf)
+  const objects = around?.().objects ?? []
+  const [server] = serversUsing(object.uri, 'audit-webhook-config-file', objects)
+  if (!server || !kubeconfigsOf(server, objects).some(({ uri }) => uri === object.uri)) return nothing
+  const usedBy = server.shared(reviewOf)
   const path = usedBy && fileOf(usedBy, 'audit-webhook-config-file')?.value
-  if (!usedBy || path === undefined || canDiffer(object)) return nothing
+  if (!usedBy || path === undefined || canDiffer(object) || hasHole(withHoles(object.document.text))) return nothing
   return { ...nothing, webhook: { ...readKubeconfig(object), usedBy, folder: path.slice(0, path.lastIndexOf('/')) } }
 }
 

@@ -6,7 +6,7 @@ export interface ApiServer {
   arguments: readonly Argument[]
   mounts: readonly Mount[]
   /** Arguments that kubeadm cannot read, with the type that it expects. */
-  misread: readonly { path: Path; wanted: 'list' | 'mapping' | 'string' }[]
+  misread: readonly { path: Path; wanted: 'list' | 'mapping' | 'string' | 'entry' }[]
   /** The files and folders that a kind node gets from the computer that runs it; undefined for other nodes. */
   nodeFiles?: readonly { containerPath: string; hostPath: string }[]
   /** Some arguments or mounts are unknown: a template or another file adds them. */
@@ -33,14 +33,16 @@ export interface Mount {
   /** The path on the node; undefined for other volumes. */
   hostPath: string | undefined
   path: Path
+  /** Another container mounts the volume, so it may fill it or collect the log from it. */
+  isShared?: boolean
   /** kubeadm adds it, so it is not in the file. */
   isOwn?: true
   /** The changes that make it another mount, with the same name. */
   replace(mount: NewMount): Change[]
 }
 
-/** "any" can be a file or a folder. A "pod" volume is deleted with the pod. */
-export type MountSource = 'file' | 'folder' | 'any' | 'pod'
+/** "any" can be a file or a folder. A "pod" volume is deleted with the pod. With "none", no volume has its name. */
+export type MountSource = 'file' | 'folder' | 'any' | 'pod' | 'none'
 
 export interface ServerParts {
   arguments: Readonly<Record<string, string>>

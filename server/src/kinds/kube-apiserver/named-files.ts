@@ -1,5 +1,6 @@
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import { isKubeconfig } from './kubeconfig.ts'
 import { readFlags } from './read-flags.ts'
 import { fileOf, mountOf, pathOnNode, type ServerReview } from './review.ts'
 import { serverOf } from './server-of.ts'
@@ -16,12 +17,29 @@ export function reviewOf(object: KubernetesObject): ServerReview | undefined {
  * not the one in the repository. If a repository has several clusters, the nearest servers are meant.
  */
 export function serversUsing(uri: string, flag: FileFlag, objects: readonly KubernetesObject[]): KubernetesObject[] {
-  const using = objects.slice(0, MOST_SERVERS).filter(object => {
-    const names = object.shared(namesOfFiles)[flag]
-    return names.length > 0 && (object.uri === uri || names.includes(nameOf(uri)))
-  })
-  const nearest = Math.max(...using.map(object => commonSteps(object.uri, uri)))
-  return using.filter(object => commonSteps(object.uri, uri) === nearest)
+  return nearestTo(
+    uri,
+    objects.slice(0, MOST_SERVERS).filter(server => namesFile(server, flag, uri)),
+  )
+}
+
+/** The kubeconfigs that a server can mean. Others with the same name may be for another webhook. */
+export function kubeconfigsOf(server: KubernetesObject, objects: readonly KubernetesObject[]): KubernetesObject[] {
+  const all = objects.slice(0, MOST_SERVERS).filter(isKubeconfig)
+  return nearestTo(
+    server.uri,
+    all.filter(({ uri }) => namesFile(server, 'audit-webhook-config-file', uri)),
+  )
+}
+
+function namesFile(server: KubernetesObject, flag: FileFlag, uri: string): boolean {
+  const names = server.shared(namesOfFiles)[flag]
+  return names.length > 0 && (server.uri === uri || names.includes(nameOf(uri)))
+}
+
+function nearestTo(uri: string, objects: readonly KubernetesObject[]): KubernetesObject[] {
+  const nearest = Math.max(...objects.map(object => commonSteps(object.uri, uri)))
+  return objects.filter(object => commonSteps(object.uri, uri) === nearest)
 }
 
 /** Each policy is compared with each server. */

@@ -3,6 +3,7 @@ import type { Path } from '../../yaml/path.ts'
 import { definitionOf } from './flags.ts'
 import type { Argument } from './model.ts'
 import { parseValue } from './parse-value.ts'
+import { withHoles } from './variables.ts'
 
 /** A flag that is given for auditing. */
 export interface GivenFlag {
@@ -17,7 +18,7 @@ export interface BadFlag {
   path: Path
   name: string
   text: string
-  fault: 'unknown' | 'one-dash' | 'no-value' | 'value'
+  fault: 'unknown' | 'one-dash' | 'dashes' | 'no-value' | 'value'
   /** What kube-apiserver prints. */
   error: string
 }
@@ -35,17 +36,21 @@ export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Fl
   for (let i = 0; i < words.length; i++) {
     const { text: word, path } = words[i] as Argument
     if (word === '--') break
-    const [, dashes = '', written = '', value] = /^(--?)([^=]*)(?:=(.*))?$/s.exec(word) ?? []
+    const [, dashes = '', written = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(withHoles(word)) ?? []
     const name = written.replaceAll('_', '-')
-    if (!name.startsWith('audit-')) continue
+    if (!name.startsWith('audit-') || hasHole(name)) continue
     const definition = definitionOf(name)
     const flag = { path, name }
+    if (dashes.length > 2) {
+      bad.push({ ...flag, text: '', fault: 'dashes', error: `bad flag syntax: ${word}` })
+      continue
+    }
     if (dashes === '-' || !definition) {
       const error = dashes === '-' ? `unknown shorthand flag: 'a' in ${word}` : `unknown flag: --${written}`
       bad.push({ ...flag, text: '', fault: dashes === '-' ? 'one-dash' : 'unknown', error })
       continue
     }
-    const text = value ?? (definition.type === 'bool' ? 'true' : words[++i]?.text)
+    const text = value ?? (definition.type === 'bool' ? 'true' : words[++i] && withHoles(words[i]?.text ?? ''))
     if (text === undefined) {
       bad.push({ ...flag, text: '', fault: 'no-value', error: `flag needs an argument: --${name}` })
       continue

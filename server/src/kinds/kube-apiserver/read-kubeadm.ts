@@ -1,38 +1,51 @@
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Change } from '../../yaml/change.ts'
-import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
+import { deref } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { appended, inserted, withFreeNames } from './appended.ts'
 import { sourceOfHostPath } from './host-path.ts'
-import type { ApiServer, Argument, Mount, NewMount, ServerParts } from './model.ts'
+import type { ApiServer, Mount, NewMount, ServerParts } from './model.ts'
+import { readExtraArgs } from './read-extra-args.ts'
 
-/** The kube-apiserver that kubeadm starts for a ClusterConfiguration. */
-export function readKubeadm(root: MappingNode, path: Path, apiVersion: string | undefined): ApiServer {
+/** The kube-apiserver that kubeadm starts for a ClusterConfiguration. Without a version, new arguments are a list if `prefersList`. */
+export function readKubeadm(
+  root: MappingNode,
+  path: Path,
+  apiVersion: string | undefined,
+  prefersList: boolean,
+): ApiServer {
   const cluster = readerOf(root, path)
   const server = cluster.struct('apiServer') ?? readerOf(undefined, [...path, 'apiServer'])
-  const { words, misread, asList } = readArguments(deref(fieldOf(root, 'apiServer')?.value), server.path, apiVersion)
-  const mounts = server.items('extraVolumes').map(({ node, path }) => readVolume(readerOf(node, path)))
-  const certificates = cluster.text('certificatesDir') || '/etc/kubernetes/pki'
+  const all = deref(nodeAt(root, ['apiServer', 'extraArgs']))
+  const version = apiVersion?.split('/')[1]
+  const isList = server.given('extraArgs') ? all?.type === 'sequence' : prefersList
+  const asList = version ? !/v1beta[123]$/.test(version) : isList
+  const extra = readExtraArgs(all, [...server.path, 'extraArgs'], asList)
+  const own = { 'k8s-certs': cluster.text('certificatesDir') || '/etc/kubernetes/pki', ...CERTIFICATES }
+  const mounts = new Map(Object.entries(own).map(([name, folder]) => [name, ownMount(folder, server.path)]))
+  const volumes = server.items('extraVolumes').map(({ node, path }) => readerOf(node, path))
+  // kubeadm silently keeps only the last volume with a name.
+  for (const [i, volume] of volumes.entries()) mounts.set(volume.text('name') || `#${i}`, readVolume(volume))
   return {
-    arguments: words,
-    misread,
-    mounts: [...[certificates, ...CERTIFICATES].map(mountPath => ownMount(mountPath, server.path)), ...mounts],
-    partial: cluster.partial() || server.partial(),
+    ...extra,
+    mounts: [...mounts.values()],
+    partial: extra.partial || [cluster, server, ...volumes].some(one => one.partial()),
     path: server.given('extraArgs') ? [...server.path, 'extraArgs'] : server.path,
     add: parts => addToKubeadm(cluster, server, asList, parts),
   }
 }
 
 /** Folders that kubeadm mounts itself (cmd/kubeadm/app/phases/controlplane/volumes.go). */
-const CERTIFICATES = [
-  '/etc/ssl/certs',
-  '/etc/pki/ca-trust',
-  '/etc/pki/tls/certs',
-  '/etc/ca-certificates',
-  '/usr/local/share/ca-certificates',
-  '/usr/share/ca-certificates',
-]
+const CERTIFICATES = {
+  'ca-certs': '/etc/ssl/certs',
+  'etc-pki-ca-trust': '/etc/pki/ca-trust',
+  'etc-pki-tls-certs': '/etc/pki/tls/certs',
+  'etc-ca-certificates': '/etc/ca-certificates',
+  'usr-local-share-ca-certificates': '/usr/local/share/ca-certificates',
+  'usr-share-ca-certificates': '/usr/share/ca-certificates',
+}
 
 const ownMount = (mountPath: string, path: Path): Mount => ({
   mountPath,
@@ -43,46 +56,6 @@ const ownMount = (mountPath: string, path: Path): Mount => ({
   isOwn: true,
   replace: () => [],
 })
-
-interface KubeadmArguments extends Pick<ApiServer, 'misread'> {
-  words: readonly Argument[]
-  /** A list of names and values since v1beta4, before that a mapping. */
-  asList: boolean
-}
-
-/** Reads both forms, whatever the version, so that only the form is reported if it is the wrong one. */
-function readArguments(server: ReturnType<typeof deref>, path: Path, apiVersion = ''): KubeadmArguments {
-  const all = server?.type === 'mapping' ? deref(fieldOf(server, 'extraArgs')?.value) : undefined
-  // Without a version, the object around it determines the form.
-  const asList =
-    apiVersion.endsWith('/') || apiVersion === '' ? all?.type === 'sequence' : !/v1beta[123]$/.test(apiVersion)
-  const own = [...path, 'extraArgs']
-  if (all?.type === 'sequence') {
-    const words = all.items.map(({ value }, i): Argument => {
-      const argument = readerOf(value, [...own, i])
-      return {
-        text: `--${argument.text('name')}=${argument.text('value')}`,
-        path: argument.path,
-        withValue: setterOf([...argument.path, 'value']),
-      }
-    })
-    return { words, misread: asList ? [] : [{ path: own, wanted: 'mapping' }], asList }
-  }
-  if (all?.type !== 'mapping') return { words: [], misread: [], asList }
-  const entries = fieldsOf(all).all.map(({ key, value }) => ({ key, value: deref(value), path: [...own, key] }))
-  const words = entries.map(({ key, value, path }) => ({
-    text: `--${key}=${value?.type === 'scalar' ? value.text : ''}`,
-    path,
-    withValue: setterOf(path),
-  }))
-  if (asList) return { words, misread: [{ path: own, wanted: 'list' }], asList }
-  const wrong = entries.filter(({ value }) => value?.type !== 'scalar' || typeof value.value !== 'string')
-  return { words, misread: wrong.map(({ path }) => ({ path, wanted: 'string' })), asList }
-}
-
-const setterOf =
-  (path: Path) =>
-  (value: string): Change => ({ op: 'set', path, value })
 
 const readVolume = (volume: StructReader): Mount => ({
   mountPath: volume.text('mountPath'),

@@ -1,5 +1,6 @@
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Change } from '../../yaml/change.ts'
+import { hasHole } from '../../yaml/hole.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { appended, withFreeNames } from './appended.ts'
@@ -9,28 +10,36 @@ import type { ApiServer, Argument, Mount, NewMount, ServerParts } from './model.
 /** The kube-apiserver of a static pod; undefined if the pod runs something else. */
 export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
   const spec = readerOf(root, path).struct('spec')
-  const container = spec
-    ?.items('containers')
-    .map(({ node, path }) => readerOf(node, path))
-    .find(isApiServer)
+  const containers = spec ? structsOf(spec, 'containers') : []
+  const container = containers.find(isApiServer)
   if (!spec || !container) return undefined
-  const volumes = new Map(spec.items('volumes').map(({ node, path }) => volumeOf(readerOf(node, path))))
-  const mounts = container.items('volumeMounts').map(({ node, path }) => readMount(readerOf(node, path), volumes))
+  const volumes = new Map(structsOf(spec, 'volumes').map(volumeOf))
+  const names = [...volumes.keys(), ...structsOf(container, 'volumeMounts').map(one => one.text('name'))]
+  const others = [...containers.filter(one => one !== container), ...structsOf(spec, 'initContainers')]
+  const shared = new Set(others.flatMap(one => structsOf(one, 'volumeMounts')).map(one => one.text('name')))
+  const mounts = structsOf(container, 'volumeMounts').map(one => readMount(one, volumes, shared.has(one.text('name'))))
   const words = [...wordsOf(container, 'command'), ...wordsOf(container, 'args')]
   const list = container.given('args') ? 'args' : 'command'
   return {
-    arguments: words,
+    // Earlier words belong to a program that starts it, such as go-runner.
+    arguments: words.slice(words.findIndex(({ text }) => PROGRAM.test(text)) + 1),
     mounts,
     misread: [],
-    partial: spec.partial() || container.partial(),
+    // A container without any command line is a patch.
+    partial: spec.partial() || container.partial() || words.length === 0 || names.some(hasHole),
     path: [...container.path, list],
     add: parts => addToPod(spec, container, list, parts),
   }
 }
 
+const structsOf = (owner: StructReader, key: string): StructReader[] =>
+  owner.items(key).map(({ node, path }) => readerOf(node, path))
+
+const PROGRAM = /^(?:[^\s=]*\/)?kube-apiserver$/
+
 /** kubeadm and most guides call the program directly; a shell around it is not read. */
 const isApiServer = (container: StructReader): boolean =>
-  [...container.texts('command'), ...container.texts('args')].some(word => /(?:^|\/)kube-apiserver$/.test(word)) ||
+  [...container.texts('command'), ...container.texts('args')].some(word => PROGRAM.test(word)) ||
   (container.text('name') === 'kube-apiserver' && !container.given('command'))
 
 const wordsOf = (container: StructReader, key: string): Argument[] =>
@@ -47,8 +56,8 @@ function volumeOf(volume: StructReader): [string, Volume] {
   return [volume.text('name'), { source, hostPath: host?.text('path'), path: volume.path }]
 }
 
-function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>): Mount {
-  const { source, hostPath, path }: Volume = volumes.get(mount.text('name')) ?? { source: 'any', hostPath: undefined }
+function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>, isShared: boolean): Mount {
+  const { source, hostPath, path }: Volume = volumes.get(mount.text('name')) ?? { source: 'none', hostPath: undefined }
   const subPath = mount.text('subPath')
   return {
     mountPath: mount.text('mountPath'),
@@ -56,9 +65,10 @@ function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>): M
     source: subPath !== '' && source === 'folder' ? 'any' : source,
     hostPath: hostPath && subPath ? `${hostPath}/${subPath}` : hostPath,
     path: mount.path,
+    isShared,
     replace(other) {
       const named = { ...other, name: mount.text('name') }
-      return path
+      return path && !isShared
         ? [
             { op: 'set', path: mount.path, value: toMount(named) },
             { op: 'set', path, value: toVolume(named) },

@@ -13,10 +13,18 @@ export interface ServerReview {
   webhook?: Kubeconfig & { usedBy: ServerReview; folder: string }
 }
 
+/** Log paths that are not files, and what happens to the events. */
+export const STREAMS: ReadonlyMap<string, string> = new Map([
+  ['-', 'written to standard output'],
+  ['/dev/stdout', 'written to standard output'],
+  ['/dev/stderr', 'written to standard error'],
+  ['/dev/null', 'discarded in /dev/null'],
+])
+
 /** A flag with the path of a file; undefined if it has none, or one that a template fills in. */
 export function fileOf({ flags }: ServerReview, name: string): (GivenFlag & { value: string }) | undefined {
   const flag = flags.given.get(name)
-  const isFile = flag?.text.startsWith('/') === true && !hasHole(flag.text)
+  const isFile = flag?.text.startsWith('/') === true && !hasHole(flag.text) && !STREAMS.has(flag.text)
   return isFile ? { ...flag, value: flag.text } : undefined
 }
 

@@ -1,7 +1,9 @@
+import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'
-import type { ApiServer, NewMount } from './model.ts'
+import type { ApiServer, NewMount, ServerParts } from './model.ts'
 import type { GivenFlag } from './read-flags.ts'
-import { isMountedItself } from './review.ts'
+import { isMountedItself, type ServerReview } from './review.ts'
+import { validateFlags } from './validate.ts'
 
 export const POLICY_PATH = '/etc/kubernetes/audit/policy.yaml'
 export const LOG_PATH = '/var/log/kubernetes/audit/audit.log'
@@ -25,29 +27,48 @@ export const logMount = (path: string): NewMount => ({
   readOnly: false,
 })
 
-export const addPolicy = (server: ApiServer): FixPlan => ({
-  title: `Use the audit policy ${POLICY_PATH}`,
-  changes: server.add({ arguments: { 'audit-policy-file': POLICY_PATH }, mounts: [policyMount(POLICY_PATH)] }),
-})
+export const addPolicy = (review: ServerReview): FixPlan[] =>
+  addMissing(review, `Use the audit policy ${POLICY_PATH}`, {
+    arguments: { 'audit-policy-file': POLICY_PATH },
+    mounts: [policyMount(POLICY_PATH)],
+  })
 
-export const addLog = (server: ApiServer): FixPlan => ({
-  title: `Write the audit log to ${LOG_PATH}`,
-  changes: server.add({ arguments: LOG_ARGUMENTS, mounts: [logMount(LOG_PATH)] }),
-})
+/** The other flags of the log are only validated once it has a path. There is no fix that stops a running server. */
+export function addLog(review: ServerReview, version: Minor): FixPlan[] {
+  const log = { name: 'audit-log-path', path: [], text: LOG_PATH, value: LOG_PATH }
+  if (validateFlags(new Map(review.flags.given).set(log.name, log), version).length > 0) return []
+  return addMissing(review, `Write the audit log to ${LOG_PATH}`, {
+    arguments: LOG_ARGUMENTS,
+    mounts: [logMount(LOG_PATH)],
+  })
+}
 
-export const setUp = (server: ApiServer): FixPlan => ({
-  title: 'Set up audit logging',
-  changes: server.add({
+export const setUp = (review: ServerReview): FixPlan[] =>
+  addMissing(review, 'Set up audit logging', {
     arguments: { 'audit-policy-file': POLICY_PATH, ...LOG_ARGUMENTS },
     mounts: [policyMount(POLICY_PATH), logMount(LOG_PATH)],
-  }),
-})
+  })
+
+/** Keeps the values and mounts that the server already has, and fills in empty values. */
+function addMissing({ server, flags }: ServerReview, title: string, parts: ServerParts): FixPlan[] {
+  const all = Object.entries(parts.arguments)
+  const filled = all.flatMap(([name, value]) => {
+    const flag = flags.given.get(name)
+    return flag?.text === '' ? [setFlag(server, flag, value)] : []
+  })
+  if (server.misread.length > 0 || filled.some(fixes => fixes.length === 0)) return []
+  const added = server.add({
+    arguments: Object.fromEntries(all.filter(([name]) => !flags.given.has(name))),
+    mounts: parts.mounts.filter(({ path }) => !server.mounts.some(one => isMountedItself(path, one))),
+  })
+  return [{ title, changes: [...filled.flat().flatMap(fix => fix.changes), ...added] }]
+}
 
 /** Mounts a path of the node: instead of the mount that is exactly at `file` or at that path, or else in addition. */
-export function mountFromNode(server: ApiServer, added: NewMount, file = added.path): FixPlan {
+export function mountFromNode(server: ApiServer, added: NewMount, file = added.path): FixPlan[] {
   const old = server.mounts.find(one => isMountedItself(file, one) || isMountedItself(added.path, one))
   const changes = old ? old.replace(added) : server.add({ arguments: {}, mounts: [added] })
-  return { title: `Mount ${added.path} from the node`, changes }
+  return changes.length === 0 || added.path === '/' ? [] : [{ title: `Mount ${added.path} from the node`, changes }]
 }
 
 /** Gives a flag another value. There is no fix if the value is a word of its own. */

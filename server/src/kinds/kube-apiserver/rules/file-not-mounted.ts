@@ -22,6 +22,7 @@ export default defineRule<ServerReview>()({
     folder:
       'kube-apiserver does not start: a folder is mounted at {path}, but the {file} is a file. Use the type File.',
     node: 'kube-apiserver does not start: the nodes of this kind cluster have no {path}. Add the {file} to extraMounts.',
+    volume: 'kube-apiserver does not start: the pod has no volume with the name of this mount.',
     empty: 'kube-apiserver does not start: the {file} is in a new, empty volume.',
   },
   check(review, { report }) {
@@ -32,18 +33,20 @@ export default defineRule<ServerReview>()({
       const mount = mountOf(flag.value, review)
       const data = { path: flag.value, file }
       const added = { ...policyMount(flag.value), ...(name !== 'audit-policy-file' && { name: 'audit-webhook' }) }
-      const fixes = [mountFromNode(server, added)]
+      const fixes = mountFromNode(server, added)
       if (!mount) {
         if (!server.partial) report('missing', atEntry(flag.path), data, { fixes })
+      } else if (mount.source === 'none') {
+        if (!server.partial) report('volume', atEntry(mount.path))
       } else if (mount.source === 'folder' && isMountedItself(flag.value, mount)) {
         report('folder', atEntry(mount.path), data, { fixes })
-      } else if (mount.source === 'pod') {
+      } else if (mount.source === 'pod' && !mount.isShared) {
         report('empty', atEntry(mount.path), data, { fixes })
       } else {
         const path = pathOnNode(flag.value, mount)
         const isThere =
           path === undefined || !server.nodeFiles || server.nodeFiles.some(file => isWithin(path, file.containerPath))
-        if (!isThere) report('node', atEntry(mount.isOwn ? flag.path : mount.path), { path, file })
+        if (!isThere && !server.partial) report('node', atEntry(mount.isOwn ? flag.path : mount.path), { path, file })
       }
     }
   },

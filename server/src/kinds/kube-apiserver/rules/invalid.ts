@@ -20,6 +20,8 @@ export default defineRule<ServerReview>()({
     unknown: 'kube-apiserver does not start: it has no flag --{name}.',
     misspelt: 'kube-apiserver does not start: it has no flag --{name}. Did you mean --{meant}?',
     'one-dash': 'kube-apiserver does not start: a flag needs two dashes. Use --{name}.',
+    dashes:
+      'kube-apiserver does not start: --{name} gets too many dashes. In extraArgs, write the name without dashes.',
     'no-value': 'kube-apiserver does not start: --{name} has no value.',
     value: 'kube-apiserver does not start: --{name} must be {type}, and "{text}" is not.',
     invalid: 'kube-apiserver does not start: --{name} {problem}.',

@@ -22,6 +22,7 @@ apiServer:
   messages: {
     list: 'kubeadm rejects this: since v1beta4, extraArgs is a list of entries with "name" and "value".',
     mapping: 'kubeadm rejects this: before v1beta4, extraArgs is a mapping of names and values.',
+    entry: 'kubeadm rejects this: each argument needs the keys "name" and "value".',
     string: 'kubeadm rejects this: the values of arguments are strings. Put it in quotes.',
   },
   check({ server }, { report }) {
@@ -29,13 +30,19 @@ apiServer:
       const at = text.indexOf('=')
       return { name: text.slice(2, at), value: text.slice(at + 1) }
     })
+    const values = new Map(server.arguments.map(({ path }, i) => [path.at(-1), pairs[i]?.value]))
     for (const { path, wanted } of server.misread) {
       if (wanted === 'string') {
-        const value = pairs.find(({ name }) => name === path.at(-1))?.value ?? ''
+        const value = values.get(typeof path.at(-2) === 'number' ? path.at(-2) : path.at(-1)) ?? ''
         const fixes = [
           { title: `Change to "${value}"`, preferred: true, changes: [{ op: 'set' as const, path, value }] },
         ]
         report(wanted, atValue(path), {}, { fixes })
+        continue
+      }
+      // A conversion would lose the arguments that cannot be read.
+      if (wanted === 'entry' || pairs.some(({ name }) => name === '')) {
+        report(wanted, atKey(path))
         continue
       }
       const value = wanted === 'list' ? pairs : Object.fromEntries(pairs.map(({ name, value }) => [name, value]))

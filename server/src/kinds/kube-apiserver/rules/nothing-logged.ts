@@ -20,15 +20,15 @@ export default defineRule<ServerReview>()({
     backend: 'Nothing is logged: there is a policy, but neither --audit-log-path nor --audit-webhook-config-file.',
     policy: 'Nothing is logged: without --audit-policy-file there is no policy.',
   },
-  check(review, { report }) {
+  check(review, { version, report }) {
     const { server, flags } = review
     if (server.partial || flags.bad.length > 0) return
     const backend = BACKENDS.find(name => isSet(review, name))
     const policy = flags.given.get('audit-policy-file')
     if (backend === undefined && policy && policy.text !== '')
-      report('backend', atEntry(policy.path), {}, { fixes: [addLog(server)] })
+      report('backend', atEntry(policy.path), {}, { fixes: addLog(review, version) })
     const log = backend === undefined ? undefined : flags.given.get(backend)
     if (log && !isSet(review, 'audit-policy-file'))
-      report('policy', atEntry(log.path), {}, { fixes: [addPolicy(server)] })
+      report('policy', atEntry(log.path), {}, { fixes: addPolicy(review) })
   },
 })

@@ -15,6 +15,8 @@ export default defineRule<ServerReview>()({
   },
   messages: { twice: 'kube-apiserver does not start: another volume is already mounted at {path}.' },
   check({ server }, { report }) {
+    // A template may write different paths, or only one of the volumes.
+    if (server.partial) return
     const seen = new Map<string, Mount>()
     for (const mount of server.mounts) {
       const path = trimmed(mount.mountPath)
