@@ -66,7 +66,7 @@ const CASES: readonly Case[] = [
   {
     says: 'a resource that left its group for good with its subresource is gone, not moved',
     texts: [role('ClusterRole', 'old', 'apiGroups: [extensions], resources: [deployments/rollback], verbs: [create]')],
-    problems: ['information rbac/resource-not-served'],
+    problems: ['hint rbac/resource-not-served'],
   },
   {
     says: 'custom groups may have anything',

@@ -71,3 +71,9 @@ export const mayBeExtended = (title: string, { resourceRequest, apiGroup }: Requ
 /** Whether every cluster creates a role with this name, in some version. */
 export const isDefaultName = (name: string): boolean =>
   name.startsWith('system:') || name === 'cluster-admin' || AGGREGATED.has(name)
+
+/** The weakest default role that gets the rules of this one. The stronger ones include it. */
+export const aggregatedInto = ({ kind, metadata }: AnyRole): string | undefined =>
+  [...AGGREGATED.keys()].findLast(
+    name => kind === 'ClusterRole' && metadata.labels.get(`${AGGREGATE}${name}`) === 'true',
+  )

@@ -16,6 +16,7 @@ import {
   type LocatedObject,
   type PlacedBinding,
   type PlacedRole,
+  type RbacObject,
   type ServiceAccount,
   type Subject,
 } from './model.ts'
@@ -79,13 +80,13 @@ export const rbacObjectTitle = (kind: string, namespace: string, name: string): 
 const objectKey = (kind: string, namespace: string, name: string): string =>
   `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 
-export function placedRbac(object: KubernetesObject, model = readRbac(object)): LocatedObject {
+export function placedRbac<Model extends RbacObject>(object: KubernetesObject, model: Model): LocatedObject<Model> {
   const namespace = namespaceOf(model)
   const name = model.metadata.name || `${model.metadata.generateName}…`
   return { object, model, title: rbacObjectTitle(model.kind, namespace, name), namespace }
 }
 
-const readPlaced = (object: KubernetesObject): LocatedObject => placedRbac(object)
+const readPlaced = (object: KubernetesObject): LocatedObject => placedRbac(object, readRbac(object))
 
 /** The default roles are those of the version. */
 export function indexRbac(objects: readonly KubernetesObject[], version: Minor = NEWEST): RbacIndex {

@@ -27,11 +27,14 @@ function scopesIn(group: string, item: string, name: string): boolean[] {
 }
 
 const OBJECT_VERBS: ReadonlySet<string> = new Set(['get', 'update', 'patch', 'delete'])
+const BIND: ReadonlySet<string> = new Set(['bind'])
 const USE: ReadonlySet<string> = new Set(['use'])
 
 /** The verbs on a cluster-scoped item that are checked in a namespace nevertheless; undefined if there are none. */
-export function ownNamespaceVerbs({ apiGroups }: PolicyRule, item: string): ReadonlySet<string> | undefined {
+export function ownNamespaceVerbs({ apiGroups, verbs }: PolicyRule, item: string): ReadonlySet<string> | undefined {
   // The request "get namespaces/shop" has the namespace shop (RequestInfo).
   if (plainName(item) === 'namespaces' && apiGroups.includes('')) return OBJECT_VERBS
+  // "bind" is checked in the namespace of the RoleBinding that is written.
+  if (item === 'clusterroles' && verbs.includes('bind')) return BIND
   return item === 'podsecuritypolicies' || item === 'securitycontextconstraints' ? USE : undefined
 }

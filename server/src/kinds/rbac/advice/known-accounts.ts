@@ -48,10 +48,3 @@ export function accountMeant(
   const accounts = context.around().shared(knownAccounts).named(name)
   return accounts.find(account => account.namespace === where)
 }
-
-/** Whether the files have the subject's account only in other namespaces than the one in which it is looked up. */
-export function isElsewhere({ context }: RbacContext, { metadata }: AnyBinding, { name, namespace }: Subject): boolean {
-  const accounts = context.around?.().shared(knownAccounts).named(name) ?? []
-  const where = namespace || metadata.namespace
-  return accounts.length > 0 && !accounts.some(account => account.namespace === where || account.namespace === '')
-}

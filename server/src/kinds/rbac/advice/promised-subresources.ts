@@ -1,4 +1,4 @@
-import type { AnyRole, PolicyRule } from '../model.ts'
+import type { PolicyRule } from '../model.ts'
 
 /** A subresource that a role's name mentions, and that authors often expect to be part of its resource. */
 export interface Promised {
@@ -59,7 +59,3 @@ export function grantsPromised(rule: PolicyRule, { group, resource, subresource,
   const isInGroup = rule.apiGroups.includes(group) || rule.apiGroups.includes('*')
   return isInGroup && names.some(name => rule.resources.includes(name))
 }
-
-/** The entries of all rules of the role, such as "orders/status" and "*". */
-export const resourcesInRole = ({ rules }: AnyRole): ReadonlySet<string> =>
-  new Set(rules.flatMap(({ resources }) => resources))

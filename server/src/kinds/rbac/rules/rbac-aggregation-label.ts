@@ -6,6 +6,7 @@ import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import type { RelatedObjects } from '../../related-objects.ts'
 import { defineRule } from '../../rule.ts'
 import { indexRelatedObjects } from '../around-index.ts'
+import { aggregatedInto } from '../default-roles.ts'
 import { isRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
@@ -20,9 +21,10 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds:
-      'A label meant to add a role to admin, edit or view that does not work: a typo, a value other than "true", or a Role instead of a ClusterRole.',
+      'A label meant to add a role to admin, edit or view that does not work: a typo, a value other than "true", a Role instead of a ClusterRole, or rules for URLs.',
     why: 'The controller compares labels literally, and selects only ClusterRoles. A role that it does not select is not added to any other.',
-    ignores: 'The value "false"; labels that an aggregationRule in the files selects, and labels of other domains.',
+    ignores:
+      'The value "false"; labels that an aggregationRule in the files selects, and labels of other domains. URLs work through a ClusterRoleBinding, so for them the severity is information.',
     fixes: 'Changes it to the label that the controller selects.',
     bad: role('rbac.authorization.k8s.io/aggregate-to-veiw: "true"'),
     good: role('rbac.authorization.k8s.io/aggregate-to-view: "true"'),
@@ -30,10 +32,14 @@ export default defineRule<RbacContext>()({
   messages: {
     role: 'This label has no effect on a Role: only ClusterRoles are aggregated.',
     value: 'This role is not aggregated: the value must be "true", not {value}.',
+    urls: 'This adds URLs to the default role "{target}". RoleBindings do not grant them, and kube-apiserver rejects Roles that copy its rules.',
     key: 'This label has no effect: no role aggregates it. Did you mean {meant}?',
   },
   check({ model, context }, { report }) {
     if (!isRole(model)) return
+    const target = aggregatedInto(model)
+    const urls = target && model.rules.find(({ nonResourceURLs }) => nonResourceURLs.length > 0)
+    if (urls) report('urls', atKey([...urls.path, 'nonResourceURLs']), { target }, { severity: 'information' })
     for (const [key, value] of model.metadata.labels) {
       if (!key.includes(MARK) || hasHole(key) || hasHole(value)) continue
       if (context.around?.().shared(aggregatedLabels).has(key)) continue

@@ -15,7 +15,7 @@ export default defineRule<RbacContext>()({
     finds: 'A cluster-scoped resource in a Role: nodes, persistentvolumes, clusterroles.',
     why: 'A Role grants access only in its own namespace. Requests for cluster-scoped resources have no namespace, so no Role applies and they are denied. Use a ClusterRole with a ClusterRoleBinding.',
     ignores:
-      'get, update, patch and delete of namespaces, which a Role grants for its own namespace; "use" of security policies, which is checked in the namespace of the pod; unknown custom resources.',
+      'get, update, patch and delete of namespaces, which a Role grants for its own namespace; "use" of security policies, which is checked in the namespace of the pod; "bind" on clusterroles; unknown custom resources.',
     fixes: 'Removes it. Not applied automatically, because the access may be needed.',
     bad: roleExample([ruleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
@@ -23,8 +23,7 @@ export default defineRule<RbacContext>()({
   messages: {
     found:
       'A Role cannot grant access to cluster-scoped resources such as {item}. Use a ClusterRole and a ClusterRoleBinding.',
-    namespaces:
-      'A Role covers only its own namespace. To {verbs} namespaces, use a ClusterRole and a ClusterRoleBinding.',
+    namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
   },
   check(review, { report }) {
     if (review.model.kind !== 'Role') return
@@ -38,7 +37,12 @@ export default defineRule<RbacContext>()({
         const others = !own ? [] : rule.verbs.filter(verb => verb !== '*' && !own.has(verb))
         if (others.length === 0) return
         const isDead = others.length === rule.verbs.length
-        report('namespaces', at, { verbs: joined(others, 'and') }, { severity: isDead ? 'warning' : 'information' })
+        report(
+          'namespaces',
+          at,
+          { item, verbs: joined(others, 'and') },
+          { severity: isDead ? 'warning' : 'information' },
+        )
       })
     }
   },

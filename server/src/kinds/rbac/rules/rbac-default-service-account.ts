@@ -1,9 +1,13 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
+import { escalatingThrough } from '../advice/escalating-grants.ts'
 import { isCertainSubject } from '../advice/set-subject.ts'
+import { isDefaultAccount, isTrusted } from '../advice/trust.ts'
+import { indexAround } from '../around-index.ts'
 import { isBinding } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import { placedRbac } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/default-service-account',
@@ -11,6 +15,8 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A binding for the "default" service account.',
     why: 'Every pod that does not set a service account runs as "default" of its namespace, and so gets these permissions. A separate service account limits them to the pods that need them.',
+    ignores:
+      'For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning, unless the account belongs to a controller or a chart.',
     bad: bindingExample('{kind: ServiceAccount, name: default, namespace: shop}'),
     good: bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}'),
   },
@@ -18,13 +24,14 @@ export default defineRule<RbacContext>()({
     found:
       'This grants {role} to every pod in the namespace that does not set a service account. Create a service account for the pod that needs it.',
   },
-  check({ model }, { report }) {
+  check({ model, object, context }, { report }) {
     if (!isBinding(model)) return
-    for (const { kind, name, path } of model.subjects.filter(isCertainSubject)) {
-      if (kind !== 'ServiceAccount' || name !== 'default') continue
-      report('found', atValue([...path, 'name']), {
-        role: model.roleRef.name === '' ? 'this role' : `the role ${model.roleRef.name}`,
-      })
+    for (const subject of model.subjects.filter(isCertainSubject).filter(isDefaultAccount)) {
+      const index = indexAround(object, context)
+      const binding = placedRbac(object, model)
+      const isGrave = escalatingThrough(binding, index).length > 0 && !isTrusted(subject, binding, index)
+      const role = model.roleRef.name === '' ? 'this role' : `the role ${model.roleRef.name}`
+      report('found', atValue([...subject.path, 'name']), { role }, isGrave ? { severity: 'warning' } : {})
     }
   },
 })

@@ -1,37 +1,128 @@
+import { legible } from '../../../yaml/hole.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
-import { escalatingIn } from '../advice/escalations.ts'
-import { resourceRules } from '../advice/resource-rules.ts'
+import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { defineRule, type RuleContext } from '../../rule.ts'
+import {
+  type EscalatingGrant,
+  escalatingThrough,
+  isDangerous,
+  nearestBindings,
+  worstGrant,
+} from '../advice/escalating-grants.ts'
+import { ESCALATIONS, type Escalating, escalatingIn, hasTrait } from '../advice/escalations.ts'
+import { indexAround } from '../around-index.ts'
+import { aggregatedInto } from '../default-roles.ts'
+import { type AnyBinding, type AnyRole, isBinding, isRole, itemPath } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import { placedRbac } from '../rbac-index.ts'
+
+const example = (resource: string, verb: string): string =>
+  joinDocuments(
+    roleExample([ruleExample('[""]', `[${resource}]`, `[${verb}]`)], { name: 'support' }),
+    bindingExample('{kind: Group, name: support}', '{kind: ClusterRole, name: support}', {
+      kind: 'ClusterRoleBinding',
+    }),
+  )
+
+const ROWS = ESCALATIONS.map(
+  ({ verbs, resources, what, source }) =>
+    `| \`${verbs.join(', ')}\` | \`${resources.join(', ')}\` | ${what} | ${source} |`,
+)
+
+const messages = {
+  unbound: '{anyone} with {right} can {what}.',
+  role: '{anyone} with {right} can {what}. {binding} grants this to {subject}{stronger}.',
+  binding: '{subject} can {what}. This binding grants {role} {where}{stronger}.',
+  aggregated: 'Anyone with {right} can {what}. This role\'s label adds that to the default role "{target}".',
+}
+
+type Report = RuleContext<RbacContext, keyof typeof messages>['report']
 
 export default defineRule<RbacContext>()({
   id: 'rbac/escalating-grant',
-  severity: 'information',
+  severity: 'warning',
   docs: {
     finds:
-      'A permission that lets its holder gain others: bind, escalate, impersonate, service account tokens, nodes/proxy, signers, webhooks.',
-    why: 'Normally no one can grant more than they have; bind and escalate turn off that check. Anyone who can impersonate others, create their tokens or issue certificates can act as them. nodes/proxy reaches the kubelet, which runs commands in every pod, even with only get. Admission webhooks and API services see and change what others write.',
+      'A permission that amounts to more than it says: cluster-admin, wildcards, Secrets, pods/exec, workloads, bind, escalate, impersonate.',
+    why: `Some permissions lead to others. Each role gets one problem, at its most dangerous permission. It is a warning if a binding grants the permission in all namespaces or next to a stronger service account, if it lifts a namespace's isolation, or if a label makes view, edit or admin stronger than they are meant to be. Use a RoleBinding or resourceNames to limit it.\n\n| verbs | resources | their holder can | source |\n| --- | --- | --- | --- |\n${ROWS.join('\n')}`,
     ignores:
-      'Rules limited by resourceNames; creating pods and workloads, which gives access to every Secret and service account in the namespace, but which most operators need.',
-    bad: roleExample([ruleExample('[rbac.authorization.k8s.io]', '[clusterroles]', '[get, bind]')]),
-    good: roleExample([
-      ruleExample('[rbac.authorization.k8s.io]', '[clusterroles]', '[get]'),
-      ruleExample('[rbac.authorization.k8s.io]', '[clusterroles]', '[bind]', '[view]'),
-    ]),
+      'Rules limited by resourceNames; workloads in a namespace without a stronger service account. The severity is information for roles that nothing binds, for what programs commonly need (Secrets, workloads, webhooks), and for subjects that are strong by design: controllers (service accounts that write leases, events or a status), the service accounts of charts and versioned releases unless they take cluster-admin, and users or groups with names such as admins, ops or platform.',
+    bad: example('pods/exec', 'create'),
+    good: example('pods/log', 'get'),
   },
-  messages: {
-    found: 'Anyone with {verb} on {resource} {what}.',
-    all: 'All verbs on {resource} include {special}: anyone with this access {what}.',
-  },
+  messages,
   check(review, { report }) {
-    for (const { rule } of resourceRules(review)) {
-      for (const { escalation, at, verb, resource } of escalatingIn(rule)) {
-        const { what, verbs, byVerb } = escalation
-        const isAll = verb === '*' && byVerb === true
-        const data = { verb: verb === '*' ? 'every verb' : verb, resource, what, special: verbs.join(' and ') }
-        report(isAll ? 'all' : 'found', atValue([...rule.path, at.list, at.index]), data)
-      }
-    }
+    if (isRole(review.model)) checkRole(review, review.model, report)
+    else if (isBinding(review.model)) checkBinding(review, review.model, report)
   },
+})
+
+function checkRole({ object, context }: RbacContext, model: AnyRole, report: Report): void {
+  const isLocal = model.kind === 'Role'
+  const all = escalatingIn(model.rules).filter(({ escalation }) => !isLocal || !hasTrait(escalation, 'cluster'))
+  if (all.length === 0 || isReportedAtBindings(model)) return
+  const target = aggregatedInto(model)
+  const added = target && all.find(one => exceeds(one, target))
+  if (added) {
+    report('aggregated', atResource(added), { ...describeRight(added), target })
+    return
+  }
+  const index = indexAround(object, context)
+  const bindings = nearestBindings(placedRbac(object, model), index)
+  const granted = all.map(one => ({ ...one, grant: worstGrant(index)(bindings)(one.escalation) }))
+  const isLimited = isLocal || (bindings[0]?.namespace ?? '') !== ''
+  const found =
+    granted.find(({ grant }) => isDangerous(grant)) ??
+    granted.find(
+      ({ escalation }) => !isLimited || !(hasTrait(escalation, 'routine') || hasTrait(escalation, 'cluster')),
+    )
+  if (!found || found.grant?.danger === 'shared') return
+  const { grant } = found
+  const related = grant && [
+    { at: atValue([...grant.subject.path, 'name']), message: grant.binding.title, object: grant.binding.object },
+  ]
+  const anyone = isLocal || grant?.binding.namespace ? 'In the namespace, anyone' : 'Anyone'
+  const data = { anyone, ...describeRight(found), ...(grant && describeGrant(grant)) }
+  const severity = isDangerous(grant) ? 'warning' : 'information'
+  report(grant ? 'role' : 'unbound', atResource(found), data, { severity, ...(related && { related }) })
+}
+
+/** Default and aggregated roles have no rule in the files that could be changed, so the binding has the problem. */
+function checkBinding({ object, context }: RbacContext, model: AnyBinding, report: Report): void {
+  const { kind, name, path } = model.roleRef
+  if (kind !== 'ClusterRole' || name === 'view' || name.startsWith('system:')) return
+  const index = indexAround(object, context)
+  const binding = placedRbac(object, model)
+  const { role } = index.roleOf(binding)
+  if (role && !isReportedAtBindings(role.model)) return
+  const grantOf = worstGrant(index)([binding])
+  const all = escalatingThrough(binding, index).map(({ escalation }) => escalation)
+  const isEverywhere = binding.namespace === ''
+  const found = all.find(one => isDangerous(grantOf(one))) ?? (isEverywhere && !role ? all[0] : undefined)
+  const grant = found && grantOf(found)
+  if (!grant || grant.danger === 'shared') return
+  const where = isEverywhere ? 'in all namespaces' : 'in its namespace'
+  const data = { ...describeGrant(grant), what: found.what, role: `"${name}"`, where }
+  report('binding', atValue([...path, 'name']), data, { severity: grant.danger ? 'warning' : 'information' })
+}
+
+const isReportedAtBindings = (role: AnyRole): boolean =>
+  role.kind === 'ClusterRole' && (role.aggregationRule !== undefined || role.metadata.name === 'cluster-admin')
+
+/** "edit" and "admin" are meant for RoleBindings, which grant nothing that is cluster-scoped. */
+const exceeds = ({ escalation }: Escalating, target: string): boolean =>
+  target === 'view' || !(hasTrait(escalation, 'edit') || hasTrait(escalation, 'cluster'))
+
+const atResource = ({ rule, resource }: Escalating) =>
+  atValue(itemPath(rule, 'resources', rule.resources.indexOf(resource)))
+
+const describeRight = ({ verb, resource, escalation }: Escalating) => ({
+  right: `${verb === '*' ? 'all verbs' : verb} on ${resource === '*' ? '"*"' : resource}`,
+  what: escalation.what,
+})
+
+const describeGrant = ({ binding, subject, stronger }: EscalatingGrant) => ({
+  binding: binding.title,
+  subject: legible(`${subject.kind} ${subject.name}`),
+  stronger: stronger ? `, which leads to the cluster-wide permissions of ${legible(stronger)}` : '',
 })

@@ -1,10 +1,13 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
+import { escalatingThrough } from '../advice/escalating-grants.ts'
 import { isCertainSubject } from '../advice/set-subject.ts'
+import { EVERYBODY } from '../advice/trust.ts'
 import { indexAround } from '../around-index.ts'
 import { type AnyBinding, isBinding, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import { placedRbac } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/granted-to-everybody',
@@ -14,7 +17,7 @@ export default defineRule<RbacContext>()({
       'A binding for everyone: system:anonymous, system:unauthenticated, system:authenticated, system:serviceaccounts.',
     why: 'system:authenticated is every user and service account of the cluster; in some clouds, everyone with an account there. system:unauthenticated and system:anonymous are everyone who can reach the API server.',
     ignores:
-      'Bindings that Kubernetes creates (system:discovery, system:public-info-viewer and similar, cluster-info of kubeadm). For admin, edit and cluster-admin, the severity is warning. It is also warning if users need no login, unless the role can only read a few named objects or URLs.',
+      'Bindings that Kubernetes creates (system:discovery, system:public-info-viewer and similar, cluster-info of kubeadm). For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning. It is also warning if users need no login, unless the role can only read a few named objects or URLs.',
     bad: bindingExample(
       '{kind: Group, name: "system:authenticated", apiGroup: rbac.authorization.k8s.io}',
       '{apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}',
@@ -27,26 +30,18 @@ export default defineRule<RbacContext>()({
     accounts: 'This grants the role {role} to every pod in the cluster: {name} contains all service accounts.',
   },
   check(review, { report }) {
-    const { model } = review
+    const { model, object, context } = review
     if (!isBinding(model) || isPublic(model.roleRef.name)) return
     for (const { kind, name, path } of model.subjects.filter(isCertainSubject)) {
       const who = EVERYBODY.get(`${kind} ${name}`)
       if (!who) continue
-      const isGrave = POWERFUL.has(model.roleRef.name) || (who === 'anonymous' && !isHarmless(review, model))
+      const [strongest] = escalatingThrough(placedRbac(object, model), indexAround(object, context))
+      const isGrave = strongest !== undefined || (who === 'anonymous' && !isHarmless(review, model))
       const severity = isGrave ? 'warning' : 'information'
       report(who, atValue([...path, 'name']), { name, role: model.roleRef.name }, { severity })
     }
   },
 })
-
-const EVERYBODY: ReadonlyMap<string, 'anonymous' | 'authenticated' | 'accounts'> = new Map([
-  ['User system:anonymous', 'anonymous'],
-  ['Group system:unauthenticated', 'anonymous'],
-  ['Group system:authenticated', 'authenticated'],
-  ['Group system:serviceaccounts', 'accounts'],
-])
-
-const POWERFUL: ReadonlySet<string> = new Set(['cluster-admin', 'admin', 'edit'])
 
 const isPublic = (role: string): boolean =>
   role.startsWith('kubeadm:') ||

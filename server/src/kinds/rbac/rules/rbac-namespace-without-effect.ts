@@ -9,12 +9,11 @@ import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/namespace-without-effect',
-  severity: 'information',
+  severity: 'hint',
   docs: {
     finds: 'A namespace that has no effect: of a user or group, or of a ClusterRoleBinding or ClusterRole itself.',
     why: 'Users and groups are not in a namespace, and the API server silently drops the namespace of a cluster-scoped object. Such a binding grants access everywhere (or in its own namespace), not only where it seems to.',
-    ignores:
-      'A namespace that a template fills in. For a ClusterRole, which grants nothing without a binding, the severity is hint.',
+    ignores: 'A namespace that a template fills in.',
     fixes: 'Removes the namespace.',
     bad: bindingExample('{kind: User, name: alice, namespace: shop}'),
     good: bindingExample('{kind: User, name: alice}'),
@@ -34,8 +33,7 @@ export default defineRule<RbacContext>()({
       const path = [...metadata.path, 'namespace']
       const effect =
         kind === 'ClusterRole' ? 'the role exists for the whole cluster' : 'the binding grants access in all namespaces'
-      const severity = kind === 'ClusterRole' ? 'hint' : 'information'
-      report('object', atEntry(path), { kind, effect }, { severity, fixes: remove(path) })
+      report('object', atEntry(path), { kind, effect }, { fixes: remove(path) })
     }
     for (const subject of isBinding(model) ? model.subjects.filter(isCertainSubject) : []) {
       if (subject.kind === 'ServiceAccount' || subject.namespace === '' || hasHole(subject.namespace)) continue

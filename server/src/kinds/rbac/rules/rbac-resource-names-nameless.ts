@@ -19,7 +19,7 @@ export default defineRule<RbacContext>()({
       'resourceNames together with verbs whose requests have no object name: create, deletecollection, list, watch.',
     why: 'resourceNames is compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so they are denied, although "kubectl auth can-i create configmap/x" says yes. Exceptions: a list or watch with the field selector metadata.name=NAME, and "create" when a server-side apply (a patch) creates the object.',
     ignores:
-      'Subresources, whose create requests have a name (pods/exec); lists that contain ""; verbs that another rule of the role allows for every name. For list and watch the severity is hint, or information if the rule has no other verbs; for "create" together with "patch" it is information.',
+      'Subresources, whose create requests have a name (pods/exec); lists that contain ""; verbs that another rule of the role allows for every name. For list and watch the severity is hint, or information if the rule has no other verbs; for "create" together with "patch" it is information, unless the other verbs show that the client does not use server-side apply.',
     fixes:
       'Moves the verb to a separate rule without resourceNames. This grants more, so it is not applied automatically.',
     bad: roleExample([ruleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),
@@ -42,7 +42,12 @@ export default defineRule<RbacContext>()({
       for (const verb of NEVER_NAMED.filter(open)) {
         if (verb === 'create' && !areOnlyObjects(rule.resources)) continue
         const isApply = verb === 'create' && rule.verbs.includes('patch')
-        const extra = { fixes: fixesFor(found, [verb]), ...(isApply && { severity: 'information' as const }) }
+        // A client that updates does not use server-side apply, unless the rule just lists every verb.
+        const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list')
+        const extra = {
+          fixes: fixesFor(found, [verb]),
+          ...(isApply && !isNeeded && { severity: 'information' as const }),
+        }
         report(isApply ? 'apply' : 'never', atVerb(rule, verb), { verb }, extra)
       }
       const [first, ...more] = RARELY_NAMED.filter(open)

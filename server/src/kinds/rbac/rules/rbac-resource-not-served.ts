@@ -15,12 +15,11 @@ import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/resource-not-served',
-  severity: 'information',
+  severity: 'hint',
   docs: {
     finds: 'A resource that the selected Kubernetes version does not serve: podsecuritypolicies.',
     why: 'The resource no longer exists (or does not exist yet), so the rule grants less than it seems to.',
-    ignores:
-      'Resources that moved to another group (see rbac/moved-group). Resources that a later version adds are reported as a hint. Alpha and beta resources count as served.',
+    ignores: 'Resources that moved to another group (see rbac/moved-group). Alpha and beta resources count as served.',
     fixes: 'Removes resources that no longer exist.',
     bad: roleExample([
       ruleExample('[policy]', '[podsecuritypolicies]', '[use]', '[restricted]'),
@@ -37,7 +36,7 @@ export default defineRule<RbacContext>()({
       const { rule, index, item, when, minor } = found
       const instead = found.instead === '' ? '' : ` Replacement: ${found.instead}.`
       const at = atValue([...rule.path, 'resources', index])
-      const extra = when === 'comes' ? { severity: 'hint' as const } : { fixes: removal(found) }
+      const extra = when === 'comes' ? {} : { fixes: removal(found) }
       report(when, at, { item, minor: formatMinor(minor), instead }, extra)
     }
   },

@@ -45,7 +45,7 @@ export default defineRule<RbacContext>()({
       const same = known.named(name)
       if (same.some(({ namespace: other }) => other === namespace || isUnknownText(other))) continue
       const [first] = same
-      const near = first ?? nearestAccount(name, namespace, known)
+      const near = first ?? nearestAccount(name, namespace, known) ?? renamedAccount(name, known.in(namespace), index())
       if (!near) continue
       const isSure = first ? near.object.uri === object.uri : !isBound(near, index())
       const severity = isSure ? 'warning' : 'information'
@@ -88,6 +88,15 @@ const nearestAccount = (name: string, namespace: string, known: KnownAccounts): 
     .slice(0, MOST)
     // An account that the API server rejects has to change its own name.
     .find(one => !hasHole(one.name) && isDns1123Subdomain(one.name) && isTypo(name, one.name))
+
+/** The only account of a namespace, if nothing binds it and the names differ by a prefix or suffix, as after a renaming. */
+function renamedAccount(name: string, accounts: readonly KnownAccount[], index: RbacIndex): KnownAccount | undefined {
+  const [only] = accounts
+  if (!only || accounts.length > 1 || !isDns1123Subdomain(only.name) || isBound(only, index)) return undefined
+  return extendsName(only.name, name) || extendsName(name, only.name) ? only : undefined
+}
+
+const extendsName = (long: string, short: string): boolean => long.endsWith(`-${short}`) || long.startsWith(`${short}-`)
 
 const namespacePath = ({ path, namespace }: Subject): Path => [...path, namespace === '' ? 'name' : 'namespace']
 

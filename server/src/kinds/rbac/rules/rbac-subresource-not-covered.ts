@@ -1,23 +1,19 @@
-import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { plainName, subresourceOf } from '../../access-lists/access-lists.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { coversResource, grantsPromised, promisedBy, resourcesInRole } from '../advice/promised-subresources.ts'
+import { coversResource, grantsPromised, promisedBy } from '../advice/promised-subresources.ts'
 import { certainRules, resourceRules } from '../advice/resource-rules.ts'
-import { type AnyRole, isRole, type PolicyRule } from '../model.ts'
+import { isRole, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/subresource-not-covered',
-  severity: 'information',
+  severity: 'hint',
   docs: {
-    finds:
-      'A role that seems to lack a subresource: its name mentions logs, exec or scaling, or it has finalizers of a custom resource without its status.',
+    finds: 'A role that seems to lack a subresource: its name mentions logs, exec or scaling.',
     why: 'A resource does not include its subresources: permission to get pods does not include their logs, and permission to update a custom resource does not include its status. List each subresource.',
-    ignores:
-      'Roles without such a sign, because usually only the resource is intended. For a missing status next to finalizers the severity is hint.',
+    ignores: 'Roles without such a sign, because usually only the resource is intended.',
     fixes: 'Adds the subresource. This grants more, so it is not applied automatically.',
     bad: roleExample([ruleExample('[""]', '[pods]', '[get, list]')], { name: 'pod-log-reader' }),
     good: roleExample([ruleExample('[""]', '[pods, pods/log]', '[get, list]')], { name: 'pod-log-reader' }),
@@ -26,7 +22,6 @@ export default defineRule<RbacContext>()({
     fits: 'This role\'s name suggests access to {subresource}, which "{resource}" does not include. Add {subresource}.',
     other:
       'This role\'s name suggests access to {subresource}, which "{resource}" does not include. Add a rule with {verb}.',
-    status: 'This role cannot update {status}, which a controller with finalizers for {resource} usually needs.',
   },
   check(review, { report }) {
     const { model } = review
@@ -46,29 +41,9 @@ export default defineRule<RbacContext>()({
         { fixes: fits ? add(rule, subresource) : [] },
       )
     }
-    for (const { rule, index, resource } of finalizedWithoutStatus(review, model)) {
-      const status = `${resource}/status`
-      const isOwn = rule.verbs.includes('update') || rule.verbs.includes('patch')
-      const at = atValue([...rule.path, 'resources', index])
-      report('status', at, { status, resource }, { severity: 'hint', fixes: isOwn ? add(rule, status) : [] })
-    }
   },
 })
 
 const add = ({ path }: PolicyRule, value: string) => [
   { title: `Add ${value}`, changes: [{ op: 'append' as const, path: [...path, 'resources'], value }] },
 ]
-
-/** Generated operator roles grant a custom resource, its finalizers and its status; built-in resources are often only owned. */
-function finalizedWithoutStatus(review: RbacContext, role: AnyRole) {
-  const named = resourcesInRole(role)
-  if (named.has('*') || named.has('*/status')) return []
-  return resourceRules(review).flatMap(({ rule }) =>
-    rule.resources.flatMap((item, index) => {
-      const resource = plainName(item)
-      const isFinal = subresourceOf(item) === 'finalizers' && resource !== '*' && !hasHole(item)
-      if (!isFinal || rule.apiGroups.some(isBuiltInGroup)) return []
-      return named.has(resource) && !named.has(`${resource}/status`) ? [{ rule, index, resource }] : []
-    }),
-  )
-}

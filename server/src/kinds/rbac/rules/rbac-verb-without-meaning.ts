@@ -27,9 +27,9 @@ export default defineRule<RbacContext>()({
     good: roleExample([ruleExample('[""]', '[pods/log]', '[get]')]),
   },
   messages: {
-    verb: '{verbs} {grants} nothing here: "{item}" supports {has}.',
-    item: 'This rule grants nothing on "{item}", which supports {has}.',
-    rule: 'This rule grants nothing: "{item}" supports {has}.',
+    verb: '{verbs} {grants} nothing here: "{item}"{group} supports {has}.',
+    item: 'This rule grants nothing on "{item}"{group}, which supports {has}.',
+    rule: 'This rule grants nothing: "{item}"{group} supports {has}.',
   },
   check(review, { report, shared }) {
     const lists = shared(listsOf)
@@ -44,15 +44,19 @@ export default defineRule<RbacContext>()({
       )
       const [first] = items
       if (!first?.verbs) continue
+      // The pods and nodes of the metrics API are easily taken for those of the core group.
+      const group = rule.apiGroups.join() === 'metrics.k8s.io' ? ' in metrics.k8s.io' : ''
       const dead = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
       for (const { item, index, verbs } of dead) {
         const isWhole = dead.length === items.length
+        // The default role "view" does the same, and the status is read with its object.
+        const isHabit = item.endsWith('/status') && rule.verbs.every(verb => READS.has(verb))
         const at = atValue([...rule.path, 'resources', index])
         report(
           isWhole ? 'rule' : 'item',
           at,
-          { item, has: supportedInWords(verbs) },
-          isWhole ? { severity: 'warning' } : {},
+          { item, group, has: supportedInWords(verbs) },
+          { severity: isHabit ? 'hint' : isWhole ? 'warning' : 'information' },
         )
       }
       if (dead.length === items.length || items.some(({ verbs }) => !verbs)) continue
@@ -64,6 +68,7 @@ export default defineRule<RbacContext>()({
         verbs: joined(idle, 'and', quoteValue),
         grants: idle.length > 1 ? 'grant' : 'grants',
         item: first.item,
+        group,
         has: supportedInWords(first.verbs),
       }
       report('verb', atVerb(rule, verb), data, { severity, fixes: removal(found, idle) })

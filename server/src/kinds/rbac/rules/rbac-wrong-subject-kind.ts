@@ -15,7 +15,7 @@ export default defineRule<RbacContext>()({
     finds: 'A group listed as a user, a user listed as a group, or a service account listed as either.',
     why: 'A User matches only user names, and a Group only group names: kind User with system:serviceaccounts:shop matches no one, and neither does kind Group with system:serviceaccount:shop:web.',
     ignores:
-      "Names that the cluster's own authenticators do not assign, because they may be either. If other files name the same user or group, or have a service account with that name, the severity is information. A service account under its user name works, so the severity is hint.",
+      "Names that the cluster's own authenticators do not assign, because they may be either. If the files have a service account with that name, the severity is information. A service account under its user name works, and a user and a group can share a name, so for these the severity is hint.",
     fixes: 'Changes the kind to the one that has such names.',
     bad: bindingExample('{kind: User, name: "system:serviceaccounts:shop", apiGroup: rbac.authorization.k8s.io}'),
     good: bindingExample('{kind: Group, name: "system:serviceaccounts:shop", apiGroup: rbac.authorization.k8s.io}'),
@@ -45,7 +45,7 @@ export default defineRule<RbacContext>()({
         const known = accountMeant(review, model, subject)
         if (known) report('named', at, { name }, aboutAccount(subject, known))
         else if (isRarer(review, subject))
-          report('both', at, { name, other: kind === 'User' ? 'group' : 'user' }, { severity: 'information' })
+          report('both', at, { name, other: kind === 'User' ? 'group' : 'user' }, { severity: 'hint' })
       }
     }
   },

@@ -19,15 +19,12 @@ import redundantRule from './rbac-redundant-rule.ts'
 import resourceNamesNameless from './rbac-resource-names-nameless.ts'
 import resourceNotServed from './rbac-resource-not-served.ts'
 import roleNotFound from './rbac-role-not-found.ts'
-import secretsReadable from './rbac-secrets-readable.ts'
 import serviceAccountNotFound from './rbac-service-account-not-found.ts'
-import subjectWithoutNamespace from './rbac-subject-without-namespace.ts'
 import subresourceAsName from './rbac-subresource-as-name.ts'
 import subresourceNotCovered from './rbac-subresource-not-covered.ts'
 import unknownVerb from './rbac-unknown-verb.ts'
 import verbNeverOnUrl from './rbac-verb-never-on-url.ts'
 import verbWithoutMeaning from './rbac-verb-without-meaning.ts'
-import wildcardGrant from './rbac-wildcard-grant.ts'
 import wrongSubjectKind from './rbac-wrong-subject-kind.ts'
 
 /** Advice about what roles grant, and who gets it, in alphabetical order. */
@@ -50,14 +47,11 @@ export const rbacRules: readonly Rule<RbacContext>[] = [
   resourceNamesNameless,
   resourceNotServed,
   roleNotFound,
-  secretsReadable,
   serviceAccountNotFound,
-  subjectWithoutNamespace,
   subresourceAsName,
   subresourceNotCovered,
   unknownVerb,
   verbNeverOnUrl,
   verbWithoutMeaning,
-  wildcardGrant,
   wrongSubjectKind,
 ].sort(byId)

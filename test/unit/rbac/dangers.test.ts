@@ -1,0 +1,108 @@
+import assert from 'node:assert/strict'
+import { describe, it } from 'node:test'
+import { isNode, parseAllDocuments } from 'yaml'
+import { check } from '../../../server/src/index.ts'
+import table from '../../cases/dangers.json' with { type: 'json' }
+
+const problemsIn = (text: string) =>
+  check([{ uri: 'file:///roles.yaml', text }]).filter(({ rule }) => !rule.startsWith('netpol/'))
+
+function isAt(text: string, line: number, { document, path }: { document: number; path: string }): boolean {
+  const node = parseAllDocuments(text)[document]?.getIn(path.match(/\w+/g), true)
+  assert.ok(isNode(node) && node.range)
+  const lineOf = (offset: number) => text.slice(0, offset).split('\n').length - 1
+  return lineOf(node.range[0]) <= line && line <= lineOf(node.range[1] - 1)
+}
+
+describe('what a reviewer of RBAC would stop', () => {
+  for (const { id, manifests, danger } of table.items) {
+    const text = manifests.join('\n')
+    if (!(danger?.places.some(({ object }) => object.includes('Role')) ?? text.includes('rbac.authorization'))) continue
+    it(`${id} has ${danger ? 'one warning, at its place' : 'no warning'}`, () => {
+      const found = problemsIn(text).filter(({ severity }) => severity === 'warning' || severity === 'error')
+      const placed = found.map(
+        ({ range, message }) => danger?.places.some(one => isAt(text, range.start.line, one)) || message,
+      )
+      assert.deepEqual(placed, danger ? [true] : [])
+    })
+  }
+})
+
+const object = (kind: string, metadata: string, rest: string): string =>
+  `---\napiVersion: rbac.authorization.k8s.io/v1\nkind: ${kind}\nmetadata: {${metadata}}\n${rest}\n`
+const role = (resources: string, verb = 'create', labels = '', group = ''): string =>
+  object(
+    'ClusterRole',
+    `name: some, labels: {${labels}}`,
+    `rules: [{apiGroups: ["${group}"], resources: [${resources}], verbs: [${verb}]}]`,
+  )
+const bind = (subject: string, name = 'some', metadata = ''): string =>
+  object(
+    metadata.startsWith('namespace') ? 'RoleBinding' : 'ClusterRoleBinding',
+    `name: ${name}, ${metadata}`,
+    `roleRef: {kind: ClusterRole, name: ${name}}\nsubjects: [{${subject}}]`,
+  )
+
+const TEAM = 'kind: Group, name: team'
+const BOT = 'kind: ServiceAccount, name: bot, namespace: tools'
+const RELEASE = 'labels: {helm.sh/chart: bot-1.0}'
+const TO_EDIT = 'rbac.authorization.k8s.io/aggregate-to-edit: "true"'
+const COLLECTOR = object('ClusterRole', 'name: all', 'aggregationRule: {clusterRoleSelectors: [{matchLabels: {a: b}}]}')
+const WARNING = 'warning rbac/escalating-grant'
+const NOTE = 'information rbac/escalating-grant'
+
+const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
+  ['several permissions are one problem', role('pods, pods/exec, endpoints') + bind(BOT), WARNING],
+  ['a pattern for subresources', role('"*/exec"') + bind(BOT), WARNING],
+  ['a controller', role('pods/exec, events') + bind(BOT), NOTE],
+  ['a release with its own role', role('pods/exec') + bind(BOT, 'some', RELEASE), NOTE],
+  ['a release with cluster-admin', bind(BOT, 'cluster-admin', RELEASE), WARNING],
+  ['administrators', bind('kind: Group, name: "oidc:admins"', 'cluster-admin'), NOTE],
+  ['administrators of something else', bind('kind: Group, name: shop-admins', 'cluster-admin'), WARNING],
+  ['a list of a status', role('pods/status', 'list'), 'hint rbac/verb-without-meaning'],
+  [
+    'create for a named lease',
+    role('leases], resourceNames: [lock', 'create, update, patch', '', 'coordination.k8s.io'),
+    'warning rbac/resource-names-nameless',
+  ],
+  ['a program that reads Secrets', role('secrets', 'list') + bind(BOT), NOTE],
+  ['people who read Secrets', role('secrets', 'list') + bind(TEAM), WARNING],
+  ['endpoints', role('endpoints') + bind(TEAM), WARNING],
+  ["a namespace's labels", role('namespaces', 'patch') + bind(TEAM, 'some', 'namespace: shop'), WARNING],
+  ['pods in one namespace', role('pods') + bind(TEAM, 'some', 'namespace: shop')],
+  [
+    'edit next to a stronger account',
+    role('secrets', 'get') + bind(BOT) + bind(TEAM, 'edit', 'namespace: tools'),
+    NOTE,
+    WARNING,
+  ],
+  [
+    'everyone',
+    role('pods/exec') + bind('kind: Group, name: "system:authenticated"'),
+    'warning rbac/granted-to-everybody',
+  ],
+  ['an aggregated role', role('pods/exec', 'create', 'a: b') + COLLECTOR + bind(TEAM, 'all'), NOTE, WARNING],
+  ['what edit already has', role('secrets', 'get', TO_EDIT), NOTE],
+  ['what edit lacks', role('namespaces', 'patch', TO_EDIT), WARNING],
+  [
+    'URLs in edit',
+    object('ClusterRole', `name: some, labels: {${TO_EDIT}}`, 'rules: [{nonResourceURLs: [/metrics], verbs: [get]}]'),
+    'information rbac/aggregation-label',
+  ],
+  [
+    'bind works in a namespace',
+    role('clusterroles', 'bind', '', 'rbac.authorization.k8s.io') + bind(BOT, 'some', 'namespace: shop'),
+    NOTE,
+  ],
+]
+
+describe('the severity of a permission depends on who has it, and where', () => {
+  for (const [says, text, ...problems] of CASES) {
+    it(says, () =>
+      assert.deepEqual(
+        problemsIn(text).map(({ severity, rule }) => `${severity} ${rule}`),
+        problems,
+      ),
+    )
+  }
+})
