@@ -66,6 +66,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'warning rbac/resource-names-nameless',
   ],
   ['a program that reads Secrets', role('secrets', 'list') + bind(BOT), NOTE],
+  ['a controller with a certificate', role('secrets', 'get') + bind('kind: User, name: cloud-controller'), NOTE],
   ['people who read Secrets', role('secrets', 'list') + bind(TEAM), WARNING],
   ['endpoints', role('endpoints') + bind(TEAM), WARNING],
   ["a namespace's labels", role('namespaces', 'patch') + bind(TEAM, 'some', 'namespace: shop'), WARNING],

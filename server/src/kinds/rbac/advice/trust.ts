@@ -19,7 +19,7 @@ export const isDefaultAccount = ({ kind, name }: Subject): boolean => kind === '
 const ADMINISTRATORS = [
   /(?:^|:|cluster|k8s|kubernetes|sys|infra)[-_]?admin(?:istrator)?s?\b/i,
   /\b(?:sres?|ops|platform|break-?glass)\b/i,
-  /^(?:system:(?!serviceaccount)|eks:|kube-apiserver)/,
+  /^(?:system:(?!serviceaccount)|eks:|kube-apiserver)|controller(?:-manager)?$/,
 ]
 
 /** Whether a subject probably has strong permissions by design. Files do not state this, so it only lowers severities. */
