@@ -64,7 +64,7 @@ test('exit without shutdown ends the process with 1', async () => {
 
 test('An unknown request is rejected', async () => {
   const { connection } = await startClient()
-  await assert.rejects(connection.sendRequest('textDocument/rename', {}), refusedWith(ErrorCodes.MethodNotFound))
+  await assert.rejects(connection.sendRequest('textDocument/moniker', {}), refusedWith(ErrorCodes.MethodNotFound))
 })
 
 const POSITION = { line: 0, character: 0 }
