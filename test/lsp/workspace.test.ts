@@ -147,7 +147,7 @@ test('A changed file on disk updates the problems, unless it is open in the edit
   files[pods] = `${deployment('web')}---\n${deployment('api')}`
   await changed(client, pods)
   await ask(client, REQUEST)
-  assert.deepEqual(await codes(client), [])
+  assert.deepEqual(await codes(client), ['netpol/unprotected-workloads'])
   client.open(`${deployment('webs')}---\n${deployment('api')}`, pods)
   assert.deepEqual(await codes(client), ['netpol/selects-no-pods'])
   await changed(client, pods)
@@ -242,7 +242,7 @@ test('Folders with their own configuration are separate, and ignored files are n
   const client = await startClient({ host: nodeHost(undefined), workspaceFolders: [pathToFileURL(folder).href] })
   client.open(policy('web', 80), uri)
   await ask(client, REQUEST, uri)
-  assert.deepEqual(await codes(client, uri), ['netpol/peer-matches-no-pods'])
+  assert.deepEqual(await codes(client, uri), ['netpol/unprotected-workloads', 'netpol/peer-matches-no-pods'])
   const second = pathToFileURL(join(folder, 'two/policy.yaml')).href
   client.open(policy('web', 80), second)
   assert.deepEqual(await codes(client, second), ['netpol/selects-no-pods'])

@@ -3,7 +3,7 @@ import type { Range } from '../api/text.ts'
 import type { Steps } from '../kinds/steps.ts'
 import type { EndpointGroup, WorkloadConnections } from '../service/reach/lists.ts'
 import { markdownOf } from '../service/reach/markdown.ts'
-import { notesOf, reachTitle } from '../service/reach/picture/notes.ts'
+import { listNotesOf, reachTitle } from '../service/reach/picture/notes.ts'
 import { READABLE, reachOf } from '../service/reach/reach.ts'
 import { shortListsOf } from '../service/reach/short-lists.ts'
 import { svgOf } from '../service/reach/svg/svg.ts'
@@ -45,7 +45,7 @@ function* reachFrom(index: TextIndex, { session, options }: OpenText, params: un
     svg: pictureOf(reach, params),
     markdown: markdownOf(reach, short),
     lists: short.lists.map(list => toList(reach, list)),
-    notes: [...short.notes, ...notesOf(reach, { edges: 0, workloads: reach.leftOut })],
+    notes: [...short.notes, ...listNotesOf(reach)],
   }
 }
 

@@ -30,6 +30,8 @@ export interface KubernetesObject {
   kind: string | undefined
   /** The labels that any kustomization adds to it. */
   addedLabels?: readonly AddedLabels[] | undefined
+  /** A kustomization patches an object of its file, and `root` does not show that. */
+  isPatched?: boolean | undefined
   /** The values in `root` that patches have written, the latest last. */
   patches?: readonly PatchedValue[] | undefined
   /** The folder of a kustomization that changes it in a way that only kustomize knows. */

@@ -8,6 +8,7 @@ import { type Chart, readChart } from './chart.ts'
 import { workloadAt } from './find-workload.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
 import { readAccess } from './read-access.ts'
+import { readCaller } from './read-caller.ts'
 import { type Definition, readDefinition } from './read-definition.ts'
 import { readNamespace, withNameLabel } from './read-namespace.ts'
 import { readRoute } from './read-route.ts'
@@ -82,7 +83,7 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
     workloads: objects.flatMap(object => readWorkload(object) ?? []),
     namespaces: objects.flatMap(object => readNamespace(object) ?? []),
     services: objects.flatMap(object => readService(object) ?? []),
-    routes: objects.flatMap(object => readRoute(object) ?? []),
+    routes: objects.flatMap(object => readRoute(object) ?? readCaller(object) ?? []),
     storage: objects.flatMap(object => readStorage(object) ?? []),
     access: objects.flatMap(object => readAccess(object) ?? []),
     charts: objects.flatMap(object => readChart(object) ?? []),

@@ -20,6 +20,8 @@ const WORDS = [
   'GRPCRoute',
   'TLSRoute',
   'TCPRoute',
+  'WebhookConfiguration',
+  'monitoring.coreos.com',
   'RoleBinding',
   'serviceaccounts/token',
   'kubeVersion',

@@ -32,7 +32,7 @@ export function readRoute(object: KubernetesObject): Route | undefined {
   const { name, namespace: written, partial } = readObjectMeta(own)
   const namespace = written || 'default'
   const spec = own.struct('spec')
-  const route = { object, kind, name, namespace, partial }
+  const route = { object, kind, name, namespace, partial, caller: 'controller' as const }
   if (!spec) return { ...route, gateways: [], backends: [] }
   return ingress
     ? { ...route, gateways: undefined, backends: ingressBackends(spec, ingress, namespace) }
@@ -74,5 +74,5 @@ const gatewaysOf = (spec: StructReader, namespace: string): string[] =>
     parent.text('kind') === 'Service' ? [] : [parent.text('namespace') || namespace],
   )
 
-const structs = (reader: StructReader | undefined, key: string): StructReader[] =>
+export const structs = (reader: StructReader | undefined, key: string): StructReader[] =>
   (reader?.items(key) ?? []).map(({ node, path }) => readerOf(node, path))

@@ -32,6 +32,7 @@ export function readService(object: KubernetesObject): Service | undefined {
     name: metadata.name,
     namespace: metadata.namespace || 'default',
     metadata,
+    type: spec?.text('type') ?? '',
     selector: spec?.textMap('selector') ?? new Map(),
     ports,
     clusterIPs: addresses.flatMap(text => parseIp(text) ?? []),

@@ -1,7 +1,7 @@
 import type { IpAddress } from '../kubernetes/ip.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { ObjectMeta } from '../objects/object-meta.ts'
-import type { Labels } from '../objects/selectors.ts'
+import type { LabelSelector, Labels } from '../objects/selectors.ts'
 import type { Path } from '../yaml/path.ts'
 
 /** A Pod, or the pods of a Deployment or another workload. Paths start at the root of the object's document. */
@@ -53,6 +53,8 @@ export interface Service {
   name: string
   namespace: string
   metadata: ObjectMeta
+  /** "LoadBalancer", "NodePort" …; "" if unset. */
+  type: string
   /** If it is empty, the Service does not select pods. */
   selector: Labels
   ports: ServicePort[]
@@ -71,14 +73,18 @@ export interface ServicePort {
   protocol: string
 }
 
-/** An Ingress or a Gateway API route: a proxy sends requests to the pods, usually from another namespace. */
+/** Who opens the connections of a route. */
+export type Caller = 'controller' | 'outside' | 'apiServer' | 'prometheus'
+
+/** An object that needs connections to pods: an Ingress, a Gateway API route, a webhook, a monitor or an exposed Service. */
 export interface Route {
+  caller: Caller
   object: KubernetesObject
   /** "Ingress", "HTTPRoute" … */
   kind: string
   name: string
   namespace: string
-  /** The namespaces of its Gateways; empty if there are none. undefined: an Ingress. */
+  /** The namespaces of its Gateways; empty if there are none. undefined: not a Gateway API route. */
   gateways: readonly string[] | undefined
   backends: Backend[]
   partial: boolean
@@ -89,6 +95,9 @@ export interface Backend {
   path: Path
   namespace: string
   service: string
+  /** Monitors select Services or pods, instead of naming a Service. */
+  services?: LabelSelector
+  pods?: LabelSelector
   /** The port of the Service, by number or name; undefined if unset. */
   port: number | string | undefined
 }

@@ -1,6 +1,12 @@
 import { type Cidr, parseCidr } from '../../kubernetes/cidr.ts'
 import { cidrSet, contains } from '../../kubernetes/cidr-set.ts'
-import { type LabelSelector, type Labels, selects, selectsAll } from '../../objects/selectors.ts'
+import {
+  type LabelSelector,
+  type Labels,
+  type SelectorRequirement,
+  selects,
+  selectsAll,
+} from '../../objects/selectors.ts'
 import { withNameLabel } from '../../workloads/read-namespace.ts'
 import { protocolOf } from './defaults.ts'
 import type { IPBlock, NetworkPolicyRule, Peer, PolicyPort } from './model.ts'
@@ -34,7 +40,7 @@ const labelsOf = ({ podSelector }: Peer): Labels => podSelector?.matchLabels ?? 
 const networkOf = ({ ipBlock, partial }: Peer): Cidr | undefined =>
   ipBlock && !partial && !ipBlock.partial ? parseCidr(ipBlock.cidr) : undefined
 
-function coversPeer(wide: Peer, narrow: Peer, namespace: string): boolean {
+export function coversPeer(wide: Peer, narrow: Peer, namespace: string): boolean {
   if (wide.partial || narrow.partial) return false
   if (wide.ipBlock || narrow.ipBlock) {
     return wide.ipBlock !== undefined && narrow.ipBlock !== undefined && coversBlock(wide.ipBlock, narrow.ipBlock)
@@ -101,3 +107,12 @@ export const opensPort = ({ ports }: NetworkPolicyRule, protocol: string, number
     if (protocolOf(one) !== protocol || typeof one.port === 'string') return false
     return one.port === undefined || (one.port <= number && number <= (one.endPort ?? one.port))
   })
+
+export const isExclusion = ({ operator }: SelectorRequirement): boolean =>
+  operator === 'NotIn' || operator === 'DoesNotExist'
+
+/** Whether a peer leaves out addresses, namespaces or pods. */
+export const hasExclusions = ({ ipBlock, namespaceSelector, podSelector }: Peer): boolean =>
+  ipBlock
+    ? ipBlock.except.length > 0
+    : [namespaceSelector, podSelector].some(one => one?.matchExpressions.some(isExclusion))

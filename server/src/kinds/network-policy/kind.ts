@@ -5,7 +5,7 @@ import { schemaOf } from '../schemas.ts'
 import { editing } from './editing/editing.ts'
 import { examine } from './examine.ts'
 import { connectionExplainer } from './explain/explain.ts'
-import { indexPolicies, namespaceIn, policiesByNamespace } from './explain/policies.ts'
+import { indexPolicies, namespaceIn, neighborKey, policiesByNamespace } from './explain/policies.ts'
 import { type PolicyContext, policyContextOf } from './policy-context.ts'
 import { policyOf } from './policy-of.ts'
 import { reachIn } from './reach/reach.ts'
@@ -36,7 +36,7 @@ export default defineKind<PolicyContext>({
   },
   editing,
   references: selectorReferences,
-  neighbours: namespaceIn,
+  neighbours: object => neighborKey(namespaceIn(object)),
   explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
   reach: (objects, context, scope) => {
     const index = indexPolicies(policiesByNamespace(objects), object => policyOf(object, context), context.cluster)

@@ -3,7 +3,7 @@ import type { ManifestCluster } from '../../workloads/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../workloads/read-namespace.ts'
 import type { Service, Workload } from '../../workloads/workload.ts'
 import { memoize } from '../../yaml/memoize.ts'
-import type { PlacedPolicy, PolicyIndex } from './explain/policies.ts'
+import { isFilledIn, type PlacedPolicy, type PolicyIndex } from './explain/policies.ts'
 import { bucketsBySelector, selectedBy } from './selector-index.ts'
 
 /** Advice compares a policy with no more others: a namespace can have thousands for the same pods. */
@@ -14,6 +14,8 @@ export interface PodLookup extends ClusterLookup {
   /** Policies that may select pods with these labels: all, or at least `most` of them. */
   policies(namespace: string, labels: Labels, most?: number): readonly PlacedPolicy[]
   policiesIn(namespace: string): readonly PlacedPolicy[]
+  /** Whether a template or a patch decides which pods a policy of the namespace selects. */
+  hasOpenSelectors(namespace: string): boolean
 }
 
 interface ClusterLookup {
@@ -34,6 +36,7 @@ export const lookupIn = (cluster: ManifestCluster, index: PolicyIndex): PodLooku
   policies: perNamespace(name =>
     bucketsBySelector(index.inNamespace(name), ({ policy }) => policy.podSelector.matchLabels),
   ),
+  hasOpenSelectors: memoize(name => index.inNamespace(name).some(({ policy }) => isFilledIn(policy.podSelector))),
   policiesIn: name => index.inNamespace(name),
 })
 

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
-import type { Path } from '../../yaml/path.ts'
+import { atKey, atValue, type Path, type Place } from '../../yaml/path.ts'
 import type { Direction, NetworkPolicy, NetworkPolicyRule } from './model.ts'
 
 export const SECTIONS: Readonly<Record<Direction, string>> = { Ingress: 'ingress', Egress: 'egress' }
@@ -27,3 +27,9 @@ export const isSectionGiven = (
   { object, policy }: { object: KubernetesObject; policy: NetworkPolicy },
   direction: Direction,
 ): boolean => readerOf(object.root, policy.path).struct('spec')?.given(SECTIONS[direction]) ?? false
+
+/** Where the policy says that it isolates a direction. */
+export function directionPlace(policy: NetworkPolicy, type: Direction): Place {
+  const at = policy.policyTypes.indexOf(type)
+  return at < 0 ? atKey(policy.podSelector.path) : atValue([...specPath(policy), 'policyTypes', at])
+}

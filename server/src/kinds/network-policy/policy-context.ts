@@ -1,11 +1,20 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isSameObject } from '../../objects/object.ts'
 import { clusterOf, type ManifestCluster } from '../../workloads/cluster.ts'
+import { HOLE, hasHole } from '../../yaml/hole.ts'
+import { memoize } from '../../yaml/memoize.ts'
 import type { CheckContext } from '../context.ts'
 import type { RelatedObjects } from '../related-objects.ts'
 import { type BlockedRoutes, openBlockedRoutes } from './blocked-routes.ts'
+import { leadingPolicy } from './coverage.ts'
 import { type CanReachDns, createDnsChecker } from './dns.ts'
-import { indexPolicies, type PlacedPolicy, type PolicyIndex, policiesByNamespace } from './explain/policies.ts'
+import {
+  indexPolicies,
+  namespaceIn,
+  type PlacedPolicy,
+  type PolicyIndex,
+  policiesByNamespace,
+} from './explain/policies.ts'
 import { lookupIn, type PodLookup } from './lookup.ts'
 import type { NetworkPolicy } from './model.ts'
 import { readWhole } from './read.ts'
@@ -25,6 +34,7 @@ interface ClusterContext {
   lookup: PodLookup
   asksDns: CanReachDns
   blockedRoutes: BlockedRoutes
+  leadingPolicyIn(namespace: string): PlacedPolicy | undefined
 }
 
 export function policyContextOf(
@@ -37,11 +47,15 @@ export function policyContextOf(
   return { policy, object, hasAround: around !== undefined, ...surroundings }
 }
 
-const surroundingsOf = ({ neighbours, cluster }: RelatedObjects): ClusterContext =>
-  surroundingsFrom(
+/** All policies whose namespace a template fills in are neighbors, so that HOLE finds them. */
+function surroundingsOf({ neighbours, cluster }: RelatedObjects): ClusterContext {
+  const objectsIn = (name: string) =>
+    name !== HOLE && hasHole(name) ? neighbours(HOLE).filter(one => namespaceIn(one) === name) : neighbours(name)
+  return surroundingsFrom(
     cluster,
-    indexPolicies(neighbours, object => object.shared(readWhole)),
+    indexPolicies(objectsIn, object => object.shared(readWhole)),
   )
+}
 
 function surroundingsFrom(cluster: ManifestCluster, index: PolicyIndex): ClusterContext {
   const lookup = lookupIn(cluster, index)
@@ -50,7 +64,8 @@ function surroundingsFrom(cluster: ManifestCluster, index: PolicyIndex): Cluster
     index,
     lookup,
     asksDns: createDnsChecker(cluster, index),
-    blockedRoutes: openBlockedRoutes(cluster, lookup),
+    blockedRoutes: openBlockedRoutes({ cluster, lookup }),
+    leadingPolicyIn: memoize(namespace => leadingPolicy(index.inNamespace(namespace))),
   }
 }
 

@@ -4,6 +4,7 @@ import { type LabelSelector, type Labels, meets, selectsAll } from '../../object
 import type { Workload } from '../../workloads/workload.ts'
 import type { Change } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
+import { isExclusion } from './covers.ts'
 import type { PolicyContext } from './policy-context.ts'
 
 /** What a selector nearly matches. Otherwise, other files or operators may create its pods. */
@@ -18,6 +19,8 @@ export function findUnmatchedSelector(
   { lookup, cluster }: PolicyContext,
 ): UnmatchedSelector | undefined {
   if (selector.partial || selectsAll(selector)) return undefined
+  // A selector that only excludes labels matches nearly every workload's own metadata.
+  if (selector.matchLabels.size === 0 && selector.matchExpressions.every(isExclusion)) return undefined
   const known = namespaces.filter(name => cluster.workloadsIn(name).length > 0)
   if (known.length === 0 || known.some(lookup.hasPartial)) return undefined
   if (known.some(name => lookup.workloads(name, selector).length > 0)) return undefined

@@ -13,6 +13,8 @@ import { nameOf } from './resource.ts'
 export interface KustomizeUse {
   /** The file contains patches: parts of objects, which no cluster receives as they are. */
   isPatch: boolean
+  /** An overlay patches one of its objects. */
+  isPatched: boolean
   /** The namespace that its objects get; "" if there is none, or if overlays set different ones. */
   namespace: string
   /** The labels that all overlays add, and those that any adds. */
@@ -66,7 +68,9 @@ export function readKustomizations(documents: readonly PlacedDocument[]): FindKu
     const labels = anyLabels.filter(one => counts.get(one)?.length === own.length)
     const accounts = [...new Set(own.map(one => one.accounts))]
     const overwritten = findOverwritten(own.filter(({ object }) => object.uri === uri))
+    const isPatched = own.some(({ object }) => object.patches?.length || object.changedBy !== undefined)
     const text = [
+      isPatched,
       isPatch,
       namespace,
       labels.map(hash),
@@ -74,7 +78,7 @@ export function readKustomizations(documents: readonly PlacedDocument[]): FindKu
       accounts.map(hash),
       hashOf(JSON.stringify([...overwritten])),
     ].join(' ')
-    return { isPatch, namespace, labels, anyLabels, accounts, overwritten, text }
+    return { isPatch, isPatched, namespace, labels, anyLabels, accounts, overwritten, text }
   })
 }
 

@@ -15,7 +15,9 @@ export function kustomized(object: KubernetesObject, use: KustomizeUse | undefin
   const moved = use ? inNamespace(object, use) : object.root
   const root =
     use?.isPatch || hasDirective(object) ? asPart(changedAt(moved, ['metadata', 'name'], withoutPlaceholder)) : moved
-  return !use && root === object.root ? object : remembering({ ...object, root, addedLabels: use?.anyLabels })
+  return !use && root === object.root
+    ? object
+    : remembering({ ...object, root, addedLabels: use?.anyLabels, isPatched: use?.isPatched })
 }
 
 /** kustomize ignores the name in a patch with a target, so people write "*" or "NOT_USED". */

@@ -1,7 +1,7 @@
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
 import { markdownOf } from './markdown.ts'
-import { notesOf } from './picture/notes.ts'
+import { listNotesOf } from './picture/notes.ts'
 import { type PictureNode, pictureOf } from './picture/picture.ts'
 import { withDeniedJoined } from './short-lists.ts'
 import { svgOf } from './svg/svg.ts'
@@ -26,7 +26,7 @@ export const formatReach = (reach: Reach, format: ReachFormat): string => FORMAT
 function reachText(reach: Reach): string {
   const { groups, listsFor } = reachingOf(reach)
   const parts = groups.map(group => partOf(listsFor(group)))
-  const notes = notesOf(reach, { edges: 0, workloads: reach.leftOut })
+  const notes = listNotesOf(reach)
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
 }
 

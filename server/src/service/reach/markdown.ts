@@ -3,7 +3,7 @@ import { escapeMarkdown } from '../../kinds/markdown.ts'
 import { finish } from '../../kinds/steps.ts'
 import type { EndpointGroup, WorkloadConnections } from './lists.ts'
 import { actorsOf, type DiagramNode, verdictAmong, verdictBetween } from './picture/actors.ts'
-import { notesOf, reachTitle } from './picture/notes.ts'
+import { listNotesOf, reachTitle } from './picture/notes.ts'
 import { ALL_LISTS, type ShortLists, shortListsOf } from './short-lists.ts'
 import { allowedPortsInWords, reasonInWords } from './words.ts'
 
@@ -17,7 +17,7 @@ export function markdownOf(reach: Reach, short?: ShortLists): string {
   const lines = tableHeadings(reach)
   const isTable = reach.inScope > 1 && lines.length <= MOST_COLUMNS
   const { lists, notes: missing } = isTable ? NO_LISTS : (short ?? finish(shortListsOf(reach, ALL_LISTS)))
-  const facts = notesOf(reach, { edges: 0, workloads: reach.leftOut })
+  const facts = listNotesOf(reach)
   const notes = [...missing, ...facts].map(note => `- ${escapeMarkdown(note)}`)
   const body = isTable ? [matrixTable(reach, lines)] : lists.map(listTables)
   const parts = [`## ${escapeMarkdown(reachTitle(reach))}`, ...body, ...(notes.length > 0 ? [notes.join('\n')] : [])]

@@ -6,6 +6,7 @@ import type { Editing, Refactoring } from '../../editing.ts'
 import { isolates, namespaceOf, policyTypesOf } from '../defaults.ts'
 import { allowDns } from '../dns.ts'
 import { canReachDns } from '../dns-reach.ts'
+import { neighborKey } from '../explain/policies.ts'
 import type { Direction, NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
 import { joinPair, pairsIn } from '../or-pair.ts'
 import { allRules, DIRECTIONS, isSectionGiven, peersPath, SECTIONS, specPath } from '../parts.ts'
@@ -76,7 +77,7 @@ const isDenied = ({ policy, lookup }: PolicyContext, direction: Direction): bool
     .some(({ policy: other }) => selectsAll(other.podSelector) && isolates(other, direction))
 
 const isTaken = (name: string, { policy }: PolicyContext, { around }: CheckContext): boolean =>
-  (around?.().neighbours(namespaceOf(policy)) ?? []).some(
+  (around?.().neighbours(neighborKey(namespaceOf(policy))) ?? []).some(
     ({ root, path }) => readerOf(root, path).struct('metadata')?.text('name') === name,
   )
 

@@ -9,7 +9,7 @@ import type { OtherPolicy } from '../../../workloads/other-policy.ts'
 import { VARYING_LABELS } from '../../../workloads/pod-labels.ts'
 import { isInAnyChart, releaseOf } from '../../../workloads/release.ts'
 import type { Workload } from '../../../workloads/workload.ts'
-import { hasHole } from '../../../yaml/hole.ts'
+import { HOLE, hasHole } from '../../../yaml/hole.ts'
 import { memoize, memoizeByObject, once } from '../../../yaml/memoize.ts'
 import { isOutputAt } from '../../../yaml/template/written.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
@@ -113,7 +113,7 @@ const memoizePair = <A, B, Answer>(ask: (a: A, b: B) => Answer): ((a: A, b: B) =
 const hasOpenLabels = ({ object, labels, partial }: Workload): boolean =>
   isInAnyChart(object.uri) && (partial || hasHoles(labels))
 
-const isFilledIn = ({ partial, matchLabels }: LabelSelector): boolean => partial || hasHoles(matchLabels)
+export const isFilledIn = ({ partial, matchLabels }: LabelSelector): boolean => partial || hasHoles(matchLabels)
 
 const isOpenSelector = (selector: LabelSelector): boolean =>
   isFilledIn(selector) || VARYING_LABELS.some(key => selector.matchLabels.has(key))
@@ -162,3 +162,6 @@ function placed(object: KubernetesObject, policy: NetworkPolicy, number: number)
 /** The same namespace as in readPolicy, without reading the whole policy. */
 export const namespaceIn = ({ root, path }: KubernetesObject): string =>
   readerOf(root, path).struct('metadata')?.text('namespace') || 'default'
+
+/** The group of `Kind.neighbours` for the policies of a namespace. */
+export const neighborKey = (namespace: string): string => (hasHole(namespace) ? HOLE : namespace)

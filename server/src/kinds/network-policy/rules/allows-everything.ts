@@ -2,6 +2,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { isolates } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
+import { exposuresOf } from '../exposure.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
 import { allRules, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -13,11 +14,12 @@ const MEANING: Readonly<Record<Direction, string>> = {
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/allows-everything',
-  severity: 'information',
+  severity: 'hint',
   docs: {
     finds: 'A rule without peers and ports, which allows all traffic in its direction.',
     why: 'A rule without "from" or "to" applies to every peer, and one without "ports" to every port. Policies are additive, so no other policy can block what this rule allows.',
-    ignores: 'Rules for a direction that the policy does not isolate, and rules partly written by a template.',
+    ignores:
+      'Rules for a direction that the policy does not isolate, rules that netpol/sensitive-port-open reports, and rules partly written by a template.',
     fixes: 'Removes the rule if the direction has others. Not applied automatically.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:
@@ -36,10 +38,12 @@ ingress:
   messages: {
     all: 'A rule without peers and ports allows {what}. No other policy can block it.',
   },
-  check({ policy }, { report }) {
+  check({ policy }, { report, shared }) {
     if (policy.partial) return
-    for (const { direction, index, path, peers, ports, partial } of allRules(policy)) {
+    for (const rule of allRules(policy)) {
+      const { direction, index, path, peers, ports, partial } = rule
       if (partial || peers.length > 0 || ports.length > 0 || !isolates(policy, direction)) continue
+      if (shared(exposuresOf).has(rule)) continue
       const title = `Remove ${SECTIONS[direction]} rule ${index + 1} (the other rules still apply)`
       // A single rule may be intended.
       const fixes =

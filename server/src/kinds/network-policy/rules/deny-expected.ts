@@ -1,12 +1,11 @@
-import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { coversSelector } from '../covers.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { MOST_COMPARED } from '../lookup.ts'
-import { type Direction, type NetworkPolicy, rulesForDirection } from '../model.ts'
-import { DIRECTIONS, specPath } from '../parts.ts'
+import { rulesForDirection } from '../model.ts'
+import { DIRECTIONS, directionPlace } from '../parts.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({
@@ -60,8 +59,3 @@ policyTypes: [Ingress]`),
     }
   },
 })
-
-function directionPlace(policy: NetworkPolicy, type: Direction): Place {
-  const at = policy.policyTypes.indexOf(type)
-  return at < 0 ? atKey(policy.podSelector.path) : atValue([...specPath(policy), 'policyTypes', at])
-}

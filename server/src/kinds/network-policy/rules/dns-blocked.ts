@@ -2,10 +2,12 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
+import { coversSelector } from '../covers.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { allowDns, isDnsPort } from '../dns.ts'
 import { canReachDns } from '../dns-reach.ts'
 import { networkPolicyExample } from '../example.ts'
+import { MOST_COMPARED } from '../lookup.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import { sectionPath } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -17,7 +19,7 @@ export default defineRule<PolicyContext>()({
     finds: 'Egress rules that do not allow DNS: no policy lets the selected pods reach it over UDP.',
     why: 'Pods that are isolated for egress reach only what a rule allows, and the cluster DNS runs in pods too. A rule for a database is of little use if its name does not resolve.',
     ignores:
-      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, or all peers are addresses, the severity is information.',
+      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, or all rules are for addresses or kube-apiserver, the severity is information.',
     fixes: 'Adds a rule for the DNS pods in kube-system, on port 53 over UDP and TCP.',
     bad: joinDocuments(
       networkPolicyExample(
@@ -106,6 +108,7 @@ metadata:
     if (policy.partial || policy.egress.length === 0 || !isolates(policy, 'Egress')) return
     if (canReachDns(review, 'UDP')) return
     const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
+    if (!overTcp && isReportedElsewhere(review)) return
     const isWarning = hasAround && (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(review)))
     report(
       overTcp ? 'tcp' : 'blocked',
@@ -119,15 +122,29 @@ metadata:
   },
 })
 
+/** One rule for DNS is enough for the same pods, so only the first of their policies by name is reported. */
+const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
+  lookup
+    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MOST_COMPARED)
+    .some(
+      ({ policy: other }) =>
+        other.metadata.name < policy.metadata.name &&
+        !other.partial &&
+        isolates(other, 'Egress') &&
+        other.egress.some(needsNames) &&
+        coversSelector(other.podSelector, policy.podSelector) &&
+        coversSelector(policy.podSelector, other.podSelector),
+    )
+
 /** Whether the files have more of the namespace than this policy. If not, other policies may allow DNS. */
 function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
   const namespace = namespaceOf(policy)
   return cluster.workloadsIn(namespace).length > 0 || lookup.policiesIn(namespace).length > 1
 }
 
-/** Addresses can be reached without DNS. */
-const needsNames = ({ peers }: NetworkPolicyRule): boolean =>
-  peers.length === 0 || peers.some(({ ipBlock }) => !ipBlock)
+/** Addresses can be reached without DNS, and pods get that of kube-apiserver from their environment. */
+const needsNames = ({ peers, ports }: NetworkPolicyRule): boolean =>
+  peers.length === 0 ? !ports.some(({ port }) => port === 6443) : peers.some(({ ipBlock }) => !ipBlock)
 
 /** Not preferred, like the other fix: the author of the policy decides what it allows. */
 function addUdp({ path, ports }: NetworkPolicyRule): FixPlan {

@@ -1,6 +1,8 @@
 import type { Rule } from '../../rule.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import allowsEverything from './allows-everything.ts'
+import apiServerBlocked from './api-server-blocked.ts'
+import callerBlocked from './caller-blocked.ts'
 import deniesAllEgress from './denies-all-egress.ts'
 import denyExpected from './deny-expected.ts'
 import dnsBlocked from './dns-blocked.ts'
@@ -20,6 +22,7 @@ import namespaceLabelOpenToTenants from './namespace-label-open-to-tenants.ts'
 import namespaceLabelUnknown from './namespace-label-unknown.ts'
 import namespaceMissing from './namespace-missing.ts'
 import namespaceSelectorMatchesNothing from './namespace-selector-matches-nothing.ts'
+import optOutLabel from './opt-out-label.ts'
 import peerMatchesNoPods from './peer-matches-no-pods.ts'
 import peersOrNotAnd from './peers-or-not-and.ts'
 import portNameProtocol from './port-name-protocol.ts'
@@ -27,12 +30,16 @@ import redundantRule from './redundant-rule.ts'
 import ruleWithoutPeer from './rule-without-peer.ts'
 import sectionWithoutEffect from './section-without-effect.ts'
 import selectsNoPods from './selects-no-pods.ts'
+import sensitivePortOpen from './sensitive-port-open.ts'
 import servicePort from './service-port.ts'
 import unknownPortName from './unknown-port-name.ts'
+import unprotectedWorkloads from './unprotected-workloads.ts'
 
 /** In alphabetical order of their files. */
 export const rules: readonly Rule<PolicyContext>[] = [
   allowsEverything,
+  apiServerBlocked,
+  callerBlocked,
   deniesAllEgress,
   denyExpected,
   dnsBlocked,
@@ -52,6 +59,7 @@ export const rules: readonly Rule<PolicyContext>[] = [
   namespaceLabelUnknown,
   namespaceMissing,
   namespaceSelectorMatchesNothing,
+  optOutLabel,
   peerMatchesNoPods,
   peersOrNotAnd,
   portNameProtocol,
@@ -59,6 +67,8 @@ export const rules: readonly Rule<PolicyContext>[] = [
   ruleWithoutPeer,
   sectionWithoutEffect,
   selectsNoPods,
+  sensitivePortOpen,
   servicePort,
   unknownPortName,
+  unprotectedWorkloads,
 ]

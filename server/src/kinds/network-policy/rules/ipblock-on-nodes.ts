@@ -12,7 +12,7 @@ const NARROW = 24
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/ipblock-on-nodes',
-  severity: 'information',
+  severity: 'hint',
   docs: {
     finds: 'An egress ipBlock with the node address of kube-apiserver.',
     why: 'Some network plugins do not match nodes by address, so an ipBlock has no effect on them; Cilium does so only with policyCIDRMatchMode set to nodes. The addresses are those of the endpoints of Service "kubernetes", and they change with the control plane.',

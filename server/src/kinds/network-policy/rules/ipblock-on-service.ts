@@ -74,6 +74,8 @@ spec:
     ),
   },
   messages: {
+    endpoints:
+      '{cidr} contains the cluster IP of Service "{service}", which most network plugins never match. Allow the addresses and ports of its endpoints.',
     service:
       '{cidr} contains the cluster IP of Service "{service}", which most network plugins never match. Allow its pods with a podSelector.',
   },
@@ -88,7 +90,7 @@ spec:
       if (!found) continue
       const data = { cidr: cidr.text, service: `${found.namespace}/${found.name}` }
       const fixes = pickPods(found, rule, peer, podsOf)
-      report('service', atValue([...ipBlock.path, 'cidr']), data, { fixes })
+      report(found.selector.size > 0 ? 'service' : 'endpoints', atValue([...ipBlock.path, 'cidr']), data, { fixes })
     }
   },
 })

@@ -1,21 +1,25 @@
 import type { Change, FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atKey } from '../../../yaml/path.ts'
+import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { networkPolicyExample } from '../example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
+import { folderOf } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
+import { selectedWorkloads } from '../selected-pods.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/namespace-missing',
   severity: 'hint',
   docs: {
-    finds: 'A policy without a namespace.',
+    finds: 'A policy without a namespace, next to workloads that have one.',
     why: "The policy is created in kubectl's current namespace and selects pods only there. Applied elsewhere, the same file protects other pods, or none.",
     ignores:
-      'Policies partly written by a template. If Kustomize or Helm sets the namespace later, disable the rule there.',
+      'Policies partly written by a template. Policies whose pods have no namespace either or are not in the same folder, because the namespace is then chosen when they are applied.',
     fixes:
       'Adds the namespace of the selected pods, if the checked files have them in only one. Not applied automatically.',
-    bad: `apiVersion: networking.k8s.io/v1
+    bad: joinDocuments(
+      `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: deny-ingress
@@ -23,6 +27,8 @@ spec:
   podSelector: {}
   policyTypes: [Ingress]
 `,
+      WEB_DEPLOYMENT,
+    ),
     good: networkPolicyExample(
       `podSelector: {}
 policyTypes: [Ingress]`,
@@ -36,15 +42,21 @@ policyTypes: [Ingress]`,
     const { policy } = review
     const { metadata, partial } = policy
     if (partial || metadata.partial || metadata.namespace !== '' || metadata.name === '') return
-    report('missing', atKey([...policy.path, 'metadata']), {}, { fixes: whereItsPodsAre(review) })
+    if (selectedWorkloads(review).length > 0) return
+    const found = namespacesOfPods(review)
+    if (found.length > 0)
+      report('missing', atKey([...policy.path, 'metadata']), {}, { fixes: whereItsPodsAre(found, review) })
   },
 })
 
+const namespacesOfPods = ({ policy, object, lookup }: PolicyContext): string[] =>
+  lookup.namespaces.filter(name =>
+    lookup.workloads(name, policy.podSelector).some(one => folderOf(one.object) === folderOf(object)),
+  )
+
 /** A fix only if exactly one namespace in the checked files has pods that the policy selects. */
-function whereItsPodsAre({ policy, lookup }: PolicyContext): FixPlan[] {
+function whereItsPodsAre(found: readonly string[], { policy }: PolicyContext): FixPlan[] {
   const { podSelector, metadata } = policy
-  const hasPods = (name: string) => lookup.workloads(name, podSelector).some(one => one.metadata.namespace === name)
-  const found = lookup.namespaces.filter(hasPods)
   const [value] = found
   if (value === undefined || found.length > 1 || hasHole(value) || podSelector.partial) return []
   const changes: Change[] = [{ op: 'insert', path: metadata.path, key: 'namespace', value }]

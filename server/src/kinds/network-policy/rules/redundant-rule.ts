@@ -1,6 +1,6 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { coversRule } from '../covers.ts'
+import { coversRule, hasExclusions } from '../covers.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
@@ -53,6 +53,8 @@ ingress:
     const namespace = namespaceOf(policy)
     for (const direction of DIRECTIONS) {
       for (const { rule, by } of coveredIn(rulesForDirection(policy, direction), namespace)) {
+        // netpol/except-undone reports this, and the wider rule is more likely to be the mistake.
+        if (rule.peers.some(hasExclusions) && !by.peers.some(hasExclusions)) continue
         report(
           'covered',
           atEntry(rule.path),

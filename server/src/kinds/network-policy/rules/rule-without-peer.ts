@@ -11,7 +11,8 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'An egress rule with ports but no destination.',
     why: 'Without "to", the rule allows these ports to every pod and every address on the internet. Rules for the API server or a database are often written like this, and let data out to any host that listens on the port.',
-    ignores: 'Rules for DNS, and ingress rules, where a port that is open to everyone is normal.',
+    ignores:
+      'Rules for DNS, and ingress rules, where a port that is open to everyone is normal (see netpol/sensitive-port-open).',
     bad: networkPolicyExample(
       `podSelector:
   matchLabels:

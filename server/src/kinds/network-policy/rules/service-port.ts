@@ -7,6 +7,7 @@ import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import type { PolicyPort } from '../model.ts'
 import { allRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
+import { targetPortNumber } from '../route-targets.ts'
 import { destinationsOf, selectsWholeNamespace } from '../selected-pods.ts'
 
 export default defineRule<PolicyContext>()({
@@ -133,9 +134,4 @@ function isBehind({ labels }: Workload, { selector, partial }: Service): boolean
   if (partial || selector.size === 0) return false
   for (const [key, value] of selector) if (labels.get(key) !== value) return false
   return true
-}
-
-function targetPortNumber({ port, targetPort, protocol }: ServicePort, { ports }: Workload): number | undefined {
-  if (typeof targetPort !== 'string' || targetPort === '') return Number(targetPort || port)
-  return ports.find(one => one.name === targetPort && one.protocol === protocol)?.port
 }

@@ -22,10 +22,42 @@ export function notesOf(reach: Reach, missing: Missing): string[] {
   ]
 }
 
+/** Sentences below lists and tables. A picture marks its open workloads instead. */
+export const listNotesOf = (reach: Reach): string[] => [
+  ...openWorkloads(reach),
+  ...notesOf(reach, { edges: 0, workloads: reach.leftOut }),
+]
+
 /** No advice for a single workload, because that scope cannot be narrowed. */
 function narrower({ scope }: Reach): string[] {
   if (scope.includes('/')) return []
   return [`Choose ${scope === '' ? 'a namespace or ' : ''}a workload to see the rest.`]
+}
+
+const OPEN = [
+  {
+    direction: 'from',
+    side: 'ingress',
+    one: 'accepts connections from everywhere',
+    many: 'accept connections from everywhere',
+  },
+  { direction: 'to', side: 'egress', one: 'can connect to any address', many: 'can connect to any address' },
+] as const
+
+/** Counts the workloads that no policy isolates, unless templates, other engines or hostNetwork can change that. */
+function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
+  if (inScope < 2) return []
+  return OPEN.flatMap(({ direction, side, one, many }) => {
+    const { length } = ends
+      .slice(0, inScope)
+      .filter(
+        end =>
+          end.type === 'workload' &&
+          !end.isolated.includes(side) &&
+          end.outside[direction].every(({ verdict }) => verdicts[verdict]?.allowed === 'all'),
+      )
+    return length > 0 ? [`${length} of ${inScope} workloads ${length === 1 ? one : many} (no ${side} policy).`] : []
+  })
 }
 
 /** The assumptions. */

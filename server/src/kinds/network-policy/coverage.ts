@@ -1,0 +1,36 @@
+import type { SelectorRequirement } from '../../objects/selectors.ts'
+import type { Workload } from '../../workloads/workload.ts'
+import { isExclusion } from './covers.ts'
+import { isolates } from './defaults.ts'
+import type { PlacedPolicy } from './explain/policies.ts'
+import type { Direction, NetworkPolicy } from './model.ts'
+import { folderOf, isFinal, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
+
+/** The workloads of a namespace that certainly no policy isolates, by direction. */
+export interface NamespaceCoverage extends Record<Direction, Workload[]> {
+  total: number
+}
+
+/** The policy at which a namespace is reported. It does not depend on the order of the files. */
+export function leadingPolicy(policies: readonly PlacedPolicy[]): PlacedPolicy | undefined {
+  const rank = ({ policy, object, title }: PlacedPolicy) =>
+    `${isolates(policy, 'Ingress') ? 0 : 1} ${object.uri} ${title}`
+  return policies.reduce<PlacedPolicy | undefined>(
+    (first, one) => (first && rank(first) <= rank(one) ? first : one),
+    undefined,
+  )
+}
+
+/** Unrelated files without a namespace all count as "default", so there only the folder of the policy counts. */
+export function namespaceCoverage({ namespace, object }: PlacedPolicy, around: Surroundings): NamespaceCoverage {
+  const all = around.cluster
+    .workloadsIn(namespace)
+    .filter(one => namespace !== 'default' || folderOf(one.object) === folderOf(object))
+  const unprotected = (direction: Direction) =>
+    all.filter(one => isFinal(one.object) && policiesOfWorkload(one, direction, around)?.length === 0)
+  return { total: all.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
+}
+
+/** The conditions of a policy that is for all pods, except those with certain labels. */
+export const optOutsOf = ({ podSelector: { matchLabels, matchExpressions } }: NetworkPolicy): SelectorRequirement[] =>
+  matchLabels.size === 0 && matchExpressions.every(isExclusion) ? matchExpressions : []

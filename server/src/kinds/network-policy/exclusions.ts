@@ -1,0 +1,92 @@
+import { type Cidr, parseCidr } from '../../kubernetes/cidr.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import { atValue, type Place } from '../../yaml/path.ts'
+import { coversPeer, coversSelector, includesRange, isExclusion } from './covers.ts'
+import { isolates, namespaceOf } from './defaults.ts'
+import type { PlacedPolicy } from './explain/policies.ts'
+import { MOST_COMPARED } from './lookup.ts'
+import type { Direction, NetworkPolicyRule, Peer } from './model.ts'
+import { rulesForDirection } from './model.ts'
+import { exceptFrom } from './peer-values.ts'
+import { isOtherPolicy, type PolicyContext } from './policy-context.ts'
+
+interface Exclusion {
+  at: Place
+  word: string
+  what: string
+  range?: Cidr
+  isAllowedBy(rival: Rival): boolean
+}
+
+/** The exclusions of a selector are undone by a peer that covers it without them. */
+export function exclusionsOf(peer: Peer, { policy }: PolicyContext): Exclusion[] {
+  const { ipBlock } = peer
+  if (ipBlock) {
+    return ipBlock.except.flatMap((what, i): Exclusion[] => {
+      const range = parseCidr(what)
+      const at = atValue([...ipBlock.path, 'except', i])
+      return range ? [{ at, word: '"except"', what, range, isAllowedBy: one => one.allowsAddresses(range) }] : []
+    })
+  }
+  return (['namespaceSelector', 'podSelector'] as const).flatMap(key => {
+    const conditions = peer[key]?.matchExpressions ?? []
+    const first = conditions.find(isExclusion)
+    if (!first) return []
+    const wider = { ...peer, [key]: { ...peer[key], matchExpressions: conditions.filter(one => !isExclusion(one)) } }
+    const isAllowedBy = (one: Rival) => !one.peer || coversPeer(one.peer, wider, namespaceOf(policy))
+    return [
+      {
+        at: atValue([...first.path, 'operator']),
+        word: first.operator,
+        what: `"${first.values[0] ?? first.key}"`,
+        isAllowedBy,
+      },
+    ]
+  })
+}
+
+/** Only if the other rule allows a wider range than the exception. */
+export function exceptToo({ rule, peer }: Rival, range: Cidr): FixPlan[] {
+  const block = peer?.ipBlock
+  const outer = block && parseCidr(block.cidr)
+  if (!outer || outer.prefix >= range.prefix) return []
+  const title = `Also exclude ${range.text} from rule ${rule.index + 1}`
+  return [{ title, changes: [exceptFrom(block, range.text)] }]
+}
+
+interface Rival {
+  rule: NetworkPolicyRule
+  /** undefined: every peer. */
+  peer: Peer | undefined
+  allowsAddresses(range: Cidr): boolean
+  /** undefined: this policy. */
+  policy: PlacedPolicy | undefined
+}
+
+export function rivals(direction: Direction, review: PolicyContext): Rival[] {
+  const { policy, lookup } = review
+  const others = lookup
+    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MOST_COMPARED)
+    .filter(
+      placed =>
+        isOtherPolicy(review, placed) &&
+        isolates(placed.policy, direction) &&
+        coversSelector(placed.policy.podSelector, policy.podSelector),
+    )
+    .flatMap(placed => peersIn(rulesForDirection(placed.policy, direction), placed))
+  return [...peersIn(rulesForDirection(policy, direction), undefined), ...others].slice(0, MOST_COMPARED)
+}
+
+const peersIn = (rules: readonly NetworkPolicyRule[], policy: PlacedPolicy | undefined): Rival[] =>
+  rules
+    .filter(({ partial }) => !partial)
+    .flatMap((rule): Rival[] =>
+      rule.peers.length === 0
+        ? [{ rule, peer: undefined, allowsAddresses: () => true, policy }]
+        : rule.peers.map(peer => ({
+            rule,
+            peer,
+            allowsAddresses: peer.ipBlock ? includesRange(peer.ipBlock) : () => false,
+            policy,
+          })),
+    )

@@ -1,0 +1,117 @@
+import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
+import type { ManifestCluster } from '../../../workloads/cluster.ts'
+import { podTexts } from '../../../workloads/read-containers.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { memoizeByObject } from '../../../yaml/memoize.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import { defineRule } from '../../rule.ts'
+import { opensPort } from '../covers.ts'
+import { isolates } from '../defaults.ts'
+import { networkPolicyExample } from '../example.ts'
+import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
+import { sectionPath } from '../parts.ts'
+import { isolatingPolicies } from '../pod-policies.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { podsMatchingPeer, selectedPods } from '../selected-pods.ts'
+
+/** Service "kubernetes" in kubeadm, k3s, kubespray and OpenShift. The network plugin of EKS does match its cluster IP. */
+const CLUSTER_IPS = ['10.96.0.1/32', '10.43.0.1/32', '10.233.0.1/32', '172.30.0.1/32']
+const PORTS = [443, 6443, 8443]
+
+const example = (peer: string): string =>
+  networkPolicyExample(
+    `podSelector: {}
+policyTypes: [Egress]
+egress:
+  - to:
+      - ${peer}
+    ports:
+      - port: 6443`,
+    'operator',
+  )
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/api-server-blocked',
+  severity: 'warning',
+  docs: {
+    finds: 'An egress rule for kube-apiserver by selectors or by its cluster IP, while no other rule allows it.',
+    why: 'kube-apiserver uses the network of its node or runs outside the cluster, so selectors do not match it. Most network plugins replace its cluster IP before they apply policies. `kubectl get endpointslice kubernetes -n default` shows the addresses and the port to allow.',
+    ignores:
+      'Pods that can reach another address range on port 443, 6443 or 8443; results that templates, patches or policies of other engines can change. A rule for whole namespaces on port 443 may be meant for pods, so it is information, and only reported if a role is bound to the service account.',
+    fixes:
+      'Allows TCP 443 and 6443 to every destination, because the files do not have the addresses. Not applied automatically.',
+    bad: example('namespaceSelector: {}'),
+    good: example('ipBlock:\n          cidr: 192.0.2.8/29'),
+  },
+  messages: {
+    selector:
+      'This does not allow kube-apiserver: selectors only match the pod network. Allow the endpoint addresses of Service "kubernetes".',
+    address:
+      'Most network plugins never match the cluster IP of kube-apiserver. Allow the endpoint addresses of Service "kubernetes".',
+  },
+  check(review, { report }) {
+    const { policy, cluster } = review
+    if (policy.partial || !isolates(policy, 'Egress')) return
+    const attempts = policy.egress.filter(opensApiPort).flatMap(rule => attemptsIn(rule, review))
+    const attempt = attempts.find(({ isCertain }) => isCertain) ?? attempts[0]
+    if (!attempt) return
+    const { peer, isCertain } = attempt
+    const blocked = selectedPods(review).filter(
+      pod => !pod.hostNetwork && isolatingPolicies(pod, 'Egress', review)?.every(one => !mayAllow(one.policy)),
+    )
+    const isNeeded = blocked.some(
+      ({ workload, namespace }) =>
+        isCertain ||
+        (workload && cluster.shared(boundAccounts).has(`${namespace}/${podTexts(workload).serviceAccountName}`)),
+    )
+    if (!isNeeded) return
+    const value = { ports: [443, 6443].map(port => ({ protocol: 'TCP', port })) }
+    const fix: FixPlan = {
+      title: 'Allow TCP 443 and 6443 (to every destination)',
+      changes: [{ op: 'append', path: sectionPath(policy, 'Egress'), value }],
+    }
+    report(
+      peer.ipBlock ? 'address' : 'selector',
+      atEntry(peer.path),
+      {},
+      { severity: isCertain ? 'warning' : 'information', fixes: [fix] },
+    )
+  },
+})
+
+const opensApiPort = (rule: NetworkPolicyRule): boolean => PORTS.some(port => opensPort(rule, 'TCP', port))
+
+const mayAllow = memoizeByObject(({ egress }: NetworkPolicy): boolean =>
+  egress
+    .filter(opensApiPort)
+    .some(
+      ({ peers }) => peers.length === 0 || peers.some(({ ipBlock }) => ipBlock && !CLUSTER_IPS.includes(ipBlock.cidr)),
+    ),
+)
+
+/** The peers that were written for kube-apiserver. If the files have its Service or its pods, other rules report them. */
+function attemptsIn({ peers, ports }: NetworkPolicyRule, review: PolicyContext): { peer: Peer; isCertain: boolean }[] {
+  const listed = new Set(ports.map(({ port }) => port))
+  return peers.flatMap(peer => {
+    const { ipBlock, namespaceSelector, podSelector } = peer
+    const certain = [{ peer, isCertain: true }]
+    if (ipBlock) return CLUSTER_IPS.includes(ipBlock.cidr) && !review.cluster.shared(hasApiService) ? certain : []
+    if (!namespaceSelector || !(selectsAll(namespaceSelector) || hasValue(namespaceSelector, 'default', 'kube-system')))
+      return []
+    if (podSelector && !selectsAll(podSelector)) {
+      return hasValue(podSelector, 'kube-apiserver', 'apiserver') && podsMatchingPeer(peer, review).length === 0
+        ? certain
+        : []
+    }
+    return listed.has(443) || listed.has(6443) ? [{ peer, isCertain: listed.has(6443) }] : []
+  })
+}
+
+const hasValue = ({ matchLabels }: LabelSelector, ...values: string[]): boolean =>
+  [...matchLabels.values()].some(one => values.includes(one))
+
+const hasApiService = ({ servicesIn }: ManifestCluster): boolean =>
+  servicesIn('default').some(({ name }) => name === 'kubernetes')
+
+const boundAccounts = ({ access }: ManifestCluster): Set<string> =>
+  new Set(access.flatMap(one => ('role' in one ? one.serviceAccounts : [])))

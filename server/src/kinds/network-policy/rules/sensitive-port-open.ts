@@ -1,0 +1,65 @@
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import { defineRule } from '../../rule.ts'
+import { networkPolicyExample } from '../example.ts'
+import { exposuresOf, METRICS } from '../exposure.ts'
+import type { NetworkPolicyRule } from '../model.ts'
+import type { PolicyContext } from '../policy-context.ts'
+
+const OPEN = `podSelector:
+  matchLabels:
+    app: db
+policyTypes: [Ingress]
+ingress:
+  - ports:
+      - port: 5432`
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/sensitive-port-open',
+  severity: 'warning',
+  docs: {
+    finds: 'A database, a queue, an admin port such as SSH, or metrics that are open to every pod or to the internet.',
+    why: 'A rule without "from" allows every source, an empty namespaceSelector every pod, and 0.0.0.0/0 every address. Many of these servers have no password by default, so one compromised pod is enough to read their data. They are recognized by their ports and images.',
+    ignores:
+      'SSH of Git servers, SFTP servers and bastions; results that templates, patches or policies of other engines can change. Metrics are often open because the namespace of Prometheus is unknown, so they are a hint, and information for 0.0.0.0/0.',
+    fixes: "Allows the pods of the policy's namespace instead. Not applied automatically.",
+    bad: networkPolicyExample(OPEN, 'db'),
+    good: networkPolicyExample(
+      `${OPEN}
+    from:
+      - podSelector:
+          matchLabels:
+            app: web`,
+      'db',
+    ),
+  },
+  messages: {
+    everyone:
+      'Without "from", this rule opens {server} (TCP {port}) to every pod and every address. Allow only its clients.',
+    internet:
+      'This opens {server} (TCP {port}) to addresses anywhere on the internet. Allow only the ranges of its clients.',
+    cluster: 'This opens {server} (TCP {port}) to every pod in every namespace. Allow only its clients.',
+  },
+  check(_, { report, shared }) {
+    for (const [rule, { audience, server, port, peer }] of shared(exposuresOf)) {
+      const severity = server !== METRICS ? 'warning' : audience === 'internet' ? 'information' : 'hint'
+      const fixes = server === METRICS ? [] : onlyOwnNamespace(rule)
+      report(audience, atEntry((peer ?? rule).path), { server, port }, { severity, fixes })
+    }
+  },
+})
+
+/** The peers of a rule apply to all of its ports, and the other ports may be public on purpose. */
+function onlyOwnNamespace({ path, ports, peers, peersGiven }: NetworkPolicyRule): FixPlan[] {
+  if (ports.length > 1 || peers.length > 1) return []
+  const title = 'Allow only pods from this namespace'
+  const value = [{ podSelector: {} }]
+  return [
+    {
+      title,
+      changes: [
+        peersGiven ? { op: 'set', path: [...path, 'from'], value } : { op: 'insert', path, key: 'from', value },
+      ],
+    },
+  ]
+}

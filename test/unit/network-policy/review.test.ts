@@ -1,0 +1,112 @@
+import assert from 'node:assert/strict'
+import { describe, it } from 'node:test'
+import { check, formatReach, reach } from '../../../server/src/index.ts'
+import { withEdits } from '../ranges.ts'
+
+const object = (apiVersion: string, kind: string, spec: string, name = 'web') =>
+  `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: ${name}\n  namespace: shop\n  labels: {app: ${name}}\nspec: {${spec}}\n`
+const policy = (spec: string, name = 'web') => object('networking.k8s.io/v1', 'NetworkPolicy', spec, name)
+const ingress = (rules: string) => policy(`podSelector: {matchLabels: {app: web}}, ingress: [${rules}]`)
+const DNS = '{ports: [{port: 53}, {port: 53, protocol: UDP}]}'
+const egress = (rules: string, name = 'web') =>
+  policy(`podSelector: {}, policyTypes: [Egress], egress: [${rules}]`, name)
+const pod = (container: string, name = 'web') => object('v1', 'Pod', `containers: [{${container}}]`, name)
+const service = (type: string) =>
+  object('v1', 'Service', `type: ${type}, selector: {app: web}, ports: [{port: 80}, {port: 443}]`)
+
+const WEB = pod('ports: [{name: metrics, containerPort: 9102}]')
+const DB = pod('image: postgres', 'db')
+const INSIDE = '{from: [{podSelector: {}}]}'
+const OUT = '{to: [{podSelector: {}}]}'
+const MONITOR = object('monitoring.coreos.com/v1', 'PodMonitor', 'selector: {}, podMetricsEndpoints: [{port: metrics}]')
+const API = object('apiregistration.k8s.io/v1', 'APIService', 'service: {name: web, namespace: shop}')
+const CLUSTER_IP = '{to: [{ipBlock: {cidr: 10.96.0.1/32}}]}'
+const NOT_TEST = '{from: [{podSelector: {matchExpressions: [{key: env, operator: NotIn, values: [test]}]}}]}'
+const OPT_OUT = policy('podSelector: {matchExpressions: [{key: skip-policy, operator: DoesNotExist}]}')
+const DENY = policy('podSelector: {}', 'deny')
+
+/** The only problem of each row is a warning in its first file. */
+const WARNINGS: [name: string, rule: string, ...texts: string[]][] = [
+  ['all ports of a known image', 'sensitive-port-open', ingress('{}'), pod('image: library/redis:8')],
+  [
+    'a named port',
+    'sensitive-port-open',
+    ingress('{ports: [{port: sql}]}'),
+    pod('ports: [{name: sql, containerPort: 3306}]'),
+  ],
+  ['a NodePort with two ports', 'caller-blocked', ingress(INSIDE), WEB, service('NodePort')],
+  ['a PodMonitor', 'caller-blocked', ingress(INSIDE), WEB, MONITOR],
+  ['an APIService', 'caller-blocked', ingress(INSIDE), WEB, service('ClusterIP'), API],
+  ['the cluster IP of kube-apiserver', 'api-server-blocked', egress(`${DNS}, ${CLUSTER_IP}`)],
+  ['a label that switches isolation off', 'opt-out-label', OPT_OUT],
+  ['a database without a policy', 'unprotected-workloads', ingress(INSIDE), WEB, DB],
+]
+
+const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
+  ['a database client', ['hint allows-everything'], ingress('{}'), pod('image: postgres, command: [pg_dump]')],
+  ['a port that other programs also use', [], ingress('{ports: [{port: 9200}]}'), WEB],
+  ['SSH of a Git server', [], policy('podSelector: {}, ingress: [{ports: [{port: 22}]}]', 'gitea')],
+  ['open metrics', ['hint sensitive-port-open'], ingress('{ports: [{port: 9102}]}'), WEB],
+  ['one of two ports', ['information caller-blocked'], ingress('{ports: [{port: 443}]}'), WEB, service('LoadBalancer')],
+  [
+    'Prometheus in the namespace',
+    [],
+    ingress(INSIDE),
+    WEB,
+    MONITOR,
+    object('monitoring.coreos.com/v1', 'Prometheus', ''),
+  ],
+  [
+    'another way to kube-apiserver',
+    [],
+    egress(CLUSTER_IP),
+    egress(`${DNS}, {to: [{ipBlock: {cidr: 10.0.0.0/16}}]}`, 'b'),
+  ],
+  ['an exclusion that another rule undoes', ['warning except-undone'], ingress(`${NOT_TEST}, ${INSIDE}`)],
+  ['a label next to a default deny', [], OPT_OUT, DENY],
+  ['a default deny in a template', [], ingress(INSIDE), WEB, DB, DENY.replace('shop', '{{ .Release.Namespace }}')],
+  [
+    'no DNS for kube-apiserver',
+    ['information dns-blocked', 'information rule-without-peer'],
+    egress('{ports: [{port: 6443}]}'),
+    WEB,
+  ],
+  ['two policies without DNS', ['warning dns-blocked'], egress(OUT), egress(OUT, 'b')],
+  ['files without a namespace', [], ...[DENY, WEB].map(text => text.replace('  namespace: shop\n', ''))],
+]
+
+const filesOf = (texts: string[]) =>
+  texts.map((text, i) => ({ uri: `file:///${text.startsWith('resources') ? 'kustomization' : i}.yaml`, text }))
+const problemsIn = (...texts: string[]) =>
+  check(filesOf(texts)).map(({ severity, rule }) => `${severity} ${rule.replace('netpol/', '')}`)
+
+const PATCH = `resources: [0.yaml]
+patches:
+  - target: {kind: NetworkPolicy}
+    patch: '[{op: replace, path: /spec/podSelector, value: {}}]'
+`
+
+describe('connections that should be open or closed', () => {
+  for (const [name, rule, first = '', ...others] of WARNINGS) {
+    const warning = `warning ${rule}`
+    it(`${name} is reported and fixed`, () => {
+      assert.deepEqual(problemsIn(first, ...others), [warning])
+      const fixed = withEdits(first, check(filesOf([first, ...others]))[0]?.fixes[0]?.edits ?? [])
+      assert.deepEqual(
+        problemsIn(fixed, ...others).filter(one => /^(?:warning|error)/.test(one)),
+        [],
+      )
+    })
+    it(`${name} is unknown with another engine or a patch`, () => {
+      for (const more of [object('cilium.io/v2', 'CiliumNetworkPolicy', 'endpointSelector: {}'), PATCH]) {
+        assert.ok(!problemsIn(first, ...others, more).includes(warning), more)
+      }
+    })
+  }
+  for (const [name, expected, ...texts] of OTHERS) it(name, () => assert.deepEqual(problemsIn(...texts), expected))
+
+  it('reach counts the workloads without a policy', () => {
+    const text = formatReach(reach(filesOf([ingress(INSIDE), WEB, DB])), 'text')
+    assert.match(text, /1 of 2 workloads accepts connections from everywhere.*\n2 of 2 workloads can connect/)
+  })
+})
