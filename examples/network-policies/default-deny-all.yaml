@@ -9,5 +9,4 @@ spec:
   podSelector: {}
   policyTypes:
     - Ingress
-    # whichrule-disable-next-line netpol/denies-all-egress -- the keys need neither DNS nor any other connection
     - Egress

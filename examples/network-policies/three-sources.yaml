@@ -6,7 +6,7 @@ kind: NetworkPolicy
 metadata:
   name: three-sources
   namespace: payments
-spec:
+spec: # whichrule-disable-line netpol/unprotected-workloads -- this example only protects the ledger
   podSelector:
     matchLabels:
       app: ledger

@@ -15,6 +15,8 @@ spec:
 const TO_DB = policy('to-db', 'web', '[{ to: [{ podSelector: { matchLabels: { app: db } } }] }]')
 const DNS = '[{ ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }] }]'
 
+const UNPROTECTED_DB = '0.yaml information netpol/unprotected-workloads'
+
 const pod = (app: string, namespace = 'shop') => `apiVersion: v1
 kind: Pod
 metadata: { name: ${app}, namespace: ${namespace}, labels: { app: ${app} } }
@@ -29,7 +31,7 @@ const told = (...texts: string[]): string[] =>
 describe('advice on a policy looks at the other files', () => {
   it('no policy allows DNS', () => {
     assert.deepEqual(told(TO_DB, policy('names', 'other', DNS)), ['0.yaml warning netpol/dns-blocked'])
-    assert.deepEqual(told(TO_DB, pod('web'), pod('db')), ['0.yaml warning netpol/dns-blocked'])
+    assert.deepEqual(told(TO_DB, pod('web'), pod('db')), [UNPROTECTED_DB, '0.yaml warning netpol/dns-blocked'])
   })
 
   it('a policy that is alone in the files may have others in the cluster', () => {
@@ -47,7 +49,7 @@ describe('advice on a policy looks at the other files', () => {
 
   it('pods of another file have nearly such a label', () => {
     const names = policy('names', 'web', DNS)
-    assert.deepEqual(told(TO_DB, names, pod('web'), pod('db')), [])
+    assert.deepEqual(told(TO_DB, names, pod('web'), pod('db')), [UNPROTECTED_DB])
     // An operator or another file may create the pods of db.
     assert.deepEqual(told(TO_DB, names, pod('web')), [])
     assert.deepEqual(told(names, pod('wep')), ['0.yaml information netpol/selects-no-pods'])

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
-import { check, formatReach, reach } from '../../../server/src/index.ts'
+import { check, reach } from '../../../server/src/index.ts'
+import { formatReach } from '../../../server/src/service/reach/formats.ts'
 import { withEdits } from '../ranges.ts'
 
 const object = (apiVersion: string, kind: string, spec: string, name = 'web') =>
