@@ -6,7 +6,7 @@ kind: NetworkPolicy
 metadata:
   name: three-sources
   namespace: payments
-spec: # whichrule-disable-line netpol/unprotected-workloads -- this example only protects the ledger
+spec:
   podSelector:
     matchLabels:
       app: ledger
@@ -35,3 +35,4 @@ spec: # whichrule-disable-line netpol/unprotected-workloads -- this example only
       ports:
         - protocol: TCP
           port: 5432
+# whichrule-disable netpol/unprotected-workloads -- this example only protects the ledger
