@@ -187,3 +187,21 @@ it('A placeholder in a base is only an error if an overlay keeps it', () => {
   ].map(one => check(textsOf(one)).find(({ rule }) => rule === 'apiserver/invalid')?.severity)
   assert.deepEqual(severities, ['warning', 'error', 'error'])
 })
+
+const PATHS: Record<string, (path: string) => string> = {
+  'Windows paths': path => `C:\\My Work\\${path.replaceAll('/', '\\')}`,
+  'Windows URIs': path => `file:///c%3A/My%20Work/${encodeURI(path)}`,
+  'URIs of a network share': path => `file://server/share/${encodeURI(path)}`,
+  'macOS URIs': path => `file:///Users/ada/${encodeURI(path.normalize('NFD'))}`,
+}
+
+for (const [title, toUri] of Object.entries(PATHS)) {
+  it(`Overlays find their files by ${title}, with CRLF`, () => {
+    const texts = textsOf({
+      'prod/kustomization.yaml': 'namespace: shop\nresources: [../café]\n',
+      'café/kustomization.yaml': 'resources: [deny.yaml]\n',
+      'café/deny.yaml': `${POD}---\n${DENY}`.replaceAll('shop', 'base'),
+    }).map(({ uri, text }) => ({ uri: toUri(uri), text: text.replaceAll('\n', '\r\n') }))
+    assert.equal(explain(texts, REQUEST)[0]?.verdict, 'Denied at ingress by shop/deny')
+  })
+}

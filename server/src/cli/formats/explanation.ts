@@ -54,8 +54,12 @@ function text({ request, explanations }: AnsweredRequest, { colour }: View): str
   return [paint.bold(printable(requestTitle(request))), ...tree, ''].join('\n')
 }
 
-function documentTitle({ uri, document, trace }: Explanation): string {
-  const step = trace.find(step => step.result === 'match' && step.uri === uri)
+function documentTitle({ kind, uri, document, trace, outcome }: Explanation): string {
+  // The first steps of a connection are its ends, and the policies are below them.
+  const steps =
+    kind === 'network-policy' ? trace.flatMap(({ steps = [] }) => steps.filter(({ role }) => role === 'policy')) : trace
+  const deciding = kind === 'network-policy' && outcome.allowed === false ? 'no-match' : 'match'
+  const step = steps.find(step => step.result === deciding && step.uri === uri)
   const place = step ? `${uri}:${step.range.start.line + 1}` : uri
   return printable(step || document === 0 ? place : `${place} (document ${document + 1})`)
 }

@@ -68,7 +68,7 @@ function namesOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
   }
 }
 
-const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+const nameOf = (path: string): string => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1)
 
 function commonSteps(a: string, b: string): number {
   const steps = b.split('/')

@@ -30,7 +30,7 @@ export interface Kustomization {
 export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
 export const isKustomization = (uri: string): boolean =>
-  KUSTOMIZATION_FILES.includes(uri.slice(uri.lastIndexOf('/') + 1))
+  KUSTOMIZATION_FILES.includes(uri.slice(Math.max(uri.lastIndexOf('/'), uri.lastIndexOf('\\')) + 1))
 
 export function readKustomization({ uri, document }: PlacedDocument): Kustomization[] {
   const object = isKustomization(uri) ? wholeObject(uri, document) : undefined
@@ -120,11 +120,12 @@ const textOf = (value: unknown): string => (typeof value === 'string' ? value : 
 /** The path of a URI, without encoding, or of a file relative to it: "overlays/prod" and "../../base" to "base". */
 export function pathOf(uri: string, relative = ''): string {
   const path: string[] = []
-  for (const step of [...decoded(uri).split('/'), ...relative.split('/').filter(one => one !== '')]) {
+  for (const step of [...decoded(uri).split(/[/\\]/), ...relative.split('/').filter(one => one !== '')]) {
     if (step === '..' && path.length > 0 && path.at(-1) !== '..') path.pop()
     else if (step !== '.') path.push(step)
   }
-  return path.join('/')
+  // macOS can list a name with its accents as characters of their own.
+  return path.join('/').normalize()
 }
 
 function decoded(uri: string): string {
