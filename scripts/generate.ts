@@ -1,4 +1,4 @@
-/** Writes the files that are generated from the rules: their pages, the table in README, the configuration's schema. */
+/** Writes the files that are generated from the rules: their pages, their table, the configuration's schema. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { fileURLToPath } from 'node:url'

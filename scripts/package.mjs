@@ -1,17 +1,23 @@
-/** Packages the built extension: `node scripts/package.mjs [FILE.vsix]`. */
-import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
-import { resolve } from 'node:path'
+/** Packages the built extension and the npm package. With the name of a .vsix file, only the extension. */
+import { execSync, spawnSync } from 'node:child_process'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { root } from './setup.mjs'
 
 const { name, version } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'))
 
 /**
- * Writes the .vsix and returns its path. Links in README stay relative, because the repository has no public address.
+ * Writes the .vsix and returns its path. Marketplaces need absolute links in README, which a release gets from the
+ * address of its repository.
  */
 export function packageExtension(file = `${root}${name}-${version}.vsix`) {
-  const options = ['--no-dependencies', '--no-rewrite-relative-links', '--allow-missing-repository', '--out', file]
+  const address = process.env.WHICHRULE_REPOSITORY
+  const links = address
+    ? ['--baseContentUrl', `${address}/blob/v${version}`, '--baseImagesUrl', `${address}/raw/v${version}`]
+    : ['--no-rewrite-relative-links']
+  const options = ['--no-dependencies', ...links, '--allow-missing-repository', '--out', file]
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     ['node_modules/@vscode/vsce/vsce', 'package', ...options],
@@ -24,7 +30,25 @@ export function packageExtension(file = `${root}${name}-${version}.vsix`) {
   return file
 }
 
+/** Writes the npm package into a folder and returns its path. It has files from outside of server/, so a copy is packed. */
+export function packageLibrary(folder = root) {
+  const copy = mkdtempSync(join(tmpdir(), 'whichrule-pack-'))
+  const file = `${name}-${version}.tgz`
+  try {
+    for (const path of ['package.json', 'README.md', 'THIRD_PARTY_NOTICES.txt', 'bin', 'dist'])
+      cpSync(`${root}server/${path}`, join(copy, path), { recursive: true })
+    for (const path of ['docs/rules', 'LICENSE', 'SECURITY.md'])
+      cpSync(root + path, join(copy, path), { recursive: true })
+    execSync('npm pack --silent', { cwd: copy })
+    cpSync(join(copy, file), join(folder, file))
+    return join(folder, file)
+  } finally {
+    rmSync(copy, { recursive: true })
+  }
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [, , file] = process.argv
   console.log(packageExtension(file && resolve(file)))
+  if (!file) console.log(packageLibrary())
 }

@@ -10,6 +10,7 @@ install()
 if (!args.includes('--quick') && !args.includes('--watch')) {
   run(process.execPath, ['esbuild.mjs'])
   run(process.execPath, ['node_modules/typescript/bin/tsc', '--noEmit'])
+  run(process.execPath, ['node_modules/typescript/bin/tsc', '-p', 'site'])
   run(process.execPath, ['node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'])
 }
 const { status } = spawnSync(process.execPath, ['--import', 'tsx', 'test/run.ts', ...args], {

@@ -12,7 +12,7 @@ import type { FileResult } from './worker.ts'
 
 /** These need the built programs or several seconds of CPU. Each runs in a process of its own. */
 const SLOW = [
-  /^(cli|editor|fuzz|growth|other-editors|runner)\//,
+  /^(cli|editor|fuzz|growth|other-editors|runner|site)\//,
   /^lsp\/(long-answers|process|worker)/,
   /^unit\/(client\/package|corpus|network-policy\/reach\/agrees|notices|safe-fixes|service\/unfinished)/,
   /hostile|property/,

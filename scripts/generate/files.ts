@@ -4,7 +4,7 @@ import { rulePages } from '../../server/src/rules/index.ts'
 import { docsPage } from '../../server/src/rules/rule-page.ts'
 import { manifestWithRules } from './manifest.ts'
 import { rulePage } from './rule-page.ts'
-import { readmeTable, rulesIndex } from './rule-table.ts'
+import { rulesIndex } from './rule-table.ts'
 
 export interface GeneratedFile {
   /** Relative to the root of the repository. */
@@ -21,7 +21,6 @@ export function generatedFiles(root: string): GeneratedFile[] {
     { path: `${PAGES}/README.md`, content: rulesIndex(rulePages) },
     { path: 'docs/whichrule.schema.json', content: formatJson(configSchema(rulePages)) },
     { path: 'package.json', content: manifestWithRules(readFileSync(`${root}package.json`, 'utf8'), rulePages) },
-    { path: 'README.md', content: readmeTable(readFileSync(`${root}README.md`, 'utf8')) },
   ]
 }
 

@@ -8,6 +8,8 @@ import { exclusively } from '../../scripts/install/exclusive.ts'
 const programs = {
   chromium: { names: ['chromium', 'chromium-browser', 'google-chrome'], debian: ['chromium', 'fonts-dejavu-core'] },
   emacs: { names: ['emacs'], debian: ['emacs-nox'] },
+  imagemagick: { names: ['magick', 'convert'], debian: ['imagemagick'] },
+  'pre-commit': { names: ['pre-commit'], debian: ['pre-commit'] },
   neovim: { names: ['nvim'], debian: ['neovim'] },
   ripgrep: { names: ['rg'], debian: ['ripgrep'] },
   unzip: { names: ['unzip'], debian: ['unzip'] },

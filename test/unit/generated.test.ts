@@ -16,7 +16,3 @@ for (const { path, content } of generatedFiles(root)) {
 test('no page is left of a rule that is gone', () => {
   assert.deepEqual(forgottenFiles(root), [], 'Run: npm run generate')
 })
-
-test('README has a place for the table of rules', () => {
-  assert.match(readFileSync(`${root}README.md`, 'utf8'), /<!-- rules:start -->[\s\S]*<!-- rules:end -->/)
-})

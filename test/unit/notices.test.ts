@@ -36,13 +36,8 @@ test('the extension names every package that it bundles, with its license text',
   assertComplete(readFileSync(`${root}/THIRD_PARTY_NOTICES.txt`, 'utf8'), bundles)
 })
 
-test('the npm package names every package that it bundles, with its license text, and has a license itself', () => {
-  const npm = ['pack', '--silent', '--pack-destination', folder]
-  const file =
-    execFileSync('npm', npm, { cwd: `${root}/server`, encoding: 'utf8' })
-      .trim()
-      .split('\n')
-      .at(-1) ?? ''
+test('the npm package names every package that it bundles, with its license text, and has a license itself', async () => {
+  const file: string = (await import(`${root}/scripts/package.mjs`)).packageLibrary(folder)
   execFileSync('tar', ['-xzf', file], { cwd: folder })
   const dist = join(folder, 'package/dist')
   const bundles = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.js'))

@@ -5,7 +5,7 @@ import type { Installation } from './install/vscode.ts'
 import { isSuiteLine } from './suite/lines.ts'
 
 /** Headless Chromium that reaches nothing but this machine; a sandbox within a container is not to be had. */
-export async function launchBrowser(installation: Installation): Promise<Browser> {
+export async function launchBrowser(installation: Pick<Installation, 'chromium'>): Promise<Browser> {
   return await chromium.launch({
     executablePath: installation.chromium,
     args: [

@@ -1,0 +1,9 @@
+- id: whichrule
+  name: whichrule
+  description: Check Kubernetes audit policies, NetworkPolicies, RBAC roles and CSIDrivers.
+  entry: npx --yes whichrule@1.0.0 check
+  language: system
+  types_or: [yaml, json]
+  # A change of one file can cause a problem in another.
+  pass_filenames: false
+  args: [.]

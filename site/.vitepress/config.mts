@@ -1,0 +1,49 @@
+import { defineConfig } from 'vitepress'
+
+const SECTIONS = {
+  Start: { 'Get started': 'index', 'Continuous integration': 'ci' },
+  Tasks: {
+    'Which policy blocks this connection?': 'blocked-connection',
+    'What does my audit policy miss?': 'audit-coverage',
+    'Who can read this Secret?': 'secret-readers',
+    'Set up audit logging': 'kube-apiserver',
+  },
+  Reference: {
+    Rules: 'rules/README',
+    Requests: 'requests',
+    'Command line': 'cli',
+    Configuration: 'cli#configuration',
+    Library: 'library',
+    NetworkPolicies: 'network-policies',
+    RBAC: 'rbac',
+    CSIDrivers: 'csi-drivers',
+  },
+  Editors: { 'VS Code': 'vscode', Navigation: 'navigation', 'Other editors': 'editors' },
+  Background: { 'How it works': 'how-it-works', Performance: 'performance', Security: 'security' },
+}
+
+export default defineConfig({
+  title: 'Whichrule',
+  description: 'Which rule of a Kubernetes policy matches this request, and why not the others?',
+  // scripts/site.ts copies the pages there.
+  srcDir: 'out',
+  outDir: 'dist',
+  themeConfig: {
+    search: { provider: 'local' },
+    // With a target, the link leaves the pages that VitePress knows.
+    nav: [{ text: 'Playground', link: '/playground/index.html', target: '_self' }],
+    sidebar: Object.entries(SECTIONS).map(([text, pages]) => ({
+      text,
+      items: Object.entries(pages).map(([text, page]) => ({ text, link: `/${page}` })),
+    })),
+  },
+  markdown: {
+    html: false,
+    attrs: { disable: true },
+    // Many pages show Helm templates, whose braces Vue would evaluate.
+    config(markdown) {
+      const render = markdown.renderer.render.bind(markdown.renderer)
+      markdown.renderer.render = (...page) => render(...page).replaceAll('{{', '&#123;&#123;')
+    },
+  },
+})

@@ -1,0 +1,74 @@
+import audit from '../../examples/audit-policies/documentation-policy.yaml'
+import access from '../../examples/bookstore/access.yaml'
+import network from '../../examples/bookstore/network.yaml'
+import { check } from '../../server/src/index.ts'
+import { answerTo, element, matchingRules, problemRow, stepList } from './answer.ts'
+import { openEditor } from './editor.ts'
+import { fromFragment, type Question, toFragment } from './link.ts'
+
+const EXAMPLES = {
+  'Audit policy': { text: audit, request: 'get pods/log web-0 -n shop --as alice' },
+  NetworkPolicy: { text: network, request: 'bookstore/reports -> bookstore/db 5432' },
+  RBAC: { text: access, request: 'get secrets db -n bookstore --as alice' },
+}
+
+const PAUSE_MS = 200
+const MOST_PROBLEMS = 100
+
+const byId = (id: string) => document.getElementById(id) as HTMLElement
+const input = byId('request') as HTMLInputElement
+const editor = openEditor(byId('editor'), updateSoon)
+let timer: number | undefined
+
+function updateSoon(): void {
+  clearTimeout(timer)
+  timer = window.setTimeout(update, PAUSE_MS)
+}
+
+function update(): void {
+  const file = { uri: 'playground.yaml', text: editor.text() }
+  const problems = check([file])
+  const shown = problems.slice(0, MOST_PROBLEMS)
+  const { verdicts, steps } = answerTo(input.value, file)
+  const rest =
+    problems.length === 0
+      ? 'No problems.'
+      : problems.length > shown.length
+        ? `${problems.length - shown.length} more`
+        : ''
+  editor.show(shown, matchingRules(steps))
+  // A screen reader reads this part whenever it is replaced.
+  if (byId('verdict').textContent !== verdicts.join(''))
+    byId('verdict').replaceChildren(...verdicts.map(line => element('p', {}, line)))
+  byId('trace').replaceChildren(stepList(steps, editor.reveal))
+  byId('problems').replaceChildren(
+    ...shown.map(one => problemRow(one, editor.reveal)),
+    ...(rest ? [element('li', {}, rest)] : []),
+  )
+}
+
+function load({ text, request }: Question): void {
+  input.value = request
+  editor.replace(text)
+  update()
+}
+
+async function share(): Promise<void> {
+  history.replaceState(null, '', toFragment({ text: editor.text(), request: input.value }))
+  try {
+    await navigator.clipboard.writeText(location.href)
+    byId('shared').textContent = 'Copied. The link contains the whole text.'
+  } catch {
+    byId('shared').textContent = 'The link is in the address bar. It contains the whole text.'
+  }
+}
+
+const loadLink = () => load(fromFragment(location.hash) ?? EXAMPLES['Audit policy'])
+
+byId('examples').append(
+  ...Object.entries(EXAMPLES).map(([title, example]) => element('button', { onclick: () => load(example) }, title)),
+)
+byId('share').addEventListener('click', share)
+input.addEventListener('input', updateSoon)
+window.addEventListener('hashchange', loadLink)
+loadLink()

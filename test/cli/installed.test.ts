@@ -1,0 +1,100 @@
+/** Each way to run the npm package, from its packed file and in an empty folder. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after, test } from 'node:test'
+import { parse } from 'yaml'
+import { root } from '../../scripts/paths.ts'
+import { findPrograms } from '../install/programs.ts'
+import { FIXED, POLICY } from './workspace.ts'
+
+const temporary = mkdtempSync(join(tmpdir(), 'whichrule-installed-'))
+after(() => rmSync(temporary, { recursive: true }))
+const packed: string = (await import(`${root}/scripts/package.mjs`)).packageLibrary(temporary)
+const read = (path: string): string => readFileSync(`${root}/${path}`, 'utf8')
+
+/** npm puts the command of this clone on PATH. */
+const PATH = process.env.PATH?.split(':')
+  .filter(path => !path.includes('node_modules'))
+  .join(':')
+
+function openProject() {
+  const cwd = mkdtempSync(join(temporary, 'project-'))
+  writeFileSync(join(cwd, 'policy.yaml'), POLICY)
+  const run = (script: string, env = {}) =>
+    spawnSync('bash', ['-eo', 'pipefail', '-c', script], {
+      cwd,
+      env: { ...process.env, PATH, ...env },
+      encoding: 'utf8',
+    })
+  return { cwd, run }
+}
+
+test('All places name the same version', () => {
+  const { version } = JSON.parse(read('package.json'))
+  for (const path of ['server/package.json', 'client/package.json'])
+    assert.equal(JSON.parse(read(path)).version, version)
+  for (const path of ['action.yml', '.pre-commit-hooks.yaml']) assert(read(path).includes(`whichrule@${version}`), path)
+  assert(read('CHANGELOG.md').includes(`\n## ${version}`))
+})
+
+test('npx runs the command', () => {
+  const { status, stdout, stderr } = openProject().run(`npx --yes --package ${packed} whichrule check .`)
+  assert.match(stdout, /^policy.yaml:5:12: error/, stderr)
+  assert.equal(status, 1)
+})
+
+test('The example of the library prints what its page says', () => {
+  const { cwd, run } = openProject()
+  const [, code = '', printed] = /```js\n([^`]*)```\n[^`]*```\n([^`]*)```/.exec(read('docs/library.md')) ?? []
+  cpSync(`${root}/examples`, join(cwd, 'examples'), { recursive: true })
+  writeFileSync(join(cwd, 'example.mjs'), code)
+  const { stdout, stderr } = run(`npm install --silent --prefix . ${packed} && node example.mjs`)
+  assert.equal(stdout, printed, stderr)
+})
+
+test('The steps of the action write annotations and SARIF, and fail only for errors', () => {
+  const { cwd, run } = openProject()
+  const steps: { run: string; env: Record<string, string> }[] = parse(read('action.yml')).runs.steps
+  const inputs: Record<string, string> = { args: '--kubernetes-version 1.35\n.', sarif: 'found.sarif', package: packed }
+  const runSteps = () =>
+    steps.map(step => {
+      const env = Object.entries(step.env).map(([name, value]) => [
+        name,
+        inputs[/inputs\.(\w+)/.exec(value)?.[1] ?? ''],
+      ])
+      return run(step.run, { ...Object.fromEntries(env), RUNNER_TEMP: temporary })
+    })
+  const failed = runSteps()
+  assert.deepEqual(
+    failed.map(({ status }) => status),
+    [0, 1],
+  )
+  assert.match(failed[1]?.stdout ?? '', /^::error .*file=policy.yaml/)
+  assert.equal(JSON.parse(readFileSync(join(cwd, 'found.sarif'), 'utf8')).runs[0].results.length, 1)
+  writeFileSync(join(cwd, 'policy.yaml'), FIXED)
+  assert.deepEqual(
+    runSteps().map(({ status }) => status),
+    [0, 0],
+  )
+})
+
+test('pre-commit runs the hook', async () => {
+  await findPrograms(['pre-commit'])
+  const [hooks, { cwd, run }] = [openProject(), openProject()]
+  hooks.run(
+    `cp "${root}/.pre-commit-hooks.yaml" . && git init && git add . && git -c user.name=a -c user.email=a@example.com commit -m hooks`,
+  )
+  // With the package in the project, npx does not download it.
+  run(`git init && git add . && npm install --prefix . ${packed}`)
+  const tryHook = () =>
+    run(`pre-commit try-repo ${hooks.cwd} --all-files`, {
+      npm_config_offline: 'true',
+      PRE_COMMIT_HOME: join(temporary, 'pre-commit'),
+    }).stdout
+  assert.match(tryHook(), /Failed[\s\S]*policy.yaml:5:12: error/)
+  writeFileSync(join(cwd, 'policy.yaml'), FIXED)
+  assert.match(tryHook(), /Passed/)
+})

@@ -1,0 +1,30 @@
+/** Runs the commands of the documentation that are about examples/. UPDATE_SCENARIOS=1 writes their output into the pages. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { root } from '../../scripts/paths.ts'
+import { CLI } from './run-scenario.ts'
+
+const SHOWN = /^\$ (whichrule .*examples\/.*)\n[\s\S]*?(?=^\$ |^```$)/gm
+
+const outputOf = (command: string): string =>
+  spawnSync('bash', ['-c', `whichrule() { "$NODE" "$CLI" "$@" 2>&1; }\n${command}`], {
+    cwd: root,
+    env: { PATH: process.env.PATH, NODE: process.execPath, CLI },
+    encoding: 'utf8',
+  }).stdout
+
+const pages = ['README.md', ...readdirSync(`${root}/docs`).map(name => `docs/${name}`)].filter(name =>
+  name.endsWith('.md'),
+)
+
+for (const page of pages) {
+  const text = readFileSync(`${root}/${page}`, 'utf8')
+  if (!text.match(SHOWN)) continue
+  test(`${page} shows what its commands print`, () => {
+    const current = text.replace(SHOWN, (_, command) => `$ ${command}\n${outputOf(command)}`)
+    if (process.env.UPDATE_SCENARIOS === '1') writeFileSync(`${root}/${page}`, current)
+    else assert.equal(text, current)
+  })
+}

@@ -1,0 +1,79 @@
+/** The built site in a browser that can only reach this machine, below a path as on GitHub Pages. */
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { after, test } from 'node:test'
+import type { BrowserContextOptions } from 'playwright-core'
+import { command } from '../../scripts/install/command.ts'
+import { root } from '../../scripts/paths.ts'
+import { launchBrowser } from '../editor/vscode/browser.ts'
+import { findPrograms } from '../install/programs.ts'
+
+const SITE = 'http://localhost/whichrule/'
+
+await command(process.execPath, ['--import', 'tsx', 'scripts/site.ts', '--base', '/whichrule/'], { cwd: root })
+const browser = await launchBrowser(await findPrograms(['chromium']))
+after(() => browser.close())
+
+async function open(address: string, options: BrowserContextOptions = {}) {
+  const page = await browser.newPage(options)
+  page.setDefaultTimeout(90_000)
+  const [requests, failures]: [string[], string[]] = [[], []]
+  page.on('pageerror', error => failures.push(error.message))
+  await page.route('**', route => {
+    const url = route.request().url()
+    const path = url.replace(SITE, `${root}/site/dist/`).replace(/\/$/, '/index.html')
+    requests.push(url)
+    if (existsSync(path)) return route.fulfill({ path })
+    failures.push(url)
+    return route.abort()
+  })
+  await page.goto(new URL(address, SITE).href, { waitUntil: 'networkidle' })
+  const verdict = (hasText: string) => page.locator('#verdict', { hasText }).waitFor()
+  return { page, requests, failures, verdict }
+}
+
+test('The search finds a rule without another server, and the pages lead to the playground', async () => {
+  const { page, failures, verdict } = await open('')
+  await page.getByRole('button', { name: 'Search' }).click()
+  await page.locator('#localsearch-input').fill('dns-udp-only')
+  await page.locator('a.result[href*="netpol/dns-udp-only"]').first().click()
+  await page.getByRole('heading', { level: 1, name: 'netpol/dns-udp-only' }).waitFor()
+  await page.getByRole('link', { name: 'Playground' }).click()
+  await verdict('Metadata by rule 2')
+  assert.deepEqual(failures, [])
+})
+
+test('The playground answers about pasted text, and shares it by a link without sending it', async () => {
+  const { page, requests, failures, verdict } = await open('playground/')
+  const loaded = requests.length
+  await page.getByRole('textbox', { name: 'Manifests' }).press('Control+a')
+  await page.keyboard.insertText(
+    '# <b> & ü+%\napiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: Request, verb: [get] }]',
+  )
+  await page.getByLabel('Request', { exact: true }).fill('delete pods a -n shop')
+  await verdict('Request by rule 1 of 1')
+  assert.match((await page.locator('#problems').textContent()) ?? '', /Line 4, error: .*Did you mean "verbs"/)
+  assert.match((await page.locator('.deciding').allInnerTexts()).join(''), /level: Request/)
+  await page.getByRole('button', { name: 'Copy link' }).click()
+  await page.waitForURL(/#request=/)
+  assert.deepEqual([requests.length, failures], [loaded, []])
+  const other = await open(page.url())
+  await other.verdict('Request by rule 1 of 1')
+  assert.match((await other.page.locator('.cm-content').textContent()) ?? '', /# <b> & ü\+%/)
+  assert.deepEqual(other.requests, requests)
+})
+
+test('The playground works with the keyboard alone, in high contrast and in a narrow window', async () => {
+  const { page, verdict } = await open('playground/', { forcedColors: 'active', viewport: { width: 360, height: 700 } })
+  const press = async (keys: string) => {
+    for (const key of keys.split(' ')) await page.keyboard.press(key)
+  }
+  await press('Tab Tab Tab Enter')
+  await verdict('Denied at ingress')
+  await press('Tab Tab Tab Tab Tab')
+  await page.keyboard.insertText('bookstore/web -> bookstore/db 5432')
+  await verdict('Allowed')
+  await press('Tab Enter')
+  await page.locator('.cm-focused').waitFor()
+  assert.equal(await page.evaluate('document.documentElement.scrollWidth'), 360)
+})
