@@ -63,7 +63,7 @@ function unknownRule(entry: SuppressionEntry, ruleIds: ReadonlySet<string>): Sup
     severity: 'warning',
     message: `This comment has no effect: there is no rule "${entry.id}".${hint}`,
     span: entry.span,
-    ...(guess !== undefined && { fix: { title: `Rename to "${guess}"`, span: entry.span, newText: guess } }),
+    ...(guess !== undefined && { fix: { title: `Change to "${guess}"`, span: entry.span, newText: guess } }),
   }
 }
 

@@ -35,7 +35,7 @@ export type Change =
   | { op: 'split'; path: Path }
 
 export interface FixPlan {
-  /** Describes the result: 'Rename to "verbs"'. */
+  /** Describes the result: 'Rename to "verbs"' for a key, 'Change to "pods"' for a value. */
   title: string
   preferred?: boolean
   changes: readonly Change[]

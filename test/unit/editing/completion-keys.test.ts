@@ -1,4 +1,6 @@
-import { type Choice, rule, testChoices } from './completing.ts'
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { type Choice, completions, rule, testChoices } from './completing.ts'
 import { policy } from './cursor.ts'
 
 const keys: Choice[] = [
@@ -147,3 +149,11 @@ const comments: Choice[] = [
 
 testChoices('keys', keys)
 testChoices('comments', comments)
+
+test('metadata begins with the usual fields, and has none that the server writes', () => {
+  const { found } = completions('apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata:\n  |')
+  assert.equal(
+    found.map(({ label }) => label).join(' '),
+    'name namespace labels annotations finalizers ownerReferences generateName',
+  )
+})

@@ -50,7 +50,7 @@ export default defineRule<DriverReviewContext>()({
     const other = use ?? (plugin && { object: plugin.workload.object, at: atValue(plugin.path) })
     const at = atValue([...path, 'name'])
     const fix = {
-      title: `Rename to ${quoteIfNeeded(meant)}`,
+      title: `Change to ${quoteIfNeeded(meant)}`,
       changes: [{ op: 'set', path: at.path, value: meant } as const],
     }
     const related = other ? [{ at: other.at, object: other.object, message: 'The name in use.' }] : []
