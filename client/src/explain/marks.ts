@@ -107,8 +107,8 @@ const noteOf = (line: number, steps: readonly TraceStep[]): Note => ({
   tone: steps.map(toneOf).toSorted((one, other) => TONES.indexOf(one) - TONES.indexOf(other))[0] ?? 'other',
 })
 
-function markText({ result, label, reason, subject }: TraceStep): string {
-  const text = result === 'not-reached' ? `${label} ${reason}` : reason
+function markText({ result, label, reason, subject, brief }: TraceStep): string {
+  const text = result === 'not-reached' ? `${label} ${reason}` : (brief ?? reason)
   return `${SIGNS[result]} ${subject === undefined ? '' : `${subject}: `}${text}`
 }
 

@@ -42,6 +42,8 @@ export interface TraceStep {
   reason: string
   /** What the reason is about, if the line does not show it: 'egress of shop/web'. */
   subject?: string
+  /** A few words to show at the end of the step's line, if the reason is too long for that. */
+  brief?: string
   uri: string
   range: Range
   path: string

@@ -17,6 +17,8 @@ export interface PlacedStep {
   reason: string
   /** What the reason is about, if its line does not show it. */
   subject?: string
+  /** A few words to show at the end of the step's line, if the reason is too long for that. */
+  brief?: string
   at: Place
   /** Only one condition is not met. */
   near?: true

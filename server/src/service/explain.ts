@@ -140,7 +140,7 @@ interface Finders {
 }
 
 function toStep(around: KubernetesObject, step: PlacedStep, finders: Finders): TraceStep {
-  const { role = 'condition', label, result, reason, subject, at, near, fix, steps, object = around } = step
+  const { role = 'condition', label, result, reason, subject, brief, at, near, fix, steps, object = around } = step
   const written = writtenAt(object, at)
   // The paths of a patched object are not those of its file.
   const proposed = fix && !object.patches && finders.fixOf(object, fix)
@@ -150,6 +150,7 @@ function toStep(around: KubernetesObject, step: PlacedStep, finders: Finders): T
     result,
     reason,
     ...(subject !== undefined && { subject }),
+    ...(brief !== undefined && { brief }),
     uri: written.object.uri,
     range: finders.standingOf(written.object).rangeOf(written.at),
     path: formatPlace(object.outerPath, at),

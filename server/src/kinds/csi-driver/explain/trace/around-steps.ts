@@ -1,7 +1,7 @@
 import type { PlacedStep } from '../../../explanation.ts'
 import type { Attachment, KnownBoolean } from '../lifecycle.ts'
 import type { Preview } from '../preview.ts'
-import { byDefault, elsewhere, fieldPlace, type ShownMount, type ShownMounted } from './shown-mount.ts'
+import { byDefault, deciding, elsewhere, fieldPlace, type ShownMount, type ShownMounted } from './shown-mount.ts'
 
 const FIELD = 'volumeLifecycleModes'
 
@@ -11,14 +11,17 @@ export function lifecycleStep(shown: ShownMount, { lifecycle }: Preview): Placed
   const what = volume.inline ? 'inline volume' : 'PVC-backed volume'
   const place = shown.object ? fieldPlace(shown, FIELD) : elsewhere(shown, volume.at)
   if (error !== undefined) {
-    return { label: mode, result: 'no-match', reason: `${what}, not mounted by the kubelet: ${error}`, ...place }
+    const reason = `${what}, not mounted by the kubelet: ${error}`
+    const brief = shown.object ? `does not allow ${what}s` : 'needs a CSIDriver'
+    return { label: mode, result: 'no-match', reason, ...place, ...deciding(brief) }
   }
   const why = volume.isBlock
     ? 'the modes do not matter for raw block volumes'
     : shown.object
       ? `supported by the driver${byDefault(shown, FIELD)}`
       : 'supported without a CSIDriver'
-  return { label: mode, result: 'match', reason: `${what}; ${why}`, ...place }
+  const mark = shown.object && !volume.isBlock && deciding(`allows ${what}s`)
+  return { label: mode, result: 'match', reason: `${what}; ${why}`, ...place, ...mark }
 }
 
 /** What happens before the volume is mounted for the pod: attaching and staging. */
@@ -27,7 +30,7 @@ export function aroundSteps(shown: ShownMounted): PlacedStep[] {
   return [
     {
       label: 'attach',
-      result: attachment.volumeAttachment ? 'match' : 'no-match',
+      result: attachment.volumeAttachment ? 'match' : 'not-reached',
       reason: attachInWords(attachment, shown),
       ...fieldPlace(shown, 'attachRequired'),
       ...(attachment.volumeAttachment && { steps: [controllerStep(attachment.controllerPublish, shown)] }),
@@ -77,4 +80,4 @@ function stageInWords(stage: KnownBoolean): string {
 }
 
 const knownResult = (known: KnownBoolean): PlacedStep['result'] =>
-  known === undefined ? 'depends' : known ? 'match' : 'no-match'
+  known === undefined ? 'depends' : known ? 'match' : 'not-reached'

@@ -3,14 +3,14 @@ import type { PlacedStep } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { PublishParameters, TokenTransport } from '../publish-parameters.ts'
 import { fsGroupReason, seLinuxReason } from '../reasons.ts'
-import { byDefault, fieldPlace, type ShownMounted } from './shown-mount.ts'
+import { byDefault, deciding, fieldPlace, type ShownMounted } from './shown-mount.ts'
 
 export function fsGroupStep(shown: ShownMounted): PlacedStep {
   const { fsGroup } = shown.mounted
   const group = shown.facts.pod.fsGroup
   return {
     label: group === undefined ? 'fsGroup' : `fsGroup ${group}`,
-    result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : fsGroup.by === 'none' ? 'no-match' : 'match',
+    result: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : fsGroup.by === 'none' ? 'not-reached' : 'match',
     reason: `${BY[fsGroup.by]}: ${fsGroupReason(fsGroup)}`,
     ...fieldPlace(shown, 'fsGroupPolicy'),
   }
@@ -22,7 +22,7 @@ export function seLinuxStep(shown: ShownMounted): PlacedStep {
   const { option, why } = shown.mounted.selinux
   return {
     label: 'SELinux',
-    result: why === 'node-unknown' ? 'depends' : option === undefined ? 'no-match' : 'match',
+    result: why === 'node-unknown' ? 'depends' : option === undefined ? 'not-reached' : 'match',
     reason: option === undefined ? seLinuxReason(why) : `${seLinuxReason(why)}: ${option}`,
     ...fieldPlace(shown, 'seLinuxMount'),
   }
@@ -32,12 +32,12 @@ export function republishStep(shown: ShownMounted): PlacedStep {
   const { republish } = shown.mounted
   const place = fieldPlace(shown, 'requiresRepublish')
   const label = 'republish'
-  if (republish === undefined) return { label, result: 'no-match', reason: 'not for raw block volumes', ...place }
+  if (republish === undefined) return { label, result: 'not-reached', reason: 'not for raw block volumes', ...place }
   const lifetimes = [...(shown.mounted.handover.tokens?.tokens.values() ?? [])]
   const rest = lifetimes.length > 0 ? `, so the driver gets no new tokens after ${Math.min(...lifetimes)} seconds` : ''
   return {
     label,
-    result: republish ? 'match' : 'no-match',
+    result: republish ? 'match' : 'not-reached',
     reason: republish
       ? repeatedInWords(shown)
       : `NodePublishVolume is called once${byDefault(shown, 'requiresRepublish')}${rest}`,
@@ -59,13 +59,21 @@ export function tokenStep(shown: ShownMounted): PlacedStep {
   const { tokens, noTokens } = shown.mounted.handover
   const label = 'tokens'
   if (!tokens)
-    return { label, result: 'no-match', reason: NONE[noTokens ?? 'none-asked'], ...fieldPlace(shown, 'tokenRequests') }
+    return {
+      label,
+      result: 'not-reached',
+      reason: NONE[noTokens ?? 'none-asked'],
+      ...fieldPlace(shown, 'tokenRequests'),
+    }
   const { kubelet } = shown.facts.versions
   return {
     label,
-    result: 'match',
+    result: tokens.why === 'old-kubelet' ? 'no-match' : 'match',
     reason: wayInWords(tokens.why, formatMinor(kubelet)),
-    ...fieldPlace(shown, 'serviceAccountTokenInSecrets'),
+    ...fieldPlace(shown, tokens.why === 'unset' ? 'tokenRequests' : 'serviceAccountTokenInSecrets'),
+    ...deciding(
+      tokens.why === 'old-kubelet' ? `ignored by kubelet ${formatMinor(kubelet)}` : `tokens in ${tokens.way}`,
+    ),
     steps: [...tokens.tokens].map(([audience, seconds]) => ({
       label: audience === '' ? '"" (the API server)' : inWords(audience),
       result: 'match',

@@ -3,7 +3,7 @@ import { atKey, type Place } from '../../../../yaml/path.ts'
 import type { PlacedStep } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { PublishKey, Tokens } from '../publish-parameters.ts'
-import { elsewhere, fieldPlace, type ShownMounted } from './shown-mount.ts'
+import { deciding, elsewhere, fieldPlace, type ShownMounted } from './shown-mount.ts'
 
 /** The call that mounts the volume, with its parameters. */
 export function publishStep(shown: ShownMounted): PlacedStep {
@@ -15,6 +15,7 @@ export function publishStep(shown: ShownMounted): PlacedStep {
     result: 'match',
     reason: `the kubelet calls ${inWords(facts.volume.driver)} on the pod's node`,
     ...place,
+    ...(facts.volume.at && deciding('mounted')),
     steps: [
       plain('volume_id', mounted.volumeId),
       plain('target_path', mounted.targetPath),
@@ -31,7 +32,7 @@ function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[
   const steps = [...keys.map(handed => keyStep(handed, shown)), ...unread]
   return {
     label,
-    result: keys.length > 0 ? 'match' : unread.length > 0 ? 'depends' : 'no-match',
+    result: keys.length > 0 ? 'match' : unread.length > 0 ? 'depends' : 'not-reached',
     reason: countInWords(keys.length, unread.length > 0),
     ...elsewhere(shown, shown.facts.volume.at),
     ...(steps.length > 0 && { steps }),

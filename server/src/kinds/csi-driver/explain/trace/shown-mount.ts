@@ -37,3 +37,6 @@ export const elsewhere = (shown: ShownMount, place: PlacedAt | undefined): { at:
 /** " (default)" if the field is unset. */
 export const byDefault = (shown: ShownMount, field: string): string =>
   shown.object && readerOf(shown.object.root, shown.object.path).struct('spec')?.given(field) ? '' : ' (default)'
+
+/** Editors mark only the steps that decide whether the volume is mounted, and where the tokens are. */
+export const deciding = (brief: string) => ({ role: 'rule', brief }) as const

@@ -5,13 +5,13 @@ import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import { aroundSteps, lifecycleStep } from './around-steps.ts'
 import { fsGroupStep, republishStep, seLinuxStep, tokenStep } from './file-steps.ts'
 import { publishStep } from './publish-step.ts'
-import { fieldPlace, type ShownMount } from './shown-mount.ts'
+import { deciding, fieldPlace, type ShownMount } from './shown-mount.ts'
 
-/** The steps from the CSIDriver to the mounted volume, in their order. Each is about another subject. */
-export const traceOf = (shown: ShownMount): PlacedStep[] =>
-  stepsOf(shown).map(step => ({ ...step, role: 'rule', subject: step.label }))
-
-function stepsOf(shown: ShownMount): PlacedStep[] {
+/**
+ * The steps from the CSIDriver to the mounted volume, in their order. A step that does not take place is not reached,
+ * because "no match" would make a correct setting look like a mistake.
+ */
+export function traceOf(shown: ShownMount): PlacedStep[] {
   const { preview } = shown
   const head = apiServerStep(shown)
   if (!preview) return [head, ...versionStep(shown)]
@@ -75,9 +75,17 @@ function apiServerStep(shown: ShownMount): PlacedStep {
   const parts = [
     ...taken.dropped.map((path): PlacedStep => {
       const field = path.slice(path.indexOf('.') + 1)
-      return { label: path, result: 'no-match', reason: 'dropped', ...fieldPlace(shown, field) }
+      return {
+        label: path,
+        result: 'no-match',
+        reason: 'dropped',
+        ...fieldPlace(shown, field),
+        ...deciding(`dropped by ${label}`),
+      }
     }),
-    ...taken.warnings.map((warning): PlacedStep => ({ label: 'warning', result: 'match', reason: warning, ...place })),
+    ...taken.warnings.map(
+      (warning): PlacedStep => ({ label: 'warning', result: 'no-match', reason: warning, ...place }),
+    ),
   ]
   const reason = taken.dropped.length > 0 ? 'accepts the CSIDriver without some fields' : 'accepts the CSIDriver'
   return { label, result: 'match', reason, ...place, ...(parts.length > 0 && { steps: parts }) }

@@ -1,0 +1,40 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { marksOf } from '../../../client/src/explain/marks.ts'
+import type { TraceStep } from '../../../server/src/api/explanation.ts'
+import { explain } from '../../../server/src/index.ts'
+import { editorFiles } from './editor-files.ts'
+
+const MODE = 'volumeLifecycleModes ✓ allows inline volumes'
+const VOLUME = 'name ✓ mounted'
+const SWITCH = 'serviceAccountTokenInSecrets'
+
+/** `without` is a key that the CSIDriver does not have. `crossed` has the labels of the steps that do not match. */
+const CASES = [
+  { notes: [MODE, `${SWITCH} ✓ tokens in secrets`, VOLUME], crossed: [] },
+  { without: SWITCH, notes: [MODE, 'tokenRequests ✓ tokens in volume_context', VOLUME], crossed: ['warning'] },
+  { without: 'volumeLifecycleModes', notes: ['spec ✗ does not allow inline volumes'], crossed: ['Ephemeral'] },
+  { asked: 'kubelet 1.34', notes: [MODE, `${SWITCH} ✗ ignored by kubelet 1.34`, VOLUME], crossed: ['tokens'] },
+]
+
+const flatten = (steps: readonly TraceStep[] = []): TraceStep[] => steps.flatMap(one => [one, ...flatten(one.steps)])
+
+for (const { without, asked = '', notes, crossed } of CASES) {
+  test(`a mount marks only what decides: ${notes.join(', ')}`, () => {
+    const files = editorFiles('mounts').map(({ uri, text }) => ({
+      uri,
+      text: text.replace('OnMont', 'OnMount').replace(`${without}:`, '#'),
+    }))
+    const answers = explain(files, `mount shop/web volume creds ${asked}`)
+    const shown = files.flatMap(({ uri, text }) => {
+      const keys = text.split('\n').map(line => /\w+/.exec(line)?.[0])
+      return (marksOf(answers).get(uri)?.notes ?? []).map(note => `${keys[note.line]} ${note.text}`)
+    })
+    assert.deepEqual(shown, notes)
+    const failed = flatten(answers[0]?.trace).filter(({ result }) => result === 'no-match')
+    assert.deepEqual(
+      failed.map(({ label }) => label),
+      crossed,
+    )
+  })
+}
