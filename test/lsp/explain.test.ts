@@ -175,3 +175,21 @@ test('A custom resource has the API group that a file defines', async () => {
   const result = await ask(client, { request: 'kubectl get wd -n shop --user alice' })
   assert.ok(result && 'problem' in result)
 })
+
+test('Examples for an audit policy use the users and namespaces of other files, unless a rule names its own', async () => {
+  const client = await startClient()
+  client.open(
+    'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- {level: None, namespaces: [ci]}\n- level: Metadata\n',
+  )
+  const binding = `apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: view, namespace: web-store}
+roleRef: {kind: ClusterRole, name: view}
+subjects: [{kind: Group, name: dev}, {kind: User, name: "system:kube-proxy"}, {kind: User, name: jun}]
+`
+  client.open(binding, 'file:///work/binding.yaml')
+  const examples = await client.connection.sendRequest<string[]>('whichrule/requestExamples', {
+    textDocument: { uri: URI },
+  })
+  assert.deepEqual(examples.slice(0, 2), ['get pods web-0 -n ci --as jun', 'get pods web-0 -n web-store --as jun'])
+})

@@ -12,7 +12,7 @@ export interface FeatureOptions
   around?: FindAround | undefined
 }
 
-/** The context that a kind gets. Some kinds need no other objects. */
+/** The context that a kind gets. Other objects are read when it asks for them. */
 export const contextOf = (
   { kubernetesVersion, featureGates, bucketPermission, around }: FeatureOptions,
   kind?: Kind,
@@ -21,5 +21,5 @@ export const contextOf = (
   version: versionsOf(kubernetesVersion, object).to,
   gates: featureGates ?? {},
   bucketPermission,
-  ...(around && kind?.neighbours && { around: () => around(kind) }),
+  ...(around && kind && { around: () => around(kind) }),
 })

@@ -29,6 +29,7 @@ export interface AccessBinding {
   role: { kind: string; name: string }
   /** "shop/web" */
   serviceAccounts: string[]
+  users: string[]
 }
 
 /** The roles that a service account ("shop/web") is bound to. */

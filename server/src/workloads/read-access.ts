@@ -28,8 +28,8 @@ function readRole(object: KubernetesObject, kind: AccessRole['kind'], own: Struc
 function readBinding(object: KubernetesObject, kind: AccessBinding['kind'], own: StructReader): AccessBinding {
   const named = nameIn(own, kind === 'RoleBinding')
   const role = own.struct('roleRef')
-  const accounts = own.items('subjects').flatMap(({ node, path }) => {
-    const subject = readerOf(node, path)
+  const subjects = own.items('subjects').map(({ node, path }) => readerOf(node, path))
+  const accounts = subjects.flatMap(subject => {
     const isAccount = subject.text('kind') === 'ServiceAccount'
     return isAccount ? [`${subject.text('namespace') || named.namespace}/${subject.text('name')}`] : []
   })
@@ -39,5 +39,6 @@ function readBinding(object: KubernetesObject, kind: AccessBinding['kind'], own:
     ...named,
     role: { kind: role?.text('kind') ?? '', name: role?.text('name') ?? '' },
     serviceAccounts: accounts,
+    users: subjects.filter(subject => subject.text('kind') === 'User').map(subject => subject.text('name')),
   }
 }

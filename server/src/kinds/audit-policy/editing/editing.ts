@@ -7,6 +7,7 @@ import type { PlacedExplanation } from '../../explanation.ts'
 import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
 import type { AuditRule } from '../model.ts'
 import { exampleFor } from '../sample/example-request.ts'
+import { ownNamesIn } from '../sample/own-names.ts'
 import { hover } from './hover.ts'
 import { isLikely } from './likely.ts'
 import { policyOf } from './policy-of.ts'
@@ -32,9 +33,10 @@ const levelInWords = (written: string, level: string): string => (written === le
 const MOST = 8
 
 /** An example request for each of the first rules that a request can reach. */
-function examples(object: KubernetesObject, { version }: CheckContext): ApiRequest[] {
+function examples(object: KubernetesObject, { version, around }: CheckContext): ApiRequest[] {
   const policy = policyOf(object, MOST)
-  return policy.rules.flatMap(({ index }) => exampleFor(policy, index, version, isLikely) ?? [])
+  const own = around?.().cluster.shared(ownNamesIn)
+  return policy.rules.flatMap(({ index }) => exampleFor(policy, index, version, isLikely, own) ?? [])
 }
 
 /**

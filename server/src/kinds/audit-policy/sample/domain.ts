@@ -4,6 +4,7 @@ import { urlPrefix } from '../../access-lists/url-patterns.ts'
 import { isResourceRule, isUrlRule } from '../match/conditions.ts'
 import type { AuditRule } from '../model.ts'
 import { targetsOf } from './entry-targets.ts'
+import { NO_NAMES } from './own-names.ts'
 import { type Principal, principalsFor } from './principals.ts'
 import { type RequestTarget, resourceTarget, urlTarget } from './targets.ts'
 
@@ -19,12 +20,13 @@ export interface Domain {
 /** The number of values to try for each part, because a rule may list thousands. */
 const MOST = 60
 
-export function domainOf(rule: AuditRule, targets: readonly RequestTarget[]): Domain {
+export function domainOf(rule: AuditRule, targets: readonly RequestTarget[], own = NO_NAMES): Domain {
+  const namespaces = rule.namespaces.length === 0 ? [...own.namespaces, ...ORDINARY_NAMESPACES] : rule.namespaces
   return {
-    principals: principalsFor(rule).slice(0, MOST),
+    principals: principalsFor(rule, own.users).slice(0, MOST),
     targets: targets.slice(0, MOST),
     verbs: rule.verbs.length === 0 ? undefined : rule.verbs.filter(isPlain),
-    namespaces: (rule.namespaces.length === 0 ? ORDINARY_NAMESPACES : rule.namespaces.filter(isPlain)).slice(0, MOST),
+    namespaces: namespaces.filter(isPlain).slice(0, MOST),
   }
 }
 

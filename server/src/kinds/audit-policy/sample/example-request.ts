@@ -7,6 +7,7 @@ import { outcomeFor, ruleOutcome } from '../match/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 import { type Domain, domainOf, targetsFor } from './domain.ts'
 import { resourceNamesOf } from './entry-targets.ts'
+import type { OwnNames } from './own-names.ts'
 import { isAnonymous } from './principals.ts'
 import { MOST_TRIES, type SearchSpace, search } from './search.ts'
 import { type ResourceTarget, resourceTarget } from './targets.ts'
@@ -35,11 +36,12 @@ export function exampleFor(
   ruleIndex: number,
   version: Minor,
   isWanted: (request: ApiRequest) => boolean = () => true,
+  own?: OwnNames,
 ): ApiRequest | undefined {
   const rule = policy.rules[ruleIndex]
   if (rule === undefined || policy.partial) return undefined
   const ground = { rules: policy.rules, version }
-  return search(rule, domainOf(rule, targetsFor(rule, version)), ground, MOST_TRIES, isWanted).request
+  return search(rule, domainOf(rule, targetsFor(rule, version), own), ground, MOST_TRIES, isWanted).request
 }
 
 /**

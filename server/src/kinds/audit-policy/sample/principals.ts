@@ -32,10 +32,11 @@ const ACCOUNTS_OF = 'system:serviceaccounts:'
  * The users that match users and userGroups of a rule, those that it names first; [] if a template fills in all of
  * them.
  */
-export function principalsFor({ users, userGroups }: AuditRule): Principal[] {
+export function principalsFor({ users, userGroups }: AuditRule, preferred: readonly string[] = []): Principal[] {
   const groups = userGroups.filter(group => !hasHole(group)).slice(0, MOST)
   const names = users.filter(user => !hasHole(user)).slice(0, MOST)
-  if (users.length === 0 && userGroups.length === 0) return ORDINARY.map(user => memberOf(user, undefined))
+  if (users.length === 0 && userGroups.length === 0)
+    return [...preferred, ...ORDINARY].map(user => memberOf(user, undefined))
   if (users.length === 0) return groups.map(group => memberOf(userIn(group), group))
   if (userGroups.length === 0) return names.map(user => memberOf(user, undefined))
   return names.flatMap(user => groups.slice(0, MOST_GROUPS).map(group => memberOf(user, group)))
