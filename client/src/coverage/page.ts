@@ -13,7 +13,7 @@ export function auditLogPage(title: string, log: LogResult, nonce: string): stri
   const body = [
     `<h1>${escapeHtml(log.title)}</h1>`,
     notesHtml([...log.problems, ...log.notes].map(escapeHtml)),
-    tableHtml(['Rule', 'Level', 'Share', 'Size', 'Events'], rows),
+    tableHtml(['Rule', 'Level', 'Share', 'Size', 'Events'], rows, 'log'),
     ...(log.suggestions
       ? [`<p>${escapeHtml(log.suggestions.title)}</p>`, `<pre>${escapeHtml(log.suggestions.yaml)}</pre>`]
       : []),

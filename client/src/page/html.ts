@@ -31,17 +31,17 @@ ${body}
 </html>`
 }
 
-/** A table whose cells already contain HTML. */
+/** A table whose cells already contain HTML. In a narrow editor, cells with long names go below each other. */
 export function tableHtml(
   heads: readonly string[],
   rows: readonly { cells: readonly string[]; look?: string }[],
+  layout: 'words' | 'names' | 'log' = 'words',
 ): string {
   const head = heads.map(text => `<th scope="col">${escapeHtml(text)}</th>`).join('')
+  const cellHtml = (html: string, column: number) => `<td data-head="${escapeHtml(heads[column] ?? '')}">${html}</td>`
   const body = rows.map(({ cells, look = '' }) => `<tr class="${look}">${cells.map(cellHtml).join('')}</tr>`).join('\n')
-  return `<table><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`
+  return `<table class="${layout}"><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`
 }
-
-const cellHtml = (html: string): string => `<td>${html}</td>`
 
 /** A list of notes, or nothing if there are none. */
 export const notesHtml = (notes: readonly string[]): string =>
@@ -64,15 +64,27 @@ const ENTITIES: Readonly<Record<string, string>> = {
 export const escapeHtml = (text: string): string => text.replaceAll(/[&<>"']/g, char => ENTITIES[char] ?? char)
 
 const STYLE = `
-body { color: var(--vscode-foreground); font-family: var(--vscode-font-family); font-size: var(--vscode-font-size); }
+body { color: var(--vscode-foreground); font-family: var(--vscode-font-family); font-size: var(--vscode-font-size); overflow-wrap: anywhere; }
 body .whichrule-reach { --wr-back: var(--vscode-editor-background); --wr-text: var(--vscode-editor-foreground); --wr-dim: var(--vscode-descriptionForeground); --wr-line: var(--vscode-descriptionForeground); --wr-node: var(--vscode-editorWidget-background); --wr-edge: var(--vscode-editorWidget-border, var(--vscode-descriptionForeground)); --wr-mark: var(--vscode-textLink-activeForeground); }
-.picture { overflow-x: auto; }
+.picture, pre { overflow-x: auto; }
+#actual-size { margin: 1em 0.4em 0.5em 0; }
+#actual-size:not(:checked) ~ .picture svg { max-width: 100%; height: auto; }
 h1 { font-size: 1.3em; margin: 1em 0 0.5em; }
 h2 { font-size: 1.1em; margin: 1.5em 0 0.3em; }
 table { border-collapse: collapse; margin: 0 0 0.8em; width: 100%; }
 th, td { border-bottom: 1px solid var(--vscode-editorWidget-border, transparent); padding: 0.2em 0.8em 0.2em 0; text-align: left; vertical-align: top; }
 th { color: var(--vscode-descriptionForeground); font-weight: normal; }
-.reach td:first-child { white-space: nowrap; }
+td { overflow-wrap: normal; }
+.reach td, .names td, .log td:first-child, details { overflow-wrap: anywhere; }
+details, .names td { min-width: 6.5em; }
+.reach table { table-layout: fixed; }
+.reach th:first-child { width: 7em; }
+@media (max-width: 900px) {
+  .names thead { display: none; }
+  .names tr { display: block; border-bottom: 1px solid var(--vscode-editorWidget-border, transparent); padding: 0.4em 0; }
+  .names td { display: block; border: 0; padding: 0 0 0 5em; }
+  .names td::before { content: attr(data-head); float: left; margin-left: -5em; color: var(--vscode-descriptionForeground); }
+}
 .none { color: var(--vscode-descriptionForeground); }
 .notes { color: var(--vscode-descriptionForeground); }
 ul.notes { padding-left: 1.2em; }

@@ -18,7 +18,7 @@ export function permissionsPage(
       escapeHtml(one.subject),
     ],
   }))
-  const table = tableHtml(['Can', 'Where', 'Rule', 'Binding', 'Subject'], rows)
+  const table = tableHtml(['Can', 'Where', 'Rule', 'Binding', 'Subject'], rows, 'names')
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     groups.length > 0 ? `<p class="notes">In the groups ${escapeHtml(groups.join(', '))}.</p>` : '',
@@ -38,7 +38,7 @@ export function holdersPage(
   const rows = holders.map(one => ({
     cells: [partHtml(placed(holderName(one), one)), escapeHtml(countRuleFromOne(one.by)), escapeHtml(one.via)],
   }))
-  const table = tableHtml(['Who', 'Rule', 'Binding'], rows)
+  const table = tableHtml(['Who', 'Rule', 'Binding'], rows, 'names')
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     conditionHtml(onlyIf),

@@ -6,7 +6,8 @@ export const pageOf = ({ title, svg, lists, notes }: ReachResult, nonce: string)
   pageHtml({
     title,
     nonce,
-    body: `<div class="picture" tabindex="0">${svg}</div>
+    body: `<input type="checkbox" id="actual-size"><label for="actual-size">Actual size</label>
+<div class="picture" tabindex="0">${svg}</div>
 ${lists.map(listHtml).join('\n')}
 ${notesHtml(notes.map(escapeHtml))}`,
   })

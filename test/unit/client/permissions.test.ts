@@ -47,8 +47,8 @@ const rowsOf = (html: string): string[] =>
         const line = /"line":(\d+)/.exec(decodeURIComponent(link))?.[1]
         return `[${text}](${line})`
       })
-      .replaceAll('</td><td>', ' | ')
-      .replaceAll(/<\/?td>/g, ''),
+      .replaceAll(/<\/td><td[^>]*>/g, ' | ')
+      .replaceAll(/<\/?td[^>]*>/g, ''),
   )
 
 test('a page of permissions links each rule to its line, and lists roles that are not in the files', () => {

@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { coveragePage } from '../../client/src/coverage/page.ts'
+import { holdersPage, permissionsPage } from '../../client/src/permissions/page.ts'
+import { pageOf } from '../../client/src/reach/page.ts'
+import { findPrograms } from '../install/programs.ts'
+import { startClient, URI } from '../lsp/client.ts'
+import { launchBrowser } from './vscode/browser.ts'
+import { screenshots } from './vscode/paths.ts'
+
+const nonce = 'n'
+const user = 'system:serviceaccount:observability:opentelemetrycollectorcontrollermanager'
+const example = (path: string) => readFileSync(new URL(`../../examples/${path}.yaml`, import.meta.url), 'utf8')
+
+const ROLES = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: "system:controller:webhooks"}
+rules:
+- {apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], verbs: [get, list]}
+- {apiGroups: [""], resources: [pods], verbs: [list]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: "system:controller:webhooks"}
+roleRef: {kind: ClusterRole, name: "system:controller:webhooks"}
+subjects: [{kind: User, name: "${user}"}]
+`
+
+async function ask<R>(method: string, text: string, params = {}): Promise<R> {
+  const client = await startClient()
+  client.open(text)
+  return client.connection.sendRequest<R>(`whichrule/${method}`, { textDocument: { uri: URI }, ...params })
+}
+
+/** What VS Code adds to every page. */
+const THEME = `<style nonce="${nonce}">body { margin: 0; padding: 0 20px; --vscode-font-family: sans-serif; --vscode-font-size: 13px;
+--vscode-editor-background: white; --vscode-editorWidget-background: #eee; --vscode-editorWidget-border: #ccc; --vscode-descriptionForeground: #666; }</style>`
+
+const CUT_OFF = `[...document.querySelectorAll('html, .picture')].some(one => one.scrollWidth > one.clientWidth)`
+
+test('pages fit an editor of half the width, and the picture can be enlarged', async context => {
+  const pages = {
+    permissions: permissionsPage(user, await ask('permissions', ROLES, { user }), nonce),
+    holders: holdersPage('list pods', await ask('holders', ROLES, { request: 'list pods' }), nonce),
+    coverage: coveragePage('Coverage', await ask('coverage', example('audit-policies/documentation-policy')), nonce),
+    reach: pageOf(await ask('reach', example('network-policies/mistakes'), { nonce }), nonce),
+  }
+  const browser = await launchBrowser(await findPrograms(['chromium']))
+  context.after(() => browser.close())
+  const page = await browser.newPage()
+  for (const [name, html] of Object.entries(pages)) {
+    await page.setContent(html + THEME)
+    for (const width of [780, 460]) {
+      await page.setViewportSize({ width, height: 800 })
+      await page.screenshot({ path: `${screenshots}/page-${name}-${width}.png` })
+      assert.equal(await page.evaluate(CUT_OFF), false, `${name} in ${width} pixels`)
+    }
+  }
+  await page.getByLabel('Actual size').check()
+  assert.equal(await page.evaluate(CUT_OFF), true)
+})
