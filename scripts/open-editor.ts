@@ -3,11 +3,12 @@
  * VSCodium on PATH. If there is none, or it fails, uses VS Code's server in a browser tab.
  */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
+import { delimiter, resolve } from 'node:path'
 import { cache } from './paths.ts'
-import { installServer } from './vscode/install.ts'
+import { installServer, linkRipgrep } from './vscode/install.ts'
 import { installExtension, startServer } from './vscode/server.ts'
-import type { Version } from './vscode/versions.ts'
+import { type Version, versions } from './vscode/versions.ts'
 
 const [vsix = '', folder = '', file = ''] = process.argv.slice(2)
 
@@ -30,10 +31,23 @@ async function openInBrowser(): Promise<void> {
     `No VS Code on PATH. Opening VS Code ${version} in the browser; the first download takes a minute or two.`,
   )
   const server = await installServer(version)
+  if (!versions[version].ripgrep) {
+    const ripgrep = process.env.PATH?.split(delimiter)
+      .map(path => resolve(path, 'rg'))
+      .find(existsSync)
+    if (ripgrep) await linkRipgrep(server, ripgrep)
+    else console.log('To find files with Ctrl+P in this VS Code, install ripgrep or use Node 22 or later.')
+  }
   const data = `${cache}/start`
   mkdirSync(data, { recursive: true })
   await installExtension(server, vsix, data)
-  const settings = { 'files.autoSave': 'off', 'workbench.startupEditor': 'none', 'telemetry.telemetryLevel': 'off' }
+  const settings = {
+    'files.autoSave': 'off',
+    'workbench.startupEditor': 'none',
+    'telemetry.telemetryLevel': 'off',
+    // The examples are inside the clone, which Git would ask about first.
+    'git.openRepositoryInParentFolders': 'always',
+  }
   const { authority } = await startServer(server, { data, log: `${data}/server.log`, settings, signalStatus: 0 })
   const payload = JSON.stringify([['openFile', `vscode-remote://${authority}${folder}/${file}`]])
   const address = `http://${authority}/?${new URLSearchParams({ folder, payload })}`

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { command } from '../install/command.ts'
 import { exclusively } from '../install/exclusive.ts'
 import { cache } from '../paths.ts'
@@ -46,3 +46,14 @@ async function vscodeFolder(version: Version): Promise<string> {
   renameSync(unfinished, folder)
   return folder
 }
+
+/** Quick Open and `workspace.findFiles` run the ripgrep that an install script would have fetched. */
+export const linkRipgrep = ({ vscode }: VsCodeServer, ripgrep: string): Promise<void> =>
+  exclusively(`${cache}/installing`, async () => {
+    const folder = `${vscode}/node_modules/@vscode/ripgrep/bin`
+    if (existsSync(`${folder}/rg`)) return
+    // An earlier link may lead to a program that was removed.
+    rmSync(`${folder}/rg`, { force: true })
+    mkdirSync(folder, { recursive: true })
+    symlinkSync(ripgrep, `${folder}/rg`)
+  })
