@@ -7,7 +7,7 @@ import { openAuditLogs } from './coverage/audit-log.ts'
 import { openCoverage } from './coverage/commands.ts'
 import { openDeployments } from './deployment/deployments.ts'
 import { openExplaining } from './explain/commands.ts'
-import { openExample, openWalkthrough } from './first-steps.ts'
+import { explainExample, openExample, openWalkthrough } from './first-steps.ts'
 import { indentNewLines } from './indent-new-lines.ts'
 import { selector } from './languages.ts'
 import { openPermissions } from './permissions/commands.ts'
@@ -46,6 +46,9 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
     commands.registerCommand('whichrule.changeVersion', () => changeVersion(policies.active)),
     commands.registerCommand('whichrule.openRule', (id?: string) => openRule(context.extensionUri, id)),
     commands.registerCommand('whichrule.openExample', (kind?: unknown) => openExample(context.extensionUri, kind)),
+    commands.registerCommand('whichrule.explainExample', (kind?: unknown) =>
+      explainExample(context.extensionUri, kind),
+    ),
     commands.registerCommand('whichrule.openWalkthrough', () => openWalkthrough(context.extension.id)),
     commands.registerCommand('whichrule.restartServer', () => server.restart()),
     commands.registerCommand('whichrule.showOutput', () => server.showOutput()),

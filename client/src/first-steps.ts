@@ -1,4 +1,5 @@
-import { commands, l10n, type QuickPickItem, Uri, window, workspace } from 'vscode'
+import { commands, l10n, type QuickPickItem, Uri, ViewColumn, window, workspace } from 'vscode'
+import type { Explanation } from '../../server/src/api/explanation.ts'
 
 interface Example extends QuickPickItem {
   path: string
@@ -28,13 +29,33 @@ const EXAMPLES: { readonly [kind: string]: Example } = {
   },
 }
 
-/** Opens an example with mistakes as an untitled file. If no kind is given, the user chooses. */
-export async function openExample(extension: Uri, kind: unknown): Promise<void> {
+/** Opens an example with mistakes as an untitled file. The walkthrough names a kind; otherwise the user chooses. */
+async function showExample(extension: Uri, kind: unknown): Promise<Uri | undefined> {
   const example = (typeof kind === 'string' ? EXAMPLES[kind] : undefined) ?? (await chooseExample())
-  if (!example) return
+  if (!example) return undefined
   const bytes = await workspace.fs.readFile(Uri.joinPath(extension, 'examples', example.path))
   const content = new TextDecoder().decode(bytes)
-  await window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content }))
+  const document =
+    workspace.textDocuments.find(open => open.isUntitled && open.getText() === content) ??
+    (await workspace.openTextDocument({ language: 'yaml', content }))
+  // The walkthrough stays visible, because it has further steps.
+  await window.showTextDocument(document, typeof kind === 'string' ? ViewColumn.Beside : ViewColumn.Active)
+  return document.uri
+}
+
+export async function openExample(extension: Uri, kind: unknown): Promise<void> {
+  if (await showExample(extension, kind)) await commands.executeCommand('setContext', 'whichrule.exampleOpened', true)
+}
+
+/** No policy is active while the walkthrough is, so its buttons ask about an example. */
+export async function explainExample(extension: Uri, kind: unknown): Promise<void> {
+  const uri = await showExample(extension, kind)
+  if (uri) await commands.executeCommand('whichrule.explain', uri.toString(), kind)
+}
+
+/** A step of the walkthrough is done when its kind has answered. A command would also count if it is canceled. */
+export function completeSteps(explanations: readonly Explanation[]): void {
+  for (const { kind } of explanations) commands.executeCommand('setContext', `whichrule.answered.${kind}`, true)
 }
 
 const chooseExample = (): Thenable<Example | undefined> =>

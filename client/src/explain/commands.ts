@@ -12,6 +12,7 @@ import {
 } from 'vscode'
 import type { ProposedFix } from '../../../server/src/api/problem.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
+import { completeSteps } from '../first-steps.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
 import { askForRequest } from './ask.ts'
@@ -103,7 +104,7 @@ function openShowing(
   }
 }
 
-/** The command was called where no policy is open, for example from the walkthrough. */
+/** The command was called where no policy is open. */
 async function offerExample(kind: string | undefined): Promise<void> {
   const open = l10n.t('Open an Example')
   const chosen = await window.showInformationMessage(l10n.t('Open a policy first. The active editor has none.'), open)
@@ -126,6 +127,7 @@ function setContexts(explained: Explained | undefined): void {
   const language = workspace.textDocuments.find(({ uri }) => uri.toString() === explained?.uri)?.languageId
   commands.executeCommand('setContext', 'whichrule.explaining', explained !== undefined)
   commands.executeCommand('setContext', 'whichrule.canPin', language === 'yaml' || language === 'helm')
+  if (explained) completeSteps(visibleExplanations(explained))
 }
 
 /** Writes the request above the policy that was asked, or above the file's first policy if all were asked. */

@@ -11,6 +11,7 @@ const strings = JSON.parse(readFileSync(`${root}package.nls.json`, 'utf8')) as R
 
 interface Manifest {
   version: string
+  activationEvents: string[]
   engines: { vscode: string }
   devDependencies: Record<string, string>
   contributes: {
@@ -34,6 +35,12 @@ const sources = readdirSync(`${root}client/src`, { recursive: true, encoding: 'u
 const all = (pattern: RegExp, where: string): string[] => [...where.matchAll(pattern)].map(([, found = '']) => found)
 const sorted = (names: Iterable<string>): string[] => [...new Set(names)].sort()
 
+/** These commands work before the extension is active. */
+const activating = [
+  ...commands.map(({ command }) => command),
+  ...all(/onCommand:(\S+)/g, manifest.activationEvents.join(' ')),
+]
+
 test('package.nls.json has exactly the texts of the manifest', () =>
   assert.deepEqual(sorted(Object.keys(strings)), sorted(all(/"%([^%"]+)%"/g, text))))
 
@@ -41,7 +48,7 @@ test('every command in VS Code exists, and all except those of rows in views and
   const registered = [...all(/registerCommand\(\s*'(whichrule\.[^']+)'/g, sources), ...Object.keys(COMMANDS)]
   assert.deepEqual(
     sorted(registered),
-    sorted([...commands.map(({ command }) => command), 'whichrule.reveal', 'whichrule.applyFix', 'whichrule.showWhy']),
+    sorted([...activating, 'whichrule.reveal', 'whichrule.applyFix', 'whichrule.showWhy']),
   )
 })
 
@@ -60,11 +67,10 @@ test('the palette finds a command by its words, and no view: VS Code adds "Focus
 })
 
 test('menus, walkthrough and links name commands that exist', () => {
-  const known = new Set(commands.map(({ command }) => command))
+  const known = new Set(activating)
   const named = [
     ...Object.values(menus).flatMap(items => items.map(({ command }) => command)),
     ...all(/command:(whichrule\.\w+)/g, Object.values(strings).join('\n')),
-    ...all(/"onCommand:(whichrule\.\w+)"/g, text),
   ]
   assert.deepEqual(
     named.filter(command => !known.has(command)),
@@ -119,10 +125,9 @@ test('examples that can be opened exist', () => {
   )
 })
 
-test('a step of the walkthrough is complete after its button was used', () => {
+test('a step of the walkthrough is completed by a result, not by a command that can be canceled', () => {
   for (const { description, completionEvents } of walkthroughs.flatMap(({ steps }) => steps)) {
-    const [command] = all(/command:(whichrule\.\w+)/g, strings[description.slice(1, -1)] ?? '')
-    assert(completionEvents.includes(`onCommand:${command}`), description)
+    assert.match(completionEvents.join(' '), /^on(Context|SettingChanged):\S+$/, description)
   }
 })
 

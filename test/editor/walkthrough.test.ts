@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { eventually, newestVersion, type VsCode, withVsCode } from './vscode/index.ts'
+import { packedExtension } from './vsix.ts'
+
+const vsix = await packedExtension()
+const settings = { 'workbench.colorTheme': 'Default Light Modern' }
+const size = { width: 1600, height: 1000, scale: 1 }
+
+const QUESTIONS = [
+  { step: 'explain', offer: 'get secrets db', answer: 'get secrets db -n shop --as alice' },
+  { step: 'connection', offer: 'stall/', answer: '10.0.0.1 -> stall/(app=till) TCP 80' },
+  { step: 'version', offer: 'A range', answer: '1.30' },
+]
+
+test(`in VS Code ${newestVersion} without a folder each step of the walkthrough works, and is done after its answer`, async () => {
+  await withVsCode({ version: newestVersion, vsix, settings, size }, async code => {
+    await code.run('Whichrule: Open Walkthrough')
+    for (const { step, offer, answer } of QUESTIONS) {
+      await press(code, step)
+      await code.page.locator('.quick-input-widget', { hasText: offer }).waitFor()
+      assert.ok(!(await isDone(code, step)), step)
+      await code.input.answer(answer)
+      await eventually(async () => assert.ok(await isDone(code, step), step))
+      await code.screenshot(`walkthrough-${step}`)
+    }
+    // The first step comes last, because the others have to work without it.
+    assert.ok(!(await isDone(code, 'check')))
+    await press(code, 'check')
+    await eventually(async () => assert.ok(await isDone(code, 'check')))
+    assert.equal(await code.page.locator('.tab[data-resource-name^="Untitled"]').count(), 2)
+  })
+})
+
+const stepOf = ({ page }: VsCode, id: string) => page.locator(`.getting-started-step[data-step-id$="#${id}"]`)
+
+const isDone = async (code: VsCode, id: string) => (await stepOf(code, id).locator('.codicon.complete').count()) > 0
+
+async function press(code: VsCode, id: string): Promise<void> {
+  await stepOf(code, id).locator('.step-title').click()
+  await stepOf(code, id).locator('.monaco-button').click()
+}
