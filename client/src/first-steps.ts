@@ -1,4 +1,4 @@
-import { commands, l10n, type QuickPickItem, Uri, ViewColumn, window, workspace } from 'vscode'
+import { commands, l10n, type QuickPickItem, Uri, window, workspace } from 'vscode'
 import type { Explanation } from '../../server/src/api/explanation.ts'
 
 interface Example extends QuickPickItem {
@@ -35,11 +35,12 @@ async function showExample(extension: Uri, kind: unknown): Promise<Uri | undefin
   if (!example) return undefined
   const bytes = await workspace.fs.readFile(Uri.joinPath(extension, 'examples', example.path))
   const content = new TextDecoder().decode(bytes)
+  // The walkthrough stays visible. The focus moves first, because VS Code opens an unsaved file in the active group.
+  if (typeof kind === 'string') await commands.executeCommand('workbench.action.focusSecondEditorGroup')
   const document =
     workspace.textDocuments.find(open => open.isUntitled && open.getText() === content) ??
     (await workspace.openTextDocument({ language: 'yaml', content }))
-  // The walkthrough stays visible, because it has further steps.
-  await window.showTextDocument(document, typeof kind === 'string' ? ViewColumn.Beside : ViewColumn.Active)
+  await window.showTextDocument(document)
   return document.uri
 }
 

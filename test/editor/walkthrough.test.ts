@@ -29,6 +29,7 @@ test(`in VS Code ${newestVersion} without a folder each step of the walkthrough 
     await press(code, 'check')
     await eventually(async () => assert.ok(await isDone(code, 'check')))
     assert.equal(await code.page.locator('.tab[data-resource-name^="Untitled"]').count(), 2)
+    await eventually(async () => assert.ok((await code.problems()).length >= 9))
   })
 })
 
