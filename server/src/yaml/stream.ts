@@ -18,9 +18,22 @@ function cutDefinitions(text: string, cut: Cut): Cut[] {
   return starts.map((start, i) => ({ start, end: starts[i + 1] ?? cut.end, marked: cut.marked || i > 0 }))
 }
 
+/** Helm removes its comments, so a line in one that starts with "..." does not end the document. */
+function joinComments(text: string, cuts: readonly Cut[]): Cut[] {
+  const joined: Cut[] = []
+  let isOpen = false
+  for (const [i, cut] of cuts.entries()) {
+    const last = isOpen ? joined.pop() : undefined
+    joined.push({ ...(last ?? cut), end: cut.end })
+    if (cuts[i + 1]?.marked !== false) isOpen = false
+    else for (const [mark] of text.slice(cut.start, cut.end).matchAll(/\{\{(?:- )?\/\*|\*\//g)) isOpen = mark !== '*/'
+  }
+  return joined
+}
+
 /** Parses the documents of a text, but uses the existing ones that are unchanged at the start and the end. */
 function readDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
-  const cuts = cutDocuments(text).flatMap(cut => cutDefinitions(text, cut))
+  const cuts = joinComments(text, cutDocuments(text)).flatMap(cut => cutDefinitions(text, cut))
   const texts = cuts.map(({ start, end }) => text.slice(start, end))
   const shift = before.length - texts.length
   // Only the first one needs no marker.
