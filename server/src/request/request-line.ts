@@ -44,7 +44,8 @@ function verbLine(attributes: RequestAttributes): string {
   const { verb, name, namespace, apiGroup, resource, user, groups } = attributes
   const known = resourceIn(apiGroup, resource)
   const itself = apiGroup === '' && resource === 'namespaces'
-  const place = itself || known?.namespaced === false ? [] : namespace === '' ? ['-A'] : ['-n', quoteWord(namespace)]
+  const everywhere = known?.namespaced === false ? [] : ['-A']
+  const place = itself ? [] : namespace === '' ? everywhere : ['-n', quoteWord(namespace)]
   const who = user === undefined ? ['nobody'] : [quoteWord(user)]
   const ownGroups = hasImpliedGroups(attributes) ? [] : groups.flatMap(group => ['--as-group', quoteWord(group)])
   const named = name === '' ? [] : [quoteWord(name)]

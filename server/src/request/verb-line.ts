@@ -95,7 +95,7 @@ function requestFor(
   const labels = labelsOf(args)
   if (labels && 'problem' in labels) return labels
   const { apiGroup, resource, subresource, name } = target
-  const named = { apiGroup, resource, subresource, namespace: targetNamespace(target, args, place), name }
+  const named = { apiGroup, resource, subresource, namespace: targetNamespace(verb, target, args, place), name }
   return { requests: [{ ...user, isResourceRequest: true, verb, ...named, ...labels }] }
 }
 
@@ -177,9 +177,11 @@ function slashMessage(text: string, { known, resource }: NamedTarget): string {
 const isKnownSubresource = ({ known }: NamedTarget, tail: string): boolean =>
   known ? known.subresources.has(tail) : tail === 'status' || tail === 'scale'
 
-function targetNamespace(target: RequestedObject, args: Arguments, place: string): string {
+function targetNamespace(verb: string, target: RequestedObject, args: Arguments, place: string): string {
   if (target.apiGroup === '' && target.resource === 'namespaces') return target.name
-  if (!target.namespaced || flagSet(args, '--all-namespaces')) return ''
+  // These verbs are checked in the namespace of the RoleBinding or pod, even for cluster-scoped objects.
+  const isLocal = (verb === 'bind' || verb === 'use') && args.flags.has('--namespace')
+  if (!(target.namespaced || isLocal) || flagSet(args, '--all-namespaces')) return ''
   return place
 }
 
