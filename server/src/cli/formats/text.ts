@@ -17,7 +17,9 @@ export function text(report: CheckReport, { colour }: View): string {
   const repeated = [...byRule].filter(([, same]) => same.length > MOST_OF_A_RULE)
   const counted = new Set(repeated.flatMap(([, same]) => same.slice(1)))
   const blocks = problemBlocks(
-    problems.filter(one => !counted.has(one)),
+    problems
+      .filter(one => !counted.has(one))
+      .map(one => (isBrief && one.related ? { ...one, related: one.related.slice(0, MOST_RELATED) } : one)),
     texts,
     paint,
   )
@@ -30,6 +32,8 @@ export function text(report: CheckReport, { colour }: View): string {
 
 /** Of more warnings with the same rule, only the first is shown. */
 const MOST_OF_A_RULE = 2
+/** This keeps the default output for one problem within ten lines. */
+const MOST_RELATED = 3
 
 const bySeverity = (problems: readonly Problem[]): string[] =>
   SEVERITIES.flatMap(severity => {
