@@ -23,6 +23,7 @@ const MONITOR = object('monitoring.coreos.com/v1', 'PodMonitor', 'selector: {}, 
 const API = object('apiregistration.k8s.io/v1', 'APIService', 'service: {name: web, namespace: shop}')
 const CLUSTER_IP = '{to: [{ipBlock: {cidr: 10.96.0.1/32}}]}'
 const NOT_TEST = '{from: [{podSelector: {matchExpressions: [{key: env, operator: NotIn, values: [test]}]}}]}'
+const EXCEPT = '{from: [{ipBlock: {cidr: 8.0.0.0/8, except: [8.1.0.0/16, 8.2.0.0/16]}}]}'
 const OPT_OUT = policy('podSelector: {matchExpressions: [{key: skip-policy, operator: DoesNotExist}]}')
 const DENY = policy('podSelector: {}', 'deny')
 
@@ -44,6 +45,30 @@ const WARNINGS: [name: string, rule: string, ...texts: string[]][] = [
 ]
 
 const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
+  [
+    'half of the internet',
+    ['warning sensitive-port-open'],
+    ingress('{from: [{ipBlock: {cidr: 0.0.0.0/1}}], ports: [{port: 22}]}'),
+  ],
+  ['an exception that the policy allows by name', [], ingress(`${EXCEPT}, {from: [{ipBlock: {cidr: 8.1.0.0/16}}]}`)],
+  [
+    'two exceptions with one cause',
+    ['warning except-undone'],
+    ingress(`${EXCEPT}, {from: [{ipBlock: {cidr: 8.0.0.0/9}}]}`),
+  ],
+  [
+    'a spare port name',
+    ['hint unknown-port-name'],
+    ingress('{ports: [{port: http}, {port: https}]}'),
+    pod('ports: [{name: http, containerPort: 80}]'),
+  ],
+  [
+    'the ports of both Service and pod',
+    ['hint service-port'],
+    ingress('{ports: [{port: 80}, {port: 8000}]}'),
+    WEB,
+    service('ClusterIP').replace('80', '80, targetPort: 8000'),
+  ],
   ['a database client', ['hint allows-everything'], ingress('{}'), pod('image: postgres, command: [pg_dump]')],
   ['a port that other programs also use', [], ingress('{ports: [{port: 9200}]}'), WEB],
   ['SSH of a Git server', [], policy('podSelector: {}, ingress: [{ports: [{port: 22}]}]', 'gitea')],

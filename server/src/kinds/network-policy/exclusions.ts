@@ -1,6 +1,7 @@
 import { type Cidr, parseCidr } from '../../kubernetes/cidr.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { atValue, type Place } from '../../yaml/path.ts'
+import { joined } from '../quoting.ts'
 import { coversPeer, coversSelector, includesRange, isExclusion } from './covers.ts'
 import { isolates, namespaceOf } from './defaults.ts'
 import type { PlacedPolicy } from './explain/policies.ts'
@@ -46,12 +47,13 @@ export function exclusionsOf(peer: Peer, { policy }: PolicyContext): Exclusion[]
 }
 
 /** Only if the other rule allows a wider range than the exception. */
-export function exceptToo({ rule, peer }: Rival, range: Cidr): FixPlan[] {
+export function exceptToo({ rule, peer }: Rival, ranges: readonly Cidr[]): FixPlan[] {
   const block = peer?.ipBlock
   const outer = block && parseCidr(block.cidr)
-  if (!outer || outer.prefix >= range.prefix) return []
-  const title = `Also exclude ${range.text} from rule ${rule.index + 1}`
-  return [{ title, changes: [exceptFrom(block, range.text)] }]
+  if (!outer || ranges.some(({ prefix }) => outer.prefix >= prefix)) return []
+  const texts = ranges.map(({ text }) => text)
+  const title = `Also exclude ${joined(texts, 'and')} from rule ${rule.index + 1}`
+  return [{ title, changes: exceptFrom(block, texts) }]
 }
 
 interface Rival {

@@ -56,7 +56,8 @@ function isWide(rule: NetworkPolicyRule, review: PolicyContext): boolean {
   return !pair || !evidenceIn(pair, review)
 }
 
-const isInternet = ({ ipBlock }: Peer): boolean => ipBlock !== undefined && parseCidr(ipBlock.cidr)?.prefix === 0
+/** Two halves are a common way around checks for 0.0.0.0/0. */
+const isInternet = ({ ipBlock }: Peer): boolean => ipBlock !== undefined && (parseCidr(ipBlock.cidr)?.prefix ?? 2) <= 1
 
 const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
   namespaceSelector !== undefined && selectsAll(namespaceSelector) && (!podSelector || selectsAll(podSelector))

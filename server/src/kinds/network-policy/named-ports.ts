@@ -9,6 +9,8 @@ import { destinationsOf, selectsWholeNamespace } from './selected-pods.ts'
 export interface NamedPort {
   port: PolicyPort
   name: string
+  /** All port names of its rule. */
+  listed: ReadonlySet<string>
   /** All container ports that the name may refer to. */
   ports: ContainerPort[]
   /** See selectsWholeNamespace. */
@@ -26,7 +28,8 @@ export function namedPorts(review: PolicyContext): NamedPort[] {
     if (pods.length === 0 || pods.some(({ partial }) => partial)) return []
     const ports = pods.flatMap(pod => pod.ports)
     const wide = selectsWholeNamespace(rule, review)
-    return named.map(one => ({ ...one, ports, wide }))
+    const listed = new Set(named.map(({ name }) => name))
+    return named.map(one => ({ ...one, listed, ports, wide }))
   })
 }
 

@@ -25,7 +25,7 @@ export function tellingLabel(labels: Labels): [key: string, value: string] | und
 }
 
 /** Adds a range to "except". */
-export const exceptFrom = ({ path, except }: IPBlock, range: string): Change =>
+export const exceptFrom = ({ path, except }: IPBlock, ranges: string[]): Change[] =>
   except.length > 0
-    ? { op: 'append', path: [...path, 'except'], value: range }
-    : { op: 'insert', path, key: 'except', value: [range] }
+    ? ranges.map(value => ({ op: 'append', path: [...path, 'except'], value }))
+    : [{ op: 'insert', path, key: 'except', value: ranges }]

@@ -1,6 +1,8 @@
+import { groupBy } from '../../../objects/group-by.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { memoize } from '../../../yaml/memoize.ts'
 import { atEntry } from '../../../yaml/path.ts'
+import { joined } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { coversPorts, hasExclusions } from '../covers.ts'
 import { networkPolicyExample } from '../example.ts'
@@ -16,7 +18,8 @@ export default defineRule<PolicyContext>()({
     finds:
       'An "except" range in an ipBlock, or an exclusion with NotIn or DoesNotExist, that another peer, rule or policy allows.',
     why: '"except" only removes addresses from its own ipBlock, and NotIn only pods from its own peer. They block nothing, because peers, rules and policies are additive: what another one allows stays allowed.',
-    ignores: 'Rules that allow only part of the excluded range, or fewer ports, which is usually intended.',
+    ignores:
+      'Rules that allow only part of the excluded range, or fewer ports, and rules of the same policy that name exactly this range. These are usually intended.',
     fixes:
       'If another rule of the policy allows a wider range, adds the exception there too; removes a wider selector from the same list. Not applied automatically.',
     bad: networkPolicyExample(
@@ -56,13 +59,24 @@ ingress:
     if (review.policy.partial) return
     const rivalsIn = memoize((direction: Direction) => rivals(direction, review))
     for (const rule of allRules(review.policy)) {
-      for (const { at, word, what, range, isAllowedBy } of rule.peers
+      const undone = rule.peers
         .filter(hasExclusions)
-        .flatMap(peer => exclusionsOf(peer, review))) {
-        const by = rivalsIn(rule.direction).find(
-          one => isAllowedBy(one) && (one.rule === rule || coversPorts(one.rule.ports, rule.ports)),
+        .flatMap(peer => exclusionsOf(peer, review))
+        .flatMap(exclusion => {
+          const by = rivalsIn(rule.direction).find(
+            one => exclusion.isAllowedBy(one) && (one.rule === rule || coversPorts(one.rule.ports, rule.ports)),
+          )
+          const isDeliberate = !by?.policy && by?.peer?.ipBlock?.cidr === exclusion.what
+          return by && !isDeliberate ? [{ ...exclusion, by }] : []
+        })
+      for (const [by, same] of groupBy(undone, one => one.by)) {
+        if (!same[0]) continue
+        const { at, word, range } = same[0]
+        const what = joined(
+          same.map(one => one.what),
+          'or',
         )
-        if (!by) continue
+        const ranges = same.flatMap(one => one.range ?? [])
         const { policy, peer } = by
         const related = [
           { at: atEntry(by.rule.path), message: 'This rule allows it.', ...(policy && { object: policy.object }) },
@@ -73,7 +87,7 @@ ingress:
           const fix: FixPlan = { title: `Remove item ${peer.index + 1}`, changes: [{ op: 'remove', path: peer.path }] }
           report('peer', at, { ...data, by: peer.index + 1 }, { fixes: [fix] })
         } else
-          report('same', at, { ...data, by: by.rule.index + 1 }, { related, fixes: range ? exceptToo(by, range) : [] })
+          report('same', at, { ...data, by: by.rule.index + 1 }, { related, fixes: range ? exceptToo(by, ranges) : [] })
       }
     }
   },

@@ -53,7 +53,7 @@ egress:
     for (const rule of policy.egress.filter(one => opensPort(one, 'TCP', 80))) {
       for (const { ipBlock } of rule.peers) {
         if (!ipBlock || (parseCidr(ipBlock.cidr)?.prefix ?? 32) > WIDE || !includesRange(ipBlock)(address)) continue
-        const fixes = [{ title: `Exclude ${ADDRESS}`, changes: [exceptFrom(ipBlock, ADDRESS)] }]
+        const fixes = [{ title: `Exclude ${ADDRESS}`, changes: exceptFrom(ipBlock, [ADDRESS]) }]
         report('reachable', atValue([...ipBlock.path, 'cidr']), {}, { fixes })
       }
     }

@@ -2,6 +2,7 @@ import type { Service, ServicePort, Workload } from '../../../workloads/workload
 import { atValue } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
+import { opensPort } from '../covers.ts'
 import { protocolOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import type { PolicyPort } from '../model.ts'
@@ -17,7 +18,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A port that belongs to a Service, while its pods listen on another port.',
     why: 'Before policies are applied, a connection to a Service is redirected to a pod and its targetPort. Policies never see the Service port.',
     ignores:
-      'Ports that a container has or that a Service targets, and pods that are not in the checked files. If the rule applies to all pods of a namespace, the severity is information, because the files may not contain all of them.',
+      'Ports that a container has or that a Service targets, and pods that are not in the checked files. If the rule applies to all pods of a namespace, the severity is information, because the files may not contain all of them. If it also allows the port of the pods, the severity is hint.',
     fixes: 'Changes it to the port of the pods.',
     bad: joinDocuments(
       networkPolicyExample(`podSelector:
@@ -65,6 +66,8 @@ spec:
     ),
   },
   messages: {
+    spare:
+      'Port {port} has no effect: it is the port of Service "{name}". This rule already allows {target}, the port of its pods.',
     service: 'Port {port} never matches: it is the port of Service "{name}". Use {target}, the port of its pods.',
   },
   check(review, { report }) {
@@ -86,7 +89,8 @@ spec:
           changes: [{ op: 'set' as const, path, value: found.target }],
         }
         const data = { port: Number(port.port), name: found.service.name, target: found.target }
-        report('service', atValue(path), data, { ...(wide && { severity: 'information' }), fixes: [fix] })
+        if (opensPort(rule, protocolOf(port), found.target)) report('spare', atValue(path), data, { severity: 'hint' })
+        else report('service', atValue(path), data, { ...(wide && { severity: 'information' }), fixes: [fix] })
       }
     }
   },
