@@ -36,5 +36,5 @@ it('a rule that a template may guard is not said to log credentials', () => {
 
 it('a verb that no request has is reported although a template may add others, but the rule is not called dead', () => {
   assert.deepEqual(said({ verbs: ['lst'], partial: true }), ['warning audit/verb-never-sent'])
-  assert.ok(said({ verbs: ['lst'] }).includes('error audit/verb-never-sent'))
+  assert.ok(said({ verbs: ['lst'] }).includes('warning audit/verb-never-sent'))
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { isNode, parseAllDocuments } from 'yaml'
-import { check } from '../../../server/src/index.ts'
+import { check, parseRequest } from '../../../server/src/index.ts'
 import table from '../../cases/dangers.json' with { type: 'json' }
 
 const problemsIn = (text: string) =>
@@ -57,6 +57,34 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['a controller', role('pods/exec, events') + bind(BOT), NOTE],
   ['a release with its own role', role('pods/exec') + bind(BOT, 'some', RELEASE), NOTE],
   ['a release with cluster-admin', bind(BOT, 'cluster-admin', RELEASE), WARNING],
+  ['a released operator', bind(BOT.replace('bot', 'gitops-operator'), 'cluster-admin', RELEASE), NOTE],
+  ['a namespace from a template', bind(BOT.replace('tools', '"{{ .Release.Namespace }}"'), 'cluster-admin'), WARNING],
+  ['the domain of an address', bind('kind: User, name: ann@platform.example.com', 'cluster-admin'), WARNING],
+  ['viewers', bind('kind: Group, name: platform-viewers', 'cluster-admin'), WARNING],
+  ['all nodes', bind('kind: Group, name: "system:nodes"', 'cluster-admin'), WARNING],
+  ["a controller's role", bind(TEAM, '"system:controller:clusterrole-aggregation-controller"'), WARNING],
+  ['the images of pods', role('pods', 'patch') + bind(TEAM), WARNING],
+  [
+    "a program's own Secrets",
+    role('secrets', 'get') + bind(BOT, 'some', 'namespace: tools'),
+    'hint rbac/escalating-grant',
+  ],
+  [
+    'a kind from a template',
+    role('nodes', 'get', TO_EDIT).replace('ClusterRole', '{{ .Values.kind }}').replace('some', 'some, namespace: shop'),
+  ],
+  ['dots in a comment of Helm', role('nodes', 'get').replace('---\n', '---\n{{- /*\n... one\n... two\n*/}}\n')],
+  ["a program's own verbs", role('pods', 'restart]}, {apiGroups: [example.com], resources: [apps], verbs: [suspend')],
+  [
+    'words in another order',
+    role('ingresses', 'get', '', 'networking.k8s.io').replace('some', 'controller-ingress-shim'),
+  ],
+  ['an unknown word', role('pods', 'sync'), 'hint rbac/unknown-verb'],
+  [
+    'a wrong group next to the right one',
+    role('services', 'get]}, {apiGroups: [apps], resources: [services], verbs: [get'),
+    'hint rbac/wrong-group',
+  ],
   ['administrators', bind('kind: Group, name: "oidc:admins"', 'cluster-admin'), NOTE],
   ['administrators of something else', bind('kind: Group, name: shop-admins', 'cluster-admin'), WARNING],
   ['a list of a status', role('pods/status', 'list'), 'hint rbac/verb-without-meaning'],
@@ -106,4 +134,12 @@ describe('the severity of a permission depends on who has it, and where', () => 
       ),
     )
   }
+})
+
+it('a request to bind a ClusterRole has a namespace only if the line names one', () => {
+  const namespaces = ['bind clusterroles view -n demo', 'bind clusterroles view', 'get clusterroles view -n demo']
+    .map(line => parseRequest(line))
+    .flatMap(parsed => ('requests' in parsed ? parsed.requests : []))
+    .map(request => 'namespace' in request && request.namespace)
+  assert.deepEqual(namespaces, ['demo', '', ''])
 })

@@ -42,6 +42,8 @@ export function listsOf(review: RbacContext, minor: Minor): AccessLists<RuleReso
       resources: rule.resources,
       verbs: rule.verbs,
       ...(rule.apiGroups.includes('') && { reported: inCore }),
+      isCovered: (group, resource) =>
+        role.rules.slice(0, MOST_COMPARED).some(one => grants(one, group, resource, rule)),
       moveTo: moves => moveToGroups({ role, rule }, moves, minor),
     }),
   )
@@ -56,6 +58,14 @@ export function listsOf(review: RbacContext, minor: Minor): AccessLists<RuleReso
   )
   return lists
 }
+
+const MOST_COMPARED = 50
+
+const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: PolicyRule): boolean =>
+  rule.resourceNames.length === 0 &&
+  rule.apiGroups.includes(group) &&
+  rule.resources.includes(resource) &&
+  (rule.verbs.includes('*') || verbs.every(verb => rule.verbs.includes(verb)))
 
 /** Without the lists of rules with mistakes, which have to be corrected first. */
 function* repeatable(review: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {

@@ -8,7 +8,7 @@ import type { AuditPolicy } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/verb-never-on-url',
-  severity: 'error',
+  severity: 'warning',
   docs: {
     finds: 'A verb for resources (list, watch, create, update, deletecollection) in a rule for nonResourceURLs.',
     why: 'The verb of a non-resource request, such as /healthz, is its lowercase HTTP method: get, head, post, put, patch or delete. It is never list, watch, create or update, so a rule with only such verbs matches no request.',
@@ -44,7 +44,7 @@ nonResourceURLs: ["/healthz*", "/version"]`,
           atValue([...list.path, index]),
           { verb, effect, meant: quotedOr(verbs) },
           {
-            severity: dead ? 'error' : 'information',
+            severity: dead ? 'warning' : 'information',
             fixes: [{ title, preferred: !repeats, changes: replaceItem(list, index, instead) }],
           },
         )

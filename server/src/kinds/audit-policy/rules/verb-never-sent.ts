@@ -10,7 +10,7 @@ import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/verb-never-sent',
-  severity: 'error',
+  severity: 'warning',
   docs: {
     finds: 'A verb that no request has: "*", uppercase, HTTP methods for resources, kubectl commands, typos.',
     why: 'Verbs are compared literally with the verb that kube-apiserver assigns to the request: get, list, watch, create, update, patch, delete or deletecollection for resources, and the lowercase HTTP method for other URLs. There is no wildcard. kube-apiserver loads any word, but a rule with only such verbs matches nothing.',
@@ -67,10 +67,7 @@ resources:
           why,
           atValue([...rule.path, 'verbs', index]),
           { verb, effect, meant: quotedOr(verbs) + (on === undefined ? '' : ` on ${on}`) },
-          {
-            severity: dead ? 'error' : 'warning',
-            fixes: fixes(rule, found),
-          },
+          { fixes: fixes(rule, found) },
         )
       }
     }

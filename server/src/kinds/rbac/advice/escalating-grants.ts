@@ -57,6 +57,12 @@ export const worstGrant = memoizeByObject((index: RbacIndex) =>
 export const isDangerous = (grant?: EscalatingGrant): boolean =>
   grant?.danger !== undefined && grant.danger !== 'shared'
 
+/** The service accounts of one namespace usually belong to one application. */
+export function isOwnAccount({ binding, subject: { kind, namespace } }: MatchedSubject): boolean {
+  const own = binding.model.metadata.namespace
+  return kind === 'ServiceAccount' && (namespace === '' || own === '' || namespace === own || hasHole(namespace + own))
+}
+
 function judge(grant: MatchedSubject, escalation: Escalation, index: RbacIndex): EscalatingGrant {
   const { binding, subject } = grant
   // The rules for shared subjects cannot see a role whose name a template fills in.
@@ -67,9 +73,8 @@ function judge(grant: MatchedSubject, escalation: Escalation, index: RbacIndex):
   const isAccount = subject.kind === 'ServiceAccount'
   if (binding.namespace === '')
     return isAccount && !hasTrait(escalation, 'rare') ? grant : { ...grant, danger: 'everywhere' }
-  // The service accounts of one namespace usually belong to one application.
   const { namespace } = binding.model.metadata
-  if (isAccount && (subject.namespace || namespace) === namespace) return grant
+  if (isOwnAccount(grant)) return grant
   const stronger = hasTrait(escalation, 'accounts') && strongAccounts(index).get(namespace)
   if (stronger) return { ...grant, danger: 'stronger', stronger }
   if (isAccount || !hasTrait(escalation, 'isolation')) return grant

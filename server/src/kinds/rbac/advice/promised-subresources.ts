@@ -6,7 +6,7 @@ export interface Promised {
   resource: string
   subresource: string
   verb: string
-  /** The name contains all words of one of these. */
+  /** The name contains all words of one of these, in this order. */
   words: readonly string[]
 }
 
@@ -45,8 +45,10 @@ const PROMISES: readonly Promised[] = [
 
 /** The subresources that the name of a role suggests. */
 export function promisedBy(name: string): Promised[] {
-  const words = new Set(name.toLowerCase().split(/[-_.:]/))
-  return PROMISES.filter(promise => promise.words.some(all => all.split(' ').every(word => words.has(word))))
+  const words = name.toLowerCase().split(/[-_.:]/)
+  const isInOrder = (word: string, i: number, all: string[]) =>
+    words.lastIndexOf(word) > (i === 0 ? -1 : words.indexOf(all[i - 1] ?? ''))
+  return PROMISES.filter(promise => promise.words.some(all => all.split(' ').every(isInOrder)))
 }
 
 export const coversResource = ({ apiGroups, resources }: PolicyRule, { group, resource }: Promised): boolean =>

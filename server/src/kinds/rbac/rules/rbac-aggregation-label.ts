@@ -35,7 +35,7 @@ export default defineRule<RbacContext>()({
     urls: 'This adds URLs to the default role "{target}". RoleBindings do not grant them, and kube-apiserver rejects Roles that copy its rules.',
     key: 'This label has no effect: no role aggregates it. Did you mean {meant}?',
   },
-  check({ model, context }, { report }) {
+  check({ model, object, context }, { report }) {
     if (!isRole(model)) return
     const target = aggregatedInto(model)
     const urls = target && model.rules.find(({ nonResourceURLs }) => nonResourceURLs.length > 0)
@@ -46,7 +46,7 @@ export default defineRule<RbacContext>()({
       const path = [...model.metadata.path, 'labels', key]
       const meant = labelMeant(key)
       if (meant === undefined) continue
-      if (model.kind === 'Role') report('role', atKey(path))
+      if (object.kind === 'Role') report('role', atKey(path))
       else if (meant !== key) {
         const fixes: FixPlan[] = [
           { title: `Rename to "${meant}"`, preferred: true, changes: [{ op: 'rename', path, to: meant }] },

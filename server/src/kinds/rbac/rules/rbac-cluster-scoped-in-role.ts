@@ -26,7 +26,8 @@ export default defineRule<RbacContext>()({
     namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
   },
   check(review, { report }) {
-    if (review.model.kind !== 'Role') return
+    // The model only guesses a kind that a template fills in.
+    if (review.object.kind !== 'Role') return
     for (const found of resourceRules(review)) {
       const { rule } = found
       rule.resources.forEach((item, index) => {

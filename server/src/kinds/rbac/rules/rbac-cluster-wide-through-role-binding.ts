@@ -30,7 +30,7 @@ export default defineRule<RbacContext>()({
   },
   check({ model, object, context, hasAround }, { report }) {
     if (!hasAround || model.kind !== 'RoleBinding' || model.roleRef.kind !== 'ClusterRole') return
-    if (hasHole(model.roleRef.name)) return
+    if (object.kind !== model.kind || hasHole(model.roleRef.name)) return
     const index = indexAround(object, context)
     const role = index.role('', model.roleRef.name)
     if (!role || role.model.partial) return

@@ -6,6 +6,7 @@ import {
   type EscalatingGrant,
   escalatingThrough,
   isDangerous,
+  isOwnAccount,
   nearestBindings,
   worstGrant,
 } from '../advice/escalating-grants.ts'
@@ -46,7 +47,7 @@ export default defineRule<RbacContext>()({
       'A permission that amounts to more than it says: cluster-admin, wildcards, Secrets, pods/exec, workloads, bind, escalate, impersonate.',
     why: `Some permissions lead to others. Each role gets one problem, at its most dangerous permission. It is a warning if a binding grants the permission in all namespaces or next to a stronger service account, if it lifts a namespace's isolation, or if a label makes view, edit or admin stronger than they are meant to be. Use a RoleBinding or resourceNames to limit it.\n\n| verbs | resources | their holder can | source |\n| --- | --- | --- | --- |\n${ROWS.join('\n')}`,
     ignores:
-      'Rules limited by resourceNames; workloads in a namespace without a stronger service account. The severity is information for roles that nothing binds, for what programs commonly need (Secrets, workloads, webhooks), and for subjects that are strong by design: controllers (service accounts that write leases, events or a status), the service accounts of charts and versioned releases unless they take cluster-admin, and users or groups with names such as admins, ops or platform.',
+      'Rules limited by resourceNames; workloads in a namespace without a stronger service account. The severity is information for roles that nothing binds, for what programs commonly need (Secrets, workloads, webhooks), and for subjects that are strong by design: controllers (service accounts that write leases, events or a status), the service accounts of CSI drivers, charts and versioned releases (with cluster-admin, only those named operator or controller), and users or groups with names such as admins, ops or platform. What a program commonly needs in its own namespace is a hint.',
     bad: example('pods/exec', 'create'),
     good: example('pods/log', 'get'),
   },
@@ -58,7 +59,7 @@ export default defineRule<RbacContext>()({
 })
 
 function checkRole({ object, context }: RbacContext, model: AnyRole, report: Report): void {
-  const isLocal = model.kind === 'Role'
+  const isLocal = object.kind === 'Role'
   const all = escalatingIn(model.rules).filter(({ escalation }) => !isLocal || !hasTrait(escalation, 'cluster'))
   if (all.length === 0 || isReportedAtBindings(model)) return
   const target = aggregatedInto(model)
@@ -83,14 +84,15 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
   ]
   const anyone = isLocal || grant?.binding.namespace ? 'In the namespace, anyone' : 'Anyone'
   const data = { anyone, ...describeRight(found), ...(grant && describeGrant(grant)) }
-  const severity = isDangerous(grant) ? 'warning' : 'information'
+  const isUsual = isLimited && !hasTrait(found.escalation, 'rare') && grant !== undefined && isOwnAccount(grant)
+  const severity = isDangerous(grant) ? 'warning' : isUsual ? 'hint' : 'information'
   report(grant ? 'role' : 'unbound', atResource(found), data, { severity, ...(related && { related }) })
 }
 
 /** Default and aggregated roles have no rule in the files that could be changed, so the binding has the problem. */
 function checkBinding({ object, context }: RbacContext, model: AnyBinding, report: Report): void {
   const { kind, name, path } = model.roleRef
-  if (kind !== 'ClusterRole' || name === 'view' || name.startsWith('system:')) return
+  if (kind !== 'ClusterRole' || name === 'view' || isForComponents(model)) return
   const index = indexAround(object, context)
   const binding = placedRbac(object, model)
   const { role } = index.roleOf(binding)
@@ -105,6 +107,12 @@ function checkBinding({ object, context }: RbacContext, model: AnyBinding, repor
   const data = { ...describeGrant(grant), what: found.what, role: `"${name}"`, where }
   report('binding', atValue([...path, 'name']), data, { severity: grant.danger ? 'warning' : 'information' })
 }
+
+/** Other programs use the roles of components on purpose, but those of controllers are only for kube-system. */
+const isForComponents = ({ roleRef: { name }, subjects }: AnyBinding): boolean =>
+  name.startsWith('system:controller:')
+    ? subjects.every(({ namespace }) => namespace === 'kube-system')
+    : name.startsWith('system:')
 
 const isReportedAtBindings = (role: AnyRole): boolean =>
   role.kind === 'ClusterRole' && (role.aggregationRule !== undefined || role.metadata.name === 'cluster-admin')

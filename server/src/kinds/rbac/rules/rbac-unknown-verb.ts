@@ -17,9 +17,9 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A verb that no request has: uppercase, HTTP methods, kubectl commands, typos.',
-    why: 'Verbs are compared literally with the verb of the request: get, list, watch, create, update, patch, delete or deletecollection. Kubernetes accepts any other word but grants nothing for it. If a rule has no valid verb, it grants nothing at all, and its typos are errors.',
+    why: 'Verbs are compared literally with the verb of the request: get, list, watch, create, update, patch, delete or deletecollection. Kubernetes accepts any other word but grants nothing for it. If a rule has no valid verb, it grants nothing at all.',
     ignores:
-      'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in groups of custom resources it is not reported.',
+      'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in roles with such verbs on custom resources it is not reported.',
     fixes: 'Changes it to the verbs that such requests have.',
     bad: roleExample([ruleExample('[""]', '[pods]', '[GET, lsit]')]),
     good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')]),
@@ -33,15 +33,16 @@ export default defineRule<RbacContext>()({
     unknown: 'No request has the verb "{verb}", so it grants nothing unless another program checks for it.',
   },
   check(review, { report }) {
+    // Verbs of its own on custom resources show that the role is for a program that checks such verbs.
+    const hasOwnVerbs = resourceRules(review).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
     for (const { rule } of resourceRules(review)) {
-      const isDead = rule.verbs.every(verb => !isKnownVerb(verb) && !hasHole(verb))
       rule.verbs.forEach((verb, index) => {
         if (isKnownVerb(verb) || hasHole(verb)) return
         const fault = verbMistake(verb, 'resource', isKnownVerb)
         // "connect" is an admission operation, and no authorizer checks it.
         const why = fault.why === 'permission' || fault.why === 'object-verb' ? 'unknown' : fault.why
-        const severity = severityOf(why, rule, isDead)
-        if (!severity) return
+        const severity = severityOf(why, rule)
+        if (why === 'unknown' && hasOwnVerbs) return
         const meant = quotedOr(fault.verbs) + (fault.on === undefined ? '' : ` on ${fault.on}`)
         const at = atValue([...rule.path, 'verbs', index])
         const preferred = why !== 'wildcard' && severity !== 'hint'
@@ -52,10 +53,9 @@ export default defineRule<RbacContext>()({
   },
 })
 
-function severityOf(why: VerbMistake['why'], { apiGroups }: PolicyRule, isDead: boolean) {
-  const isOpen = apiGroups.some(group => !isBuiltInGroup(group))
-  if (why === 'unknown') return isOpen ? undefined : ('hint' as const)
+const isCustom = ({ apiGroups }: PolicyRule): boolean => apiGroups.some(group => !isBuiltInGroup(group))
+
+function severityOf(why: VerbMistake['why'], rule: PolicyRule) {
   const isWord = why === 'other-word' || why === 'wildcard'
-  if (isOpen && isWord) return 'hint' as const
-  return isDead && !isWord ? ('error' as const) : ('warning' as const)
+  return why === 'unknown' || (isWord && isCustom(rule)) ? ('hint' as const) : ('warning' as const)
 }
