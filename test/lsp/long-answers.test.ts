@@ -134,7 +134,7 @@ test('The connections of hundreds of different workloads are shown in part, and 
   assert.equal(answer.lists.length, 40)
   assert.match(
     answer.notes.join('\n'),
-    /^\d+ more lists are not shown: choose a namespace or a workload\.\n\d+ workloads are/,
+    /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n\d+ workloads are/,
   )
   assert.match(answer.markdown, /- Choose a namespace or a workload to see the rest\.\n/)
   const { lists, notes } = await reach(client, { workload: 'shop/pod-399' })
@@ -149,7 +149,10 @@ test('Workloads that all policies treat alike are listed together, however many 
     lists.map(({ workloads }) => workloads.length),
     [300, 300],
   )
-  assert.deepEqual(notes, [])
+  assert.deepEqual(notes, [
+    '300 of 600 workloads accept connections from everywhere (no ingress policy).',
+    '600 of 600 workloads can connect to any address (no egress policy).',
+  ])
 })
 
 test('A long outline and a long explanation are shortened, and say how many items are missing', async () => {
