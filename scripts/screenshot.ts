@@ -1,4 +1,4 @@
-/** Takes the screenshots of Explain Match for README and docs in a real VS Code: docs/images/*.png. */
+/** Takes the screenshots of Explain for README and docs in a real VS Code: docs/images/*.png. */
 import assert from 'node:assert/strict'
 import { rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -13,7 +13,6 @@ interface Picture {
   /** Relative to examples. */
   folder: string
   file: string
-  command: string
   request: string
   height: number
 }
@@ -23,7 +22,6 @@ const PICTURES: readonly Picture[] = [
     name: 'explain-match',
     folder: 'audit-policies',
     file: 'documentation-policy.yaml',
-    command: 'Whichrule: Explain Match...',
     request: 'get pods/log web-0 -n shop --as alice --as-group dev',
     height: 790,
   },
@@ -31,7 +29,6 @@ const PICTURES: readonly Picture[] = [
     name: 'explain-connection',
     folder: 'network-policies',
     file: 'namespace-by-name.yaml',
-    command: 'Whichrule: Explain Connection...',
     request: 'monitoring/prometheus-0 -> shop/web 8080',
     height: 860,
   },
@@ -70,11 +67,11 @@ try {
   rmSync(vsix)
 }
 
-async function take(code: VsCode, { name, command, request }: Picture): Promise<void> {
+async function take(code: VsCode, { name, request }: Picture): Promise<void> {
   await code.page.keyboard.press('Control+B')
   await code.page.locator('.part.sidebar').waitFor({ state: 'hidden' })
   await eventually(async () => assert.ok((await code.lenses()).length > 0))
-  await code.run(command)
+  await code.run('Whichrule: Explain...')
   await code.input.answer(request)
   await eventually(async () => assert.ok((await code.tree('Whichrule')).length > 3))
   await code.goTo(1, 1)

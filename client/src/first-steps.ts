@@ -51,7 +51,7 @@ export async function openExample(extension: Uri, kind: unknown): Promise<void> 
 /** No policy is active while the walkthrough is, so its buttons ask about an example. */
 export async function explainExample(extension: Uri, kind: unknown): Promise<void> {
   const uri = await showExample(extension, kind)
-  if (uri) await commands.executeCommand('whichrule.explain', uri.toString(), kind)
+  if (uri) await commands.executeCommand('whichrule.explain', uri.toString())
 }
 
 /** A step of the walkthrough is done when its kind has answered. A command would also count if it is canceled. */

@@ -33,7 +33,7 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
       ? await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri: String(document.uri) } })
       : undefined
     active = document && info && info.objects.length > 0 ? { document, info } : undefined
-    commands.executeCommand('setContext', 'whichrule.isPolicy', active !== undefined)
+    commands.executeCommand('setContext', 'whichrule.canExplain', ours && canExplain(document, info))
     setKinds(new Set(active?.info.objects.map(({ kind }) => kind)))
     changed.fire()
   })
@@ -63,6 +63,7 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
       if (event.affectsConfiguration('whichrule')) lookSettled()
     }),
   )
+  look()
   return {
     get active() {
       return active
@@ -70,3 +71,7 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
     onDidChange: changed.event,
   }
 }
+
+/** Workloads are found by their text, because the server does not run for them until the user asks. */
+const canExplain = (document: TextDocument, info: DocumentInfo | undefined): boolean =>
+  info?.objects.some(({ kind }) => kind !== 'kube-apiserver') || /\bcontainers"?:/.test(document.getText())

@@ -30,6 +30,22 @@ test(`in VS Code ${newestVersion} a person joins two peers that were meant as on
   })
 })
 
+test(`in VS Code ${newestVersion} a person asks from a workload what it reaches, without typing a name`, async () => {
+  await withVsCode({ version: newestVersion, vsix, folder, file: 'workloads.yaml' }, async code => {
+    await code.goTo(35, 1)
+    await code.input.openBy(() => code.clickTitleAction('Explain...'))
+    await code.screenshot('workload-questions')
+    await code.input.pick('Can web reach...')
+    await code.input.pick('shop/web -> db/postgres TCP 5432')
+    await eventually(async () => assert.match((await rows(code))[1] ?? '', /Denied/))
+    await code.screenshot('workload-answer')
+    await code.open('workloads.yaml')
+    await code.input.openBy(() => code.clickTitleAction('Explain...'))
+    await code.input.pick('Who reaches web')
+    await code.page.locator('.tab', { hasText: 'Allowed connections: shop/web' }).waitFor()
+  })
+})
+
 const notes = async (code: VsCode): Promise<string[]> =>
   (await code.lines()).flatMap(({ line, decorations }) => decorations.map(text => `${line} ${text}`))
 
@@ -37,13 +53,13 @@ const rows = async (code: VsCode): Promise<string[]> =>
   (await code.tree(view)).map(({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`)
 
 async function askFromLens(code: VsCode): Promise<void> {
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain connection']))
-  await code.input.openBy(() => code.clickLens('Explain connection'))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Selects web']))
+  await code.input.openBy(() => code.clickLens('Selects web'))
   await eventually(async () => {
     const { placeholder, rows } = await code.input.read()
     assert.equal(placeholder, 'shop/web -> db/postgres TCP 5432')
     assert.ok(
-      rows.some(row => row.startsWith('10.0.0.7 ->')),
+      rows.some(row => row.startsWith('shop/web →')),
       rows.join('\n'),
     )
   })

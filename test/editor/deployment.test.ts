@@ -14,7 +14,7 @@ const file = 'base/network-policies.yaml'
 test(`in VS Code ${newestVersion} a user chooses an overlay, and answers are about what is deployed`, async () => {
   await withVsCode({ version: newestVersion, vsix, folder, file }, async code => {
     await eventually(async () => assert.equal(await status(code), 'files'))
-    await code.run('Whichrule: Explain Connection...')
+    await code.run('Whichrule: Explain...')
     await code.input.answer('bookshop/catalog -> bookshop/database 5432')
     await eventually(async () => assert.match(await verdict(code), /^Allowed if /))
     await code.input.openBy(() => item(code).click())

@@ -7,12 +7,14 @@ import { packedExtension } from './vsix.ts'
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
 const vsix = await packedExtension()
 const view = 'Whichrule'
-const command = 'Whichrule: Explain Match...'
+const command = 'Whichrule: Explain...'
 
 for (const version of allVersions)
   test(`in VS Code ${version} a person asks which rule matches, and sees why the others do not`, async () => {
     await withVsCode({ version, vsix, folder, file: 'policy.yaml' }, async code => {
-      await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain match']))
+      await eventually(async () =>
+        assert.match((await code.lenses()).join('|'), /^Records \d+ of \d+ operations[^|]*$/),
+      )
       await answerInComment(code)
       await askFromPalette(code)
       await readTree(code)
@@ -20,7 +22,7 @@ for (const version of allVersions)
       await dismiss(code)
       await askFromLens(code)
       await askFromTitle(code)
-      await askAnotherFile(code)
+      await keepAnswer(code)
       await seeWhatDecides(code)
     })
   })
@@ -49,7 +51,7 @@ async function askFromPalette(code: VsCode): Promise<void> {
     const { rows } = await code.input.read()
     assert.ok(rows.includes('get secrets db -n shop --as alice'), rows.join('\n'))
     assert.ok(
-      rows.some(row => row.startsWith('kubectl exec')),
+      rows.some(row => row.startsWith('kubectl logs')),
       rows.join('\n'),
     )
   })
@@ -125,7 +127,7 @@ async function dismiss(code: VsCode): Promise<void> {
 
 async function askFromLens(code: VsCode): Promise<void> {
   await code.goTo(1, 1)
-  await code.input.openBy(() => code.clickLens('Explain match'))
+  await code.input.openBy(() => code.clickLens('Records'))
   await eventually(async () => {
     const { rows } = await code.input.read()
     assert.ok(
@@ -144,16 +146,24 @@ async function askFromLens(code: VsCode): Promise<void> {
 }
 
 async function askFromTitle(code: VsCode): Promise<void> {
-  await code.input.openBy(() => code.clickTitleAction('Explain Match...'))
+  await code.input.openBy(() => code.clickTitleAction('Explain...'))
   await code.input.answer('watch endpointslices -n shop --as system:kube-proxy')
   await eventually(async () => assert.ok((await notes(code)).includes('6 ✓ None · this request')))
 }
 
-/** Another policy that comes to the front is asked the same. */
-async function askAnotherFile(code: VsCode): Promise<void> {
+/** The answer stays with its file, also after its tab is closed, and can still be asked in the other meaning. */
+async function keepAnswer(code: VsCode): Promise<void> {
+  const headline = async () => (await code.page.locator('.part.panel .message:visible').textContent()) ?? ''
+  await code.input.openBy(() => code.clickTitleAction('Explain...'))
+  await code.input.answer('kubectl get configmaps app -n shop --as jun')
+  await eventually(async () => assert.match(await headline(), /Audit sees the sender, not jun.*policy\.yaml:15/))
+  await code.run('View: Revert and Close Editor')
   await code.open('configmap.yaml')
-  await eventually(async () => assert.ok((await notes(code)).some(note => /^11 ✓ Metadata/.test(note))))
-  await code.screenshot('configmap')
+  await eventually(async () => assert.equal((await code.lenses()).length, 1))
+  await code.screenshot('kept')
+  await code.clickTree(view, 'Ask for jun as the sender')
+  await eventually(async () => assert.match(await headline(), /^Metadata by rule 3 .*no bodies \(policy\.yaml:15\)$/))
+  await notesAre(code, [])
 }
 
 /** The rule that decides is shown even where the view that opens would cover it. */

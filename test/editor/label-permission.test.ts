@@ -36,7 +36,7 @@ async function seeWhatIsBroken(code: VsCode): Promise<void> {
 
 /** RBAC allows it; the webhook finds nothing that it can read. */
 async function askWhy(code: VsCode): Promise<void> {
-  await code.input.openBy(() => code.clickLens('Explain request'))
+  await code.input.openBy(() => code.clickLens('Used by'))
   await code.input.answer(request)
   await eventually(async () => {
     const [, verdict = '', ...steps] = await rows(code)

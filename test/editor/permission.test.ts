@@ -23,8 +23,16 @@ async function seeColours(code: VsCode): Promise<void> {
 }
 
 async function seeWhoMay(code: VsCode): Promise<void> {
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain request', 'Who has access']))
-  await code.input.openBy(() => code.clickLens('Who has access'))
+  await eventually(async () =>
+    assert.deepEqual(await code.lenses(), ['Used by 1 binding, for User ines and ServiceAccount edge/builder']),
+  )
+  await code.input.openBy(() => code.clickLens('Used by'))
+  await code.input.pick('Who has access to...')
+  await eventually(async () => {
+    const offered = (await code.input.read()).rows.join('\n')
+    assert.match(offered, /^create mwan3rules/)
+    assert.doesNotMatch(offered, /--as/)
+  })
   await code.input.type('create mwan3rules.batch.sdewan.akraino.org video -n edge')
   await eventually(async () =>
     assert.match((await code.input.read()).rows[0] ?? '', /User ines, ServiceAccount edge\/builder/),
@@ -41,8 +49,9 @@ async function seeWhoMay(code: VsCode): Promise<void> {
 
 async function seeWhatAccountMay(code: VsCode): Promise<void> {
   await code.open('account.yaml')
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain request', 'Permissions']))
-  await code.clickLens('Permissions')
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Bound to Role edge/app-intent']))
+  await code.input.openBy(() => code.clickLens('Bound to'))
+  await code.input.pick('What can builder do?')
   await eventually(async () =>
     assert.match((await rows(code))[0] ?? '', /^create.* \| in edge \| Role edge\/app-intent rule 1 \| /),
   )

@@ -122,7 +122,14 @@ export const CHECKS: Record<string, Check> = {
   hover: shows('textDocument/hover', atCursor),
   'document symbols': shows('textDocument/documentSymbol'),
   'folding ranges': requests('textDocument/foldingRange'),
-  'code lenses': requests('textDocument/codeLens'),
+  'code lenses': ({ text }) =>
+    withOpenText(text, async ({ ask, resolve }) => {
+      const lenses = await ask<object[]>('textDocument/codeLens', {})
+      assertInside(text, lenses)
+      for (const lens of some(lenses)) await resolve('codeLens/resolve', lens)
+    }),
+  'whichrule/questions': requests('whichrule/questions', atCursor),
+  'whichrule/requestCompletions': requests('whichrule/requestCompletions', ({ request }) => ({ request })),
   'inlay hints': shows('textDocument/inlayHint', wholeText),
   'whichrule/document': requests('whichrule/document'),
   'whichrule/explain': requests('whichrule/explain', ({ request }) => ({ request })),

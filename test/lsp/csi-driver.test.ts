@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import type { CodeLens, Hover, MarkupContent } from 'vscode-languageserver'
+import type { Hover, MarkupContent } from 'vscode-languageserver'
 import type { ExplainResult } from '../../server/src/lsp/protocol.ts'
 import { startClient, type TestClient, URI } from './client.ts'
 
@@ -11,7 +11,7 @@ const example = (name: string): string =>
 const PODS = 'file:///work/pods.yaml'
 
 async function open(driver: string): Promise<TestClient> {
-  const client = await startClient({ configuration: () => ({ codeLens: true }) })
+  const client = await startClient()
   client.open(example('pods.yaml'), PODS)
   client.open(driver)
   return client
@@ -41,14 +41,6 @@ test('A pod in another file is found, and the problem refers to it', async () =>
   assert.deepEqual(
     error.relatedInformation?.map(({ location }) => location.uri),
     [PODS],
-  )
-})
-
-test('The lens above a driver previews a mount', async () => {
-  const lenses = (await about(await open(example('step-5-switch.yaml')), 'codeLens')) as CodeLens[]
-  assert.deepEqual(
-    lenses.map(({ command }) => command?.title),
-    ['Preview mount'],
   )
 })
 

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type {
   ClientCapabilities,
-  CodeLens,
   DocumentSymbol,
   FoldingRange,
   Hover,
@@ -84,23 +83,6 @@ test('No more is folded than the client can take', async () => {
   const client = await startClient({ capabilities: { ...VSCODE, textDocument } })
   client.open(POLICY)
   assert.equal(((await about(client, 'foldingRange')) as FoldingRange[]).length, 1)
-})
-
-test('A lens offers to explain where the setting is on', async () => {
-  for (const [configuration, expected] of [
-    [{ codeLens: true }, ['whichrule.explain']],
-    [{ codeLens: false }, []],
-    [{}, []],
-  ] as const) {
-    const client = await startClient({ configuration: () => configuration })
-    client.open(POLICY)
-    const lenses = (await about(client, 'codeLens')) as CodeLens[]
-    assert.deepEqual(
-      lenses.map(({ command }) => command?.command),
-      expected,
-    )
-    if (lenses[0]) assert.deepEqual(lenses[0].command?.arguments, [URI, 'audit-policy', 0])
-  }
 })
 
 test('The answer to a comment appears after it, in the encoding of the client', async () => {

@@ -1,13 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type {
-  CodeAction,
-  CodeLens,
-  CompletionItem,
-  CompletionList,
-  DocumentSymbol,
-  InlayHint,
-} from 'vscode-languageserver'
+import type { CodeAction, CompletionItem, CompletionList, DocumentSymbol, InlayHint } from 'vscode-languageserver'
 import { RequestExamplesRequest } from '../../server/src/lsp/protocol.ts'
 import { applyEdit } from './apply.ts'
 import { cursor, startClient, type TestClient, URI } from './client.ts'
@@ -25,7 +18,7 @@ const OF_DB =
 
 /** A client with two workloads in one file, and the policy with the cursor in another. */
 async function openPolicy(marked: string) {
-  const client = await startClient({ configuration: () => ({ codeLens: true }) })
+  const client = await startClient()
   const { text, position } = cursor(marked)
   client.open(`${deployment('web', 8080)}---\n${deployment('db', 5432)}`, WORKLOADS)
   client.open(text)
@@ -69,15 +62,6 @@ test('A policy is listed with its directions and rules', async () => {
     ['pods with app=db', []],
     ['Ingress', ['1 · pods with app=web in namespace shop']],
   ])
-})
-
-test('A lens above a policy offers to explain a connection', async () => {
-  const { client } = await openPolicy(`${policy(OF_DB)}|`)
-  const lenses = await ask<CodeLens[]>(client, 'textDocument/codeLens')
-  assert.deepEqual(
-    lenses.map(({ command }) => [command?.title, command?.arguments]),
-    [['Explain connection', [URI, 'network-policy', 0]]],
-  )
 })
 
 test('Example connections are those of the workloads', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { CodeLens, Diagnostic, DocumentSymbol, FoldingRange, Position, Range } from 'vscode-languageserver'
 import type { Problem } from '../../server/src/api/problem.ts'
-import { codeLensesOf } from '../../server/src/service/code-lens.ts'
+import { lensRangesOf } from '../../server/src/service/code-lens.ts'
 import { check } from '../../server/src/service/diagnostics.ts'
 import { foldingRangesOf } from '../../server/src/service/folding.ts'
 import { symbolsOf } from '../../server/src/service/symbols.ts'
@@ -124,8 +124,8 @@ test('After any number of edits outline, folding and lenses are those of the tex
       const symbols = await about<DocumentSymbol>('documentSymbol')
       assert.deepEqual(symbols.map(nameAndPlace), symbolsOf(URI, stream).map(nameAndPlace), where)
       assert.deepEqual(await about<FoldingRange>('foldingRange'), foldingRangesOf(stream), where)
-      const lenses = (await about<CodeLens>('codeLens')).map(({ range, command }) => ({ range, ...command }))
-      assert.deepEqual(lenses, codeLensesOf(URI, stream), where)
+      const lenses = (await about<CodeLens>('codeLens')).map(({ range }) => range)
+      assert.deepEqual(lenses, lensRangesOf(URI, stream), where)
     }
   }
 })

@@ -20,8 +20,8 @@ export function openCoverage(context: ExtensionContext, server: Server, policies
     },
   })
   context.subscriptions.push(
-    commands.registerCommand('whichrule.showCoverage', async () => {
-      const uri = policies.active?.document.uri
+    commands.registerCommand('whichrule.showCoverage', async (of?: unknown) => {
+      const uri = typeof of === 'string' ? of : policies.active?.document.uri
       if (uri) await panel.show(title, uri.toString())
     }),
   )

@@ -1,4 +1,5 @@
 import { env, l10n, type QuickPick, type QuickPickItem, QuickPickItemKind, ThemeIcon, UIKind, window } from 'vscode'
+import type { Page, Question } from '../../../server/src/lsp/protocol.ts'
 import { serially } from '../serially.ts'
 import {
   type ChoiceGroup,
@@ -16,6 +17,11 @@ export interface RequestInput {
   start: string
   recent: readonly string[]
   examples: Promise<readonly string[]>
+  questions?: readonly Question[]
+  /** Shows the page that answers one of the questions. No request is chosen then. */
+  openPage?(page: Page, about: string | undefined): void
+  /** The lines that continue a text. */
+  complete?(text: string): Promise<readonly string[] | undefined>
   /** The server's answer to a request. */
   explain(request: string): Promise<ParsedInput | undefined>
 }
@@ -41,16 +47,17 @@ const LONGEST_CLIPBOARD = 20_000
 export function askForRequest(asking: RequestInput): Promise<string | undefined> {
   const picker = window.createQuickPick<RequestItem>()
   const { title, placeholder, forms } = asking.texts
-  const { recent, start: typed } = asking
-  const offer: RequestSuggestion = { typed, recent, examples: [], paste: env.uiKind === UIKind.Web, forms }
+  const { recent, questions, start: typed } = asking
+  const offer: RequestSuggestion = { typed, recent, questions, examples: [], paste: env.uiKind === UIKind.Web, forms }
   const show = (change: Partial<RequestSuggestion>) => {
     Object.assign(offer, change)
     showChoices(picker, requestChoices(offer))
   }
   const judge = serially(async () => {
     const typed = picker.value
-    const said = typed.trim() === '' ? undefined : ((await asking.explain(typed)) ?? undefined)
-    if (typed === picker.value) show({ typed, said })
+    const [said, completions] =
+      typed.trim() === '' ? [] : await Promise.all([asking.explain(typed), asking.complete?.(typed)])
+    if (typed === picker.value) show({ typed, said, completions })
   })
   picker.title = title
   picker.placeholder = placeholder
@@ -60,19 +67,24 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
   asking.examples.then(examples => show({ examples }))
   if (!offer.paste) clipboardRequest(asking).then(clipboard => clipboard !== undefined && show({ clipboard }))
   return chosen(picker, asking, () => {
-    show({ typed: picker.value, said: undefined })
+    show({ typed: picker.value, said: undefined, completions: [] })
     judge()
   })
 }
 
 function chosen(picker: QuickPick<RequestItem>, asking: RequestInput, typed: () => void): Promise<string | undefined> {
   return new Promise(resolve => {
+    // VS Code also reports an inserted text as a change, but it is not a keystroke.
+    let inserted: string | undefined
     const put = (text: string) => {
+      inserted = text
       picker.value = text
       typed()
     }
     let typedAt = 0
-    picker.onDidChangeValue(() => {
+    picker.onDidChangeValue(value => {
+      if (value === inserted) return
+      inserted = undefined
       typedAt = Date.now()
       typed()
     })
@@ -80,7 +92,12 @@ function chosen(picker: QuickPick<RequestItem>, asking: RequestInput, typed: () 
     picker.onDidAccept(async () => {
       const choice = Date.now() - typedAt < QUICK ? TYPED : (picker.selectedItems[0]?.choice ?? TYPED)
       if (choice.kind === 'typed' && picker.value.trim() === '') return
-      if (choice.kind === 'form') return put(choice.request ?? '')
+      const start = startOf(choice)
+      if (start !== undefined) return put(start)
+      if (choice.question && 'page' in choice.question) {
+        picker.hide()
+        return asking.openPage?.(choice.question.page, choice.question.about)
+      }
       const text = await chosenRequest(choice, picker.value)
       if (mayBeNone(choice) && isNone(await asking.explain(text))) return put(text)
       resolve(text)
@@ -94,8 +111,15 @@ function chosen(picker: QuickPick<RequestItem>, asking: RequestInput, typed: () 
   })
 }
 
+/** The text for the box, if the user has to finish the request of this row. */
+function startOf({ kind, request = '', question }: RequestChoice): string | undefined {
+  if (question && 'start' in question) return question.start
+  return kind === 'form' || (kind === 'completion' && request.endsWith(' ')) ? request : undefined
+}
+
 /** The typed text is read from the box, because the row may not show the last keystrokes yet. */
-async function chosenRequest({ kind, request = '' }: RequestChoice, typed: string): Promise<string> {
+async function chosenRequest({ kind, request = '', question }: RequestChoice, typed: string): Promise<string> {
+  if (question && 'request' in question) return question.request
   if (kind === 'paste') return await env.clipboard.readText()
   return kind === 'typed' || kind === 'problem' ? typed.trim() : request
 }
@@ -119,7 +143,7 @@ function showChoices(picker: QuickPick<RequestItem>, groups: readonly ChoiceGrou
   ])
   const active = picker.activeItems[0]?.choice
   const isFirst = active === picker.items[0]?.choice
-  const same = items.find(({ choice }) => choice?.kind === active?.kind && choice?.request === active?.request)
+  const same = items.find(({ choice }) => choice?.kind === active?.kind && choice?.label === active?.label)
   picker.items = items
   if (active && same && !isFirst) picker.activeItems = [same]
 }
@@ -142,4 +166,6 @@ const ICONS: Partial<Record<RequestChoice['kind'], string>> = {
   clipboard: 'clippy',
   paste: 'clippy',
   form: 'symbol-text',
+  question: 'question',
+  completion: 'symbol-value',
 }

@@ -1,18 +1,23 @@
 import type { RequestProblem } from '../../../server/src/api/request.ts'
+import type { Question } from '../../../server/src/lsp/protocol.ts'
 import type { Form } from './kind-texts.ts'
 
 /** A row of the picker, as data. */
 export interface RequestChoice {
-  kind: 'typed' | 'problem' | 'recent' | 'example' | 'clipboard' | 'paste' | 'form'
+  kind: 'typed' | 'problem' | 'recent' | 'example' | 'clipboard' | 'paste' | 'form' | 'question' | 'completion'
   label: string
   description?: string
   detail?: string
   /** The request to explain, or for a form, the text to put into the box. */
   request?: string
+  question?: Question
 }
 
 /** The part of the server's answer that choosing needs. */
-export type ParsedInput = { problem: RequestProblem } | { answers: readonly ExplainedVerdicts[]; text?: string } | null
+export type ParsedInput =
+  | { problem: RequestProblem }
+  | { answers: readonly ExplainedVerdicts[]; text?: string; deciding?: number }
+  | null
 
 interface ExplainedVerdicts {
   explanations: readonly { verdict: string }[]
@@ -24,6 +29,10 @@ export interface RequestSuggestion {
   said?: ParsedInput
   recent: readonly string[]
   examples: readonly string[]
+  /** About the object at the cursor. */
+  questions?: readonly Question[]
+  /** Lines that continue the typed text. */
+  completions?: readonly string[]
   clipboard?: string
   /** The clipboard can only be read when the row is chosen. */
   paste: boolean
@@ -41,7 +50,9 @@ export interface ChoiceGroup {
 export function requestChoices(offer: RequestSuggestion): ChoiceGroup[] {
   const text = offer.typed.trim()
   const groups = groupsFor(offer, text).filter(group => group.choices.length > 0)
-  if (text !== '') return [{ heading: '', choices: [typedChoice(text, offer.said)] }, ...groups]
+  // A request that can be continued is unfinished, not wrong, so Enter continues it.
+  const isUnfinished = !!offer.said && 'problem' in offer.said && (offer.completions ?? []).length > 0
+  if (text !== '' && !isUnfinished) return [{ heading: '', choices: [typedChoice(text, offer.said)] }, ...groups]
   const [first, ...more] = groups
   const [choice, ...others] = first?.choices ?? []
   if (!first || !choice) return []
@@ -50,9 +61,17 @@ export function requestChoices(offer: RequestSuggestion): ChoiceGroup[] {
 }
 
 function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
-  const { recent, examples, clipboard, paste } = offer
+  const { recent, examples, clipboard, paste, questions = [], completions = [] } = offer
   const contains = (request: string): boolean => request !== text && request.toLowerCase().includes(text.toLowerCase())
+  // Other rows already show how a request is written.
+  const needsForms =
+    text === '' ? examples.length + questions.length === 0 : completions.length === 0 && !isAnswer(offer.said)
   return [
+    {
+      heading: 'at the cursor',
+      choices: text === '' ? questions.map(question => ({ kind: 'question', label: question.title, question })) : [],
+    },
+    { heading: 'in these files', choices: completions.map(line => asked('completion', line)) },
     { heading: 'recent', choices: recent.filter(contains).map(request => asked('recent', request)) },
     { heading: 'clipboard', choices: clipboard === undefined ? [] : [asked('clipboard', clipboard)] },
     {
@@ -60,7 +79,7 @@ function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
       choices: examples.filter(one => contains(one) && !recent.includes(one)).map(request => asked('example', request)),
     },
     { heading: 'clipboard', choices: paste && text === '' ? [PASTE] : [] },
-    { heading: 'forms', choices: isQuestion(offer) ? [] : offer.forms.map(form => ({ kind: 'form', ...form })) },
+    { heading: 'forms', choices: needsForms ? offer.forms.map(form => ({ kind: 'form', ...form })) : [] },
   ]
 }
 
@@ -76,9 +95,6 @@ const PASTE: RequestChoice = {
   description: 'uses the copied request',
 }
 
-/** The text is a request that at least one object answers, so no forms have to be shown. */
-const isQuestion = ({ typed, said }: RequestSuggestion): boolean => typed.trim() !== '' && isAnswer(said)
-
 /** At least one object answers the request. */
 export const isAnswer = (said: ParsedInput | undefined): boolean =>
   !!said && 'answers' in said && said.answers.some(({ explanations }) => explanations.length > 0)
@@ -92,16 +108,15 @@ function typedChoice(text: string, said: ParsedInput | undefined): RequestChoice
     kind: 'typed',
     label: oneLine(text),
     request: text,
-    ...(said && { detail: said.text ?? verdicts(said.answers) }),
+    ...(said && { detail: said.text ?? verdicts(said.answers, said.deciding) }),
   }
 }
 
-/** "Metadata by rule 2 of 9: …"; for several requests, the first one and the number of others. */
-function verdicts(answers: readonly ExplainedVerdicts[]): string {
-  const [first = 'no policy in this file applies', ...more] = answers.flatMap(({ explanations }) =>
-    explanations.map(({ verdict }) => verdict),
-  )
-  return more.length > 0 ? `${first} (and ${more.length} more)` : first
+/** "Metadata by rule 2 of 9: …"; of several requests, the one that the command is for. */
+function verdicts(answers: readonly ExplainedVerdicts[], deciding = 0): string {
+  const all = answers[deciding]?.explanations.map(({ verdict }) => verdict) ?? []
+  const text = all.join(' · ') || 'no policy in this file applies'
+  return answers.length > 1 ? `${text} (request ${deciding + 1} of ${answers.length})` : text
 }
 
 /** "get ▸podz -n shop" */

@@ -4,6 +4,7 @@ import {
   type ExtensionContext,
   env,
   l10n,
+  type Position,
   Range,
   Uri,
   WorkspaceEdit,
@@ -15,17 +16,15 @@ import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { completeSteps } from '../first-steps.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
-import { askForRequest } from './ask.ts'
+import { aboutCursor, openAsking } from './asking.ts'
 import { decorate } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
-import { withRequest } from './history.ts'
-import { COMMANDS, historiesOf, textsFor } from './kind-texts.ts'
 import { pinComment } from './pin.ts'
 import { reveal, revealDeciding } from './reveal.ts'
-import { type ExplainSession, explain, openSession } from './session.ts'
+import { type ExplainSession, openSession } from './session.ts'
 import { openView } from './view.ts'
 
-/** "Explain match": its commands, its view, and the notes in the editor. */
+/** "Explain": its commands, its view, and the notes in the editor. */
 export function openExplaining(context: ExtensionContext, server: Server, policies: Policies): void {
   const session = openSession(context, server, policies)
   decorate(context, session)
@@ -35,13 +34,12 @@ export function openExplaining(context: ExtensionContext, server: Server, polici
   const { registerCommand } = commands
   context.subscriptions.push(
     session.onDidChange(setContexts),
-    ...Object.entries(COMMANDS).map(([command, own]) =>
-      // From a menu the argument is the editor's Uri, from a code lens it is a string, from the palette there is none.
-      registerCommand(command, (of?: unknown, kindOf?: unknown, document?: number) => {
-        const uri = of instanceof Uri || typeof of === 'string' ? of : policies.active?.document.uri
-        const kind = typeof kindOf === 'string' ? kindOf : own
-        return uri === undefined ? offerExample(kind) : ask({ uri: uri.toString(), kind, document }, '')
-      }),
+    registerCommand('whichrule.explain', async (of?: unknown, at?: Position) => {
+      const about = await aboutCursor(server, of, at)
+      if (about) await ask(about, '')
+    }),
+    registerCommand('whichrule.followUp', (request: string) =>
+      withCurrent(({ uri, kind, document }) => show({ uri, kind, document, request }))(),
     ),
     registerCommand('whichrule.showWhy', (uri: string, request: string, document: number) =>
       show({ uri, request, document }),
@@ -64,33 +62,6 @@ export function openExplaining(context: ExtensionContext, server: Server, polici
   )
 }
 
-type About = Omit<ExplainedRequest, 'request'>
-
-/** Asks for a request, with an initial text in the box, and shows its answer. */
-function openAsking(
-  context: ExtensionContext,
-  server: Server,
-  show: (question: ExplainedRequest) => Promise<void>,
-): (about: About, start: string) => Promise<void> {
-  return async ({ uri, kind, document }, start) => {
-    const about = { uri, kind, document }
-    const kinds = kind === undefined ? await kindsIn(server, uri) : [kind]
-    const [history, ...histories] = historiesOf(kinds)
-    const recentIn = (key: string) => context.workspaceState.get<string[]>(key, [])
-    const recent = [history, ...histories].flatMap(recentIn)
-    const request = await askForRequest({
-      texts: textsFor(kinds),
-      start,
-      recent,
-      examples: examples(server, about),
-      explain: text => explain(server, { ...about, request: text }),
-    })
-    if (request === undefined) return
-    await context.workspaceState.update(history, withRequest(recentIn(history), request))
-    await show({ ...about, request })
-  }
-}
-
 /** Explains a request in the view and in the editor. */
 function openShowing(
   context: ExtensionContext,
@@ -103,25 +74,6 @@ function openShowing(
     if (session.current) revealDeciding(visibleExplanations(session.current))
   }
 }
-
-/** The command was called where no policy is open. */
-async function offerExample(kind: string | undefined): Promise<void> {
-  const open = l10n.t('Open an Example')
-  const chosen = await window.showInformationMessage(l10n.t('Open a policy first. The active editor has none.'), open)
-  if (chosen === open) await commands.executeCommand('whichrule.openExample', kind)
-}
-
-async function kindsIn(server: Server, uri: string): Promise<string[]> {
-  const info = await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri } })
-  return info?.objects.map(({ kind }) => kind) ?? []
-}
-
-const examples = async (server: Server, { uri, kind, document }: About): Promise<readonly string[]> =>
-  (await server.ask<string[]>('whichrule/requestExamples', {
-    textDocument: { uri },
-    ...(kind !== undefined && { kind }),
-    ...(document !== undefined && { document }),
-  })) ?? []
 
 function setContexts(explained: Explained | undefined): void {
   const language = workspace.textDocuments.find(({ uri }) => uri.toString() === explained?.uri)?.languageId
@@ -136,7 +88,9 @@ async function pin({ uri, request, kind, document }: Explained, server: Server):
   const object = info?.objects.find(
     one => (kind ?? one.kind) === one.kind && (document ?? one.document) === one.document,
   )
-  if (!object) return
+  // Comments are only answered in the documents of policies, roles and drivers.
+  if (!object)
+    return void window.showInformationMessage(l10n.t('To pin this request, ask it in a policy, role or driver.'))
   const target = await workspace.openTextDocument(Uri.parse(uri, true))
   const line = target.lineAt(object.start.line)
   const edit = new WorkspaceEdit()

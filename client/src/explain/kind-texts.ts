@@ -106,14 +106,6 @@ export function historiesOf(kinds: readonly string[]): [string, ...string[]] {
   return [first, ...others]
 }
 
-/** The commands that explain, with their kind; undefined: any kind in the file. */
-export const COMMANDS: { readonly [command: string]: string | undefined } = {
-  'whichrule.explain': undefined,
-  'whichrule.explainConnection': 'network-policy',
-  'whichrule.explainRequest': 'rbac',
-  'whichrule.previewMount': 'csi-driver',
-}
-
 function form(label: string, description: string): Form {
   return { label, description, request: label }
 }

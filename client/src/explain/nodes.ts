@@ -16,6 +16,8 @@ export interface TreeRow {
   open: boolean
   /** The fix that a click applies, instead of opening a place. */
   fix?: ProposedFix
+  /** The request that a click asks. */
+  request?: string
   /** For requests: the index of the answer. */
   answer?: number
   /** The text for screen readers, if label and description are not enough. */
@@ -28,12 +30,19 @@ export type Icon = 'request' | 'fix' | 'engine' | 'problem' | 'near' | TraceStep
 export function treeRowsOf({ request, result }: Explained): TreeRow[] {
   if ('problem' in result)
     return [{ ...leaf(request, 'request'), open: true, children: [leaf(result.problem, 'problem')] }]
-  return result.answers.map((answer, index) => answerNode(answer, index, result.chosen === index))
+  const followUps = (result.followUps ?? []).map(({ title, request }) => ({ ...leaf(title, 'fix'), request }))
+  return [...followUps, ...result.answers.map((answer, index) => answerNode(answer, index, result.chosen === index))]
 }
 
-function answerNode({ title, explanations }: Answered, answer: number, open: boolean): TreeRow {
-  const children = explanations.length > 0 ? explanations.map(engineNode) : [leaf(NOTHING, 'problem')]
-  return { label: title, icon: 'request', open, answer, children }
+function answerNode({ title, explanations, others = [] }: Answered, answer: number, open: boolean): TreeRow {
+  const asked = explanations.length > 0 ? explanations.map(engineNode) : [leaf(NOTHING, 'problem')]
+  return { label: title, icon: 'request', open, answer, children: [...asked, ...othersNodes(others)] }
+}
+
+/** Their verdicts are also folded away, because "Denied" below an audit level reads like a part of the answer. */
+function othersNodes(others: Answered['explanations']): TreeRow[] {
+  const engines = [...new Set(others.map(({ engine }) => engine))].join(' and ')
+  return others.length > 0 ? [{ ...leaf(`${engines} in these files`, 'engine'), children: others.map(engineNode) }] : []
 }
 
 const NOTHING = 'No policy in this file applies to this request.'

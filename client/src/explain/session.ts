@@ -4,7 +4,7 @@ import { LANGUAGES } from '../languages.ts'
 import { type Policies, SETTLED } from '../policies.ts'
 import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
-import { type Explained, type ExplainedRequest, explained, isAnswered, refersToFile, withUris } from './explained.ts'
+import { type Explained, type ExplainedRequest, explained, withUris } from './explained.ts'
 import { fileName } from './file-names.ts'
 
 /** The explained request, and its answer for the current version of the files. */
@@ -18,8 +18,8 @@ export interface ExplainSession {
 }
 
 /**
- * Follows the files: asks again after each change, after a server restart, and after changed settings. Also asks again
- * if another policy becomes active, which the request then applies to, unless it is already in the answer.
+ * Follows the files: asks again after each change, after a server restart, and after changed settings. The answer
+ * stays with its question, whichever file is active.
  */
 export function openSession(context: ExtensionContext, server: Server, policies: Policies): ExplainSession {
   const changed = new EventEmitter<Explained | undefined>()
@@ -34,21 +34,12 @@ export function openSession(context: ExtensionContext, server: Server, policies:
   const refresh = serially(async () => {
     const asked = question
     if (!asked) return
-    const said = await explain(server, asked)
-    if (asked === question) show(explained(asked, said, current))
+    const next = (await isLoaded(asked.uri))
+      ? explained(asked, await explain(server, asked), current)
+      : { ...asked, result: { problem: l10n.t('{0} no longer exists.', fileName(asked.uri)) } }
+    if (asked === question) show(next)
   })
   const isAbout = (uri: { toString(): string }): boolean => question?.uri === uri.toString()
-
-  /** A policy of another kind cannot answer, so the old answer stays. */
-  const turnTo = async (uri: string) => {
-    const before = question
-    if (!before) return
-    const asked = { request: before.request, uri }
-    const said = await explain(server, asked)
-    if (before !== question || (isAnswered(current) && !isAnswered(explained(asked, said)))) return
-    question = asked
-    show(explained(asked, said, current))
-  }
 
   context.subscriptions.push(
     changed,
@@ -56,10 +47,8 @@ export function openSession(context: ExtensionContext, server: Server, policies:
     watchManifests(() => question && refresh()),
     policies.onDidChange(() => {
       if (!question || !policies.active) return
-      const { document, info } = policies.active
-      const isOther = !isAbout(document.uri) && !refersToFile(current, document.uri.toString())
-      if (isOther) turnTo(document.uri.toString())
-      else if (info.kubernetesVersion !== version) refresh()
+      const { info } = policies.active
+      if (info.kubernetesVersion !== version) refresh()
       version = info.kubernetesVersion
     }),
     workspace.onDidChangeTextDocument(({ document }) => {
@@ -69,11 +58,7 @@ export function openSession(context: ExtensionContext, server: Server, policies:
       if (isAbout(uri)) refresh()
     }),
     workspace.onDidCloseTextDocument(({ uri }) => {
-      if (!question || !isAbout(uri)) return
-      const active = policies.active?.document.uri.toString()
-      const problem = l10n.t('{0} is closed. The next policy you open will be used.', fileName(question.uri))
-      if (active !== undefined && !isAbout(active)) turnTo(active)
-      else show({ ...question, result: { problem } })
+      if (isAbout(uri)) refresh()
     }),
   )
   return {
@@ -96,6 +81,16 @@ export function openSession(context: ExtensionContext, server: Server, policies:
   }
 }
 
+/** The server only answers for open files, so a file whose tab was closed is loaded again, without a tab. */
+async function isLoaded(uri: string): Promise<boolean> {
+  if (workspace.textDocuments.some(one => one.uri.toString() === uri)) return true
+  if (uri.startsWith('untitled:')) return false
+  return await workspace.openTextDocument(Uri.parse(uri)).then(
+    () => true,
+    () => false,
+  )
+}
+
 /** Changes of files that are not open are handled a moment later, because the server has to be notified first. */
 function watchManifests(changed: () => void): Disposable {
   const watcher = workspace.createFileSystemWatcher('**/{*.yaml,*.yml,*.json,Kustomization}')
@@ -111,9 +106,8 @@ function watchManifests(changed: () => void): Disposable {
 /** Asks the server; undefined if it does not answer. URIs in the answer are written as in VS Code. */
 export async function explain(
   server: Server,
-  { uri, request, kind, document }: ExplainedRequest,
+  { uri, request, document }: ExplainedRequest,
 ): Promise<ExplainResult | undefined> {
-  const scope = { ...(kind !== undefined && { kind }), ...(document !== undefined && { document }) }
-  const said = await server.ask<ExplainResult>('whichrule/explain', { textDocument: { uri }, request, ...scope })
+  const said = await server.ask<ExplainResult>('whichrule/explain', { textDocument: { uri }, request, document })
   return said && 'answers' in said ? withUris(said, one => Uri.parse(one).toString()) : said
 }

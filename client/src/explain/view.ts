@@ -10,6 +10,7 @@ import {
   window,
 } from 'vscode'
 import type { Explained } from './explained.ts'
+import { headlineOf } from './headline.ts'
 import { type Icon, rowIds, type TreeRow, treeRowsOf } from './nodes.ts'
 import type { ExplainSession } from './session.ts'
 
@@ -26,7 +27,7 @@ export function openView(context: ExtensionContext, session: ExplainSession): Ex
     view,
     session.onDidChange(explained => {
       view.description = explained?.request
-      view.message = explained && 'answers' in explained.result ? explained.result.text : undefined
+      view.message = explained && headlineOf(explained)
       tree.set(explained)
     }),
     view.onDidChangeSelection(({ selection: [node] }) => {
@@ -97,6 +98,7 @@ function itemOf(node: TreeRow, id: string | undefined): TreeItem {
   if (spoken !== undefined) item.accessibilityInformation = { label: spoken }
   if (place) item.command = { command: 'whichrule.reveal', title: '', arguments: [place.uri, place.range] }
   if (fix) item.command = { command: 'whichrule.applyFix', title: '', arguments: [fix] }
+  if (node.request) item.command = { command: 'whichrule.followUp', title: '', arguments: [node.request] }
   return item
 }
 

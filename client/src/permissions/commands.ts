@@ -26,24 +26,21 @@ export function openPermissions(context: ExtensionContext, server: Server, polic
     viewType: 'whichrule.permissions',
     html: (question, nonce, token) => pageFor(server, question, nonce, token),
   })
-  // A code lens passes the file's URI first; the palette passes nothing.
+  // "Explain" passes the file's URI first; the palette passes nothing.
   const addressed = (of: unknown): string | undefined => {
     const uri = of instanceof Uri || typeof of === 'string' ? of : policies.active?.document.uri
     return uri?.toString()
   }
   context.subscriptions.push(
-    commands.registerCommand(
-      'whichrule.showPermissions',
-      async (of?: unknown, _kind?: unknown, _at?: unknown, user?: unknown) => {
-        const uri = addressed(of)
-        const who = typeof user === 'string' ? { user } : await askForWho(context)
-        if (uri !== undefined && who) await panel.show(l10n.t('Permissions of {0}', who.user), { uri, who })
-      },
-    ),
-    commands.registerCommand('whichrule.showHolders', async (of?: unknown, kind?: unknown, document?: unknown) => {
+    commands.registerCommand('whichrule.showPermissions', async (of?: unknown, user?: unknown) => {
+      const uri = addressed(of)
+      const who = typeof user === 'string' ? { user } : await askForWho(context)
+      if (uri !== undefined && who) await panel.show(l10n.t('Permissions of {0}', who.user), { uri, who })
+    }),
+    commands.registerCommand('whichrule.showHolders', async (of?: unknown, _about?: unknown, document?: unknown) => {
       const uri = addressed(of)
       if (uri === undefined) return
-      const about = { textDocument: { uri }, ...(typeof kind === 'string' && { kind, document }) }
+      const about = { textDocument: { uri }, kind: 'rbac', document }
       const request = await askForAct(context, server, about)
       if (request !== undefined) await panel.show(l10n.t('Who has access'), { uri, request })
     }),
@@ -100,7 +97,9 @@ async function askForAct(
     texts: HOLDERS_TEXTS,
     start: '',
     recent,
-    examples: examples(),
+    // The user of an example would be the answer.
+    examples: examples().then(lines => [...new Set(lines.map(line => line.replace(/ (?:--)?as .*/, '')))]),
+    complete: request => server.ask('whichrule/requestCompletions', { textDocument, request }),
     explain: async text => saidOf(await server.ask<HoldersTold>('whichrule/holders', { textDocument, request: text })),
   })
   if (request !== undefined) await context.workspaceState.update(HOLDERS_TEXTS.history, withRequest(recent, request))

@@ -14,34 +14,24 @@ import { REVEAL } from '../page/html.ts'
 import { openPanel as openPage } from '../page/panel.ts'
 import type { Server } from '../server.ts'
 import { pageOf } from './page.ts'
-import { type DiagramScope, type ScopeGroup, scopeGroups, scopeTitle, workloadGroups } from './scopes.ts'
+import { type DiagramScope, type ScopeGroup, scopeGroups, scopeTitle } from './scopes.ts'
 
 /** "Show Allowed Connections" of all workloads, a namespace, or the workload at the cursor. */
 export function openReaching(context: ExtensionContext, server: Server): void {
   const panel = openPanel(context, server)
-  const withWorkloads = (choose: (found: WorkloadsResult) => Promise<DiagramScope | undefined>) => async () => {
-    const editor = window.activeTextEditor
+  // "Explain" passes the file's URI, and the workload if the cursor is in one.
+  const show = async (uri?: unknown, workload?: string) => {
+    const editors = [window.activeTextEditor, ...window.visibleTextEditors]
+    const editor = editors.find(one => one?.document.uri.toString() === uri) ?? window.activeTextEditor
     if (!editor || !isManifest(editor.document))
       return tell(l10n.t('Open a manifest first. It determines which files are read.'))
     const found = await workloadsAt(editor, server)
     if (!found || found.workloads.length === 0)
       return tell(l10n.t('These files have no workloads, such as Pods or Deployments.'))
-    const scope = await choose(found)
+    const scope = workload && found.workloads.includes(workload) ? { workload } : await pick(scopeGroups(found))
     if (scope) await panel.show(editor.document.uri.toString(), scope)
   }
-  context.subscriptions.push(
-    commands.registerCommand(
-      'whichrule.showReach',
-      withWorkloads(found => pick(scopeGroups(found))),
-    ),
-    commands.registerCommand(
-      'whichrule.showReachOfWorkload',
-      withWorkloads(async found => {
-        const { workload } = found.here
-        return workload === undefined ? pick(workloadGroups(found)) : { workload }
-      }),
-    ),
-  )
+  context.subscriptions.push(commands.registerCommand('whichrule.showReach', show))
 }
 
 const isManifest = ({ languageId }: TextDocument): boolean => LANGUAGES.includes(languageId)

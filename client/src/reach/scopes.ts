@@ -35,11 +35,6 @@ export function scopeGroups({ namespaces, workloads, here }: WorkloadsResult): S
   ].filter(({ choices }) => choices.length > 0)
 }
 
-/** Only workloads, for the command about one workload. */
-export const workloadGroups = ({ workloads }: WorkloadsResult): ScopeGroup[] => [
-  { heading: 'workloads', choices: workloads.map(workloadChoice) },
-]
-
 const namespaceChoice = (namespace: string): ScopeChoice => ({
   label: namespace,
   description: 'namespace',

@@ -1,4 +1,4 @@
-import type { Request } from '../api/request.ts'
+import type { ApiRequest, Request } from '../api/request.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { RequestForm } from '../request/problem.ts'
 import type { Change, Json } from '../yaml/change.ts'
@@ -29,10 +29,14 @@ export interface Editing {
   snippets: Readonly<Record<string, string>>
   /** Complete new objects, as snippets. */
   templates: readonly Template[]
-  /** The title of the code lens above each object: "Explain match". */
-  lens: string
-  /** Additional code lenses of an object. */
-  lenses(object: KubernetesObject): Lens[]
+  /** What the object does, for the code lens above it: "Selects cart and orders"; undefined if nothing is certain. */
+  summary(object: KubernetesObject, context: CheckContext): string | undefined
+  /** What can be asked about the object, in addition to the examples. */
+  questions(object: KubernetesObject, context: CheckContext): Question[]
+  /** Names in the kind's objects that can be typed in a request. */
+  requestNames(part: RequestPart, context: CheckContext): string[]
+  /** The labels of a request's object that can change the answer, each as "key=value". */
+  requestLabels(request: ApiRequest, context: CheckContext): string[]
   /** The forms of requests that the kind answers. */
   forms: readonly RequestForm[]
   /** A few example requests for the object. */
@@ -76,12 +80,13 @@ export interface Outline {
   children: Outline[]
 }
 
-/** A code lens that runs a client command with the object's place and other arguments. */
-export interface Lens {
-  title: string
-  command: string
-  argument?: string
-}
+/** A question that an editor offers. A page of the client answers it, or it is a request, or the start of one. */
+export type Question = { title: string } & ({ page: Page; about?: string } | { request: string } | { start: string })
+
+/** `about` is a workload for "reach", and a user for "permissions". */
+export type Page = 'coverage' | 'reach' | 'permissions' | 'holders'
+
+export type RequestPart = 'User' | 'Group' | 'Namespace'
 
 /** The defaults for a kind that has only a schema. */
 export const SCHEMA_ONLY: Editing = {
@@ -93,8 +98,10 @@ export const SCHEMA_ONLY: Editing = {
   refactorings: () => [],
   snippets: {},
   templates: [],
-  lens: 'Explain',
-  lenses: () => [],
+  summary: () => undefined,
+  questions: () => [],
+  requestNames: () => [],
+  requestLabels: () => [],
   forms: ['verb', 'kubectl', 'http'],
   examples: () => [],
   answer: ({ verdict }) => verdict(),

@@ -38,3 +38,6 @@ export function numbersOf(indexes: readonly number[]): string {
     ),
   )
 }
+
+/** "1 rule", "2 rules" */
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`

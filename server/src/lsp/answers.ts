@@ -2,6 +2,7 @@ import {
   CodeActionRequest,
   CodeActionResolveRequest,
   CodeLensRequest,
+  CodeLensResolveRequest,
   CompletionRequest,
   CompletionResolveRequest,
   DefinitionRequest,
@@ -18,7 +19,7 @@ import {
 } from 'vscode-languageserver'
 import { auditLogRequest } from './audit-log.ts'
 import { actionUri, codeActions, resolveAction } from './code-actions.ts'
-import { codeLenses } from './code-lens.ts'
+import { codeLenses, lensUri, resolveLens } from './code-lens.ts'
 import { completion, completionUri, resolveCompletion } from './completion.ts'
 import { coverageRequest } from './coverage.ts'
 import { aboutDeployment, answerDeployments } from './deployed.ts'
@@ -37,10 +38,13 @@ import {
   ExplainRequest,
   HoldersRequest,
   PermissionsRequest,
+  QuestionsRequest,
   ReachRequest,
+  RequestCompletionsRequest,
   RequestExamplesRequest,
   WorkloadsRequest,
 } from './protocol.ts'
+import { questions, requestCompletions } from './questions.ts'
 import { reachRequest } from './reach.ts'
 import type { Requests } from './requests.ts'
 import type { Session } from './session.ts'
@@ -67,6 +71,7 @@ export function answerRequests(requests: Requests, session: Session): void {
   answerText(DocumentSymbolRequest.type, [], documentSymbols)
   answerText(FoldingRangeRequest.type, [], foldingRanges)
   answerText(CodeLensRequest.type, [], codeLenses)
+  answerItem(CodeLensResolveRequest.type, lensUri, resolveLens)
   answerText(InlayHintRequest.type, [], inlayHints)
   answerText(ExplainRequest, null, aboutDeployment(explainRequest))
   answerText(PermissionsRequest, null, aboutDeployment(permissions))
@@ -76,5 +81,7 @@ export function answerRequests(requests: Requests, session: Session): void {
   answerText(CoverageRequest, null, coverageRequest)
   answerText(AuditLogRequest, null, auditLogRequest)
   answerText(RequestExamplesRequest, [], requestExamples)
+  answerText(QuestionsRequest, null, aboutDeployment(questions))
+  answerText(RequestCompletionsRequest, [], aboutDeployment(requestCompletions))
   answerText(DocumentInfoRequest, null, documentInfo)
 }

@@ -1,25 +1,37 @@
 import type { CodeLens } from 'vscode-languageserver'
+import type { Range } from '../api/text.ts'
 import { flatMapInSteps, type Steps } from '../kinds/steps.ts'
-import { type CodeLensData, codeLensesOf } from '../service/code-lens.ts'
+import { lensRangesOf, summaryOf } from '../service/code-lens.ts'
+import { objectAt } from '../service/object-at.ts'
 import type { Converter } from './convert.ts'
+import { isObject, rangeIn } from './params.ts'
 import { type PerDocument, perSettings } from './per-document.ts'
 import type { OpenText } from './session.ts'
 import { moveRange } from './to-diagnostic.ts'
 
-/** Lenses with ranges in the client's characters. */
-const openLenses = (converter: Converter): PerDocument<CodeLensData[]> =>
-  perSettings(converter, ({ uri, stream, look, toClient }) =>
-    codeLensesOf(uri, stream, look).map(lens => ({ ...lens, range: toClient(lens.range) })),
-  )
+/** The places of lenses in the client's characters. */
+const openLenses = (converter: Converter): PerDocument<Range[]> =>
+  perSettings(converter, ({ uri, stream, look, toClient }) => lensRangesOf(uri, stream, look).map(toClient))
 
 /** Only if the setting is on: the commands belong to the client, and most clients do not have them. */
 export function* codeLenses({ session, uri, stream, scope, options }: OpenText): Steps<CodeLens[]> {
   if (scope.settings.codeLens !== true) return []
   const lenses = session.shared(openLenses)
   return yield* flatMapInSteps(stream.documents, at =>
-    lenses.of(uri, at, options).map(({ range, title, command, arguments: [uri, kind, , ...more] }) => ({
-      range: moveRange(range, at.line),
-      command: { title, command, arguments: [uri, kind, at.index, ...more] },
-    })),
+    lenses.of(uri, at, options).map(range => ({ range: moveRange(range, at.line), data: { uri } })),
   )
 }
+
+export const lensUri = (lens: unknown): string | undefined =>
+  isObject(lens) && isObject(lens.data) && typeof lens.data.uri === 'string' ? lens.data.uri : undefined
+
+/** Editors only resolve the lenses in view, so a keystroke costs the same for any number of objects. */
+export function resolveLens({ session, uri, stream, scope, look, features }: OpenText, lens: CodeLens): CodeLens {
+  const { start } = rangeIn(lens)
+  const settings = { bucketPermission: features.bucketPermission, findKustomizeUse: look.findKustomizeUse }
+  const found = objectAt(uri, stream, session.converter.position(stream, start), settings)
+  const title = (found && summaryOf(found, { ...features, operations: scope.settings.operations })) ?? EXPLAIN
+  return { ...lens, command: { title, tooltip: EXPLAIN, command: 'whichrule.explain', arguments: [uri, start] } }
+}
+
+const EXPLAIN = 'Explain...'

@@ -6,13 +6,15 @@ import { parseRequest } from '../request/parse-request.ts'
 import { type Recognised, recognised } from '../service/diagnostics.ts'
 import { explainerOf, titleOfKind } from '../service/explain.ts'
 import { overall } from '../service/overall.ts'
+import { followUpsOf } from '../service/questions/follow-ups.ts'
 import { requestExamplesInSteps } from '../service/request-examples.ts'
 import { filesOfIndex } from '../service/request-files.ts'
 import type { TextIndex } from '../service/text-index.ts'
 import type { StreamDocument, YamlStream } from '../yaml/document.ts'
-import { isCount, isObject, textParam } from './params.ts'
+import { once } from '../yaml/memoize.ts'
+import { isCount, isObject, optionalTextIn, textParam } from './params.ts'
 import { placedObject } from './placed-object.ts'
-import type { ExplainResult } from './protocol.ts'
+import type { ExplainResult, TitledExplanation } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
 /** Limits an answer to some hundred kilobytes. */
@@ -29,7 +31,8 @@ function* explainFrom(
   params: unknown,
 ): Steps<ExplainResult> {
   const shown = session.documents.get(uri)?.stream() ?? stream
-  const parsed = parseRequest(textParam(params, 'request'), filesOfIndex(index), options.namespace)
+  const text = textParam(params, 'request')
+  const parsed = parseRequest(text, filesOfIndex(index), options.namespace)
   if ('problem' in parsed) return parsed
   const { kubernetesVersion, featureGates, bucketPermission, namespace } = options
   const answer = explainerOf(
@@ -41,21 +44,39 @@ function* explainFrom(
     },
     { kubernetesVersion, featureGates, namespace, ...(bucketPermission && { bucketPermission }) },
   )
-  const answers: { request: Request; explanations: Explanation[] }[] = []
-  for (const request of parsed.requests) answers.push({ request, explanations: yield* answer(request) })
+  const asked = once(() => new Set(objectsIn(uri, documentsAsked(shown, params), params).map(({ kind }) => kind.id)))
+  const answers: ({ request: Request } & Parts)[] = []
+  for (const request of parsed.requests) answers.push({ request, ...partsOf(yield* answer(request), asked) })
+  const main = answers[parsed.main ?? 0]
+  const followUps = main ? followUpsOf(text, main, index, options) : []
   return {
     ...overall(answers, parsed.main),
     request: parsed.requests,
-    answers: answers.map(({ request, explanations }) => ({
-      title: requestTitle(request),
-      explanations: explanations.map(explanation => ({ ...explanation, engine: titleOfKind(explanation.kind) })),
-    })),
+    answers: answers.map(({ request, ...parts }) => ({ title: requestTitle(request), ...parts })),
+    ...(followUps.length > 0 && { followUps }),
   }
 }
 
+interface Parts {
+  explanations: TitledExplanation[]
+  others?: TitledExplanation[]
+}
+
+/** If a kind that was asked answers, the other kinds are set aside. */
+function partsOf(found: readonly Explanation[], asked: () => ReadonlySet<string>): Parts {
+  const all = found.map(explanation => ({ ...explanation, engine: titleOfKind(explanation.kind) }))
+  const others = all.length > 1 ? all.filter(({ kind }) => !asked().has(kind)) : []
+  if (others.length === 0 || others.length === all.length) return { explanations: all }
+  return { explanations: all.filter(({ kind }) => asked().has(kind)), others }
+}
+
 /** Example requests for users who want to ask and do not know the form. */
-export const requestExamples = ({ uri, stream, features }: OpenText, params: unknown): Steps<string[]> =>
-  requestExamplesInSteps(objectsIn(uri, documentsAsked(stream, params), params), features)
+export function* requestExamples({ uri, stream, features }: OpenText, params: unknown): Steps<string[]> {
+  const objects = objectsIn(uri, documentsAsked(stream, params), params)
+  // The general examples would not be of the kind that is asked.
+  if (objects.length === 0 && optionalTextIn(params, 'kind') !== undefined) return []
+  return yield* requestExamplesInSteps(objects, features)
+}
 
 /** Each is evaluated alone, whatever other files contain. The ranges count from its document's first line. */
 const loneObjects = (uri: string, stream: YamlStream, params: unknown): Recognised[] =>

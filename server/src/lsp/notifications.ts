@@ -159,13 +159,13 @@ function refreshDiagnostics(connection: Connection, { client: { pullsDiagnostics
 }
 
 function refresh(connection: Connection, session: Session): void {
-  const { refreshes } = session.client
   refreshDiagnostics(connection, session)
-  if (refreshes.codeLens) quietly(connection.sendRequest(CodeLensRefreshRequest.type))
   refreshHints(connection, session)
 }
 
+/** Lenses and inlay hints can depend on other files. */
 function refreshHints(connection: Connection, { client: { refreshes } }: Session): void {
+  if (refreshes.codeLens) quietly(connection.sendRequest(CodeLensRefreshRequest.type))
   if (refreshes.inlayHints) quietly(connection.sendRequest(InlayHintRefreshRequest.type))
 }
 

@@ -6,6 +6,8 @@ import type { Position, Range } from '../api/text.ts'
 import type { LogWords } from '../audit-log/words.ts'
 import type { Deployment } from '../config/deployments.ts'
 import type { Overall } from '../service/overall.ts'
+import type { Questions } from '../service/questions/at-position.ts'
+import type { FollowUp } from '../service/questions/follow-ups.ts'
 
 /** Messages between client and server in addition to LSP. Ranges are in the client's characters, as everywhere. */
 
@@ -23,8 +25,29 @@ export type ExplainResult = Answers | { problem: RequestProblem } | null
 /** One answer for each request. A kubectl command can send several. */
 export interface Answers extends Overall {
   request: Request[]
-  answers: { title: string; explanations: (Explanation & { engine: string })[] }[]
+  /** `others` are from kinds that were not asked for, such as RBAC for a question about an audit policy. */
+  answers: { title: string; explanations: TitledExplanation[]; others?: TitledExplanation[] }[]
+  followUps?: FollowUp[]
 }
+
+export type { Page, Question } from '../kinds/editing.ts'
+export type { Questions }
+
+export type TitledExplanation = Explanation & { engine: string }
+
+/** What can be asked about the object at a position. */
+export const QuestionsRequest = new RequestType<
+  { textDocument: { uri: string }; position: Position },
+  Questions | null,
+  void
+>('whichrule/questions')
+
+/** Continues a request that is being typed, with names from the files. Lines that end with a space are still incomplete. */
+export const RequestCompletionsRequest = new RequestType<
+  { textDocument: { uri: string }; request: string; kind?: string },
+  string[],
+  void
+>('whichrule/requestCompletions')
 
 export interface RequestExamplesParams {
   textDocument: { uri: string }

@@ -1,34 +1,32 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
-import type { Lens } from '../kinds/editing.ts'
 import type { Kind } from '../kinds/kind.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { YamlStream } from '../yaml/document.ts'
-import { recognised } from './diagnostics.ts'
+import { legible } from '../yaml/hole.ts'
+import { type CoverageOptions, coverageOf } from './coverage.ts'
+import { coverageInWords } from './coverage-rows.ts'
+import { type Recognised, recognised } from './diagnostics.ts'
+import { contextOf, type FeatureOptions } from './feature-options.ts'
 import { rangeOfPlace } from './ranges.ts'
 
-export interface CodeLensData {
-  range: Range
-  title: string
-  command: string
-  /** uri, kind, 0-based index of the document in the stream, and an optional argument for the command. */
-  arguments: [uri: string, kind: string, document: number, argument?: string]
-}
-
-/** "Explain match" or a similar link above each object that answers requests, followed by the kind's other links. */
-export function codeLensesOf(uri: string, stream: YamlStream, options: CheckOptions = {}): CodeLensData[] {
-  return stream.documents.flatMap(document =>
-    recognised(uri, document, options).flatMap(({ object, kind }) => {
-      const { id, editing } = kind
-      if (!hasKind(object, kind) || editing.forms.length === 0) return []
-      const range = startOf(object)
-      const lenses: Lens[] = [{ title: editing.lens, command: 'whichrule.explain' }, ...editing.lenses(object)]
-      return lenses.map(({ title, command, argument }): CodeLensData => {
-        const place = [uri, id, object.index] as const
-        return { range, title, command, arguments: argument === undefined ? [...place] : [...place, argument] }
-      })
-    }),
+/** One lens for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
+export const lensRangesOf = (uri: string, stream: YamlStream, options: CheckOptions = {}): Range[] =>
+  stream.documents.flatMap(document =>
+    recognised(uri, document, options).flatMap(({ object, kind }) =>
+      hasKind(object, kind) && kind.editing.forms.length > 0 ? [startOf(object)] : [],
+    ),
   )
+
+/** The coverage of a policy with more characters would delay the next keystroke. */
+const LONGEST_POLICY = 30_000
+
+/** What an object does, in a few words; undefined if nothing is certain. */
+export function summaryOf({ object, kind }: Recognised, options: FeatureOptions & CoverageOptions): string | undefined {
+  const hasCoverage = kind.id === 'audit-policy' && object.root.end - object.root.start <= LONGEST_POLICY
+  const coverage = hasCoverage ? coverageOf([object], options) : undefined
+  const summary = coverage ? coverageInWords(coverage) : kind.editing.summary(object, contextOf(options, kind, object))
+  return summary && legible(summary)
 }
 
 /** Links move the text below them, so they do not come and go while a new object gets its kind. */

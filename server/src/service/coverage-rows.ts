@@ -18,6 +18,16 @@ export const coverageGroups = ({ operations, exceptions }: Coverage): [string, C
     ([group, own]) => [group, coverageRows(own)],
   )
 
+/** "Records 38 of 42 operations that matter, and 2 more in part"; undefined if that depends on template values. */
+export function coverageInWords({ operations, exceptions, template }: Coverage): string | undefined {
+  if (template) return undefined
+  const all = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
+  const isLogged = ({ contains }: RecordedRequest) => contains !== 'nothing'
+  const fully = all.filter(requests => requests.every(isLogged)).length
+  const partly = all.filter(requests => requests.some(isLogged)).length - fully
+  return `Records ${fully} of ${all.length} operations that matter${partly > 0 ? `, and ${partly} more in part` : ''}`
+}
+
 /** If all stages of a request are omitted, it is not logged at any level. */
 const asLogged = (one: RecordedRequest): RecordedRequest =>
   one.contains === 'nothing' ? { ...one, level: 'None' } : one

@@ -4,6 +4,7 @@ import type { StreamDocument, YamlStream } from '../yaml/document.ts'
 import { offsetInEmbedded } from '../yaml/embedded.ts'
 import { documentAt, offsetAt } from '../yaml/position.ts'
 import { type Recognised, recognised } from './diagnostics.ts'
+import type { ReadSettings } from './recognised.ts'
 
 /** The supported object at a position, and the offset in the object's own document. */
 export interface ObjectAt extends Recognised {
@@ -11,9 +12,14 @@ export interface ObjectAt extends Recognised {
 }
 
 /** undefined outside of supported objects. */
-export function objectAt(uri: string, stream: YamlStream, position: Position): ObjectAt | undefined {
+export function objectAt(
+  uri: string,
+  stream: YamlStream,
+  position: Position,
+  settings?: ReadSettings,
+): ObjectAt | undefined {
   const document = documentAt(stream, position)
-  return document && innermostObjectAt(recognised(uri, document), document, offsetAt(document, position))
+  return document && innermostObjectAt(recognised(uri, document, settings), document, offsetAt(document, position))
 }
 
 /** For nested objects, the innermost one. */

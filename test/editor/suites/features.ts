@@ -207,8 +207,8 @@ describe('a policy that is written', () => {
     await eventually(async () => {
       const lenses = await commands.executeCommand<CodeLens[]>('vscode.executeCodeLensProvider', document.uri, 9)
       assert.deepEqual(
-        lenses.map(({ command }) => command?.title),
-        ['Explain match'],
+        lenses.map(({ command }) => command?.title.split(' ')[0]),
+        ['Records'],
       )
     })
   })
@@ -219,13 +219,14 @@ describe('a policy that is written', () => {
   })
 })
 
-describe('Explain match', () => {
-  it('explains the first request that is offered, and pins it as a comment', async () => {
+describe('Explain', () => {
+  it('explains a request again, and pins it as a comment', async () => {
     const document = await open('policy.yaml')
     await reported(await open('mistakes.yaml'))
     await open('policy.yaml')
     const before = document.getText()
-    const asked = commands.executeCommand('whichrule.explain', document.uri.toString())
+    await commands.executeCommand('whichrule.showWhy', document.uri.toString(), 'get secrets db -n shop --as alice', 0)
+    const asked = commands.executeCommand('whichrule.explainAgain')
     let done = false
     const ended = asked.then(() => {
       done = true

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type RequestSuggestion, requestChoices } from '../../../client/src/explain/choices.ts'
 import { withRequest } from '../../../client/src/explain/history.ts'
-import { COMMANDS, historiesOf, textsFor } from '../../../client/src/explain/kind-texts.ts'
+import { historiesOf, textsFor } from '../../../client/src/explain/kind-texts.ts'
 import { explain, parseRequest } from '../../../server/src/index.ts'
 import { kinds } from '../../../server/src/kinds/index.ts'
 
@@ -27,12 +27,11 @@ const answersTo = (request: string) => ({
   ],
 })
 
-test('an empty box has recent requests, examples, and the forms of a request', () =>
+test('an empty box has recent requests and examples, which make the forms unnecessary', () =>
   assert.deepEqual(rows({ recent: ['GET /livez', 'GET /version'], examples: ['GET /healthz'] }).slice(0, 4), [
     ': GET /livez',
     'recent: GET /version',
     'for this file: GET /healthz',
-    `forms: ${forms[0]?.label}`,
   ]))
 
 test('the first row, which Enter accepts, has no heading', () => {
@@ -73,9 +72,11 @@ test('earlier requests are offered for every kind that supports them', () => {
   assert.equal(historiesOf([]).length, 1)
 })
 
-test('the commands that explain belong to existing kinds', () => {
-  const asked = Object.values(COMMANDS).flatMap(kind => kind ?? [])
-  assert(asked.length > 0 && asked.every(kind => kinds.some(({ id }) => id === kind)))
+test('questions about the cursor come first, until the user types', () => {
+  const questions = [{ title: 'Can web reach...', start: 'web -> ' }]
+  assert.deepEqual(rows({ questions, recent: ['a -> b 80'] }), [': Can web reach...', 'recent: a -> b 80'])
+  const said = { problem: { message: 'A port is missing.', offset: 8 } }
+  assert.deepEqual(rows({ questions, typed: 'web -> d', said, completions: ['web -> db 80'] }), [': web -> db 80'])
 })
 
 test("the typed text is the first choice, with the policy's answer", () => {

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { COMMANDS } from '../../../client/src/explain/kind-texts.ts'
 import { kinds } from '../../../server/src/kinds/index.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
@@ -45,10 +44,10 @@ test('package.nls.json has exactly the texts of the manifest', () =>
   assert.deepEqual(sorted(Object.keys(strings)), sorted(all(/"%([^%"]+)%"/g, text))))
 
 test('every command in VS Code exists, and all except those of rows in views and of quick fixes are shown', () => {
-  const registered = [...all(/registerCommand\(\s*'(whichrule\.[^']+)'/g, sources), ...Object.keys(COMMANDS)]
+  const registered = all(/registerCommand\(\s*'(whichrule\.[^']+)'/g, sources)
   assert.deepEqual(
     sorted(registered),
-    sorted([...activating, 'whichrule.reveal', 'whichrule.applyFix', 'whichrule.showWhy']),
+    sorted([...activating, 'whichrule.followUp', 'whichrule.reveal', 'whichrule.applyFix', 'whichrule.showWhy']),
   )
 })
 
@@ -92,13 +91,6 @@ test('menus use context keys that the extension sets', () => {
     ['whichrule.explain'],
     'only the view of this name is no key',
   )
-})
-
-test('a command for a kind is only offered in files that contain the kind', () => {
-  for (const [menu, items] of Object.entries(menus)) {
-    const offered = items.filter(({ command }) => COMMANDS[command] !== undefined)
-    for (const { command, when } of offered) assert.equal(when, `whichrule.holds.${COMMANDS[command]}`, menu)
-  }
 })
 
 test('all declared colors are used, and all used ones are declared', () =>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pageOf } from '../../../client/src/reach/page.ts'
-import { scopeGroups, scopeTitle, workloadGroups } from '../../../client/src/reach/scopes.ts'
+import { scopeGroups, scopeTitle } from '../../../client/src/reach/scopes.ts'
 
 const FOUND = {
   namespaces: ['db', 'shop'],
@@ -30,10 +30,6 @@ test('where nothing is at the cursor everything is offered', () => {
     ['namespaces', 'db namespace', 'shop namespace'],
     ['workloads', 'db/postgres Pod', 'shop/web Deployment'],
   ])
-})
-
-test('who asks about a workload is offered workloads', () => {
-  assert.deepEqual(rows(workloadGroups(FOUND)), [['workloads', 'db/postgres Pod', 'shop/web Deployment']])
 })
 
 test('the panel is named after what it shows', () => {

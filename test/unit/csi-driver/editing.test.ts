@@ -3,7 +3,6 @@ import { describe, it } from 'node:test'
 import { explain } from '../../../server/src/index.ts'
 import { finish } from '../../../server/src/kinds/steps.ts'
 import { openAround } from '../../../server/src/service/around.ts'
-import { codeLensesOf } from '../../../server/src/service/code-lens.ts'
 import { completionsAt } from '../../../server/src/service/completion.ts'
 import type { FeatureOptions } from '../../../server/src/service/feature-options.ts'
 import { hoverAt } from '../../../server/src/service/hover.ts'
@@ -188,11 +187,7 @@ describe('the other parts of an editor for a CSIDriver', () => {
     )
   })
 
-  it('the lens previews a mount, and the volumes of the files are the examples', () => {
-    assert.deepEqual(
-      codeLensesOf(URI, openStream(DRIVER)).map(({ title }) => title),
-      ['Preview mount'],
-    )
+  it('the volumes of the files are the examples', () => {
     const objects = openStream(DRIVER).documents.flatMap(document => recognised(URI, document))
     assert.deepEqual(requestExamplesOf(objects, workspace(DRIVER)), [
       'mount shop/web volume creds',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
-import { codeLensesOf } from '../../../server/src/service/code-lens.ts'
+import { lensRangesOf } from '../../../server/src/service/code-lens.ts'
 import { recognised } from '../../../server/src/service/diagnostics.ts'
 import { requestExamplesOf } from '../../../server/src/service/request-examples.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
@@ -9,12 +9,11 @@ import { policy } from './cursor.ts'
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'
 const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, ' '.repeat(by))
 
-/** "LINE TEXT", and which document is asked. */
+/** "LINE TEXT" */
 function lenses(text: string): string[] {
   const lines = text.split('\n')
-  return codeLensesOf('file:///policy.yaml', openStream(text)).map(
-    ({ range, arguments: [, kind, document] }) =>
-      `${kind} ${document}: ${lines[range.start.line]?.slice(range.start.character)}`,
+  return lensRangesOf('file:///policy.yaml', openStream(text)).map(
+    range => `${range.start.line}: ${lines[range.start.line]?.slice(range.start.character)}`,
   )
 }
 
@@ -22,12 +21,12 @@ const cases: { it: string; text: string; lenses: string[] }[] = [
   {
     it: 'each policy of a stream has a lens at its first key',
     text: `# about it\n${POLICY}---\nkind: Pod\napiVersion: v1\n---\n${POLICY}`,
-    lenses: ['audit-policy 0: apiVersion: audit.k8s.io/v1', 'audit-policy 2: apiVersion: audit.k8s.io/v1'],
+    lenses: ['1: apiVersion: audit.k8s.io/v1', '9: apiVersion: audit.k8s.io/v1'],
   },
   {
     it: 'a policy in a string has one too',
     text: `kind: ConfigMap\ndata:\n  policy: |\n${setIn(POLICY, 4)}`,
-    lenses: ['audit-policy 0: apiVersion: audit.k8s.io/v1'],
+    lenses: ['3: apiVersion: audit.k8s.io/v1'],
   },
   { it: 'nothing else has one', text: 'kind: Pod\napiVersion: v1\n', lenses: [] },
 ]

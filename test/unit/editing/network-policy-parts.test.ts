@@ -3,7 +3,6 @@ import { describe, it } from 'node:test'
 import { explain } from '../../../server/src/index.ts'
 import { finish } from '../../../server/src/kinds/steps.ts'
 import { openAround } from '../../../server/src/service/around.ts'
-import { codeLensesOf } from '../../../server/src/service/code-lens.ts'
 import type { FeatureOptions } from '../../../server/src/service/feature-options.ts'
 import { inlayHintsOf } from '../../../server/src/service/inlay-hints.ts'
 import { recognised } from '../../../server/src/service/recognised.ts'
@@ -77,14 +76,6 @@ describe('the outline of a network policy', () => {
     assert.equal(egress && textIn(text, egress.selectionRange), 'egress')
     const [rule] = egress?.children ?? []
     assert.equal(rule && textIn(text, rule.range), '- to: []')
-  })
-})
-
-describe('lenses', () => {
-  it('say what is explained', () => {
-    const audit = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: []\n'
-    const titles = codeLensesOf(URI, openStream(`${audit}---\n${policy('podSelector: {}')}`)).map(({ title }) => title)
-    assert.deepEqual(titles, ['Explain match', 'Explain connection'])
   })
 })
 

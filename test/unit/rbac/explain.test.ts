@@ -105,8 +105,7 @@ const cases: { says: string; documents: string[]; request: ApiRequest; verdict: 
     says: 'what a default role of the cluster does not allow',
     documents: [binding('RoleBinding', 'b', 'ClusterRole view', ALICE)],
     request: { ...pods('get'), resource: 'secrets' },
-    verdict:
-      'Denied: RoleBinding shop/b grants ClusterRole view, which does not allow it (resources: secrets is not among bindings, configmaps and 18 more)',
+    verdict: 'Denied: ClusterRole view does not allow it',
   },
   {
     says: 'that operators may add their resources to a default role',
@@ -183,7 +182,7 @@ describe('The steps of RBAC', () => {
   const drawn = ({ label, result, steps = [] }: TraceStep): unknown => [label, result, ...steps.map(drawn)]
 
   it('show binding, subject, role, rules and lists', () => {
-    const two = role('Role', 'reader', `- {apiGroups: [""], resources: [secrets], verbs: [get]}\n${READ_PODS}`)
+    const two = role('Role', 'reader', `- {apiGroups: [""], resources: [pods/log], verbs: [get]}\n${READ_PODS}`)
     const { trace } = answerOf([two, ...bound.slice(1)], pods('get'))
     const lists = (...results: string[]) => ['verbs', 'apiGroups', 'resources'].map((list, i) => [list, results[i]])
     assert.deepEqual(trace.map(drawn), [

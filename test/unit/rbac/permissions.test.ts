@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { permissions, whoMay } from '../../../server/src/index.ts'
-import { codeLensesOf } from '../../../server/src/service/code-lens.ts'
+import { questionsAt } from '../../../server/src/service/questions/at-position.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 
 const APPLIED = 'these files are applied to cd'
@@ -165,10 +165,10 @@ subjects: [{kind: ServiceAccount, name: server}]
     assert.equal(whoMay(files, 'get nodes a').onlyIf, undefined)
   })
 
-  it('are asked about by a lens with their configured namespace', () => {
+  it('are asked about with their configured namespace', () => {
     const account = openStream('apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: server}\n')
-    const [, lens] = codeLensesOf(URI, account, { namespace: 'cd' })
-    assert.equal(lens?.arguments[3], server)
+    const { questions } = questionsAt(URI, account, { line: 0, character: 0 }, { namespace: 'cd' })
+    assert.deepEqual(questions, [{ title: 'What can server do?', page: 'permissions', about: server }])
   })
 })
 

@@ -60,8 +60,8 @@ const cases: Case[] = [
   {
     what: 'a URL',
     text: audit('- level: Metadata\n  verbs: [get]\n  nonResourceURLs: ["/healthz"]'),
-    request: 'GET /livez as alice',
-    title: 'Add "/livez" to rule 1',
+    request: 'GET /healthz/etcd as alice',
+    title: 'Add "/healthz/etcd" to rule 1',
   },
   {
     what: 'a port',

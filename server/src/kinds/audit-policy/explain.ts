@@ -56,6 +56,8 @@ const uncertainRules = memoizeByObject(({ rules }: AuditPolicy) => rules.filter(
 function userNote(request: ApiRequest): string[] {
   if (request.user === null)
     return ['Authentication failed: there is no user, and rules with users or userGroups never match']
+  if (request.actingAs)
+    return [`Audit sees the sender, not ${quoteIfNeeded(request.actingAs.name)}: in kubectl, --as means impersonation`]
   if (isDefaultUser(request)) return [DEFAULT_USER_NOTE]
   return []
 }

@@ -22,17 +22,22 @@ export function workloadAtPosition(
   position: Position,
   namespace = FILES_NAMESPACE,
 ): WorkloadAtPosition {
-  const document = documentAt(stream, position)
-  if (!document) return {}
-  const offset = offsetAt(document, position)
-  const found = objectsOf(uri, document).find(
-    ({ path, outerPath, root }) =>
-      outerPath.length === 0 && (path.length === 0 || (root.start <= offset && offset <= root.end)),
-  )
+  const found = manifestAt(uri, stream, position)
   if (!found?.kind) return {}
   const object = appliedTo(found, namespace)
   const workload = readWorkload(object)
   return { namespace: objectNamespace(object), ...(workload && { workload: workloadAddress(workload) }) }
+}
+
+/** The object of any kind at a position, but not one that is embedded in it. */
+export function manifestAt(uri: string, stream: YamlStream, position: Position): KubernetesObject | undefined {
+  const document = documentAt(stream, position)
+  if (!document) return undefined
+  const offset = offsetAt(document, position)
+  return objectsOf(uri, document).find(
+    ({ path, outerPath, root }) =>
+      outerPath.length === 0 && (path.length === 0 || (root.start <= offset && offset <= root.end)),
+  )
 }
 
 /** "shop/Deployment/web", as in `ReachOptions.workload`. */

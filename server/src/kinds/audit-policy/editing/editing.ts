@@ -110,7 +110,7 @@ export const editing: Partial<Editing> = {
   values,
   snippets: SNIPPETS,
   templates: [TEMPLATE],
-  lens: 'Explain match',
+  questions: () => [{ title: 'Which operations does this policy record?', page: 'coverage' }],
   examples,
   answer,
 }

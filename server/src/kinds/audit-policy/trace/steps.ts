@@ -106,11 +106,17 @@ const isFailed = (judgement: ConditionResult): judgement is Failed => judgement.
 function isNearMiss(failures: readonly Failed[], all: readonly ConditionResult[], request: RequestAttributes): boolean {
   const [only, ...others] = failures
   if (only?.answer !== 'no' || others.length > 0 || isScopeMismatch(only.condition, request)) return false
-  return all.length > 1 || isNear(only)
+  // A rule for other resources or URLs is about something else, even if its verbs and users match.
+  const isTarget = only.condition === 'resources' || only.condition === 'nonResourceURLs'
+  return isNear(only) || (all.length > 1 && !isTarget)
 }
 
-/** Only the subresource, the group or the name of the resource differs. */
-const isNear = ({ cause }: Failed): boolean => cause.type === 'name' || ('near' in cause && cause.near)
+/** Only the subresource, the group or the name of the resource differs, or the end of the URL. */
+function isNear({ condition, cause }: Failed): boolean {
+  if (condition === 'nonResourceURLs' && cause.type === 'not-listed')
+    return cause.wanted.some(url => url.split('/')[1] === cause.had.split('/')[1])
+  return cause.type === 'name' || ('near' in cause && cause.near)
+}
 
 /** Makes a rule match that fails only one condition; undefined if no single list entry can do that. */
 function fixForNearMiss(rule: AuditRule, { at, cause }: Failed): FixPlan | undefined {

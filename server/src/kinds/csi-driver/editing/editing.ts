@@ -5,7 +5,7 @@ import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Hint, Outline } from '../../editing.ts'
 import type { PlacedExplanation } from '../../explanation.ts'
-import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
+import { formatShortList, identity, joined, quoteIfNeeded } from '../../quoting.ts'
 import { type DriverOf, driverName, driverOf } from '../driver-of.ts'
 import { resolveMount } from '../explain/resolve.ts'
 import { fieldPath } from '../model.ts'
@@ -22,7 +22,7 @@ const SNIPPETS: Editing['snippets'] = {
 
 /** What an editor offers in a CSIDriver. */
 export const editing: Partial<Editing> = {
-  lens: 'Preview mount',
+  summary,
   forms: ['mount'],
   hover,
   outline,
@@ -75,6 +75,16 @@ function examples(object: KubernetesObject, context: CheckContext): Mount[] {
     }
   }
   return found
+}
+
+/** The search for mounts ends early in large projects, so the list may be incomplete. */
+function summary(object: KubernetesObject, context: CheckContext): string | undefined {
+  const mounts = examples(object, context)
+  const isAll = mounts.length < MOST && (context.around?.().cluster.workloads.length ?? 0) <= MOST_WORKLOADS
+  const names = joined([...new Set(mounts.map(({ pod }) => pod.name))], 'and')
+  if (mounts.length > 0) return `Used by ${isAll ? '' : 'workloads such as '}${names}`
+  const { driver, stored } = driverOf(object, context)
+  return driver.partial ? undefined : `For ${joined(stored.volumeLifecycleModes, 'and')} volumes`
 }
 
 /** How tokens are passed, what an empty audience means, and which fields are dropped. */

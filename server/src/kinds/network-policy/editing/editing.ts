@@ -7,6 +7,7 @@ import { hints } from './hints.ts'
 import { hover } from './hover.ts'
 import { outline } from './outline.ts'
 import { refactorings } from './refactorings.ts'
+import { summary } from './summary.ts'
 import { TEMPLATES } from './templates.ts'
 import { keys, values } from './values/values.ts'
 
@@ -28,7 +29,8 @@ const SNIPPETS: Editing['snippets'] = {
 
 /** What an editor offers in a NetworkPolicy. */
 export const editing: Partial<Editing> = {
-  lens: 'Explain connection',
+  summary,
+  questions: () => [{ title: 'Which connections are allowed?', page: 'reach' }],
   forms: ['connection'],
   hover,
   refactorings,

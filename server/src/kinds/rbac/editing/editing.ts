@@ -2,15 +2,13 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
-import type { Editing, Lens, Outline } from '../../editing.ts'
+import type { Editing, Outline } from '../../editing.ts'
 import type { PlacedExplanation } from '../../explanation.ts'
 import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
 import { indexOfOthers } from '../around-index.ts'
 import { inAnnotation } from '../bucket-permission/editing/in-annotation.ts'
-import { isOfWebhook } from '../bucket-permission/guarded-object.ts'
 import { namespaceOf } from '../defaults.ts'
 import { type AnyBinding, type AnyRole, isBinding, isRole } from '../model.ts'
-import { readRbac } from '../read.ts'
 import { ruleInWords, subjectInWords } from '../words.ts'
 import { bindingValues } from './binding-values.ts'
 import type { EditedRule } from './edited-rule.ts'
@@ -19,7 +17,9 @@ import { hover } from './hover.ts'
 import { keys, metadataValues } from './metadata-words.ts'
 import { namespaceValues } from './namespace-values.ts'
 import { rbacObject } from './read-one.ts'
+import { requestLabels, requestNames } from './request-words.ts'
 import { ruleValues } from './rule-values.ts'
+import { questions, summary } from './summary.ts'
 import { TEMPLATES } from './templates.ts'
 
 /** The answer at the end of a line: "allowed · Role shop/reader rule 1", "denied", "denied by the webhook". */
@@ -37,17 +37,6 @@ function answer(explanation: PlacedExplanation): string {
 
 /** Messages count from 1: "Role shop/reader rules[0]" becomes "Role shop/reader rule 1". */
 const ruleOf = (by: string): string => by.replace(/ rules\[(\d+)\]$/, (_, index) => ` rule ${Number(index) + 1}`)
-
-/** Shows who has the permissions of a role or binding, and the permissions of a service account. */
-function lenses(object: KubernetesObject): Lens[] {
-  if (isOfWebhook(object)) return []
-  const model = readRbac(object)
-  if (model.kind !== 'ServiceAccount') return [{ title: 'Who has access', command: 'whichrule.showHolders' }]
-  const { name } = model.metadata
-  if (model.partial || name === '') return []
-  const argument = `system:serviceaccount:${namespaceOf(model)}:${name}`
-  return [{ title: 'Permissions', command: 'whichrule.showPermissions', argument }]
-}
 
 /** The rules of a role, or the role and subjects of a binding. */
 function outline(object: KubernetesObject, context: CheckContext): Outline[] {
@@ -128,8 +117,10 @@ export const editing: Partial<Editing> = {
   inString: inAnnotation,
   snippets: SNIPPETS,
   templates: TEMPLATES,
-  lens: 'Explain request',
-  lenses,
+  summary,
+  questions,
+  requestNames,
+  requestLabels,
   examples,
   answer,
 }

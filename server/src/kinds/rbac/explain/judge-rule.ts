@@ -1,3 +1,4 @@
+import { nearest } from '../../../kubernetes/nearest.ts'
 import { namelessInWords, type RequestAttributes } from '../../../request/normalize.ts'
 import type { MatchResult } from '../../access-lists/url-patterns.ts'
 import type { EffectiveRule } from '../aggregate.ts'
@@ -11,8 +12,16 @@ export function judgeRule(effective: EffectiveRule, request: RequestAttributes):
   const lists = listsFor(rule, request).map(list => judgeList(rule, list, request))
   const failed = lists.filter(({ answer }) => answer !== 'yes')
   const [only, ...more] = failed
-  const near = only?.answer === 'no' && more.length === 0 && only.cause.type !== 'other-scope'
+  const near = only?.answer === 'no' && more.length === 0 && isSameTarget(only, lists)
   return { effective, lists, near, answer: answerOfAll(lists) }
+}
+
+/** A rule for other resources or URLs is about something else, even if its verbs match. A typo is not. */
+function isSameTarget({ list, cause, had, wanted }: ListJudgement, lists: readonly ListJudgement[]): boolean {
+  if (cause.type !== 'plain') return cause.type !== 'other-scope'
+  if (list === 'verbs' || list === 'resourceNames') return true
+  const namesResource = lists.some(one => one.list === 'resources' && one.item === one.had)
+  return namesResource || nearest(had, wanted) !== undefined
 }
 
 function answerOfAll(lists: readonly ListJudgement[]): MatchResult {

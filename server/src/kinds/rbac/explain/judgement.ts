@@ -38,7 +38,7 @@ export interface RuleJudgement {
   effective: EffectiveRule
   answer: MatchResult
   lists: readonly ListJudgement[]
-  /** Whether only one list does not match, and the rule is for this type of request. */
+  /** Whether only one list does not match, and the rule is about the same resource or URL. */
   near: boolean
 }
 

@@ -1,0 +1,16 @@
+import { type Questions, questionsAt } from '../service/questions/at-position.ts'
+import { completeRequest } from '../service/questions/complete-request.ts'
+import { optionalTextIn, positionIn, textParam } from './params.ts'
+import type { OpenText } from './session.ts'
+
+/** Answers whichrule/questions. It does not wait for other files, so that the input box opens at once. */
+export function questions({ session, uri, stream, options, look }: OpenText, params: unknown): Questions {
+  const position = session.converter.position(stream, positionIn(params))
+  return questionsAt(uri, stream, position, { ...options, findKustomizeUse: look.findKustomizeUse })
+}
+
+/** Answers whichrule/requestCompletions. */
+export async function requestCompletions({ session, uri, options }: OpenText, params: unknown): Promise<string[]> {
+  const index = await session.workspace.whenRead(uri)
+  return completeRequest(textParam(params, 'request'), index, options, optionalTextIn(params, 'kind'))
+}

@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { CodeLensRequest, CodeLensResolveRequest } from 'vscode-languageserver'
+import { inFile, openShop, SHOP, type ShopFile } from './shop.ts'
+
+const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]][] = [
+  ['network', 'Selects cart and orders'],
+  ['network', 'Selects pods with tier=front', ['tier: back', 'tier: front']],
+  ['network', 'Selects all pods in its namespace, such as cart and orders', ['matchLabels: {tier: back}', '']],
+  ['audit', 'Records 42 of 42 operations that matter'],
+  [
+    'audit',
+    'Records 4 of 42 operations that matter, and 20 more in part',
+    ['- level: Metadata', '- {level: Metadata, verbs: [create]}'],
+  ],
+  ['audit', 'Explain...', ['Metadata', '{{ .Values.level }}']],
+  ['role', 'Used by 2 bindings, for User jun and ServiceAccount shop/builder'],
+  ['role', 'No binding in these files names it', ['writer', 'other']],
+  ['role', 'Explain...', ['  namespace: shop\n', '']],
+  ['people', 'Grants get on pods (core), and 1 more rule'],
+  ['account', 'Bound to Role shop/writer'],
+  ['driver', 'Used by cart'],
+  ['driver', 'For Persistent volumes', ['vault', 'other']],
+  ['guarded', 'In bucket basic'],
+]
+
+for (const [file, title, change] of CASES)
+  test(`The only lens in ${file}.yaml says "${title}"`, async () => {
+    const { connection } = await openShop(change && { [file]: SHOP[file].replace(...change) }, { codeLens: true })
+    const [lens, ...more] = (await connection.sendRequest(CodeLensRequest.type, inFile(file))) ?? []
+    assert.ok(lens && more.length === 0)
+    assert.equal(lens.command, undefined, 'A title is only computed for a lens in view.')
+    const { command } = await connection.sendRequest(CodeLensResolveRequest.type, lens)
+    assert.equal(command?.title, title)
+    assert.deepEqual(command.arguments, [inFile(file).textDocument.uri, lens.range.start])
+  })
+
+test('There are no lenses unless the setting is on', async () => {
+  for (const settings of [{ codeLens: false }, {}]) {
+    const { connection } = await openShop({}, settings)
+    assert.deepEqual(await connection.sendRequest(CodeLensRequest.type, inFile('audit')), [])
+  }
+})
