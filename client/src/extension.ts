@@ -41,8 +41,14 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   sendBaselines(context, server)
   if (door.runsPrograms) openDeployments(context, server, policies)
   const templates = offerTemplates(snippetFilesOf(context))
+  const activated = () => {
+    templates.dispose()
+    commands.executeCommand('setContext', 'whichrule.active', true)
+  }
   context.subscriptions.push(
     templates,
+    // A question about a workload also starts the server, and its answer needs the view.
+    server.onDidStart(activated),
     commands.registerCommand('whichrule.changeVersion', () => changeVersion(policies.active)),
     commands.registerCommand('whichrule.openRule', (id?: string) => openRule(context.extensionUri, id)),
     commands.registerCommand('whichrule.openExample', (kind?: unknown) => openExample(context.extensionUri, kind)),
@@ -54,8 +60,7 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
     commands.registerCommand('whichrule.showOutput', () => server.showOutput()),
   )
   startWhenNeeded(context, async () => {
-    templates.dispose()
-    commands.executeCommand('setContext', 'whichrule.active', true)
+    activated()
     await server.start()
     suggestFirstValue()
   })

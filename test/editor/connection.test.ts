@@ -30,12 +30,16 @@ test(`in VS Code ${newestVersion} a person joins two peers that were meant as on
   })
 })
 
-test(`in VS Code ${newestVersion} a person asks from a workload what it reaches, without typing a name`, async () => {
+test(`in VS Code ${newestVersion} a person asks from a workload what it reaches, and is offered the names`, async () => {
   await withVsCode({ version: newestVersion, vsix, folder, file: 'workloads.yaml' }, async code => {
     await code.goTo(35, 1)
     await code.input.openBy(() => code.clickTitleAction('Explain...'))
     await code.screenshot('workload-questions')
     await code.input.pick('Can web reach...')
+    await eventually(async () => assert.equal((await code.input.read()).value, 'shop/web -> '))
+    await code.page.keyboard.type('post')
+    await eventually(async () => assert.equal((await code.input.read()).rows.length, 1))
+    await code.screenshot('workload-names')
     await code.input.pick('shop/web -> db/postgres TCP 5432')
     await eventually(async () => assert.match((await rows(code))[1] ?? '', /Denied/))
     await code.screenshot('workload-answer')

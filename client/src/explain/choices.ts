@@ -63,9 +63,11 @@ export function requestChoices(offer: RequestSuggestion): ChoiceGroup[] {
 function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
   const { recent, examples, clipboard, paste, questions = [], completions = [] } = offer
   const contains = (request: string): boolean => request !== text && request.toLowerCase().includes(text.toLowerCase())
-  // Other rows already show how a request is written.
+  // Other rows already show how a request is written. The forms wait for the answer, so that they do not flash.
   const needsForms =
-    text === '' ? examples.length + questions.length === 0 : completions.length === 0 && !isAnswer(offer.said)
+    text === ''
+      ? examples.length + questions.length === 0
+      : completions.length === 0 && offer.said !== undefined && !isAnswer(offer.said)
   return [
     {
       heading: 'at the cursor',
