@@ -60,9 +60,15 @@ export const variationsOf = memoizeByObject(({ requests }: Operation): TypicalRe
 
 const AUTHENTICATED: readonly SenderType[] = ['person', 'admin', 'workload']
 
+/** Problems and the code lens need the same requests after each keystroke. Names change while typing, so there is a limit. */
+const parsed = new Map<string, ApiRequest | undefined>()
+const MOST_PARSED = 10_000
+
 export function typicalRequest(action: string, sender: SenderType, flags = SENDERS[sender]): TypicalRequest[] {
   const user = action.includes(' /') ? flags.replace('--as', 'as') : flags
   const text = `${action} ${user}`
-  const request = mainRequest(parseRequest(text))
+  if (parsed.size > MOST_PARSED) parsed.clear()
+  const request = parsed.get(text) ?? mainRequest(parseRequest(text))
+  parsed.set(text, request)
   return request ? [{ text, action, sender, request }] : []
 }
