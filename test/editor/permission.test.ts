@@ -30,7 +30,7 @@ async function seeWhoMay(code: VsCode): Promise<void> {
   await code.input.pick('Who has access to...')
   await eventually(async () => {
     const offered = (await code.input.read()).rows.join('\n')
-    assert.match(offered, /^create mwan3rules/)
+    assert.match(offered, /^create mwan3policies/)
     assert.doesNotMatch(offered, /--as/)
   })
   await code.input.type('create mwan3rules.batch.sdewan.akraino.org video -n edge')

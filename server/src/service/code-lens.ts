@@ -19,7 +19,7 @@ export const lensRangesOf = (uri: string, stream: YamlStream, options: CheckOpti
   )
 
 /** The coverage of a policy with more characters would delay the next keystroke. */
-const LONGEST_POLICY = 30_000
+const LONGEST_POLICY = 15_000
 
 /** What an object does, in a few words; undefined if nothing is certain. */
 export function summaryOf({ object, kind }: Recognised, options: FeatureOptions & CoverageOptions): string | undefined {
