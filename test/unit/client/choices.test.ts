@@ -106,7 +106,7 @@ test('an invalid request shows the reason and the place of the error', () => {
 test('the forms are shown until the text is a request', () => {
   const headings = (offer: Partial<RequestSuggestion>) =>
     requestChoices({ ...nothing, ...offer }).map(({ heading }) => heading)
-  assert(headings({ typed: 'GE' }).includes('forms'))
+  assert(headings({ typed: 'GE', said: { problem: { message: 'Not a verb.', offset: 0 } } }).includes('forms'))
   assert(!headings({ typed: 'GET /a', said: answersTo('GET /a') }).includes('forms'))
 })
 
