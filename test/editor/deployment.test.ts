@@ -16,7 +16,7 @@ test(`in VS Code ${newestVersion} a user chooses an overlay, and answers are abo
     await eventually(async () => assert.equal(await status(code), 'files'))
     await code.run('Whichrule: Explain...')
     await code.input.answer('bookshop/catalog -> bookshop/database 5432')
-    await eventually(async () => assert.match(await verdict(code), /^Allowed if /))
+    await eventually(async () => assert.match(await verdict(code), /^Allowed by/))
     await code.input.openBy(() => item(code).click())
     await eventually(async () => {
       const { rows } = await code.input.read()
@@ -25,7 +25,7 @@ test(`in VS Code ${newestVersion} a user chooses an overlay, and answers are abo
     await code.screenshot('deployment-choices')
     await code.input.pick('overlays/production')
     await eventually(async () => assert.match(await verdict(code), /^Allowed by/))
-    assert.equal(await status(code), 'overlays/production')
+    await eventually(async () => assert.equal(await status(code), 'overlays/production'))
     await code.screenshot('deployment-answer')
     await code.replace('port: 5432', 'port: 5433')
     await code.save(file)

@@ -265,7 +265,7 @@ describe('the trace of a connection', () => {
     assert.equal(
       explanationFormats.text({ request, explanations: [answer] }, { colour: false }),
       `shop/web → db/postgres TCP 5432
-└ Network  Denied at ingress by db/p (rule 1: matches the peer, but allows TCP 5433, not TCP 5432)  a.yaml
+└ Network  Denied at ingress by db/p (rule 1: matches the peer, but allows TCP 5433, not TCP 5432)  a.yaml:5
   ├ ✓ egress of shop/web      allowed: no policy isolates shop/web for egress
   └ ✗ ingress of db/postgres  denied by db/p
     └ ✗ db/p  does not allow it: rule 1 matches the peer but not the port
