@@ -37,9 +37,9 @@ export async function reveal(uri: string, place: PlainRange): Promise<void> {
   editor.revealRange(range, TextEditorRevealType.InCenterIfOutsideViewport)
 }
 
-/** After a click in a page, the page stays visible. */
+/** After a click in a page, the page stays visible. It may only become active after its link has run. */
 function besidePages(): ViewColumn {
   const { activeTabGroup, all } = window.tabGroups
-  if (!(activeTabGroup.activeTab?.input instanceof TabInputWebview)) return ViewColumn.Active
+  if (!(activeTabGroup.activeTab?.input instanceof TabInputWebview)) return activeTabGroup.viewColumn
   return all.find(group => group !== activeTabGroup)?.viewColumn ?? ViewColumn.Beside
 }
