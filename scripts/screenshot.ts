@@ -1,9 +1,10 @@
-/** Takes the screenshots of Explain for README and docs in a real VS Code: docs/images/*.png. */
+/** Takes the screenshots of Explain for README and docs in a real VS Code: docs/images. */
 import assert from 'node:assert/strict'
-import { rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually, type VsCode, withVsCode } from '../test/editor/vscode/index.ts'
+import { findPrograms } from '../test/install/programs.ts'
 import { command } from './install/command.ts'
 import { root } from './paths.ts'
 
@@ -15,6 +16,8 @@ interface Picture {
   file: string
   request: string
   height: number
+  /** For a moving picture: a text that is replaced while the answer is shown. */
+  edit?: [from: string, to: string]
 }
 
 const PICTURES: readonly Picture[] = [
@@ -32,11 +35,33 @@ const PICTURES: readonly Picture[] = [
     request: 'monitoring/prometheus-0 -> shop/web 8080',
     height: 860,
   },
+  {
+    name: 'explain-access',
+    folder: 'bookstore',
+    file: 'access.yaml',
+    request: 'get secrets db -n bookstore --as alice',
+    height: 660,
+  },
+  {
+    name: 'explain-mount',
+    folder: 'csi-driver',
+    file: 'step-5-switch.yaml',
+    request: 'mount shop/web volume creds',
+    height: 760,
+  },
+  {
+    name: 'explain',
+    folder: 'bookstore',
+    file: 'audit-policy.yaml',
+    request: 'get secrets db -n bookstore --as alice',
+    height: 440,
+    edit: ['get, list', 'list'],
+  },
 ]
 
-/** More pixels than the page's default, so that text is sharp. Each picture stays below 300 kB. */
+/** More pixels than the page's default, so that text is sharp. The extension contains the pictures, so they have few colors. */
 const WIDTH = 900
-const SCALE = 1.5
+const SCALE = 1.25
 
 /** Only the editor and the view below it. */
 const settings = {
@@ -53,7 +78,9 @@ const settings = {
   'workbench.statusBar.visible': false,
 }
 
-const vsix = join(tmpdir(), `whichrule-${process.pid}.vsix`)
+const { imagemagick } = await findPrograms(['imagemagick'])
+const temporary = mkdtempSync(join(tmpdir(), 'whichrule-pictures-'))
+const vsix = join(temporary, 'whichrule.vsix')
 await command(process.execPath, ['scripts/package.mjs', vsix], { cwd: root })
 try {
   for (const picture of PICTURES) {
@@ -64,19 +91,39 @@ try {
     await withVsCode(options, code => take(code, picture))
   }
 } finally {
-  rmSync(vsix)
+  rmSync(temporary, { recursive: true })
 }
 
-async function take(code: VsCode, { name, request }: Picture): Promise<void> {
+async function take(code: VsCode, { name, request, edit }: Picture): Promise<void> {
+  const frames: string[] = []
+  const addFrame = async (seconds: number) => {
+    const path = join(temporary, `${frames.length}.png`)
+    await code.page.waitForTimeout(1_000)
+    await code.page.screenshot({ path, animations: 'disabled', caret: 'hide' })
+    frames.push('-delay', String(seconds * 100), path)
+    return path
+  }
   await code.page.keyboard.press('Control+B')
   await code.page.locator('.part.sidebar').waitFor({ state: 'hidden' })
   await eventually(async () => assert.ok((await code.lenses()).length > 0))
+  await addFrame(1.5)
   await code.run('Whichrule: Explain...')
+  await addFrame(1)
+  await code.page.keyboard.insertText(request)
+  await addFrame(2)
   await code.input.answer(request)
-  await eventually(async () => assert.ok((await code.tree('Whichrule')).length > 3))
+  await eventually(async () => assert.ok((await code.tree('Whichrule')).length > 2))
   await code.goTo(1, 1)
   await code.page.mouse.move(WIDTH / 2, 4)
   await eventually(async () => assert.equal((await code.lines())[0]?.line, 1))
   await eventually(async () => assert.equal(await code.page.locator('.monaco-progress-container.active').count(), 0))
-  await code.page.screenshot({ path: `${root}/docs/images/${name}.png`, animations: 'disabled', caret: 'hide' })
+  const answer = await addFrame(3)
+  const file = `${root}/docs/images/${name}`
+  const colors = ['+dither', '-strip', '-colors', '64']
+  if (!edit) return void (await command(imagemagick, [answer, ...colors, `${file}.png`]))
+  await code.replace(...edit)
+  await code.goTo(1, 1)
+  await addFrame(4)
+  // It ends after a few rounds, for people who are bothered by motion.
+  await command(imagemagick, ['-loop', '3', ...frames, ...colors, '-layers', 'Optimize', `${file}.gif`])
 }

@@ -28,6 +28,9 @@ test(`in VS Code ${newestVersion} a user chooses an overlay, and answers are abo
     await eventually(async () => assert.equal(await status(code), 'overlays/production'))
     await code.screenshot('deployment-answer')
     await code.replace('port: 5432', 'port: 5433')
+    // Answers about the files would already differ. kubectl only sees what is saved.
+    await code.page.waitForTimeout(2_000)
+    assert.match(await verdict(code), /^Allowed by/)
     await code.save(file)
     await eventually(async () => assert.match(await verdict(code), /^Denied/))
     await code.input.openBy(() => item(code).click())

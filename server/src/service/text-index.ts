@@ -4,6 +4,7 @@ import { groupBy } from '../objects/group-by.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { type ClusterPart, clusterOf, EMPTY_PART, type ManifestCluster } from '../workloads/cluster.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
+import { HOLE } from '../yaml/hole.ts'
 import { memoize } from '../yaml/memoize.ts'
 import { hasSameContent } from '../yaml/same-content.ts'
 import type { FindAround } from './around.ts'
@@ -46,6 +47,8 @@ interface Held {
   objects: readonly Recognised[]
   /** The names of the groups of related objects that they belong to, with the members of each. */
   groups: ReadonlyMap<string, readonly KubernetesObject[]>
+  /** These groups, and those of objects whose namespace is missing or a template value, which can be in any. */
+  dependsOn: readonly string[]
   /** It has expectations, whose answers can depend on every object. */
   dependsOnAll: boolean
 }
@@ -197,10 +200,10 @@ export function openTextIndex(): TextIndex {
     },
     stateOf(document) {
       applyUses()
-      const { groups: names, dependsOnAll } = known.get(document) ?? NOTHING
+      const { dependsOn, dependsOnAll } = known.get(document) ?? NOTHING
       if (dependsOnAll) return content
       let latest = 0
-      for (const name of names.keys()) {
+      for (const name of dependsOn) {
         latest = Math.max(latest, groupNamed(name).state, clusterContent)
       }
       return latest
@@ -214,7 +217,7 @@ export function openTextIndex(): TextIndex {
   }
 }
 
-const NOTHING: Held = { part: EMPTY_PART, objects: [], groups: new Map(), dependsOnAll: false }
+const NOTHING: Held = { part: EMPTY_PART, objects: [], groups: new Map(), dependsOn: [], dependsOnAll: false }
 
 const byUri = ([a]: [string, unknown], [b]: [string, unknown]): number => (a < b ? -1 : 1)
 
@@ -250,7 +253,8 @@ function readHeld(uri: string, at: StreamDocument, findKustomizeUse: FindKustomi
     )
   }
   const dependsOnAll = objects.length > 0 && hasExpectations(at.document)
-  return { part, objects, groups, dependsOnAll }
+  const open = objects.flatMap(({ kind }) => ['default', HOLE].map(key => groupName(kind, key)))
+  return { part, objects, groups, dependsOn: [...new Set([...groups.keys(), ...open])], dependsOnAll }
 }
 
 const groupName = (kind: Kind, key: string): string => `${kind.id} ${key}`

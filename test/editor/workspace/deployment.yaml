@@ -1,6 +1,6 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: web
+  name: unrelated
 spec:
   replicas: two

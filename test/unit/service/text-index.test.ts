@@ -130,3 +130,16 @@ test('A comment or other formatting does not change the state of related documen
   assert.equal(stateAfter(`# why\n${web.replace('name: web', 'name:   "web"')}`), state)
   assert.notEqual(stateAfter(web.replace('name: web', 'name: other')), state)
 })
+
+test('A policy is checked again after a change of one without a namespace, which may be applied next to it', () => {
+  const index = openTextIndex()
+  const own = openStream(policy('a', 'shop', 'web', '[]'))
+  index.put('own.yaml', own)
+  const stateAfter = (namespace: string) => {
+    index.put('other.yaml', openStream(policy('b', namespace, 'api', '[]')))
+    return own.documents.map(({ document }) => index.stateOf(document))
+  }
+  const before = stateAfter('db')
+  assert.deepEqual(stateAfter('ci'), before)
+  assert.notDeepEqual(stateAfter('""'), before)
+})
