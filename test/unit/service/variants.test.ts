@@ -149,7 +149,10 @@ it('A mount depends on the overlay that patches its driver', () => {
     'prod/kustomization.yaml': 'resources: [../base]\npatches: [{ path: inline.yaml }]',
     'prod/inline.yaml': `${driver}spec: { volumeLifecycleModes: [Ephemeral] }`,
   })
-  assert.match(explain(texts, 'mount shop/db volume a')[0]?.verdict ?? '', /^If dev is applied: /)
+  assert.deepEqual(
+    explain(texts, 'mount shop/db volume a').map(({ verdict }) => verdict.split(':')[0]),
+    ['If dev is applied', 'If prod is applied'],
+  )
 })
 
 it('The name in a patch can be a placeholder', () => {

@@ -1,4 +1,5 @@
 import type { PlacedExplanation } from '../../kinds/explanation.ts'
+import { groupBy } from '../../objects/group-by.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import { allChanged, differenceOf, unknownPart } from './differences.ts'
 import type { Subject } from './subjects.ts'
@@ -12,32 +13,32 @@ export interface VariantMounts {
 
 const MOUNT_KINDS = ['CSIDriver', 'ServiceAccount', 'StorageClass', 'PersistentVolume', 'PersistentVolumeClaim']
 
-/** The answers of the first variant about a mount, with a condition if other variants or unknown changes can differ. */
+/** The different answers of all variants. One that not all of them give has its own condition. */
 export function combineMounts(
   all: readonly VariantMounts[],
   subjects: readonly Subject[],
   missing: string | undefined,
 ): PlacedExplanation[] {
-  const first = all.find(({ answers }) => answers.length > 0)
-  if (!first) return []
-  const textOf = ({ answers }: VariantMounts) => [...new Set(answers.map(one => one.verdict()))].sort().join()
-  const other = all.find(one => one !== first && textOf(one) !== textOf(first))
+  const keyOf = ({ object, verdict }: PlacedExplanation) => `${object.uri} ${object.index} ${verdict()}`
+  const found = all.flatMap(({ variant, answers }) => answers.map(answer => ({ variant, answer })))
   const changed = all
     .flatMap(({ variant }) => allChanged(variant))
     .filter(
       one => MOUNT_KINDS.includes(one.kind ?? '') || subjects.some(({ name }) => name?.includes(nameOf(one).name)),
     )
-  const hasDriver = first.answers.some(({ object }) => object.kind === 'CSIDriver')
-  const difference = other
-    ? differenceOf(first.variant, other.variant)
-    : unknownPart(changed, hasDriver ? undefined : missing)
-  return first.answers.map(one =>
-    difference && one.kind === 'csi-driver'
-      ? {
-          ...one,
-          verdict: () => `If ${difference.condition}: ${one.verdict()}`,
-          outcome: { ...one.outcome, unresolved: true },
-        }
-      : one,
-  )
+  return [...groupBy(found, ({ answer }) => keyOf(answer)).values()].flatMap((same): PlacedExplanation[] => {
+    if (!same[0]) return []
+    const { variant, answer } = same[0]
+    const agreeing = new Set(same.map(one => one.variant))
+    // Each variant can have its own copy of the driver.
+    const other = all.find(
+      one => !agreeing.has(one.variant) && one.answers.every(({ verdict }) => verdict() !== answer.verdict()),
+    )
+    const difference = other
+      ? differenceOf(variant, other.variant, [answer.object])
+      : unknownPart(changed, answer.object.kind === 'CSIDriver' ? undefined : missing)
+    if (!difference || answer.kind !== 'csi-driver') return [answer]
+    const verdict = () => `If ${difference.condition}: ${answer.verdict()}`
+    return [{ ...answer, verdict, outcome: { ...answer.outcome, unresolved: true } }]
+  })
 }
