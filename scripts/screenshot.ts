@@ -1,6 +1,6 @@
-/** Takes the screenshots of Explain for README and docs in a real VS Code: docs/images. */
+/** Takes the screenshots of Explain for README and docs in a real VS Code: docs/images. An argument names one. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually, type VsCode, withVsCode } from '../test/editor/vscode/index.ts'
@@ -16,6 +16,8 @@ interface Picture {
   file: string
   request: string
   height: number
+  /** The other files of the folder that are used. Default: all. */
+  others?: readonly string[]
   /** For a moving picture: a text that is replaced while the answer is shown. */
   edit?: [from: string, to: string]
 }
@@ -48,6 +50,7 @@ const PICTURES: readonly Picture[] = [
     file: 'step-5-switch.yaml',
     request: 'mount shop/web volume creds',
     height: 760,
+    others: ['pods.yaml'],
   },
   {
     name: 'explain',
@@ -83,11 +86,14 @@ const temporary = mkdtempSync(join(tmpdir(), 'whichrule-pictures-'))
 const vsix = join(temporary, 'whichrule.vsix')
 await command(process.execPath, ['scripts/package.mjs', vsix], { cwd: root })
 try {
-  for (const picture of PICTURES) {
-    const { folder, file, height } = picture
+  for (const picture of PICTURES.filter(({ name }) => name === (process.argv[2] ?? name))) {
+    const { name, file, height, others } = picture
+    const folder = join(temporary, name)
+    for (const path of others ? [file, ...others] : ['.'])
+      cpSync(join(root, 'examples', picture.folder, path), join(folder, path), { recursive: true })
     const size = { width: WIDTH, height, scale: SCALE }
     const own = { ...settings, 'window.title': file }
-    const options = { version: '1.139', vsix, folder: `${root}/examples/${folder}`, file, settings: own, size } as const
+    const options = { version: '1.139', vsix, folder, file, settings: own, size } as const
     await withVsCode(options, code => take(code, picture))
   }
 } finally {

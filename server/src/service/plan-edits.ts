@@ -7,10 +7,17 @@ import { editsFor } from '../yaml/edit.ts'
 import { hostEdits } from '../yaml/embedded.ts'
 
 /** The edits of a plan and of the object that it adds; [] if they cannot be made safely. */
-export function planEdits(
-  object: KubernetesObject,
-  { changes, beside }: Pick<FixPlan, 'changes' | 'beside'>,
-): TextEdit[] {
+export function planEdits(object: KubernetesObject, plan: Pick<FixPlan, 'changes' | 'beside' | 'outer'>): TextEdit[] {
+  const own = ownEdits(object, plan)
+  const { embedding } = object
+  if (!embedding || !plan.outer?.length || (own.length === 0 && plan.changes.length > 0)) return own
+  return [
+    ...own,
+    ...editsFor(object.outer, plan.outer).map(({ span, newText }) => ({ range: embedding.toRange(span), newText })),
+  ]
+}
+
+function ownEdits(object: KubernetesObject, { changes, beside }: Pick<FixPlan, 'changes' | 'beside'>): TextEdit[] {
   const { document, path } = object
   const editsOf = (changes: readonly Change[]) => {
     const edits = editsFor(document, changes)

@@ -44,6 +44,18 @@ describe('"Set up audit logging"', () => {
     ),
     'a kubeadm file with a mapping': kubeadm('v1beta3', 'apiServer:\n  extraArgs:\n    prof|iling: "false"\n'),
   }
+  for (const [name, rest] of Object.entries({
+    'without nodes': 'kubeadmConfigPatches:\n  - |\n    kind: ClusterConfiguration\n',
+    'with a patch of a node':
+      'nodes:\n- kubeadmConfigPatches:\n  - |\n    kind: ClusterConfiguration\n- role: worker\n',
+  }))
+    it(`also gives the policy to a kind cluster ${name}`, () => {
+      const [uri, text] = ['file:///kind.yaml', `apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n${rest}`]
+      const line = text.split('\n').findIndex(one => one.includes('ClusterConfiguration'))
+      const after = withEdits(text, refactoringsAt(uri, openStream(text), { line, character: 6 })[0]?.edits ?? [])
+      assert.match(after, /audit-log-path[\s\S]*extraMounts:\s+- hostPath: .\/policy.yaml/)
+      assert.deepEqual(check([{ uri, text: after }]), [], after)
+    })
   for (const [name, text] of Object.entries(servers))
     it(`leaves no problem in ${name}`, () => {
       const after = setUp(text) ?? ''

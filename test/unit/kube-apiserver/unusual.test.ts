@@ -57,7 +57,7 @@ const CASES: Record<string, [text: string, rule?: string, hasFix?: true]> = {
     true,
   ],
   'two patches': [kind(kubeadm('{audit-log-path: "-"}'), kubeadm(`{${POLICY}}`))],
-  'a policy only on a worker': [kind(kubeadm(IN_A, volume('a', '/a'))), 'file-not-mounted'],
+  'a policy only on a worker': [kind(kubeadm(IN_A, volume('a', '/a'))), 'file-not-mounted', true],
 }
 
 const problemsOf = (text: string) => check([{ uri: 'server.yaml', text }]).filter(({ severity }) => severity !== 'hint')

@@ -1,7 +1,9 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { hasHole } from '../../yaml/hole.ts'
+import { appended } from './appended.ts'
 import type { ApiServer } from './model.ts'
+import { isWithin } from './review.ts'
 import { withHoles } from './variables.ts'
 
 /** If the object is a patch of a kind cluster: the server with what the nodes and the other patches add. */
@@ -25,5 +27,11 @@ export function inKindCluster(server: ApiServer, { outer, outerPath }: Kubernete
     patches.length > 1 ||
     owners.some(one => one.given('kubeadmConfigPatchesJSON6902') || one.partial()) ||
     nodeFiles.some(({ containerPath }) => hasHole(containerPath))
-  return nodes.length === 0 && outerPath[0] === 'nodes' ? server : { ...server, nodeFiles, partial }
+  const addNodeFile = (path: string) => {
+    if (nodeFiles.some(({ containerPath }) => isWithin(path, containerPath))) return []
+    const extraMounts = [{ hostPath: `.${path.slice(path.lastIndexOf('/'))}`, containerPath: path, readOnly: true }]
+    if (nodes.length === 0) return appended(cluster, 'nodes', [{ role: 'control-plane', extraMounts }])
+    return nodes.flatMap(node => appended(node, 'extraMounts', extraMounts))
+  }
+  return nodes.length === 0 && outerPath[0] === 'nodes' ? server : { ...server, nodeFiles, addNodeFile, partial }
 }

@@ -9,6 +9,8 @@ export interface ApiServer {
   misread: readonly { path: Path; wanted: 'list' | 'mapping' | 'string' | 'entry' }[]
   /** The files and folders that a kind node gets from the computer that runs it; undefined for other nodes. */
   nodeFiles?: readonly { containerPath: string; hostPath: string }[]
+  /** The changes of the kind cluster that give its nodes this file, from the folder in which kind runs. */
+  addNodeFile?(path: string): Change[]
   /** Some arguments or mounts are unknown: a template or another file adds them. */
   partial: boolean
   /** Where its arguments are, or the server itself if it has none. */

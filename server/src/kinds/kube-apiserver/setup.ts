@@ -61,14 +61,21 @@ function addMissing({ server, flags }: ServerReview, title: string, parts: Serve
     arguments: Object.fromEntries(all.filter(([name]) => !flags.given.has(name))),
     mounts: parts.mounts.filter(({ path }) => !server.mounts.some(one => isMountedItself(path, one))),
   })
-  return [{ title, changes: [...filled.flat().flatMap(fix => fix.changes), ...added] }]
+  return [
+    { title, changes: [...filled.flat().flatMap(fix => fix.changes), ...added], outer: onNodes(server, parts.mounts) },
+  ]
 }
+
+const onNodes = ({ addNodeFile }: ApiServer, mounts: readonly NewMount[]) =>
+  mounts.flatMap(({ type, path }) => (type === 'File' ? (addNodeFile?.(path) ?? []) : []))
 
 /** Mounts a path of the node: instead of the mount that is exactly at `file` or at that path, or else in addition. */
 export function mountFromNode(server: ApiServer, added: NewMount, file = added.path): FixPlan[] {
   const old = server.mounts.find(one => isMountedItself(file, one) || isMountedItself(added.path, one))
   const changes = old ? old.replace(added) : server.add({ arguments: {}, mounts: [added] })
-  return changes.length === 0 || added.path === '/' ? [] : [{ title: `Mount ${added.path} from the node`, changes }]
+  return changes.length === 0 || added.path === '/'
+    ? []
+    : [{ title: `Mount ${added.path} from the node`, changes, outer: onNodes(server, [added]) }]
 }
 
 /** Gives a flag another value. There is no fix if the value is a word of its own. */

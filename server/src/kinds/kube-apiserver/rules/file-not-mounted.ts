@@ -46,7 +46,9 @@ export default defineRule<ServerReview>()({
         const path = pathOnNode(flag.value, mount)
         const isThere =
           path === undefined || !server.nodeFiles || server.nodeFiles.some(file => isWithin(path, file.containerPath))
-        if (!isThere && !server.partial) report('node', atEntry(mount.isOwn ? flag.path : mount.path), { path, file })
+        if (isThere || server.partial) continue
+        const fix = { title: `Add the ${file} to extraMounts`, changes: [], outer: server.addNodeFile?.(path) }
+        report('node', atEntry(mount.isOwn ? flag.path : mount.path), { path, file }, { fixes: [fix] })
       }
     }
   },
