@@ -1,4 +1,5 @@
 import type { ExplainOptions } from '../api/explanation.ts'
+import type { Holder } from '../api/permissions.ts'
 import type { SourceText } from '../api/text.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { permissions as permissionsOf, whoMay } from '../service/permissions.ts'
@@ -74,6 +75,10 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   const found = leadBack(permissionsOf(files, who, options))
   await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : permissionsText(found, terminal), format)
+  // Answers name service accounts like this, but for the API server it is the name of another user.
+  if (found.permissions.length === 0 && /^[a-z0-9-]+\/[a-z0-9.-]+$/.test(who.user)) {
+    terminal.err(`whichrule: for the service account, use --as system:serviceaccount:${who.user.replace('/', ':')}.`)
+  }
   return found.permissions.length > 0 ? 0 : 1
 }
 
@@ -90,5 +95,15 @@ async function tellHolders(
   if (!request) throw new CommandError('--request: this is not a request to the API server.')
   const found = whoMay(files, request, options)
   await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : holdersText(found, request, terminal), format)
+  // Who asks about "get" usually wants to know who can read the Secret.
+  if ('resource' in request && request.resource === 'secrets' && request.verb === 'get') {
+    const listed = new Set(found.holders.map(subjectKey))
+    const verb = ['list', 'watch'].find(verb =>
+      whoMay(files, { ...request, verb }, options).holders.some(one => !listed.has(subjectKey(one))),
+    )
+    if (verb) terminal.err(`whichrule: others can read Secrets with "${verb}". Ask about this verb as well.`)
+  }
   return found.holders.length > 0 ? 0 : 1
 }
+
+const subjectKey = ({ kind, namespace, name }: Holder): string => `${kind} ${namespace}/${name}`
