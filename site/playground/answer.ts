@@ -7,19 +7,22 @@ import {
   type TraceStep,
 } from '../../server/src/index.ts'
 import { requestTitle } from '../../server/src/request/format-request.ts'
+import { overall } from '../../server/src/service/overall.ts'
 import { filesOf } from '../../server/src/service/request-files.ts'
 
 /** A line for each answer, and their steps. A kubectl command can send several requests. */
 export function answerTo(request: string, file: SourceText): { verdicts: string[]; steps: TraceStep[] } {
   const parsed = parseRequest(request, filesOf([file]))
   if ('problem' in parsed) return { verdicts: [parsed.problem.message], steps: [] }
-  const answers = parsed.requests.map(one => ({ title: requestTitle(one), found: explain([file], one) }))
-  const verdicts = answers.flatMap(({ title, found }) =>
-    found.map(({ verdict }) => (answers.length > 1 ? `${title}: ${verdict}` : verdict)),
+  const answers = parsed.requests.map(one => ({ request: one, explanations: explain([file], one) }))
+  const { deciding, text } = overall(answers, parsed.main)
+  const verdicts = answers.flatMap(({ request, explanations }) =>
+    explanations.map(({ verdict }) => (answers.length > 1 ? `${requestTitle(request)}: ${verdict}` : verdict)),
   )
+  if (text) verdicts.unshift(text)
   return {
     verdicts: verdicts.length > 0 ? verdicts : ['No policy or role in the editor applies to this request.'],
-    steps: answers[parsed.main ?? 0]?.found.flatMap(({ trace }) => trace) ?? [],
+    steps: answers[deciding]?.explanations.flatMap(({ trace }) => trace) ?? [],
   }
 }
 

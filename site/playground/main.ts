@@ -32,7 +32,7 @@ function update(): void {
   const { verdicts, steps } = answerTo(input.value, file)
   const rest =
     problems.length === 0
-      ? 'No problems.'
+      ? 'None found. Only audit policies, NetworkPolicies, RBAC objects and CSIDrivers are checked.'
       : problems.length > shown.length
         ? `${problems.length - shown.length} more`
         : ''

@@ -63,6 +63,13 @@ test('The playground answers about pasted text, and shares it by a link without 
   assert.deepEqual(other.requests, requests)
 })
 
+test('The playground explains the request at which a kubectl command fails', async () => {
+  const { page, verdict } = await open('playground/')
+  await page.getByRole('button', { name: 'RBAC', exact: true }).click()
+  await page.getByLabel('Request', { exact: true }).fill('kubectl exec db -n bookstore --as alice -- sh')
+  await verdict('Denied: get pods db')
+})
+
 test('The playground works with the keyboard alone, in high contrast and in a narrow window', async () => {
   const { page, verdict } = await open('playground/', { forcedColors: 'active', viewport: { width: 360, height: 700 } })
   const press = async (keys: string) => {
