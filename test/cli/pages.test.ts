@@ -28,3 +28,20 @@ for (const page of pages) {
     else assert.equal(text, current)
   })
 }
+
+const reference = readFileSync(`${root}/docs/cli.md`, 'utf8')
+
+test('docs/cli.md lists the commands of --help', () => {
+  assert.deepEqual(
+    reference.split('```')[1]?.match(/(?<=^whichrule )\w+/gm),
+    outputOf('whichrule --help').match(/(?<=^ {2})(?!whichrule)\w+/gm),
+  )
+})
+
+for (const [option, printed] of Object.entries({ '--log': /^Audit log: [1-9]/m, '--sql': /FROM audit_log/ })) {
+  test(`The example of ${option} in docs/cli.md works`, () => {
+    const [shown = ''] = reference.match(new RegExp(`^whichrule coverage .* ${option} \\S+`, 'm')) ?? []
+    const command = shown.replace('/var/log/kubernetes', '../../test/editor/audit-logs')
+    assert.match(outputOf(`cd examples/bookstore && ${command}`), printed)
+  })
+}

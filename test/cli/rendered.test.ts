@@ -1,6 +1,7 @@
 /** Manifests that kubectl and helm render. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { describe, it, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { readArguments } from '../../server/src/cli/arguments.ts'
@@ -36,6 +37,15 @@ function run(project: string, args: string[], path = process.env.PATH) {
     encoding: 'utf8',
   })
   return { stdout, stderr, status }
+}
+
+for (const [option, project] of Object.entries({ '--kustomize': 'bookshop', '--helm': 'ticketing' })) {
+  test(`The example of ${option} in docs/cli.md works`, () => {
+    const page = readFileSync(new URL('../../docs/cli.md', import.meta.url), 'utf8')
+    const [, command = ''] = page.match(new RegExp(`^whichrule (\\w+ ${option} .*)`, 'm')) ?? []
+    const { status, stdout, stderr } = run(project, command.split(' '))
+    assert.equal(status, 0, stdout + stderr)
+  })
 }
 
 test('Without kubectl or Helm, the message says where to get them', () => {

@@ -47,8 +47,9 @@ const scenarios = readdirSync(`${root}test/cli/scenarios`).map(name =>
   parseScenario(read(`test/cli/scenarios/${name}`)),
 )
 
+// cli/pages.test.ts runs the commands that are about examples/.
 for (const [, command = '', printed = ''] of read('docs/cli.md').matchAll(
-  /^\$ (whichrule .*)\n([\s\S]*?)(?=^\$ |^```$)/gm,
+  /^\$ (whichrule (?!.*examples\/).*)\n([\s\S]*?)(?=^\$ |^```$)/gm,
 )) {
   test(`docs/cli.md shows what "${command}" prints`, () => {
     const outputs = scenarios
