@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { SourceText } from '../../../server/src/index.ts'
-import { explain } from '../../../server/src/index.ts'
+import { explain, permissions } from '../../../server/src/index.ts'
 
 const roles: SourceText = {
   uri: 'file:///shop/roles.yaml',
@@ -197,4 +197,31 @@ test('other names of the mechanism are options', () => {
   const [answer] = explain([named], request, { bucketPermission })
   assert.ok(answer?.kind === 'rbac')
   assert.equal(answer.outcome.bucketPermission?.by, 'Role edge/intents')
+})
+
+const changed = (from: string, to: string): SourceText[] => [{ ...roles, text: roles.text.replace(from, to) }]
+
+test('with unknown labels the answer depends on them, unless every bucket is allowed', () => {
+  for (const [bucket, allowed, verdict] of [
+    ['?', 'depends', /^Depends/],
+    ['*', true, /^Allowed.*every bucket/],
+  ] as const) {
+    const [answer] = explain(
+      changed('app-intent', bucket),
+      'delete mwan3rules.batch.sdewan.akraino.org x -n edge --as alice',
+    )
+    assert.ok(answer?.kind === 'rbac')
+    assert.equal(answer.outcome.allowed, allowed)
+    assert.match(answer.verdict, verdict)
+  }
+})
+
+test('permissions name the buckets that the webhook allows', () => {
+  const limit = (from: SourceText[]) =>
+    permissions(from, { user: 'alice', groups: ['team'] }).permissions[0]?.words.split('; ')[1]
+  assert.equal(limit([roles]), 'writable buckets: app-intent')
+  assert.equal(limit(changed('mwan3*', 'firewall*')), 'writable buckets: none')
+  assert.equal(limit(changed('name: alice}', 'name: bob}, {kind: Group, name: team}')), 'writable buckets: none')
+  assert.equal(limit(changed('[mwan3rules]', '[mwan3rules, pods]')), 'writable buckets of mwan3rules: app-intent')
+  assert.equal(limit(changed(', create, update, patch, delete', '')), undefined)
 })

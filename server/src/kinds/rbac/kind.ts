@@ -49,6 +49,7 @@ export default defineKind<RbacContext>({
   editing,
   references: rbacReferences,
   explain: rbacExplainer,
-  permissions: (objects, context, { user, groups }) => permissionsOf(user, groups, indexUnguarded(objects, context)),
+  permissions: (objects, context, { user, groups }) =>
+    permissionsOf(user, groups, indexUnguarded(objects, context), context),
   holders: (objects, context, request) => holdersOf(request, context, indexUnguarded(objects, context)),
 })

@@ -115,7 +115,7 @@ function refusedFor(
 /** The part that decides comes first. */
 function verdictInWords(rbac: string, bucket: BucketJudgement | undefined): string[] {
   const isDenied = bucket?.outcome.webhook === 'deny' || bucket?.outcome.webhook === 'error'
-  if (!isDenied) return [rbac, ...bucketInWords(bucket)]
+  if (!isDenied && !bucket?.depends) return [rbac, ...bucketInWords(bucket)]
   return [...bucketInWords(bucket), `RBAC: ${rbac.slice(0, 1).toLowerCase()}${rbac.slice(1)}`]
 }
 

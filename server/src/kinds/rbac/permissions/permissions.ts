@@ -1,9 +1,12 @@
 import type { Permission, UnknownRole } from '../../../api/permissions.ts'
 import { groupBy } from '../../../objects/group-by.ts'
 import { atEntry } from '../../../yaml/path.ts'
+import type { CheckContext } from '../../context.ts'
 import type { PlacedPermissions, WithLocation } from '../../permissions.ts'
 import { listAnd } from '../../wording.ts'
 import type { EffectiveRule } from '../aggregate.ts'
+import { bucketNames } from '../bucket-permission/names.ts'
+import { type BucketLimits, openBucketLimits } from '../bucket-permission/writable.ts'
 import { defaultGrants } from '../explain/decide.ts'
 import type { DefaultGrant } from '../explain/judgement.ts'
 import { unknownInWords } from '../explain/trace/binding-step.ts'
@@ -12,12 +15,18 @@ import { ruleInWords, subjectInWords } from '../words.ts'
 import { type GrantedRule, grantsOf } from './grants.ts'
 
 /** The permissions of a user or group, with the lines that grant them. */
-export function permissionsOf(user: string, groups: readonly string[], index: RbacIndex): PlacedPermissions {
+export function permissionsOf(
+  user: string,
+  groups: readonly string[],
+  index: RbacIndex,
+  { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
+): PlacedPermissions {
+  const limitsOf = openBucketLimits(user, groups, index, bucketNames(bucketPermission))
   const { rules, unknown } = grantsOf(user, groups, index)
   return {
     user,
     groups: [...groups],
-    permissions: rules.map(permissionOf),
+    permissions: rules.map(rule => permissionOf(rule, limitsOf)),
     unknown: unknown.map(unknownRole),
     byDefault: defaultsInWords(defaultGrants(index, { who: { user, groups } })),
   }
@@ -30,11 +39,14 @@ export const defaultsInWords = (grants: readonly DefaultGrant[]): string[] =>
     ([subject, own]) => `${subject} has ${listAnd(own.map(({ role }) => role))}`,
   )
 
-function permissionOf({ binding, subject, given, effective }: GrantedRule): WithLocation<Permission> {
+function permissionOf(
+  { binding, subject, given, effective }: GrantedRule,
+  limitsOf: BucketLimits,
+): WithLocation<Permission> {
   const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = effective.rule
   return {
     ...{ verbs, apiGroups, resources, resourceNames, nonResourceURLs },
-    words: ruleInWords(effective.rule),
+    words: [ruleInWords(effective.rule), ...limitsOf(effective.rule, binding.namespace)].join('; '),
     namespace: binding.namespace,
     subject: subjectInWords(subject, binding.namespace),
     by: grantedRuleTitle(given, effective),

@@ -6,6 +6,7 @@ import type { PlacedRole } from '../../model.ts'
 import type { RbacIndex } from '../../rbac-index.ts'
 import { type Annotation, annotationOf } from '../annotation.ts'
 import { type BucketNames, bucketNames, SDEWAN } from '../names.ts'
+import { allowedPatterns } from '../writable.ts'
 import { type GuardedWrite, judgeBinding } from './judge-binding.ts'
 import type { BucketJudgement, JudgedBinding } from './judgement.ts'
 import { allowedSteps, bindingSteps, plainStep } from './steps.ts'
@@ -40,10 +41,12 @@ export function openBucketJudge(
     const labels = given.labels ?? labelsOf({ ...request, name: given.name ?? '' })
     const bucket = labels?.[names.label] ?? ''
     const before = formerBucket(given, labelsOf, names)
-    if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
     const { user = '', groups, resource, namespace } = request
     const write: GuardedWrite = { user, groups, resource, namespace, bucket, names }
     const bindings = index.bindings.flatMap(binding => judgeBinding(binding, write, index, read) ?? [])
+    const forAll = !labels && bindings.find(one => allowedPatterns(one).includes('*'))
+    if (forAll) return plain(forAll.roleTitle, 'allow', true, `${forAll.roleTitle} allows every bucket of ${resource}`)
+    if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
     return withFormer(judgeWrite(write, bindings), bucket, before)
   }
 }

@@ -2,14 +2,14 @@ import type { RbacOutcome } from '../../../../api/explanation.ts'
 import type { BucketJudgement } from './judgement.ts'
 
 /** The decision of RBAC, and then of the webhook if it is called. */
-export const withBucket = (outcome: RbacOutcome, judged: BucketJudgement | undefined): RbacOutcome =>
-  judged
-    ? {
-        ...outcome,
-        allowed: outcome.allowed === 'depends' ? outcome.allowed : outcome.allowed && judged.outcome.allowed,
-        bucketPermission: judged.outcome,
-      }
-    : outcome
+export function withBucket(outcome: RbacOutcome, judged: BucketJudgement | undefined): RbacOutcome {
+  if (!judged) return outcome
+  const both = { ...outcome, bucketPermission: judged.outcome }
+  if (outcome.allowed !== true) return both
+  if (!judged.depends) return { ...both, allowed: judged.outcome.allowed }
+  const unknown = judged.outcome.by === 'unlabelled' ? "the object's labels" : 'the annotation of a role'
+  return { ...both, allowed: 'depends', dependsOn: [unknown] }
+}
 
 /** The webhook's part of the answer, after that of RBAC; empty if the webhook is not called. */
 export function bucketInWords(judged: BucketJudgement | undefined): string[] {
