@@ -77,7 +77,7 @@ function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
     { heading: 'recent', choices: recent.filter(contains).map(request => asked('recent', request)) },
     { heading: 'clipboard', choices: clipboard === undefined ? [] : [asked('clipboard', clipboard)] },
     {
-      heading: 'for this file',
+      heading: 'examples',
       choices: examples.filter(one => contains(one) && !recent.includes(one)).map(request => asked('example', request)),
     },
     { heading: 'clipboard', choices: paste && text === '' ? [PASTE] : [] },

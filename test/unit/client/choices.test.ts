@@ -31,7 +31,7 @@ test('an empty box has recent requests and examples, which make the forms unnece
   assert.deepEqual(rows({ recent: ['GET /livez', 'GET /version'], examples: ['GET /healthz'] }).slice(0, 4), [
     ': GET /livez',
     'recent: GET /version',
-    'for this file: GET /healthz',
+    'examples: GET /healthz',
   ]))
 
 test('the first row, which Enter accepts, has no heading', () => {
