@@ -49,7 +49,7 @@ async function askFromPalette(code: VsCode): Promise<void> {
   await code.run(command)
   await eventually(async () => {
     const { rows } = await code.input.read()
-    assert.ok(rows.includes('get secrets db -n shop --as alice'), rows.join('\n'))
+    assert.ok(rows.includes('get secrets db -n default --as alice'), rows.join('\n'))
     assert.ok(
       rows.some(row => row.startsWith('kubectl logs')),
       rows.join('\n'),
