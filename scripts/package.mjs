@@ -18,14 +18,19 @@ export function packageExtension(file = `${root}${name}-${version}.vsix`) {
     ? ['--baseContentUrl', `${address}/blob/v${version}`, '--baseImagesUrl', `${address}/raw/v${version}`]
     : ['--no-rewrite-relative-links']
   const options = ['--no-dependencies', ...links, '--allow-missing-repository', '--out', file]
+  // vsce compares every file below its folder with .vscodeignore, which takes long with the editors in .cache.
+  const copy = mkdtempSync(join(tmpdir(), 'whichrule-pack-'))
+  const named = readFileSync(`${root}.vscodeignore`, 'utf8').match(/(?<=^!)[^*\r\n]+/gm)
+  for (const path of ['.vscodeignore', ...named]) cpSync(root + path, join(copy, path), { recursive: true })
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    ['node_modules/@vscode/vsce/vsce', 'package', ...options],
+    [`${root}node_modules/@vscode/vsce/vsce`, 'package', ...options],
     {
-      cwd: root,
+      cwd: copy,
       encoding: 'utf8',
     },
   )
+  rmSync(copy, { recursive: true })
   if (status !== 0) throw new Error(`vsce package failed:\n${stdout}${stderr}`)
   return file
 }

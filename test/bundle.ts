@@ -6,6 +6,7 @@ import { root } from '../scripts/paths.ts'
 
 mkdirSync(`${root}/out`, { recursive: true })
 const folder = mkdtempSync(`${root}/out/test-`)
+process.env.WHICHRULE_TEST_FOLDER = folder
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }))
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => process.exit(1))
 

@@ -10,7 +10,7 @@ const role = 'roles/app-intent.yaml'
 const request = 'create mwan3rules.batch.sdewan.akraino.org video -n edge --as ines'
 const vsix = await packedExtension()
 const view = 'Whichrule'
-const TALL = { width: 1280, height: 1000, scale: 1 }
+const TALL = { width: 1280, height: 1500, scale: 1 }
 
 test(`in VS Code ${newestVersion} a user fixes a label permission, and sees that the webhook now allows what it denied`, async () => {
   await withVsCode({ version: newestVersion, vsix, folder, file: role, size: TALL }, async code => {
