@@ -46,8 +46,12 @@ describe('what is reported', () => {
     assert.deepEqual(await reported(document), ['error audit/blind-spot rules'])
     const configuration = inFolder('.whichrule.yaml', STRICT)
     const text = new TextDecoder().decode(await workspace.fs.readFile(configuration))
-    await workspace.fs.writeFile(configuration, new TextEncoder().encode(text.replace('error', 'warning')))
-    await eventually(() => assert.deepEqual(problems(document), ['warning audit/blind-spot rules']))
+    // On a busy machine, VS Code may not watch the folder yet, so the file is written until it notices.
+    await eventually(async () => {
+      await workspace.fs.writeFile(configuration, new TextEncoder().encode(text.replace('error', 'warning')))
+      await new Promise(resolve => setTimeout(resolve, 3_000))
+      assert.deepEqual(problems(document), ['warning audit/blind-spot rules'])
+    })
   })
 
   it('in .whichrule.yaml itself is what is wrong there', async () => {
