@@ -312,14 +312,11 @@ describe('An answer about the files depends if the one about what kustomize buil
   }
 })
 
-/** kustomize sorts labels, so the order of the words can differ. */
+/** kustomize sorts labels, so their order can differ. */
 const answers = (texts: SourceText[], request: string) =>
   explain(texts, request).map(({ outcome, verdict }) => [
     'allowed' in outcome && outcome.allowed,
-    verdict
-      .split(/[ ,:]+/)
-      .sort()
-      .join(' '),
+    verdict.replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
   ])
 
 /** The folder of a project with the base and these files. */

@@ -37,7 +37,9 @@ const stepOf = ({ page }: VsCode, id: string) => page.locator(`.getting-started-
 
 const isDone = async (code: VsCode, id: string) => (await stepOf(code, id).locator('.codicon.complete').count()) > 0
 
+/** VS Code focuses a selected step from a timer, which would close a picker that is already open. */
 async function press(code: VsCode, id: string): Promise<void> {
   await stepOf(code, id).locator('.step-title').click()
+  await code.page.evaluate('new Promise(resolve => setTimeout(resolve))')
   await stepOf(code, id).locator('.monaco-button').click()
 }

@@ -6,7 +6,10 @@ import { exclusively } from '../../scripts/install/exclusive.ts'
 
 /** Programs that are not on npm: the names they may have, and the Debian package of each. */
 const programs = {
-  chromium: { names: ['chromium', 'chromium-browser', 'google-chrome'], debian: ['chromium', 'fonts-dejavu-core'] },
+  chromium: {
+    names: ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'],
+    debian: ['chromium-headless-shell', 'fonts-dejavu-core'],
+  },
   emacs: { names: ['emacs'], debian: ['emacs-nox'] },
   imagemagick: { names: ['magick', 'convert'], debian: ['imagemagick'] },
   'pre-commit': { names: ['pre-commit'], debian: ['pre-commit'] },

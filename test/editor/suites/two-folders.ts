@@ -20,6 +20,20 @@ const servers = (): number => started.filter(module => module.endsWith('server.j
 const open = async (path: string, folder: number): Promise<TextDocument> =>
   (await window.showTextDocument(await workspace.openTextDocument(inFolder(path, folder)))).document
 
+/** VS Code starts to watch a folder some time after opening it. The extension ignores the file that shows when. */
+async function untilWatched(folder: number): Promise<void> {
+  const watcher = workspace.createFileSystemWatcher('**/probe.txt')
+  let isWatched = false
+  watcher.onDidChange(() => {
+    isWatched = true
+  })
+  await eventually(async () => {
+    await workspace.fs.writeFile(inFolder('probe.txt', folder), new Uint8Array(1))
+    assert.ok(isWatched, 'VS Code watches the folder')
+  })
+  watcher.dispose()
+}
+
 describe('the server', () => {
   it('is not started for other YAML, nor to offer a policy to start from, and once for policies', async () => {
     const extension = extensions.getExtension('whichrule.whichrule')
@@ -46,12 +60,9 @@ describe('what is reported', () => {
     assert.deepEqual(await reported(document), ['error audit/blind-spot rules'])
     const configuration = inFolder('.whichrule.yaml', STRICT)
     const text = new TextDecoder().decode(await workspace.fs.readFile(configuration))
-    // On a busy machine, VS Code may not watch the folder yet, so the file is written until it notices.
-    await eventually(async () => {
-      await workspace.fs.writeFile(configuration, new TextEncoder().encode(text.replace('error', 'warning')))
-      await new Promise(resolve => setTimeout(resolve, 3_000))
-      assert.deepEqual(problems(document), ['warning audit/blind-spot rules'])
-    })
+    await untilWatched(STRICT)
+    await workspace.fs.writeFile(configuration, new TextEncoder().encode(text.replace('error', 'warning')))
+    await eventually(() => assert.deepEqual(problems(document), ['warning audit/blind-spot rules']))
   })
 
   it('in .whichrule.yaml itself is what is wrong there', async () => {

@@ -26,7 +26,8 @@ const usual: PageSize = { width: 1280, height: 800, scale: 1 }
 
 /** A page whose console goes to a file: errors of a web extension or of a language client show nowhere else. */
 export async function openPage(browser: Browser, log: string, { scale, ...viewport } = usual): Promise<Page> {
-  const page = await browser.newPage({ viewport, deviceScaleFactor: scale })
+  // Animations move what is about to be clicked, and drawing them without a GPU is slow.
+  const page = await browser.newPage({ viewport, deviceScaleFactor: scale, reducedMotion: 'reduce' })
   page.setDefaultTimeout(60_000)
   const lines = createWriteStream(log)
   page.on('console', message => lines.write(`${message.type()} ${message.text()}\n`))
