@@ -1,10 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { build } from 'esbuild'
 import { thirdPartyNotices } from './scripts/notices.mjs'
 
 /** Compiles the validators first, because the bundles contain them. */
 execFileSync(process.execPath, ['--import', 'tsx', 'scripts/compile-schemas.ts'], { stdio: 'inherit' })
+
+for (const folder of ['server/dist', 'server/.cache']) rmSync(folder, { recursive: true, force: true })
 
 const common = { bundle: true, format: 'esm', target: 'es2022', logLevel: 'warning', sourcemap: true, metafile: true }
 
@@ -20,9 +22,10 @@ const commandLine = await build({
   entryPoints: { cli: 'server/src/cli/main.ts' },
   outdir: 'server/dist',
   platform: 'node',
+  format: 'cjs',
+  outExtension: { '.js': '.cjs' },
   minify: true,
-  banner: { js: '#!/usr/bin/env node' },
-  // The package's build for browsers has ES modules, so the bundle only contains the printer, and needs no require().
+  // The package's build for browsers has ES modules, so the bundle only contains the printer.
   alias: { yaml: './node_modules/yaml/browser/index.js' },
 })
 

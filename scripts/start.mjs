@@ -31,7 +31,7 @@ if (!process.argv.includes('--no-editor')) openEditor(vsix)
 /** Runs the command line as a user would type it. `check` finds mistakes in the examples, so its status is 1. */
 function say(...args) {
   console.log(`\n$ whichrule ${args.map(arg => (/[^\w./-]/.test(arg) ? `'${arg}'` : arg)).join(' ')}`)
-  const { status } = spawnSync(process.execPath, ['server/dist/cli.js', ...args], { cwd: root, stdio: 'inherit' })
+  const { status } = spawnSync(process.execPath, ['server/bin/whichrule.mjs', ...args], { cwd: root, stdio: 'inherit' })
   if (status === null || status > 1) process.exit(status ?? 1)
 }
 

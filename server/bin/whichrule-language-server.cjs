@@ -1,3 +1,3 @@
 #!/usr/bin/env node
 // As whichrule.mjs.
-require('../dist/lsp/server.js')
+require('./start.cjs')('lsp/server.js')

@@ -83,7 +83,8 @@ for (const [words, args] of Object.entries(STDIO)) {
 test('whichrule lsp --stdio starts without the program of the command line', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-server-'))
   after(() => rmSync(folder, { recursive: true }))
-  for (const file of ['bin/whichrule.mjs', 'dist/lsp/server.js']) cpSync(built(file), join(folder, file))
+  for (const file of ['bin/whichrule.mjs', 'bin/start.cjs', 'dist/lsp/server.js'])
+    cpSync(built(file), join(folder, file))
   const { server, connection } = start([join(folder, 'bin/whichrule.mjs'), 'lsp', '--stdio'])
   assert.equal((await initialize(connection)).serverInfo.name, 'whichrule')
   await connection.sendNotification('exit')

@@ -14,7 +14,7 @@ export async function readLogs(
   policy: AcceptedPolicy,
   terminal: Terminal,
 ): Promise<LogCoverage> {
-  const worker = new URL('./lsp/audit-log-worker.js', import.meta.url)
+  const worker = resolve(__dirname, 'lsp/audit-log-worker.js')
   const log = await logCoverage(policy, files, {
     worker,
     open: file => withProgress(file, terminal),

@@ -1,4 +1,4 @@
-import { deref, type Fields, fieldOf, fieldsOf, hasMerge } from '../yaml/fields.ts'
+import { deref, fieldOf, fieldsOf } from '../yaml/fields.ts'
 import { hasHole } from '../yaml/hole.ts'
 import type { Path } from '../yaml/path.ts'
 import { isMergeKey } from '../yaml/resolve.ts'
@@ -40,8 +40,6 @@ export const readerOf = (node: Node | undefined, path: Path): StructReader => ne
 class NodeReader implements StructReader {
   readonly empty: boolean
   #mapping: MappingNode | undefined
-  /** For a mapping that merges others with "<<". */
-  #merged: Fields | undefined
   #partial: boolean
 
   constructor(
@@ -49,7 +47,6 @@ class NodeReader implements StructReader {
     readonly path: Path,
   ) {
     this.#mapping = node?.type === 'mapping' ? node : undefined
-    this.#merged = this.#mapping && hasMerge(this.#mapping) ? fieldsOf(this.#mapping) : undefined
     this.empty = this.#mapping ? isEmptyStruct(this.#mapping) : isNothing(node)
     this.#partial = this.#mapping ? this.#mapping.open || mergesHole(this.#mapping) : !isNothing(node)
   }
@@ -113,8 +110,7 @@ class NodeReader implements StructReader {
   }
 
   #at(key: string): ValueNode {
-    const field = this.#merged ? this.#merged.get(key) : this.#mapping && fieldOf(this.#mapping, key)
-    const found = deref(field?.value)
+    const found = this.#mapping && deref(fieldOf(this.#mapping, key)?.value)
     return isNothing(found) ? undefined : found
   }
 
@@ -176,7 +172,8 @@ const mergesHole = (mapping: MappingNode): boolean =>
 
 /** Whether the mapping has no fields, even if it merges others. */
 const isEmptyStruct = (mapping: MappingNode): boolean =>
-  mapping.entries.every(entry => isMergeKey(entry.key)) && fieldsOf(mapping).all.length === 0
+  mapping.entries.length === 0 ||
+  (mapping.entries.every(({ key }) => isMergeKey(key)) && fieldsOf(mapping).all.length === 0)
 
 const isNothing = (node: ValueNode): boolean =>
   node === undefined || (node.type === 'scalar' && node.value === null && !hasHole(node.text))

@@ -103,8 +103,7 @@ function eitherOf(one: Node, other: Node): Node {
   return { ...other, text: HOLE, value: HOLE }
 }
 
-/** One of the entries is "<<", so all of them are needed to find a field. */
-export const hasMerge = ({ entries }: MappingNode): boolean => entries.some(({ key }) => isMergeKey(key))
+const hasMerge = ({ entries }: MappingNode): boolean => entries.some(({ key }) => isMergeKey(key))
 
 /** The keys of mappings with more entries, with merges or with branches of a template, are read once for all requested fields. */
 const FEW = 16
@@ -113,9 +112,11 @@ const readFields = memoizeByObject((mapping: MappingNode): Fields => fieldsOf(ma
 
 /** One field of a finished tree. */
 export function fieldOf(mapping: MappingNode, key: string): Field | undefined {
-  if (mapping.entries.length > FEW || mapping.open || hasMerge(mapping)) return readFields(mapping).get(key)
+  if (mapping.entries.length > FEW || mapping.open) return readFields(mapping).get(key)
   for (let i = mapping.entries.length - 1; i >= 0; i--) {
     const entry = mapping.entries[i] as Entry
+    // A merge only overrides the entries before it.
+    if (isMergeKey(entry.key)) return readFields(mapping).get(key)
     if (keyName(entry.key) === key) return { key, entry, value: entry.value, merged: false, first: entry }
   }
   return undefined

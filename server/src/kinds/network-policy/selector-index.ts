@@ -7,6 +7,7 @@ export function selectedBy<T>(
   all: readonly T[],
   labelsOf: (one: T) => Labels,
 ): (selector: LabelSelector) => readonly T[] {
+  if (all.length === 0) return () => all
   const buckets = new Map<string, T[]>()
   for (const one of all) for (const [key, value] of labelsOf(one)) add(buckets, word(key, value), one)
   const known = new Map<string, readonly T[]>()

@@ -40,6 +40,7 @@ export const cidrWarnings = (policy: NetworkPolicy): Finding[] =>
 type WarningKind = NonNullable<ApiServerVerdict['warningKind']>
 
 function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
+  if (cidr.strict && cidr.written.bits === 32 && !hasHostBits(cidr)) return []
   const value = goQuote(cidr.text)
   const network = networkText(cidr)
   const findings: Finding[] = []

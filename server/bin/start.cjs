@@ -1,0 +1,51 @@
+const { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('node:fs')
+const { basename, dirname, join } = require('node:path')
+const { setFlagsFromString } = require('node:v8')
+const { Script } = require('node:vm')
+
+/**
+ * Runs a bundle of dist/. Compiling it is half of the start, so the first run keeps the result. That is code, so it is kept in
+ * the package, where only those can write who can also change the bundle. Node 20 has no such cache of its own.
+ */
+module.exports = function start(bundle) {
+  const filename = join(__dirname, '../dist', bundle)
+  // V8 rejects the result of another version, but of the source it only compares the length.
+  const cache = join(__dirname, '../.cache', `${basename(bundle)}-${statSync(filename).mtimeMs}-${process.version}`)
+  const cachedData = ifPossible(() => readFileSync(cache))
+  const source = `(function (require, __dirname) {${readFileSync(filename, 'utf8')}\n})`
+  const script = new Script(source, { filename, cachedData })
+  // At the end, the functions that have run are compiled too.
+  if (script.cachedDataRejected !== false) process.once('exit', () => ifPossible(() => keep(script, cache)))
+  script.runInThisContext()(require, dirname(filename))
+  optimizeLater(8)
+}
+
+/**
+ * Node 20 optimizes functions much earlier than later versions. For a few thousand documents that costs more time than it saves.
+ * V8 only accepts cached code, also that of Node's own modules, with the flags that it was made with.
+ */
+function optimizeLater(times) {
+  if (process.version.startsWith('v20.')) setFlagsFromString(`--interrupt-budget=${times * 66 * 1024}`)
+}
+
+/** Another process reads the whole file or none. */
+function keep(script, cache) {
+  const unfinished = `${cache}.${process.pid}`
+  mkdirSync(dirname(cache), { recursive: true, mode: 0o755 })
+  optimizeLater(1)
+  try {
+    writeFileSync(unfinished, script.createCachedData(), { flag: 'wx', flush: true, mode: 0o644 })
+    renameSync(unfinished, cache)
+  } finally {
+    rmSync(unfinished, { force: true })
+  }
+}
+
+/** The package can be read-only, or the disk full. The program then only starts more slowly. */
+function ifPossible(work) {
+  try {
+    return work()
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,55 @@
+/** The command keeps its compiled code, and never depends on it. */
+import assert from 'node:assert/strict'
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { after, test } from 'node:test'
+import { CLI } from './run-scenario.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'whichrule-start-'))
+after(() => rmSync(folder, { recursive: true }))
+
+/** A package whose program prints "a". */
+function install() {
+  const root = mkdtempSync(join(folder, 'package-'))
+  const cache = join(root, '.cache')
+  cpSync(dirname(CLI), join(root, 'bin'), { recursive: true })
+  mkdirSync(join(root, 'dist'))
+  const build = (letter: string) => writeFileSync(join(root, 'dist/cli.cjs'), `process.stdout.write('${letter}')`)
+  build('a')
+  const prints = (letter: string) => {
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['bin/whichrule.mjs'], { cwd: root })
+    assert.deepEqual([status, `${stdout}${stderr}`], [0, letter])
+  }
+  return { cache, build, prints, kept: () => join(cache, ...readdirSync(cache)) }
+}
+
+test('The second run accepts what the first one compiled', () => {
+  const { prints, kept } = install()
+  prints('a')
+  const { mtimeMs } = statSync(kept())
+  prints('a')
+  assert.equal(statSync(kept()).mtimeMs, mtimeMs)
+})
+
+test('Another program of the same length is compiled again', () => {
+  const { prints, build } = install()
+  prints('a')
+  build('b')
+  prints('b')
+})
+
+test('A cache that was cut off is replaced', () => {
+  const { prints, kept } = install()
+  prints('a')
+  truncateSync(kept(), 100)
+  prints('a')
+  assert.ok(statSync(kept()).size > 100)
+})
+
+test('The command runs if it cannot keep anything', () => {
+  const { prints, cache } = install()
+  writeFileSync(cache, '')
+  prints('a')
+})
