@@ -254,4 +254,16 @@ export const FOUND: (Input & { why: string })[] = [
     at: 4,
     request: '',
   },
+  {
+    why: 'an unknown key is removed, and the rest of its block, which has a syntax error, goes to the key before it',
+    text: 'spec:\n podSelector:\nx: |\n  \n -\nx:',
+    at: 33,
+    request: '',
+  },
+  {
+    why: 'an unknown key is removed, and the rest of its value, which has a syntax error, becomes a rule',
+    text: 'rules:\n  - level:\nx: e\n\n  - l: \nx:',
+    at: 20,
+    request: '',
+  },
 ]

@@ -8,7 +8,7 @@ import { applyEdits, editsOf, type SpanEdit } from './edit/span-edit.ts'
 import { collectionAt } from './edit/target.ts'
 import { hasHole } from './hole.ts'
 import { keyName } from './key.ts'
-import { staysReadable } from './parse-document.ts'
+import { parseDocument, staysReadable } from './parse-document.ts'
 import type { Path } from './path.ts'
 import { childrenOf, type Node } from './tree.ts'
 
@@ -26,6 +26,7 @@ export function editsFor(document: YamlDocument, changes: readonly Change[]): Sp
   const plan = changes.map(change => settled(document, change))
   const cut = isOneStep(plan) ? undefined : cutOut(document, plan)
   const edits = cut ? moved(editsIn(cut.part, cut.changes), cut.offset) : editsIn(document, plan)
+  if (plan.some(({ op }) => op === 'remove') && hidesSyntaxError(document, edits)) return []
   return edits.some(({ span }) => isUnread(document, span.end)) || !isReadable(document, edits) ? [] : edits
 }
 
@@ -35,6 +36,12 @@ const MOST_TRIED = 20_000
 /** A tag, an anchor or a template part can be in the way of new text. */
 const isReadable = (document: YamlDocument, edits: readonly SpanEdit[]): boolean =>
   document.text.length > MOST_TRIED || staysReadable(document, applyEdits(document.text, edits))
+
+/** If a syntax error disappears with an entry, it was in the rest of that entry, which now belongs to another one. */
+const hidesSyntaxError = ({ text, problems, format }: YamlDocument, edits: readonly SpanEdit[]): boolean =>
+  problems.length > 0 &&
+  text.length <= MOST_TRIED &&
+  parseDocument(applyEdits(text, edits), { templates: true, format }).problems.length < problems.length
 
 /**
  * After a syntax error, the tree is a guess, so an edit there may have another effect. YAML also ends lines at U+0085 and
