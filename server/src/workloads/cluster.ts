@@ -2,7 +2,7 @@ import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects
 import { groupBy } from '../objects/group-by.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
-import { sharing } from '../yaml/memoize.ts'
+import { memoize, memoizeByObject, sharing } from '../yaml/memoize.ts'
 import type { AccessObject } from './access.ts'
 import { type Chart, readChart } from './chart.ts'
 import { workloadAt } from './find-workload.ts'
@@ -94,6 +94,11 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
   return isUsed ? { open: objects.some(dependsOnTargetNamespace) ? objects : [], ...part } : EMPTY_PART
 }
 
+/** The variants of a project have most of their parts in common. */
+const partIn = memoizeByObject(({ open }: ClusterPart) =>
+  memoize((namespace: string) => clusterPart(open.map(one => appliedTo(one, namespace)))),
+)
+
 export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {
   const parts = given.filter(part => part !== EMPTY_PART)
   const writtenWorkloads = parts.flatMap(part => part.workloads)
@@ -127,7 +132,7 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
     isOpen: parts.some(({ open }) => open.length > 0),
     appliedTo: namespace =>
       clusterOf(
-        parts.map(part => (part.open.length > 0 ? clusterPart(part.open.map(one => appliedTo(one, namespace))) : part)),
+        parts.map(part => (part.open.length > 0 ? partIn(part)(namespace) : part)),
         namespace,
       ),
     shared: work => shared(work),
