@@ -204,6 +204,17 @@ spec: {podSelector: {matchLabels: {app: web${i}}}}
 ---
 `,
     ),
+  'expected connections that each policy allows': copies =>
+    repeat(
+      copies,
+      i => `# expect: 10.0.0.1 -> shop/b${i} 80 => allowed
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: web${i}, namespace: shop}
+spec: {podSelector: {matchLabels: {app: web${i}}}, ingress: [{}]}
+---
+`,
+    ),
   'expected requests': copies =>
     `${repeat(copies, i => `# expect: get pods -n shop --as user${i} => None\n`)}${policyWith(repeat(copies, i => `  - {level: None, users: [user${i}]}\n`))}`,
   'excluded ranges': copies => blocking(repeat(copies, i => `              - 10.${i >> 8}.${i & 255}.0/24\n`)),

@@ -225,3 +225,21 @@ roleRef:
     ...numbers(10).map(i => `role-69${i}-view`),
   ])
 })
+
+test('Building many overlays stops when the request is canceled, and the next request continues it', async () => {
+  const client = await opened(numbers(20).map(policy).join('---\n'))
+  client.open('resources: [policy.yaml]\n', 'file:///work/kustomization.yaml')
+  for (const i of numbers(300))
+    client.open(`resources: [../work]\nnamespace: n${i}\n`, `file:///overlay-${i}/kustomization.yaml`)
+  const source = new CancellationTokenSource()
+  const params = { ...FILE, position: { line: 0, character: 0 } }
+  const stopped = assert.rejects(
+    client.connection.sendRequest('textDocument/hover', params, source.token),
+    failsWith(LSPErrorCodes.RequestCancelled),
+  )
+  // These need no files, and are answered after the hover has begun.
+  for (const _ of numbers(2)) await assert.rejects(client.connection.sendRequest('whichrule/unknown'))
+  source.cancel()
+  await stopped
+  assert.ok(await hover(client))
+})

@@ -1,5 +1,8 @@
-/** Work that can pause after each step, so that the language server can answer other requests or cancel it. */
-export type Steps<T> = Generator<void, T, void>
+/**
+ * Work that can pause after each step, so that the language server can answer other requests or cancel it. A step can yield
+ * its cost: about a microsecond for each unit, but estimated from sizes, so that limits are the same on every machine.
+ */
+export type Steps<T> = Generator<number | undefined, T, void>
 
 /** Runs all steps without pausing. */
 export function finish<T>(steps: Steps<T>): T {
@@ -17,4 +20,40 @@ export function* flatMapInSteps<T, U>(items: Iterable<T>, work: (item: T) => rea
     yield
   }
   return found
+}
+
+/** `map` for work that has steps of its own. */
+export function* mapInSteps<T, U>(items: Iterable<T>, work: (item: T) => Steps<U>): Steps<U[]> {
+  const found: U[] = []
+  for (const item of items) {
+    found.push(yield* work(item))
+    yield
+  }
+  return found
+}
+
+/** Does the work once for all callers. If one is canceled, the next one continues where it stopped. */
+export function onceInSteps<T>(start: () => Steps<T>): () => Steps<T> {
+  let steps: Steps<T> | undefined
+  let last: ReturnType<Steps<T>['next']> | undefined
+  return function* () {
+    while (!last?.done) {
+      // After an exception, the next caller starts again.
+      const running = steps ?? start()
+      steps = undefined
+      last = running.next()
+      steps = running
+      yield
+    }
+    return last.value
+  }
+}
+
+/** The same work, at a fraction of its cost. */
+export function* withCostShare<T>(steps: Steps<T>, share: number): Steps<T> {
+  for (;;) {
+    const step = steps.next()
+    if (step.done) return step.value
+    yield (step.value ?? 0) * share
+  }
 }

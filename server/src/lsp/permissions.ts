@@ -1,5 +1,6 @@
 import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
+import type { Steps } from '../kinds/steps.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { requestTitle } from '../request/format-request.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
@@ -14,11 +15,17 @@ import type { Limited } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
-export async function permissions(text: OpenText, params: unknown): Promise<Limited<Permissions>> {
+export const permissions = async (text: OpenText, params: unknown) =>
+  permissionsFrom(await everything(text), text, params)
+
+function* permissionsFrom(
+  { contents, placed }: Everything,
+  text: OpenText,
+  params: unknown,
+): Steps<Limited<Permissions>> {
   const user = textParam(params, 'user')
   const groups = groupsIn(params)
-  const { contents, placed } = await everything(text)
-  const found = permissionsIn(contents, { user, ...(groups && { groups }) }, text.options, placed)
+  const found = yield* permissionsIn(contents, { user, ...(groups && { groups }) }, text.options, placed)
   return { ...found, permissions: found.permissions.slice(0, MOST_ROWS), ...leftOut(found.permissions) }
 }
 
@@ -31,22 +38,25 @@ const leftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
 type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem }
 
 /** Answers whichrule/holders. Of several requests (a kubectl command), the main one is used. */
-export async function holders(text: OpenText, params: unknown): Promise<HoldersAnswer> {
-  const { contents, placed, files } = await everything(text)
+export const holders = async (text: OpenText, params: unknown) => holdersFrom(await everything(text), text, params)
+
+function* holdersFrom({ contents, placed, files }: Everything, text: OpenText, params: unknown): Steps<HoldersAnswer> {
   const parsed = parseRequest(textParam(params, 'request'), files, text.options.namespace)
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
-  const found = holdersIn(contents, request, text.options, placed)
+  const found = yield* holdersIn(contents, request, text.options, placed)
   const shown = { holders: found.holders.slice(0, MOST_ROWS), ...leftOut(found.holders) }
   return { request, title: requestTitle(request), ...found, ...shown }
 }
 
-async function everything({ session, uri }: OpenText): Promise<{
+interface Everything {
   contents: Contents
   files: RequestFiles
   placed: (object: KubernetesObject) => KubernetesObject
-}> {
+}
+
+async function everything({ session, uri }: OpenText): Promise<Everything> {
   const index = await session.workspace.whenRead(uri)
   return {
     contents: index.contents(),

@@ -104,6 +104,7 @@ export function openReports(client: Client, checker: Checker, surroundings: Look
   return {
     async make(document, { options, silent }, isStale) {
       for (;;) {
+        if (!(await surroundings.workspace.whenBuilt(document.uri, isStale))) return undefined
         const { revision, version, uri } = document
         const look = { ...lookAt(surroundings, uri, options), ...(tells && { writingIn: writingIn(document) }) }
         const found = silent ? { parts: [], isBehind: false } : await drive(partsOf(document, look, atOnce), isStale)

@@ -72,7 +72,7 @@ async function inFull<R>(answer: HandlerResult<R>, { document }: OpenText, token
   const result = await drive(found, () => token.isCancellationRequested || document.revision !== revision)
   if (result !== undefined) return result
   throwIfCancelled(token)
-  throw refusal(LSPErrorCodes.ContentModified, 'The text has changed.')
+  throw modified()
 }
 
 export const isSteps = <R>(answer: R | Steps<R>): answer is Steps<R> =>
@@ -85,6 +85,11 @@ async function openText(session: Session, uri: string, token: CancellationToken)
   // The file may have been closed, or opened again, while the client was asked for its settings.
   const document = session.documents.get(uri)
   if (!document || scope.silent) return undefined
+  const { revision } = document
+  const isChanged = () => session.documents.get(uri)?.revision !== revision
+  await session.workspace.whenBuilt(uri, () => token.isCancellationRequested || isChanged())
+  throwIfCancelled(token)
+  if (isChanged()) throw modified()
   const look = lookAt(session, uri, scope.options)
   const { options } = look
   const features = { ...options, around: look.around }
@@ -92,6 +97,8 @@ async function openText(session: Session, uri: string, token: CancellationToken)
 }
 
 export const refusal = (code: number, message: string): ResponseError<void> => new ResponseError(code, message)
+
+const modified = () => refusal(LSPErrorCodes.ContentModified, 'The text has changed.')
 
 function throwIfCancelled(token: CancellationToken): void {
   if (token.isCancellationRequested) throw refusal(LSPErrorCodes.RequestCancelled, 'The request was canceled.')

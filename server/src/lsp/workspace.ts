@@ -1,10 +1,12 @@
+import type { Steps } from '../kinds/steps.ts'
 import { openTextIndex, type TextIndex } from '../service/text-index.ts'
+import { memoize } from '../yaml/memoize.ts'
 import { openStream } from '../yaml/stream.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'
 import type { FileSource } from './file-source.ts'
 import { RENDERED_SCHEME } from './protocol.ts'
-import { nextTurn } from './turn.ts'
+import { drive, nextTurn } from './turn.ts'
 
 /**
  * The contents of the files related to the open ones. Files are related if they share a configuration file, or without
@@ -15,6 +17,8 @@ export interface Workspace {
   around(uri: string): { index: TextIndex; isRead: boolean }
   /** The same, after all files were read. */
   whenRead(uri: string): Promise<TextIndex>
+  /** Builds the changed kustomizations with pauses, which `around` cannot make. Returns false if `isStale` stopped it. */
+  whenBuilt(uri: string, isStale: () => boolean): Promise<boolean>
   /** Files were created, changed or deleted. */
   changed(uris: readonly string[]): Promise<void>
   /** Calls back after files were read, because earlier results may be wrong. */
@@ -70,6 +74,20 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
     }
   }
 
+  /** Files can be edited during each pause. */
+  function* build(uri: string): Steps<true> {
+    const indexIn = memoize((_: World) => indexOf(uri))
+    for (;;) {
+      sync()
+      if (!indexIn(world).buildStep()) return true
+      yield
+    }
+  }
+
+  async function whenBuilt(uri: string, isStale = () => false): Promise<boolean> {
+    return (await drive(build(uri), isStale)) ?? false
+  }
+
   async function readFile(uri: string, at: World): Promise<void> {
     const text = isIgnored(uri) ? undefined : await files?.read(uri)
     if (at !== world || documents.get(uri)) return
@@ -78,9 +96,9 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
 
   async function readAgain(uris: readonly string[]): Promise<void> {
     const at = world
-    const before = totalOf(at)
+    const before = await totalOf(at)
     for (const uri of uris) await readFile(uri, at)
-    if (at === world && at.isRead && totalOf(at) !== before) tell()
+    if (at === world && at.isRead && (await totalOf(at)) !== before) tell()
   }
 
   async function readAll(at: World): Promise<void> {
@@ -107,9 +125,10 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
         at = world
         await at.reading
       }
-      sync()
+      await whenBuilt(uri)
       return indexOf(uri)
     },
+    whenBuilt,
     changed: readAgain,
     folders: () => world.folders,
     onRead: listener => void listeners.push(listener),
@@ -141,7 +160,16 @@ const emptyWorld = (folders: readonly string[]): World => ({
   reading: Promise.resolve(),
 })
 
-const totalOf = ({ groups }: World): number => [...groups.values()].reduce((sum, index) => sum + index.state(), 0)
+function* sumStates({ groups }: World): Steps<number> {
+  let sum = 0
+  for (const index of groups.values()) {
+    while (index.buildStep()) yield
+    sum += index.state()
+  }
+  return sum
+}
+
+const totalOf = (world: World) => drive(sumStates(world), () => false)
 
 const folderOf = (uri: string, folders: readonly string[]): string | undefined =>
   folders.findLast(folder => uri.startsWith(folder.endsWith('/') ? folder : `${folder}/`))

@@ -4,11 +4,12 @@ import type { ExplainContext } from '../kinds/context.ts'
 import type { PlacedExplanation } from '../kinds/explanation.ts'
 import { kinds } from '../kinds/index.ts'
 import type { Kind } from '../kinds/kind.ts'
-import type { Steps } from '../kinds/steps.ts'
+import { mapInSteps, onceInSteps, type Steps, withCostShare } from '../kinds/steps.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import { groupBy } from '../objects/group-by.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { memoize, once } from '../yaml/memoize.ts'
+import { sizeOf } from '../yaml/size.ts'
 import { versionsOf } from './options.ts'
 import type { Recognised } from './recognised.ts'
 import {
@@ -22,10 +23,10 @@ import {
   WITH_SOME_BRANCHES,
 } from './target-namespaces.ts'
 import { templateCases } from './template-cases.ts'
-import { combineVariants, isDecision, unknownPart, type VariantAnswer } from './variants/differences.ts'
+import { combineVariants, isDecision, unknownPart } from './variants/differences.ts'
 import { combineMounts, type VariantMounts } from './variants/mounts.ts'
 import { subjectsOf } from './variants/subjects.ts'
-import { openVariants, type Variant } from './variants/variants.ts'
+import { openVariants, type Variant, type Variants } from './variants/variants.ts'
 
 type AnswerOptions = ExplainOptions & Pick<ExplainContext, 'isBrief'>
 type Explainer = ReturnType<Kind['explain']>
@@ -36,19 +37,23 @@ export function placedExplainerOf(
   options: AnswerOptions,
   asked: readonly Kind[] = kinds,
 ): Explainer {
-  const variants = openVariants(contents, options)
+  const readVariants = onceInSteps(() => openVariants(contents, options))
   const explainerIn = memoize((variant: Variant) =>
     variantExplainer({ ...variant.contents(), documents: contents.documents }, options),
   )
 
-  function* decide(kind: Kind, request: Request): Steps<PlacedExplanation[]> {
+  /** Costs as much as the average variant, so that a project with more overlays can have as many expectations. */
+  function* askEach(variants: Variants, kind: Kind, request: Request): Steps<VariantMounts[]> {
+    const all = yield* variants.about(subjectsOf(request))
+    return yield* mapInSteps(all, function* (variant) {
+      return { variant, answers: yield* withCostShare(explainerIn(variant)(kind, request), 1 / all.length) }
+    })
+  }
+
+  function* decide(variants: Variants, kind: Kind, request: Request): Steps<PlacedExplanation[]> {
     const subjects = subjectsOf(request)
-    const all: VariantAnswer[] = []
-    for (const variant of variants.about(subjects)) {
-      const answers = yield* explainerIn(variant)(kind, request)
-      all.push({ variant, answer: answers.find(isDecision) })
-      yield
-    }
+    const each = yield* askEach(variants, kind, request)
+    const all = each.map(({ variant, answers }) => ({ variant, answer: answers.find(isDecision) }))
     const missing = variants.missing(subjects)
     const combined = combineVariants(all, subjects, missing)
     const unknown = unknownPart([], missing)
@@ -59,22 +64,19 @@ export function placedExplainerOf(
       .map(one => dependingOn(one, unknown))
   }
 
-  function* mount(kind: Kind, request: Request): Steps<PlacedExplanation[]> {
+  function* mount(variants: Variants, kind: Kind, request: Request): Steps<PlacedExplanation[]> {
     const subjects = subjectsOf(request)
-    const all: VariantMounts[] = []
-    for (const variant of variants.about(subjects)) {
-      all.push({ variant, answers: yield* explainerIn(variant)(kind, request) })
-      yield
-    }
-    return combineMounts(all, subjects, variants.missing(subjects))
+    return combineMounts(yield* askEach(variants, kind, request), subjects, variants.missing(subjects))
   }
 
   return function* (request) {
+    const variants = yield* readVariants()
     const found: PlacedExplanation[][] = []
     for (const kind of asked) {
       const decides = kind.id === ('verb' in request ? 'rbac' : 'network-policy')
-      if (kind.id === 'csi-driver' && 'volume' in request) found.push(yield* mount(kind, request))
-      else found.push(yield* decides ? decide(kind, request) : explainerIn(variants.together())(kind, request))
+      if (kind.id === 'csi-driver' && 'volume' in request) found.push(yield* mount(variants, kind, request))
+      else
+        found.push(yield* decides ? decide(variants, kind, request) : explainerIn(variants.together())(kind, request))
     }
     return found.flat().map(answer => completed(answer, contents.objects))
   }
@@ -83,14 +85,22 @@ export function placedExplainerOf(
 /** Compares the answers for each namespace that the files may be applied to, with and without the branches of templates. */
 function variantExplainer(contents: Contents, options: AnswerOptions) {
   const { kubernetesVersion, featureGates: gates = {}, bucketPermission, isBrief = false } = options
+  let opened = 0
   const openEngines = (all: Contents) =>
     memoize((namespace: string) => {
       const { objects, cluster } = contentsIn(all, namespace)
       return memoize((kind: Kind) => {
         const own = objects.filter(found => found.kind === kind).map(({ object }) => object)
-        return explainerByVersion(own, kubernetesVersion, (objects, version) =>
+        const explain = explainerByVersion(own, kubernetesVersion, (objects, version) =>
           kind.explain(objects, { gates, bucketPermission, isBrief, version, cluster }),
         )
+        // Reading the objects once is not the cost of a request, but each further namespace and case reads them again.
+        let cost = opened++ === 0 ? 0 : costOfReading(all)
+        return function* (request: Request) {
+          yield cost
+          cost = 0
+          return yield* explain(request)
+        }
       })
     })
   const enginesIn = openEngines(contents)
@@ -119,6 +129,12 @@ function variantExplainer(contents: Contents, options: AnswerOptions) {
     return [...combineExplanations(answers, namespaces.map(appliedIn))]
   }
 }
+
+const costOfReading = ({ objects, cluster }: Contents): number =>
+  objects.reduce(
+    (sum, { object }) => sum + 20 + sizeOf(object.root) / 4,
+    20 * (cluster.workloads.length + cluster.services.length),
+  )
 
 /** The answer with the steps that objects of other kinds add to it. */
 function completed(answer: PlacedExplanation, objects: readonly Recognised[]): PlacedExplanation {

@@ -40,7 +40,7 @@ export function check(texts: readonly SourceText[], given: CheckOptions = {}): P
   const [first] = texts
   const findOld = openBaseline(options.baseline)
   const documents = texts.flatMap(({ uri, text }) => documentsOf(text, options).map(document => ({ uri, document })))
-  const settings = { ...options, findKustomizeUse: readKustomizations(documents) }
+  const settings = { ...options, findKustomizeUse: finish(readKustomizations(documents)) }
   const read = memoize(({ uri, document }: PlacedDocument) => recognised(uri, document, settings))
   const findAround = openAround(documents, settings, read)
   const all = once(() => documents.flatMap(read))

@@ -3,10 +3,12 @@ import type { Steps } from '../kinds/steps.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { StreamDocument, YamlStream } from '../yaml/document.ts'
 import { locatorOf } from '../yaml/locate.ts'
+import { memoize } from '../yaml/memoize.ts'
 import type { Place } from '../yaml/path.ts'
 import { documentAt, documentsIn } from '../yaml/position.ts'
 import { contextOf, type FeatureOptions } from './feature-options.ts'
 import { recognised } from './recognised.ts'
+import { fileAllowance } from './request-comments/allowance.ts'
 import { type AnsweredComment, answeredComments } from './request-comments/hints.ts'
 import { isUnfinished } from './unfinished.ts'
 
@@ -27,6 +29,7 @@ export function* inlayHintsOf(
   const isAsked = ({ line }: Position): boolean => range.start.line <= line && line <= range.end.line
   const written = writing === undefined ? undefined : documentAt(stream, { line: writing, character: 0 })
   const hints: InlayHintData[] = []
+  const allowanceFor = memoize(fileAllowance)
   let left = MOST_ANSWERED
   for (const document of documentsIn(stream, range)) {
     const { text } = document.document
@@ -34,7 +37,7 @@ export function* inlayHintsOf(
       writing !== undefined && written?.document === document.document
         ? isUnfinished(text, writing - document.line)
         : () => false
-    const answered = left < 0 ? [] : yield* answeredComments(uri, document, options, isAsked, left)
+    const answered = left < 0 ? [] : yield* answeredComments(uri, document, options, isAsked, left, allowanceFor)
     left -= answered.length
     const ofObjects = objectHints(uri, document, options).filter(
       ({ position }) => isAsked(position) && !isOpen(position.line - document.line),

@@ -5,6 +5,7 @@ import type { SourceText } from '../api/text.ts'
 import type { ExplainContext } from '../kinds/context.ts'
 import { kinds } from '../kinds/index.ts'
 import type { Kind } from '../kinds/kind.ts'
+import { finish, flatMapInSteps, type Steps } from '../kinds/steps.ts'
 import { listAnd } from '../kinds/wording.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -27,7 +28,7 @@ import { openVariants } from './variants/variants.ts'
 
 /** What a user can do, with the lines that allow it. */
 export const permissions = (texts: readonly SourceText[], who: Who, options: ExplainOptions = {}): Permissions =>
-  permissionsIn(readAllContents(texts), who, options)
+  finish(permissionsIn(readAllContents(texts), who, options))
 
 /**
  * Who can send a request. The request's user is ignored, and of several requests (a kubectl command), the main one is
@@ -40,7 +41,7 @@ export function whoMay(
 ): Holders {
   const asked =
     typeof request === 'string' ? mainRequest(parseRequest(request, filesOf(texts), options.namespace)) : request
-  return asked ? holdersIn(readAllContents(texts), asked, options) : { holders: [], unknown: [], byDefault: [] }
+  return asked ? finish(holdersIn(readAllContents(texts), asked, options)) : { holders: [], unknown: [], byDefault: [] }
 }
 
 /** The current place of an object, for callers that keep objects while files are edited. */
@@ -54,7 +55,7 @@ export function permissionsIn(
   who: Who,
   options: ExplainOptions,
   placed: Placing = asItIs,
-): Permissions {
+): Steps<Permissions> {
   const { user, groups = impliedGroups(who.user) } = who
   const withRange = openRanges(placed)
   return widestAnswer(contents, options, subjectsOf({ verb: '', user }), ask => {
@@ -75,7 +76,7 @@ export function holdersIn(
   request: ApiRequest,
   options: ExplainOptions,
   placed: Placing = asItIs,
-): Holders {
+): Steps<Holders> {
   const withRange = openRanges(placed)
   return widestAnswer(contents, options, [{ type: 'account', namespace: request.namespace }], ask => {
     const found = ask((kind, own, context) => kind.holders?.(own, context, request))
@@ -93,17 +94,17 @@ type Ask = <T>(
 ) => T[]
 
 /** The answer of the variant that allows the most, with the condition under which it is right. */
-function widestAnswer<T extends Permissions | Holders>(
+function* widestAnswer<T extends Permissions | Holders>(
   contents: Contents,
   options: ExplainOptions,
   subjects: readonly Subject[],
   ask: (ask: Ask) => T,
-): T {
-  const variants = openVariants(contents, options)
+): Steps<T> {
+  const variants = yield* openVariants(contents, options)
   const named = subjects.map(({ namespace = '' }) => namespace)
-  const all = variants.about(subjects).map(variant => {
+  const all = yield* flatMapInSteps(yield* variants.about(subjects), variant => {
     const answer = likelyAnswer({ ...variant.contents(), documents: contents.documents }, options, named, ask)
-    return { variant, answer, rows: grantsIn(answer) }
+    return [{ variant, answer, rows: grantsIn(answer) }]
   })
   const { variant, answer, rows } = all.reduce((widest, one) => (one.rows.length > widest.rows.length ? one : widest))
   const other = all.find(one => one.rows.join() !== rows.join())

@@ -1,5 +1,6 @@
 import type { Kind } from '../kinds/kind.ts'
 import { findRelatedObjects, type RelatedObjects } from '../kinds/related-objects.ts'
+import { finish, type Steps } from '../kinds/steps.ts'
 import { groupBy } from '../objects/group-by.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { type ClusterPart, clusterOf, EMPTY_PART, type ManifestCluster } from '../workloads/cluster.ts'
@@ -24,6 +25,8 @@ export interface TextIndex {
   /** Replaces the content of the URI; undefined if the file was removed. */
   put(uri: string, stream: YamlStream | undefined): void
   get(uri: string): YamlStream | undefined
+  /** Does one step of building the changed kustomizations, and returns whether more are left. Questions do the rest at once. */
+  buildStep(): boolean
   cluster(): ManifestCluster
   around: FindAround
   findKustomizeUse: FindKustomizeUse
@@ -65,8 +68,8 @@ export function openTextIndex(): TextIndex {
   const replaced = new WeakSet<YamlDocument>()
   const groups = new Map<string, GroupState>()
   const arounds = new Map<Kind, { state: number; around: RelatedObjects }>()
-  let findUse = readKustomizations([])
-  let hasNewUses = false
+  let findUse: FindKustomizeUse = () => undefined
+  let building: Steps<void> | undefined
   let edits = 0
   let state = 0
   let clusterState = 0
@@ -115,11 +118,12 @@ export function openTextIndex(): TextIndex {
   }
 
   /** After a change of kustomizations, reads the files again with which kustomize now does something else. */
-  function applyUses(): void {
-    if (!hasNewUses) return
-    hasNewUses = false
+  function* build(): Steps<void> {
     const before = findUse
-    findUse = readKustomizations(documentsNow(edits))
+    const after = yield* readKustomizations(documentsNow(edits))
+    for (const uri of texts.keys()) if (after(uri)) yield
+    // From here on there is no pause, so that an edit never finds half of the files read again.
+    findUse = after
     for (const [uri, { documents }] of texts) {
       if (before(uri)?.text === findUse(uri)?.text) continue
       for (const at of documents) {
@@ -128,6 +132,11 @@ export function openTextIndex(): TextIndex {
         count(uri, heldBy(uri, at), 1, false)
       }
     }
+  }
+
+  function applyUses(): void {
+    if (building) finish(building)
+    building = undefined
   }
 
   const inGroup = (name: string): KubernetesObject[] =>
@@ -164,16 +173,21 @@ export function openTextIndex(): TextIndex {
       if (stream) texts.set(uri, stream)
       else texts.delete(uri)
       edits++
+      building &&= build()
       const isPatch = findUse(uri)?.isPatch === true
       const isDeployer = [...gone, ...come].some(({ document }) => mayHaveDeployer(document.text))
       if (isPatch || isDeployer || isKustomization(uri)) content = ++state
       const inputOf = (documents: StreamDocuments) =>
         documents.map(document => kustomizeInput({ uri, document }, isPatch)).join('\n')
       if (inputOf(gone) === inputOf(come)) return
-      hasNewUses = true
+      building = build()
       if (findUse(uri)) content = ++state
     },
     get: uri => texts.get(uri),
+    buildStep() {
+      if (building?.next().done) building = undefined
+      return building !== undefined
+    },
     cluster() {
       applyUses()
       return clusterNow(clusterState)

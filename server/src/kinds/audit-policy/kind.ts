@@ -1,4 +1,5 @@
 import { deref, fieldsOf } from '../../yaml/fields.ts'
+import { sizeOf } from '../../yaml/size.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineKind } from '../kind.ts'
 import { flatMapInSteps } from '../steps.ts'
@@ -30,8 +31,10 @@ export default defineKind<AuditPolicy>({
   risks: (before, after, { version }) => policyRisks(before, after, version),
   explain(objects, { version }) {
     const policies = objects.map(object => ({ object, policy: validateFile(object, version).policy }))
+    const cost = objects.reduce((sum, { root }) => sum + 3 + sizeOf(root) / 100, 0)
     return function* (request) {
       if (!('verb' in request)) return []
+      yield cost
       return yield* flatMapInSteps(policies, ({ object, policy }) => [explainPolicy(policy, object, request, version)])
     }
   },

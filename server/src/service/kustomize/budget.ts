@@ -1,6 +1,4 @@
-import { deref } from '../../yaml/fields.ts'
-import { memoizeByObject } from '../../yaml/memoize.ts'
-import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
+import { sizeOf } from '../../yaml/size.ts'
 import type { Patch } from './patches.ts'
 import type { Resource } from './resource.ts'
 
@@ -17,18 +15,6 @@ export function openBudget(): CanSpend {
     return left >= 0
   }
 }
-
-/** The number of values after aliases are expanded, up to the most steps. Long texts count several times. */
-export const sizeOf = memoizeByObject((root: Node): number => {
-  const waiting = [root]
-  let size = 0
-  while (waiting.length > 0 && size + waiting.length < MOST_STEPS) {
-    const node = deref(waiting.pop())
-    size += node?.type === 'scalar' ? 1 + node.text.length / 20 : 1
-    if (node && isCollection(node)) for (const { value } of childrenOf(node)) waiting.push(value)
-  }
-  return size + waiting.length
-})
 
 export const STEPS_OF_A_CHANGE = 40
 

@@ -1,4 +1,6 @@
-import { changeAll, openBudget, STEPS_OF_A_CHANGE, sizeOf } from './budget.ts'
+import { flatMapInSteps, mapInSteps, type Steps } from '../../kinds/steps.ts'
+import { sizeOf } from '../../yaml/size.ts'
+import { changeAll, openBudget, STEPS_OF_A_CHANGE } from './budget.ts'
 import { type Kustomization, titleOf } from './kustomization.ts'
 import { renamed } from './names.ts'
 import { generatedBy, toOutput } from './output.ts'
@@ -20,34 +22,34 @@ const AFTER_NAMES = { patchesJson6902: patchedSilently, replacements: replaced, 
 const DEEPEST = 50
 
 /** Builds kustomizations without running kustomize, each only once. */
-export function openBuilder(project: Project): (kustomization: Kustomization) => Build {
+export function openBuilder(project: Project): (kustomization: Kustomization) => Steps<Build> {
   const known = new Map<Kustomization, Build>()
   const canSpend = openBudget()
 
-  function build(by: Kustomization, depth: number): Build {
+  function* build(by: Kustomization, depth: number): Steps<Build> {
     if (!known.has(by)) {
       // This is what a kustomization gets if it takes in itself.
       known.set(by, { resources: [] })
-      known.set(by, addTo({ resources: [] }, by, depth))
+      known.set(by, yield* addTo({ resources: [] }, by, depth))
     }
     return known.get(by) as Build
   }
 
-  function take(path: string, depth: number): Build {
+  function* take(path: string, depth: number): Steps<Build> {
     const inner = project.kustomizationAt(path)
-    if (inner) return build(inner, depth + 1)
+    if (inner) return yield* build(inner, depth + 1)
     // Editors do not keep files without objects that matter, so only folders count as missing.
     return { resources: project.resourcesAt(path), missing: /\.(?:ya?ml|json)$/.test(path) ? undefined : titleOf(path) }
   }
 
   /** A component gets the resources that were taken in before it. */
-  function addTo(before: Build, by: Kustomization, depth: number): Build {
+  function* addTo(before: Build, by: Kustomization, depth: number): Steps<Build> {
     const tooLarge = { resources: before.resources, missing: `${titleOf(by.folder)} (too large to read)` }
     if (depth > DEEPEST || !canSpend(STEPS_OF_A_CHANGE + 5 * sizeOf(by.object.root))) return tooLarge
-    const taken = [before, ...by.resources.map(path => take(path, depth))]
-    const optional = project
-      .optionalFor(by)
-      .flatMap(path => take(path, depth).resources.map(one => ({ optional: path, ...one })))
+    const taken = [before, ...(yield* mapInSteps(by.resources, path => take(path, depth)))]
+    const optional: Resource[] = []
+    for (const path of project.optionalFor(by))
+      for (const one of (yield* take(path, depth)).resources) optional.push({ optional: path, ...one })
     let all: Build = {
       resources: [...taken.flatMap(one => one.resources), ...optional, ...generatedBy(by)],
       hasVars: by.hasVars || taken.some(one => one.hasVars),
@@ -55,7 +57,7 @@ export function openBuilder(project: Project): (kustomization: Kustomization) =>
     }
     for (const path of by.components) {
       const component = project.kustomizationAt(path)
-      all = component ? addTo(all, component, depth + 1) : { ...all, missing: titleOf(path) }
+      all = component ? yield* addTo(all, component, depth + 1) : { ...all, missing: titleOf(path) }
     }
     const added = by.labels.reduce((sum, { added }) => sum + added.length, by.annotations.length)
     const stepsFor = ({ names, labels, prefixes, suffixes }: Resource) =>
@@ -65,21 +67,28 @@ export function openBuilder(project: Project): (kustomization: Kustomization) =>
       labels.length +
       (prefixes + suffixes + by.prefix + by.suffix).length / 10
     if (!all.resources.every(one => canSpend(stepsFor(one)))) return tooLarge
-    const named = change(all.resources, by, BEFORE_NAMES).map(one => renamed(one, by))
-    return { ...all, resources: change(named, by, AFTER_NAMES) }
+    const named = yield* flatMapInSteps(yield* change(all.resources, by, BEFORE_NAMES), one => [renamed(one, by)])
+    return { ...all, resources: yield* change(named, by, AFTER_NAMES) }
   }
 
-  function change(before: readonly Resource[], by: Kustomization, changes: Record<string, typeof patched>) {
+  function* change(
+    before: readonly Resource[],
+    by: Kustomization,
+    changes: Record<string, typeof patched>,
+  ): Steps<readonly Resource[]> {
     let resources = before
     for (const [key, apply] of Object.entries(changes)) {
       for (const patch of readPatches(by, key, project.documentsAt)) {
         const next = changeAll(resources, patch, canSpend, one => apply(one, patch, by.folder))
         if (!next) return resources.map(one => withUnknownChange(one, by.folder))
         resources = next
+        yield
       }
     }
     return resources
   }
 
-  return by => toOutput(build(by, 0), by.folder, canSpend)
+  return function* (by) {
+    return toOutput(yield* build(by, 0), by.folder, canSpend)
+  }
 }

@@ -1,4 +1,5 @@
 import { objectsOf } from '../../kinds/objects.ts'
+import { flatMapInSteps, mapInSteps, type Steps } from '../../kinds/steps.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import type { AddedLabels } from '../../objects/object.ts'
 import { memoize } from '../../yaml/memoize.ts'
@@ -30,10 +31,11 @@ export interface KustomizeUse {
 export type FindKustomizeUse = (uri: string) => KustomizeUse | undefined
 
 /** Reads the kustomizations among the documents, without running kustomize. */
-export function readKustomizations(documents: readonly PlacedDocument[]): FindKustomizeUse {
+export function* readKustomizations(documents: readonly PlacedDocument[]): Steps<FindKustomizeUse> {
   if (!documents.some(({ uri }) => isKustomization(uri))) return () => undefined
   const project = readProject(documents)
-  const ways = project.overlays.map(openBuilder(project)).flatMap(({ resources }) => {
+  const builds = yield* mapInSteps(project.overlays, openBuilder(project))
+  const ways = yield* flatMapInSteps(builds, ({ resources }) => {
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
     )

@@ -30,7 +30,7 @@ export type ReachedWorkload = Pick<Workload, 'namespace' | 'kind' | 'name'>
 /** Reads the files only once, for several scopes. */
 export function openReach(texts: readonly SourceText[], options: ExplainOptions = {}) {
   const contents = readAllContents(texts)
-  const { cluster } = contentsIn(openVariants(contents, options).together().contents(), options.namespace)
+  const { cluster } = contentsIn(finish(openVariants(contents, options)).together().contents(), options.namespace)
   return {
     /** Workloads that can be the scope. */
     workloads: cluster.workloads satisfies readonly ReachedWorkload[],
@@ -47,9 +47,9 @@ export const READABLE = 100_000
 /** For objects that are already parsed. */
 export function* reachOf({ placed, ...contents }: Answering, options: ReachOptions, mostPairs: number): Steps<Reach> {
   const { kubernetesVersion, featureGates = {}, namespace } = options
-  const variants = openVariants(contents, options)
+  const variants = yield* openVariants(contents, options)
   const subjects = subjectsIn(options)
-  const all = variants.about(subjects)
+  const all = yield* variants.about(subjects)
   const variant =
     subjects.length === 0
       ? variants.together()

@@ -3,11 +3,10 @@ import type { ExplainContext } from '../../kinds/context.ts'
 import type { KindId, PlacedExplanation } from '../../kinds/explanation.ts'
 import { kinds } from '../../kinds/index.ts'
 import type { Kind } from '../../kinds/kind.ts'
-import { finish, type Steps } from '../../kinds/steps.ts'
+import { mapInSteps, type Steps } from '../../kinds/steps.ts'
 import type { RequestFiles } from '../../request/kubectl/objects.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { type ClusterPart, clusterOf } from '../../workloads/cluster.ts'
-import { memoize } from '../../yaml/memoize.ts'
 import { placedExplainerOf } from '../answers.ts'
 import type { FeatureOptions } from '../feature-options.ts'
 import { decidingRequest } from '../overall.ts'
@@ -31,19 +30,18 @@ export function openAnswers(
   objects: readonly Recognised[],
   part: ClusterPart,
   options: CommentOptions,
-): (request: string) => CommentAnswer {
+): (request: string) => Steps<CommentAnswer> {
   const { namespace } = options
   const engines = Array.from(new Set(objects.map(({ kind }) => kind)), kind => engineOf(kind, objects, part, options))
   const files = joinFiles(engines.map(engine => engine.files))
-  return memoize((text: string) => {
+  return function* (text) {
     const parsed = parseRequest(text, files, namespace)
     if ('problem' in parsed) return parsed
-    const answers = parsed.requests.map(request => ({
-      request,
-      explanations: engines.flatMap(({ explain }) => finish(explain(request))),
-    }))
+    const answers = yield* mapInSteps(parsed.requests, function* (request) {
+      return { request, explanations: (yield* mapInSteps(engines, ({ explain }) => explain(request))).flat() }
+    })
     return { answers, main: parsed.main ?? 0 }
-  })
+  }
 }
 
 /** The objects of a kind, with a function that asks them. */

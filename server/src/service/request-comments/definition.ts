@@ -1,5 +1,6 @@
 import type { PlacedStep } from '../../kinds/explanation.ts'
 import type { ObjectPlace } from '../../kinds/reference.ts'
+import { finish } from '../../kinds/steps.ts'
 import { type KubernetesObject, writtenAt } from '../../objects/object.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { readContents } from '../document-contents.ts'
@@ -17,7 +18,7 @@ export function answeringPlaces(
   const { ours, part } = readContents(uri, document)
   return requestComments(uri, document, ours).flatMap(({ comments, objects, host }) => {
     const comment = comments.find(({ request }) => host.toRange(request).start.line === line)
-    const answer = comment && openAnswers(objects, part, options)(comment.request.text)
+    const answer = comment && finish(openAnswers(objects, part, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
     return summarizeAnswers(answer).flatMap(({ word, explanation: { kind, object, trace } }) =>
       kind === 'network-policy' && word === 'denied'

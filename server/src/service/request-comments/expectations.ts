@@ -13,6 +13,7 @@ import { clusterPartIn } from '../document-contents.ts'
 import type { FeatureOptions } from '../feature-options.ts'
 import { MOST_LISTED } from '../first-of-each-rule.ts'
 import type { ReadSettings, Recognised } from '../recognised.ts'
+import { allowanceOf, aroundOf, within } from './allowance.ts'
 import { type AnswerSummary, type CommentAnswer, labelOfAnswer, openAnswers, summarizeAnswers } from './answer.ts'
 import { ANSWER_WORDS } from './answer-words.ts'
 import { hasExpectations, type RequestComment, requestComments } from './read.ts'
@@ -35,6 +36,7 @@ export function* checkExpectations(
 ): Steps<ExpectationProblems[]> {
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
+  const allowance = once(() => allowanceOf(uri, document.document, aroundOf(ours, options)))
   for (const { host, comments, objects } of requestComments(uri, document, ours)) {
     const expectations = comments.filter(({ keyword }) => keyword.text === 'expect')
     const isKnown = objects.every(({ kind }) => !kind.neighbours || options.around)
@@ -42,7 +44,12 @@ export function* checkExpectations(
     const ask = once(() => openAnswers(objects, clusterPartIn(uri, document, options), { ...options, isBrief: true }))
     const findings: Finding[] = []
     for (const comment of expectations) {
-      findings.push(...(objects.length === 0 ? misplacedExpectation(comment) : checkExpectation(comment, ask())))
+      const found =
+        objects.length === 0
+          ? misplacedExpectation(comment)
+          : yield* within(allowance(), checkExpectation(comment, ask()))
+      findings.push(...(found ?? [invalidExpectation(comment.keyword, TOO_MANY)]))
+      if (!found) break
       // One of the two rules has more problems than are listed.
       if (findings.length > 2 * MOST_LISTED) break
       yield
@@ -51,6 +58,9 @@ export function* checkExpectations(
   }
   return problems
 }
+
+const TOO_MANY =
+  'This and the later expectations of this document are not checked: the file has too many for policies of this size. Split it, or remove some.'
 
 /** A comment like this in another file can mean anything, unless both of its parts are right. */
 function misplacedExpectation({ request, expected }: RequestComment): Finding[] {
@@ -64,11 +74,11 @@ function misplacedExpectation({ request, expected }: RequestComment): Finding[] 
   ]
 }
 
-function checkExpectation(comment: RequestComment, ask: (request: string) => CommentAnswer): Finding[] {
+function* checkExpectation(comment: RequestComment, ask: (request: string) => Steps<CommentAnswer>): Steps<Finding[]> {
   const { keyword, request, expected } = comment
   if (request.text === '')
     return [invalidExpectation(keyword, 'Add a request and its answer: "# expect: REQUEST => ANSWER".')]
-  const answer = ask(request.text)
+  const answer = yield* ask(request.text)
   if ('problem' in answer) {
     const { offset, message } = answer.problem
     return [invalidExpectation({ start: Math.min(request.start + offset, request.end - 1), end: request.end }, message)]

@@ -6,6 +6,7 @@ import type { StreamDocument } from '../../yaml/document.ts'
 import { once } from '../../yaml/memoize.ts'
 import { readContents } from '../document-contents.ts'
 import type { FeatureOptions } from '../feature-options.ts'
+import { aroundOf, type fileAllowance, within } from './allowance.ts'
 import { type CommentAnswer, labelOfAnswer, openAnswers, type RequestAnswers, summarizeAnswers } from './answer.ts'
 import { hasExpectations, type RequestComment, requestComments } from './read.ts'
 
@@ -25,9 +26,11 @@ export function* answeredComments(
   options: FeatureOptions,
   isAsked: (position: Position) => boolean,
   most: number,
+  allowanceFor: typeof fileAllowance,
 ): Steps<AnsweredComment[]> {
   if (!document.document.text.includes('explain:') && !hasExpectations(document.document)) return []
   const { ours, part } = readContents(uri, document)
+  const allowance = once(() => allowanceFor(aroundOf(ours, options)))
   const answered: AnsweredComment[] = []
   for (const { comments, objects, host } of requestComments(uri, document, ours)) {
     if (objects.length === 0) continue
@@ -35,8 +38,10 @@ export function* answeredComments(
     for (const comment of comments) {
       const position = host.toRange(comment.expected ?? comment.request).end
       if (comment.request.text === '' || !isAsked(position)) continue
-      if (answered.length === most) return [...answered, { position, label: TOO_MANY }]
-      answered.push({ position, ...hintFor(comment, answer()(comment.request.text)) })
+      const steps = answer()(comment.request.text)
+      const found = answered.length < most && (yield* within(allowance(), steps))
+      if (!found) return [...answered, { position, label: TOO_MANY }]
+      answered.push({ position, ...hintFor(comment, found) })
       yield
     }
   }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../objects/group-by.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
 import type { Comment, Span } from '../../yaml/tree.ts'
@@ -37,15 +38,17 @@ export interface CommentScope {
 /** The comments of a document and of its embedded policies. */
 export function requestComments(uri: string, document: StreamDocument, ours: readonly Recognised[]): CommentScope[] {
   const own = ours.filter(({ object }) => !object.embedding)
-  const embedded = [...new Set(ours.flatMap(({ object }) => (object.embedding ? [object.document] : [])))]
+  const embedded = groupBy(
+    ours.filter(({ object }) => object.embedding),
+    ({ object }) => object.document,
+  )
   return [
     {
       host: textObject(uri, document),
       comments: document.document.comments.flatMap(readComment),
       objects: own.length > 0 ? own : ours,
     },
-    ...embedded.flatMap(({ comments }, i) => {
-      const objects = ours.filter(({ object }) => object.document === embedded[i])
+    ...[...embedded].flatMap(([{ comments }, objects]) => {
       const [first] = objects
       return first ? [{ host: first.object, comments: comments.flatMap(readComment), objects }] : []
     }),

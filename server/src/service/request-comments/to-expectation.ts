@@ -1,4 +1,5 @@
 import type { Position, TextEdit } from '../../api/text.ts'
+import { finish } from '../../kinds/steps.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { hostEdits } from '../../yaml/embedded.ts'
 import { readContents } from '../document-contents.ts'
@@ -19,7 +20,7 @@ export function toExpectation(
     const comment = comments.find(
       ({ keyword }) => keyword.text === 'explain' && host.toRange(keyword).start.line === line,
     )
-    const answer = comment && objects.length > 0 && openAnswers(objects, part, options)(comment.request.text)
+    const answer = comment && objects.length > 0 && finish(openAnswers(objects, part, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
     const { keyword, request } = comment
     return [...new Set(summarizeAnswers(answer).map(({ word }) => word))].flatMap(word => {

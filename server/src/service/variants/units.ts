@@ -1,3 +1,4 @@
+import { finish, flatMapInSteps, mapInSteps, type Steps } from '../../kinds/steps.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
@@ -14,16 +15,19 @@ export interface Unit extends Build {
   path: string
 }
 
-export function readUnits(project: Project): Unit[] {
+export function* readUnits(project: Project): Steps<Unit[]> {
   const build = openBuilder(project)
-  const overlays = project.overlays.map(by => {
-    const { resources, missing } = build(by)
+  const overlays = yield* mapInSteps(project.overlays, function* (by) {
+    const { resources, missing } = yield* build(by)
     const path = by.folder
     return { path, missing, resources: by.isComponent ? resources.map(one => ({ optional: path, ...one })) : resources }
   })
-  const folders = [...groupBy(project.plainFiles, path => pathOf(path, '..'))].flatMap(([path, paths]) => {
+  const byFolder = groupBy(project.plainFiles, path => pathOf(path, '..'))
+  const folders = yield* flatMapInSteps(byFolder, ([path, paths]) => {
     const files = paths.map(path => ({ path, resources: project.resourcesAt(path) }))
-    return combineUnits(files, 1).isComplete ? [{ path, resources: files.flatMap(file => file.resources) }] : files
+    return finish(combineUnits(files, 1)).isComplete
+      ? [{ path, resources: files.flatMap(file => file.resources) }]
+      : files
   })
   return withDeployers<Unit>([...overlays, ...folders], project.deployers)
 }
@@ -68,8 +72,8 @@ const labelsOf = ({ root }: KubernetesObject): string =>
  * Sets of units that can be in one cluster, so that each unit is in at least one. Each is as large as possible. There are
  * at most `most`, and then `isComplete` says whether they are enough.
  */
-export function combineUnits(units: readonly Unit[], most: number): { sets: Unit[][]; isComplete: boolean } {
-  const all = withFolderClaims(units.map(unit => ({ unit, claims: claimsOf(unit) })))
+export function* combineUnits(units: readonly Unit[], most: number): Steps<{ sets: Unit[][]; isComplete: boolean }> {
+  const all = withFolderClaims(yield* flatMapInSteps(units, unit => [{ unit, claims: claimsOf(unit) }]))
   const left = new Set(all)
   const sets: (typeof all)[] = []
   const startingWith = (first: Iterable<(typeof all)[number]>) => {
@@ -84,6 +88,7 @@ export function combineUnits(units: readonly Unit[], most: number): { sets: Unit
     const set = startingWith(left)
     for (const one of set) left.delete(one)
     sets.push(set)
+    yield
   }
   // Independent choices, such as between two policies and between two workloads, can be made in any way.
   for (const set of all.length <= MOST_MIXED.units ? sets : []) {

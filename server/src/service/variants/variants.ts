@@ -1,6 +1,7 @@
 import type { CheckOptions } from '../../api/problem.ts'
 import { detectKind } from '../../kinds/detect-kind.ts'
 import { kinds } from '../../kinds/index.ts'
+import { flatMapInSteps, onceInSteps, type Steps } from '../../kinds/steps.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { clusterOf, clusterPart } from '../../workloads/cluster.ts'
 import { memoize, memoizeByObject, once } from '../../yaml/memoize.ts'
@@ -20,7 +21,7 @@ export interface Variant {
 
 export interface Variants {
   /** Those to compare for a question. Each contains the subjects, if any file does. */
-  about(subjects: readonly Subject[]): Variant[]
+  about(subjects: readonly Subject[]): Steps<Variant[]>
   /** The files without the changes of kustomize. */
   asWritten: Variant
   /** Everything at once. */
@@ -34,20 +35,28 @@ const MOST_OBJECTS = 300_000
 const MOST_ALONE = 10
 
 /** undefined if the files can only be applied in one way, as they are. */
-const readChoices = memoizeByObject((documents: readonly PlacedDocument[]) => {
+function* readChoices(documents: readonly PlacedDocument[]) {
   const project = readProject(documents)
   if (project.overlays.length === 0 && project.plainFiles.length < 2) return undefined
-  const units = readUnits(project)
+  const units = yield* readUnits(project)
   const size = units.reduce((sum, { resources }) => sum + resources.length, 1)
-  const { sets, isComplete } = combineUnits(units, Math.max(2, MOST_OBJECTS / size))
+  const { sets, isComplete } = yield* combineUnits(units, Math.max(2, MOST_OBJECTS / size))
   if (project.overlays.length + project.deployers.length === 0 && sets.length < 2) return undefined
   return { units, sets, isComplete, homesOf: subjectFinder(units) }
-})
+}
 
-export function openVariants(given: Contents, options: Pick<CheckOptions, 'bucketPermission'>): Variants {
-  const choices = given.documents && readChoices(given.documents)
+const choicesOf = memoizeByObject((documents: readonly PlacedDocument[]) => onceInSteps(() => readChoices(documents)))
+
+export function* openVariants(given: Contents, options: Pick<CheckOptions, 'bucketPermission'>): Steps<Variants> {
+  const choices = given.documents && (yield* choicesOf(given.documents)())
   const asWritten: Variant = { sources: new Map(), contents: () => given }
-  if (!choices) return { asWritten, about: () => [asWritten], together: () => asWritten, missing: () => undefined }
+  if (!choices)
+    return {
+      asWritten,
+      about: () => flatMapInSteps([asWritten], one => [one]),
+      together: () => asWritten,
+      missing: () => undefined,
+    }
   const { units, sets, isComplete, homesOf } = choices
   const read = contentsReader(given, options)
   const toVariant = (sources: Variant['sources']): Variant => ({
@@ -57,12 +66,11 @@ export function openVariants(given: Contents, options: Pick<CheckOptions, 'bucke
   const known = new Map<string, Variant[]>()
   return {
     asWritten,
-    about: subjects =>
-      sets.flatMap((set, number) => {
+    about(subjects) {
+      const allHomes = subjects.map(homesOf)
+      return flatMapInSteps(sets.entries(), ([number, set]) => {
         // A question about a pod of overlays/prod is not about clusters without that overlay.
-        const homes = subjects
-          .map(homesOf)
-          .flatMap(all => all.find(({ unit }) => set.includes(unit)) ?? all.slice(0, 1))
+        const homes = allHomes.flatMap(all => all.find(({ unit }) => set.includes(unit)) ?? all.slice(0, 1))
         const added = homes.map(({ unit }) => unit).filter(unit => !set.includes(unit))
         const needed = homes.flatMap(({ optional }) => optional ?? [])
         const key = JSON.stringify([number, added.map(({ path }) => path), needed])
@@ -79,7 +87,8 @@ export function openVariants(given: Contents, options: Pick<CheckOptions, 'bucke
           known.set(key, (most.size > least.size ? [least, most, ...alone] : [least]).map(toVariant))
         }
         return known.get(key) ?? []
-      }),
+      })
+    },
     together: once(() => toVariant(sourcesIn(units, () => true))),
     missing(subjects) {
       const homes = subjects.map(homesOf)

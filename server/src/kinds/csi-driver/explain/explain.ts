@@ -2,6 +2,7 @@ import type { MountOutcome } from '../../../api/explanation.ts'
 import type { Mount, Request } from '../../../api/request.ts'
 import { type KubernetesObject, remembering } from '../../../objects/object.ts'
 import { parseDocument } from '../../../yaml/parse-document.ts'
+import { sizeOf } from '../../../yaml/size.ts'
 import type { ExplainContext } from '../../context.ts'
 import type { PlacedExplanation } from '../../explanation.ts'
 import { flatMapInSteps, type Steps } from '../../steps.ts'
@@ -40,12 +41,14 @@ export function mountExplainer(
 const isMountRequest = (request: Request): request is Mount => 'volume' in request
 
 /** One explanation for each CSIDriver of that name, or one if there is none. */
-function explanationsOf(
+function* explanationsOf(
   facts: MountFacts,
   drivers: ReadonlyMap<string, readonly KubernetesObject[]>,
 ): Steps<PlacedExplanation[]> {
   const objects = drivers.get(facts.volume.driver) ?? [undefined]
-  return flatMapInSteps(objects, object => [explanationOf(facts, object)])
+  // Each driver is validated for every version.
+  for (const object of objects) yield object && 20 * sizeOf(object.root)
+  return yield* flatMapInSteps(objects, object => [explanationOf(facts, object)])
 }
 
 function explanationOf(facts: MountFacts, object: KubernetesObject | undefined): PlacedExplanation {

@@ -3,6 +3,7 @@ import { selects } from '../../../objects/selectors.ts'
 import type { OtherPolicy } from '../../../workloads/other-policy.ts'
 import { isInAnyChart } from '../../../workloads/release.ts'
 import { hasHole } from '../../../yaml/hole.ts'
+import { sizeOf } from '../../../yaml/size.ts'
 import { isolates } from '../defaults.ts'
 import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 import { type Answer, all, any, type Condition, FILLED_IN, hasConditions } from './answer.ts'
@@ -26,10 +27,12 @@ const DIRECTIONS: Readonly<Record<TrafficSide, Direction>> = { egress: 'Egress',
 export function evaluateSide(side: TrafficSide, asking: ResolvedConnection, index: PolicyIndex): SideJudgement {
   const [subject, other] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
   if (subject.type === 'address')
-    return { side, subject, other, policies: [], others: () => [], ...ALLOWED, why: 'address' }
+    return { side, subject, other, cost: 0, policies: [], others: () => [], ...ALLOWED, why: 'address' }
   const policies: PolicyJudgement[] = []
+  let cost = index.others.length
   for (const placed of index.around(subject, DIRECTIONS[side])) {
     const isSelected = !isOutsideChart(placed, subject, index) && selectedBy(placed, subject, side)
+    cost += sizeOf(placed.object.root) / (isSelected === false ? 20 : 2)
     if (isSelected !== false)
       policies.push(judgePolicy(placed, isSelected, rulesFor(side, placed), asking, subject, index))
   }
@@ -37,7 +40,7 @@ export function evaluateSide(side: TrafficSide, asking: ResolvedConnection, inde
     const selecting = new Set(policies.map(({ placed }) => placed))
     return index.isolating(subject.namespace, DIRECTIONS[side]).filter(placed => !selecting.has(placed))
   }
-  return { side, subject, other, policies, others, ...decideSide(side, asking, subject, other, policies, index) }
+  return { side, subject, other, cost, policies, others, ...decideSide(side, asking, subject, other, policies, index) }
 }
 
 const SAMPLED_POLICIES = 20

@@ -37,8 +37,9 @@ export function connectionExplainer(
         yield* flatMapInSteps(objectsIn(end.namespace), object => [readOnce(object)])
         isRead.add(end.namespace)
       }
-      answers.push({ judged: judgeConnection(connection, index, cluster, isBrief), condition })
-      yield
+      const judged = judgeConnection(connection, index, cluster, isBrief)
+      answers.push({ judged, condition })
+      yield judged.egress.cost + judged.ingress.cost
     }
     const last = answers.at(-1)
     const likely = answers.find(({ judged }) => judged.outcome.allowed !== last?.judged.outcome.allowed)

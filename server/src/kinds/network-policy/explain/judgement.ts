@@ -96,6 +96,8 @@ export type SideVerdict = 'allowed' | 'denied' | 'depends'
 
 /** What the policies of one end say about the connection. */
 export interface SideJudgement {
+  /** See Steps. */
+  cost: number
   side: TrafficSide
   subject: Endpoint
   other: Endpoint

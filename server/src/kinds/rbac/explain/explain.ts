@@ -13,6 +13,7 @@ import type { BucketJudgement } from '../bucket-permission/explain/judgement.ts'
 import { bucketInWords, withBucket } from '../bucket-permission/explain/outcome.ts'
 import { isGuarded } from '../bucket-permission/guarded-object.ts'
 import { indexRbac, type RbacIndex } from '../rbac-index.ts'
+import { withCost } from './cost.ts'
 import { authorize, MASTERS } from './decide.ts'
 import { type BindingJudgement, numberOf, type RbacDecision } from './judgement.ts'
 import { furtherOf, grantingMore, impersonationOf, type Required } from './required.ts'
@@ -29,16 +30,14 @@ export function rbacExplainer(
 ): (request: Request) => Steps<PlacedExplanation[]> {
   const isOfWebhook = (object: KubernetesObject) => isGuarded(object, context.bucketPermission)
   const guarded = objects.filter(isOfWebhook)
-  const index = indexRbac(
-    objects.filter(object => !isOfWebhook(object)),
-    context.version,
-  )
+  const own = objects.filter(object => !isOfWebhook(object))
+  const { index, takeCost } = withCost(indexRbac(own, context.version))
   const judgeBucket = openBucketJudge(index, guarded, context)
   const fallback = index.bindings[0]?.object ?? index.roles[0]?.object
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
     const answer = explanationOf(request, index, judgeBucket, fallback, context)
-    yield
+    yield takeCost()
     const { fallbackVerb } = request
     if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]
     return [explanationOf({ ...request, verb: fallbackVerb }, index, judgeBucket, fallback, context)]

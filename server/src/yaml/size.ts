@@ -1,0 +1,18 @@
+import { deref } from './fields.ts'
+import { memoizeByObject } from './memoize.ts'
+import { childrenOf, isCollection, type Node } from './tree.ts'
+
+/** Aliases can double the size on each line. No budget is enough for more than this. */
+const LARGEST = 2_000_000
+
+/** The number of values after aliases are expanded, up to a limit. Long texts count several times. */
+export const sizeOf = memoizeByObject((root: Node): number => {
+  const waiting = [root]
+  let size = 0
+  while (waiting.length > 0 && size + waiting.length < LARGEST) {
+    const node = deref(waiting.pop())
+    size += node?.type === 'scalar' ? 1 + node.text.length / 20 : 1
+    if (node && isCollection(node)) for (const { value } of childrenOf(node)) waiting.push(value)
+  }
+  return size + waiting.length
+})

@@ -1,0 +1,45 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { finish } from '../../../server/src/kinds/steps.ts'
+import { openAround } from '../../../server/src/service/around.ts'
+import { checkDocument } from '../../../server/src/service/diagnostics.ts'
+import { inlayHintsOf } from '../../../server/src/service/inlay-hints.ts'
+import { openStream } from '../../../server/src/yaml/stream.ts'
+
+const uri = 'file:///many.yaml'
+const EVERYWHERE = { start: { line: 0, character: 0 }, end: { line: 1_000_000, character: 0 } }
+const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: a, namespace: shop}'
+
+/** Each request matches the first item of a long list, so that the limit is reached in little time. */
+const CASES = {
+  'shop/(app=a) -> shop/(app=b) 80 => allowed': `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: a, namespace: shop}
+spec: {podSelector: {matchExpressions: [{key: app, operator: In, values: [${'b,'.repeat(4000)}]}]}, ingress: [{}]}`,
+  'get pods x -n shop --as ada => allowed': `${RBAC}
+kind: RoleBinding
+roleRef: {kind: Role, name: a}
+subjects: [{kind: User, name: ada}]
+---
+${RBAC}
+kind: Role
+rules: [${'{apiGroups: [""], resources: [pods], verbs: [get]},'.repeat(600)}]`,
+}
+
+for (const [expectation, policies] of Object.entries(CASES))
+  test(`Too many of "${expectation}" are an error at the same place each time, and have no check mark`, () => {
+    const stream = openStream(`# expect: ${expectation}\n`.repeat(500) + policies)
+    const around = openAround(stream.documents.map(document => ({ uri, document })))
+    const [first] = stream.documents
+    assert.ok(first)
+    const check = () =>
+      checkDocument(uri, first, {}, undefined, around)
+        .filter(({ rule }) => rule.startsWith('expect/'))
+        .map(({ range, severity, message }) => `${range.start.line} ${severity} ${message}`)
+        .join()
+    const problems = check()
+    assert.match(problems, /^\d{3} error This and the later expectations of this document are not checked/)
+    assert.equal(check(), problems)
+    const labels = finish(inlayHintsOf(uri, stream, EVERYWHERE, { around })).map(({ label }) => label)
+    assert.match(labels[labels.lastIndexOf('✓') + 1] ?? '', /not answered/)
+  })
