@@ -1,6 +1,5 @@
 import type { Steps } from '../kinds/steps.ts'
 import { openTextIndex, type TextIndex } from '../service/text-index.ts'
-import { memoize } from '../yaml/memoize.ts'
 import { openStream } from '../yaml/stream.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'
@@ -76,11 +75,11 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
 
   /** Files can be edited during each pause. */
   function* build(uri: string): Steps<true> {
-    const indexIn = memoize((_: World) => indexOf(uri))
     for (;;) {
       sync()
-      if (!indexIn(world).buildStep()) return true
-      yield
+      const index = indexOf(uri)
+      if (!index.buildStep()) return true
+      while (index.buildStep()) yield
     }
   }
 

@@ -5,7 +5,7 @@ import type { SourceText } from '../api/text.ts'
 import type { ExplainContext } from '../kinds/context.ts'
 import { kinds } from '../kinds/index.ts'
 import type { Kind } from '../kinds/kind.ts'
-import { finish, flatMapInSteps, type Steps } from '../kinds/steps.ts'
+import { finish, flatMapInSteps, mapInSteps, type Steps } from '../kinds/steps.ts'
 import { listAnd } from '../kinds/wording.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -102,9 +102,9 @@ function* widestAnswer<T extends Permissions | Holders>(
 ): Steps<T> {
   const variants = yield* openVariants(contents, options)
   const named = subjects.map(({ namespace = '' }) => namespace)
-  const all = yield* flatMapInSteps(yield* variants.about(subjects), variant => {
-    const answer = likelyAnswer({ ...variant.contents(), documents: contents.documents }, options, named, ask)
-    return [{ variant, answer, rows: grantsIn(answer) }]
+  const all = yield* mapInSteps(yield* variants.about(subjects), function* (variant) {
+    const answer = yield* likelyAnswer({ ...variant.contents(), documents: contents.documents }, options, named, ask)
+    return { variant, answer, rows: grantsIn(answer) }
   })
   const { variant, answer, rows } = all.reduce((widest, one) => (one.rows.length > widest.rows.length ? one : widest))
   const other = all.find(one => one.rows.join() !== rows.join())
@@ -134,14 +134,16 @@ const grantsIn = (answer: Permissions | Holders): string[] =>
  * If the namespace that the files are applied to is unknown and one of these changes the answer, the answer for that
  * namespace. The answer says under which conditions it is right.
  */
-function likelyAnswer<T extends Permissions | Holders>(
+function* likelyAnswer<T extends Permissions | Holders>(
   contents: Contents,
   options: ExplainOptions,
   named: readonly string[],
   answer: (ask: Ask) => T,
-): T {
+): Steps<T> {
   const namespaces = options.namespace === undefined ? targetsAmong(named, contents) : [options.namespace]
-  const answers = namespaces.map(namespace => answer(openAsk(contentsIn(contents, namespace).objects, options)))
+  yield
+  const applied = yield* flatMapInSteps(namespaces, namespace => [contentsIn(contents, namespace)])
+  const answers = yield* flatMapInSteps(applied, ({ objects }) => [answer(openAsk(objects, options))])
   const last = answers.at(-1) as T
   const likely = answers.findIndex(one => placesIn(one) !== placesIn(last))
   const answered = answers[likely] ?? last
