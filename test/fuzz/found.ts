@@ -266,4 +266,16 @@ export const FOUND: (Input & { why: string })[] = [
     at: 20,
     request: '',
   },
+  {
+    why: 'a key is added to the ignored end of a template',
+    text: ' apiVersion: storage.k8s.io\u0085{{}}',
+    at: 32,
+    request: '',
+  },
+  {
+    why: 'a context without a cluster is reported in the same place as a missing current context',
+    text: 'kind: ClusterConfiguration\napiServer\n extraArgs:\n - name: audit-webhook-config-file\n   value: /\n---\napiVersion: v1\nkind: Config\nclusters:\ncontexts:\n- name: audit',
+    at: 96,
+    request: '',
+  },
 ]

@@ -18,8 +18,8 @@ export interface YamlDocument {
    */
   unread?: Span
   /**
-   * The start of the first syntax error that a template may have caused. It is not reported, but the tree is a guess
-   * from there on.
+   * The start of the first syntax error or ignored text that a template may have caused. It is not reported, but the tree
+   * is a guess from there on.
    */
   guessedFrom?: number
   /** Contains Helm or Jinja template parts. */

@@ -27,7 +27,7 @@ function parseYaml(text: string): YamlDocument {
 /** Parses a text with marks in place of template parts, which keep all offsets the same. */
 function parseTemplate(text: string, parts: readonly TemplatePart[]): YamlDocument {
   const masked = maskParts(text, parts)
-  const { root, problems, comments, broken } = readText({
+  const { root, problems, comments, broken, unread } = readText({
     text: masked.text,
     units: unitsOf(masked.text),
     templateLines: masked.lines,
@@ -36,7 +36,7 @@ function parseTemplate(text: string, parts: readonly TemplatePart[]): YamlDocume
   // An anchor or a tag may come from a template, so only syntax errors are certain.
   const errors = broken ? problems : []
   const certain = safeProblems(errors, masked)
-  const doubtful = errors[certain.length]
+  const doubtful = errors[certain.length] ?? unread
   return {
     text,
     format: 'yaml',

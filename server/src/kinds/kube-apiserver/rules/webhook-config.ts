@@ -44,7 +44,7 @@ export default defineRule<ServerReview>()({
     const { root, context, cluster, user, usedBy, folder } = webhook
     if (!cluster) {
       const [owner, key, part] = context ? [context, 'cluster', 'cluster'] : [root, 'current-context', 'context']
-      const at = owner.given(key) ? atEntry([...owner.path, key]) : atKey([...root.path, 'contexts'])
+      const at = owner.given(key) ? atEntry([...owner.path, key]) : atKey(context?.path ?? [...root.path, 'contexts'])
       return report('name', at, { key, part }, { fixes: useOnly(entriesOf(root, part), owner, key) })
     }
     const server = cluster.text('server')
