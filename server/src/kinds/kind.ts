@@ -8,7 +8,7 @@ import type { CheckContext, ExplainContext } from './context.ts'
 import { beyondCorrection } from './corrections.ts'
 import { type Editing, SCHEMA_ONLY } from './editing.ts'
 import type { KindId, PlacedExplanation, PlacedStep } from './explanation.ts'
-import { type Finding, MOST_FINDINGS } from './finding.ts'
+import type { Finding } from './finding.ts'
 import type { PlacedHolders, PlacedPermissions } from './permissions.ts'
 import type { PlacedReach, ReachScope } from './reach.ts'
 import type { Reference } from './reference.ts'
@@ -85,9 +85,8 @@ export function defineKind<Model>(definition: KindDefinition<Model>): Kind {
     editing: { ...SCHEMA_ONLY, ...definition.editing },
     check(object, context) {
       const { model, findings } = definition.read(object, context)
-      // After a syntax error the content is partly guessed, and with so many errors it is not meant as this kind.
-      const refusals = findings.filter(({ apiServer }) => apiServer?.fatal)
-      if (object.document.problems.length > 0 || refusals.length >= MOST_FINDINGS) return findings
+      // After a syntax error the content is partly guessed, so rules are not run on it.
+      if (object.document.problems.length > 0) return findings
       const shared = sharedFor(model, context.version)
       const advice: Finding[] = []
       for (const rule of definition.rules) for (const one of rule.run(model, context.version, shared)) advice.push(one)
