@@ -123,9 +123,9 @@ for (const [method, paramsFor, policies = numbers(2000).map(policy)] of [
 const reach = ({ connection }: TestClient, scope = {}) =>
   connection.sendRequest<ReachResult>('whichrule/reach', { textDocument: { uri: URI }, ...scope })
 
-test('The connections of hundreds of different workloads are shown in part, and the answer explains how to see the rest', async () => {
+test('The connections of over a thousand different workloads are shown in part, and the answer explains how to see the rest', async () => {
   const client = await opened(
-    numbers(400)
+    numbers(1_010)
       .map(i => `${pod(i)}---\n${policy(i)}`)
       .join('---\n'),
   )
@@ -134,7 +134,7 @@ test('The connections of hundreds of different workloads are shown in part, and 
   assert.equal(answer.lists.length, 40)
   assert.match(
     answer.notes.join('\n'),
-    /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n\d+ workloads are/,
+    /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n.*which policies deny.*\n10 workloads are/,
   )
   assert.match(answer.markdown, /- Choose a namespace or a workload to see the rest\.\n/)
   const { lists, notes } = await reach(client, { workload: 'shop/pod-399' })

@@ -99,7 +99,7 @@ export interface ReachSide {
    * side.
    */
   why: 'address' | 'unselected' | 'policies' | 'loopback' | 'host-network'
-  /** The policies that select the pod. */
+  /** The policies that select the pod. In an answer with more than 100,000 different pairs, denied ones have none. */
   policies: number[]
   /**
    * What can change the result, which is for the NetworkPolicies as written: "CiliumNetworkPolicy shop/web", "template

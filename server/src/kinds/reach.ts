@@ -7,8 +7,8 @@ export interface ReachScope {
   /** The scope as shown to the user. */
   title: string
   isIn(workload: { kind: string; namespace: string; name: string }): boolean
-  /** The maximum number of pairs of different workloads. Further workloads in the scope are omitted. */
-  mostPairs: number
+  /** The maximum number of pairs of different workloads that may connect. Further workloads in the scope are omitted. */
+  mostConnections: number
 }
 
 /** `Reach` before it has ranges: everything in a file has an object and a place in it. */

@@ -66,17 +66,17 @@ function listed(
   wordsOf: (verdict: number) => VerdictWords,
 ): EndpointGroup[] {
   const [own = 0] = members
-  const lists = new Map<string, { words: VerdictWords; titles: string[]; ends: Set<number> }>()
+  const lists = new Map<string, { words: VerdictWords; titles: string[]; ends: number[] }>()
   const listOf = memoize((number: number) => {
     const words = wordsOf(number)
     const key = `${words.ports}\n${words.reason}`
-    const list = lists.get(key) ?? { words, ends: new Set(), titles: [] }
+    const list = lists.get(key) ?? { words, ends: [], titles: [] }
     lists.set(key, list)
     return list
   })
   for (const j of reach.ends.keys()) {
     const verdict = direction === 'to' ? reach.matrix[own]?.[j] : reach.matrix[j]?.[own]
-    if (verdict !== undefined && (j !== own || isSeveral(reach, own))) listOf(verdict).ends.add(j)
+    if (verdict !== undefined && (j !== own || isSeveral(reach, own))) listOf(verdict).ends.push(j)
   }
   for (const { title, verdict } of reachWorkloadAt(reach, own)?.outside[direction] ?? [])
     listOf(verdict).titles.push(title)
@@ -109,7 +109,7 @@ function titlesOf(reach: Reach, wanted: Iterable<number>, members: readonly numb
     if (end?.type === 'others') others.push(end.title)
     if (end?.type !== 'workload') continue
     const titles = found.get(end.namespace) ?? []
-    found.set(end.namespace, titles)
+    if (titles.length === 0) found.set(end.namespace, titles)
     titles.push(i === own && alike.length === 0 ? 'its own pods' : end.title)
   }
   const itself = isSeveral(reach, own) ? undefined : reachWorkloadAt(reach, own)?.namespace

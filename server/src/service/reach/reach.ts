@@ -34,18 +34,20 @@ export function openReach(texts: readonly SourceText[], options: ExplainOptions 
   return {
     /** Workloads that can be the scope. */
     workloads: cluster.workloads satisfies readonly ReachedWorkload[],
-    ask: (scope: Pick<ReachOptions, 'workload'>, mostPairs = COMPLETE): Reach =>
-      finish(reachOf(contents, { ...options, ...scope }, mostPairs)),
+    ask: (scope: Pick<ReachOptions, 'workload'>, mostConnections = Number.POSITIVE_INFINITY): Reach =>
+      finish(reachOf(contents, { ...options, ...scope }, mostConnections)),
   }
 }
 
-/** The number of pairs of different workloads that fit into memory and into the longest JavaScript string. */
-const COMPLETE = 1_500_000
-/** The number of pairs that take less than a second. People read much shorter lists. */
+/** The number of connections that take about a second. People read much shorter lists. */
 export const READABLE = 100_000
 
 /** For objects that are already parsed. */
-export function* reachOf({ placed, ...contents }: Answering, options: ReachOptions, mostPairs: number): Steps<Reach> {
+export function* reachOf(
+  { placed, ...contents }: Answering,
+  options: ReachOptions,
+  mostConnections: number,
+): Steps<Reach> {
   const { kubernetesVersion, featureGates = {}, namespace } = options
   const variants = yield* openVariants(contents, options)
   const subjects = subjectsIn(options)
@@ -58,7 +60,7 @@ export function* reachOf({ placed, ...contents }: Answering, options: ReachOptio
   const context = { version: versionsOf(kubernetesVersion).to, gates: featureGates, cluster: there.cluster }
   const kind = kinds.find(({ reach }) => reach !== undefined)
   const own = there.objects.filter(found => found.kind === kind).map(({ object }) => object)
-  const found = kind?.reach?.(own, context, { ...scopeOf(options), mostPairs })
+  const found = kind?.reach?.(own, context, { ...scopeOf(options), mostConnections })
   if (!found) return NOTHING
   const unknown =
     networkDifference(variant, all) ?? unknownPart(changedIn(variant, 'network-policy', []), variants.missing(subjects))
@@ -97,8 +99,9 @@ function withRanges(reach: PlacedReach, placed: NonNullable<Answering['placed']>
     ...reach,
     ends: reach.ends.map(end => {
       if (end.type === 'others') return end
-      const { object, at, ...own } = end
-      return { ...own, ...standing({ object, at }) }
+      // If a literal begins with a spread, V8 gives each object a shape of its own, and lists read the ends a million times.
+      const { object, at, type, ...own } = end
+      return { type, ...own, ...standing({ object, at }) }
     }),
     policies: reach.policies.map(({ title, ...place }) => ({ title, ...standing(place) })),
     rules: reach.rules.flatMap(({ at, ...rule }) => {
@@ -110,7 +113,7 @@ function withRanges(reach: PlacedReach, placed: NonNullable<Answering['placed']>
   }
 }
 
-type ReachSelection = Omit<ReachScope, 'mostPairs'>
+type ReachSelection = Omit<ReachScope, 'mostConnections'>
 
 const EVERYTHING: ReachSelection = { title: '', isIn: () => true }
 

@@ -89,8 +89,8 @@ function ruleReasonParts(reach: Reach, verdict: ReachVerdict, own: 'egress' | 'i
 }
 
 function denial(reach: Reach, { egress, ingress }: ReachVerdict, own: 'egress' | 'ingress' | undefined): ReasonPart[] {
-  const leaving = deniedBy(reach, egress, 'at egress by ')
-  const arriving = deniedBy(reach, ingress, 'at ingress by ')
+  const leaving = deniedBy(reach, egress, 'at egress')
+  const arriving = deniedBy(reach, ingress, 'at ingress')
   const sides = [leaving, arriving].filter(parts => parts.length > 0)
   const ownPart = own === 'egress' ? leaving : own === 'ingress' ? arriving : []
   const [first, second] = ownPart.length > 0 ? [ownPart] : sides
@@ -100,7 +100,10 @@ function denial(reach: Reach, { egress, ingress }: ReachVerdict, own: 'egress' |
 
 const deniedBy = ({ policies }: Reach, { allowed, policies: by }: ReachSide, when: string): ReasonPart[] =>
   allowed === 'none'
-    ? [{ text: when }, ...fewParts(by.map(policy => ({ text: policies[policy]?.title ?? '', policy })))]
+    ? [
+        { text: by.length > 0 ? `${when} by ` : when },
+        ...fewParts(by.map(policy => ({ text: policies[policy]?.title ?? '', policy }))),
+      ]
     : []
 
 const MOST = 4

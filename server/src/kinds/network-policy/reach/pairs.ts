@@ -1,4 +1,4 @@
-import type { ReachAddresses, ReachVerdict } from '../../../api/reach.ts'
+import type { ReachAddresses } from '../../../api/reach.ts'
 import { formatRange } from '../../../kubernetes/ip-ranges.ts'
 import { memoize } from '../../../yaml/memoize.ts'
 import type { PolicyIndex } from '../explain/policies.ts'
@@ -6,14 +6,16 @@ import { type AddressGroup, addressGroups, EVERY_ADDRESS } from './address-group
 import { addressesInWords } from './address-words.ts'
 import type { PodClass } from './pod-classes.ts'
 import type { PolicySet } from './policy-sets.ts'
-import { intersectionOf, isEvery } from './port-set.ts'
 import type { NumberedRule, RuleNumbering } from './rule-numbering.ts'
 import { openSelections, type Selection } from './selections.ts'
-import { type JudgedSide, openSides } from './sides.ts'
+import { openSides } from './sides.ts'
+import { denies, type VerdictNumbers } from './verdicts.ts'
 
 /** The numbers of the verdicts for pairs of ends. */
 export interface Pairs {
   between(from: PodClass, to: PodClass): number
+  /** Whether one end alone denies the connection for certain. */
+  isDenied(from: PodClass, to: PodClass): boolean
   /** The verdict for a pod and itself. */
   loopback(pods: PodClass): number
   outside(pods: PodClass, direction: 'from' | 'to'): ReachAddresses[]
@@ -28,6 +30,8 @@ export function openPairs(index: PolicyIndex, register: RuleNumbering, verdicts:
     selection,
     between: (from, to) =>
       verdicts.numberOf(sides.withPods(selection('egress', from), to), sides.withPods(selection('ingress', to), from)),
+    isDenied: (from, to) =>
+      denies(sides.withPods(selection('egress', from), to)) || denies(sides.withPods(selection('ingress', to), from)),
     loopback: pods =>
       verdicts.numberOf(sides.loopback(selection('egress', pods)), sides.loopback(selection('ingress', pods))),
     outside(pods, direction) {
@@ -57,38 +61,4 @@ function openAddresses(index: PolicyIndex): (selection: Selection) => Addresses[
 function numberedAddresses({ ranges, rules }: AddressGroup, i: number): Addresses {
   const title = rules.length === 0 && i > 0 ? 'any other address' : addressesInWords(ranges)
   return { title, ranges: ranges.map(formatRange), rules }
-}
-
-/** Numbers of verdicts by their two sides. Equal verdicts have the same number. */
-interface VerdictNumbers {
-  all: ReachVerdict[]
-  numberOf(egress: JudgedSide, ingress: JudgedSide): number
-}
-
-/** Greater than any number of sides. */
-const WIDE = 2 ** 26
-
-export function openVerdicts(): VerdictNumbers {
-  const all: ReachVerdict[] = []
-  const known = new Map<number, number>()
-  return {
-    all,
-    numberOf(egress, ingress) {
-      const key = egress.number * WIDE + ingress.number
-      const number = known.get(key) ?? all.push(verdictOf(egress, ingress)) - 1
-      known.set(key, number)
-      return number
-    },
-  }
-}
-
-/** Both ends must allow the connection, so one that denies it for certain decides. */
-function verdictOf(egress: JudgedSide, ingress: JudgedSide): ReachVerdict {
-  const sides = [egress.judged, ingress.judged]
-  const ports = [...intersectionOf(egress.ports, ingress.ports)]
-  const isDenied = sides.some(({ allowed, dependsOn }) => allowed === 'none' && dependsOn === undefined)
-  const isOpen = sides.some(({ allowed, dependsOn }) => allowed === 'depends' || dependsOn !== undefined)
-  const asWritten = ports.length === 0 ? 'none' : isEvery(ports) ? 'all' : 'some'
-  const allowed = isOpen && !isDenied ? 'depends' : asWritten
-  return { allowed, ports, egress: egress.judged, ingress: ingress.judged }
 }

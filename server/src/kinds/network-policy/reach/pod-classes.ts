@@ -2,6 +2,7 @@ import { formatIp } from '../../../kubernetes/ip.ts'
 import type { PlacedReach } from '../../reach.ts'
 import type { PodEndpoint } from '../explain/endpoint.ts'
 import type { Distinctions } from './distinctions.ts'
+import { traitsOf } from './traits.ts'
 
 /** Pods that no selector, block or port name can tell apart. */
 export interface PodClass {
@@ -10,6 +11,7 @@ export interface PodClass {
   pod: PodEndpoint
   /** Equal for pods for which every name refers to the same ports; starts at 1. */
   names: number
+  traits: readonly string[]
 }
 
 /** The class of each pod, in the order of `pods`. */
@@ -29,7 +31,12 @@ export function classesOf(pods: readonly PodEndpoint[], distinctions: Distinctio
       hostNetwork,
       partial,
     ])
-    const found = known.get(key) ?? { number: known.size, pod: { ...pod, podName: undefined }, names: number }
+    const found = known.get(key) ?? {
+      number: known.size,
+      pod: { ...pod, podName: undefined },
+      names: number,
+      traits: traitsOf(pod),
+    }
     known.set(key, found)
     return found
   })
@@ -58,7 +65,7 @@ export function groupPodClasses(
   function groupAt(i: number, pods: PodClass): number {
     const column = i < inScope ? matrix.map(other => other[i]) : matrix.slice(0, inScope).map(other => other[i])
     const { namespace } = pods.pod
-    const key = [i < inScope, namespace, JSON.stringify(outside(pods)), matrix[i] ?? [], column].join(' ')
+    const key = JSON.stringify([i < inScope, namespace, outside(pods), matrix[i], column])
     const found = known.get(key) ?? known.size
     known.set(key, found)
     return found

@@ -55,10 +55,12 @@ export function openPolicySets(
 function asked(rules: NumberedRule[], some: PolicySet['some']): Pick<PolicySet, 'rules' | 'rulesFor' | 'some'> {
   const known: RuleSet[] = []
   const none = some([])
+  const needed = new Set(rules.flatMap(({ traits }) => traits))
   return {
     rules,
     some,
     rulesFor(other) {
+      if (!other.traits.some(trait => needed.has(trait))) return none
       const isMeant = ({ means }: NumberedRule) => means(other)
       const found = known[other.number] ?? (rules.some(isMeant) ? some(rules.filter(isMeant)) : none)
       known[other.number] = found

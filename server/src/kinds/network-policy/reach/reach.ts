@@ -10,10 +10,16 @@ import type { PodEndpoint } from '../explain/endpoint.ts'
 import type { PolicyIndex } from '../explain/policies.ts'
 import { distinctionsOf } from './distinctions.ts'
 import { endsOf, OTHER_POD, type ReachEndpoints, titlesOf } from './endpoints.ts'
-import { openPairs, openVerdicts, type Pairs } from './pairs.ts'
+import { openPairs, type Pairs } from './pairs.ts'
 import { classesOf, groupPodClasses, type PodClass } from './pod-classes.ts'
 import { openRegister, type RuleNumbering } from './rule-numbering.ts'
 import { unseenPeers } from './unseen-peers.ts'
+import { openVerdicts } from './verdicts.ts'
+
+/** The number of pairs of different workloads that fit into memory and into the longest JavaScript string. */
+const MOST_PAIRS = 1_500_000
+/** The most pairs of different workloads for which denials name their policies. */
+const DETAILED_PAIRS = 100_000
 
 /** The traffic that policies allow between the workloads of a cluster, and between them and everything else. */
 export function* reachIn(cluster: ManifestCluster, index: PolicyIndex, scope: ReachScope): Steps<PlacedReach> {
@@ -23,13 +29,13 @@ export function* reachIn(cluster: ManifestCluster, index: PolicyIndex, scope: Re
   const strangers = [...peers, ...dns, OTHER_POD]
   const pods = [...found.pods, ...strangers]
   const all = classesOf(pods, distinctionsOf(pods, index))
-  const ends = narrowed(found, all, scope)
-  const { inScope, leftOut } = ends
   const register = openRegister(index)
-  const verdicts = openVerdicts()
+  const verdicts = openVerdicts(new Set(all.slice(0, found.inScope)).size * new Set(all).size > DETAILED_PAIRS)
   const pairs = openPairs(index, register, verdicts)
   // Otherwise the first row of the matrix would find the policies of all pods in one step.
-  if (inScope > 0) yield* flatMapInSteps(new Set(all), pods => SIDES.map(side => pairs.selection(side, pods)))
+  if (found.inScope > 0) yield* flatMapInSteps(new Set(all), pods => SIDES.map(side => pairs.selection(side, pods)))
+  const ends = yield* narrowed(found, all, pairs, scope)
+  const { inScope, leftOut } = ends
   const rest = all.at(-1)
   const own = new Set(all.slice(0, inScope))
   const isShown = (_: unknown, i: number) => {
@@ -73,13 +79,21 @@ const isUnlikeOthers = (
   [...own].some(one => between(one, pods) !== between(one, others) || between(pods, one) !== between(others, one))
 
 /** Adds workloads to the scope until there are too many different pairs. The others stay outside the scope. */
-function narrowed(ends: ReachEndpoints, classes: readonly PodClass[], { mostPairs }: ReachScope): ReachEndpoints {
-  const all = new Set(classes).size
+function* narrowed(
+  ends: ReachEndpoints,
+  classes: readonly PodClass[],
+  { isDenied }: Pairs,
+  { mostConnections }: ReachScope,
+): Steps<ReachEndpoints> {
+  const all = [...new Set(classes)]
   const own = new Set<PodClass>()
-  let inScope = 0
+  let [inScope, connections] = [0, 0]
   for (const pods of classes.slice(0, ends.inScope)) {
-    if (inScope > 0 && own.add(pods).size * all > mostPairs) break
+    if (!own.has(pods)) connections += all.filter(other => !isDenied(pods, other) || !isDenied(other, pods)).length
+    own.add(pods)
+    if (inScope > 0 && (own.size * all.length > MOST_PAIRS || connections > mostConnections)) break
     inScope++
+    yield
   }
   return { ...ends, inScope, leftOut: ends.leftOut + ends.inScope - inScope }
 }

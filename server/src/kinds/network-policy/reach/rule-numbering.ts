@@ -8,6 +8,7 @@ import type { PlacedPolicy, PolicyIndex } from '../explain/policies.ts'
 import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
 import type { PodClass } from './pod-classes.ts'
 import { EVERY_PORT, HIGHEST, LOWEST, PORT_PROTOCOLS, type PortRange } from './port-set.ts'
+import { ANY_POD, neededTrait } from './traits.ts'
 
 /** A rule that applies to some pod. */
 export interface NumberedRule {
@@ -16,6 +17,8 @@ export interface NumberedRule {
   side: TrafficSide
   rule: NetworkPolicyRule
   hasNames: boolean
+  /** The pods that it matches have one of these. */
+  traits: string[]
   /** Whether its peers match these pods. */
   means(other: PodClass): boolean
   /** The ports that it allows. Names are resolved at the destination. */
@@ -53,6 +56,7 @@ export function openRegister({ blockOf }: PolicyIndex): RuleNumbering {
       side,
       rule,
       hasNames: hasNamedPorts(rule),
+      traits: rule.peers.length === 0 ? [ANY_POD] : rule.peers.map(peer => neededTrait(peer, placed.namespace)),
       means: byNumber(({ pod }) => meansEnd(rule, pod, context)),
       portsAt: portsFinder(rule),
     }

@@ -14,6 +14,8 @@ export interface JudgedSide {
   number: number
   judged: ReachSide
   ports: PortSet
+  /** The same result without its policies and ports. */
+  unnamed?: JudgedSide
 }
 
 export interface Sides {
@@ -32,14 +34,27 @@ const NO_NAMES = 0
 
 export function openSides(): Sides {
   const knownFor = memoize((_: string | undefined) => new Map<number, JudgedSide>())
+  const unmatched = new Map<Selection, JudgedSide>()
   let count = 0
+  const unnamed = memoize((why: ReachSide['why']) =>
+    memoize((allowed: ReachSide['allowed']) => ({
+      number: count++,
+      judged: { allowed, why, policies: [] },
+      ports: [],
+    })),
+  )
 
   function intern(key: number, dependsOn: string | undefined, judge: () => Omit<JudgedSide, 'number'>): JudgedSide {
     const known = knownFor(dependsOn)
     const found = known.get(key)
     if (found) return found
     const { judged, ports } = judge()
-    const side = { number: count++, judged: dependsOn === undefined ? judged : { ...judged, dependsOn }, ports }
+    const side = {
+      number: count++,
+      judged: dependsOn === undefined ? judged : { ...judged, dependsOn },
+      ports,
+      unnamed: unnamed(judged.why)(dependsOn === undefined ? judged.allowed : 'depends'),
+    }
     known.set(key, side)
     return side
   }
@@ -58,11 +73,21 @@ export function openSides(): Sides {
     return why ? settled(why, selection.set, selection.dependsOn) : judge(selection, other, rules())
   }
   const endOf = ({ pod, names }: PodClass): Other => ({ end: pod, names })
+  const withPods = (selection: Selection, other: PodClass) =>
+    withEnd(selection, endOf(other), false, () => selection.set.rulesFor(other))
   return {
     address: settled('address', { number: 0, policies: [] }),
     loopback: selection =>
       withEnd(selection, endOf(selection.pods), true, () => selection.set.rulesFor(selection.pods)),
-    withPods: (selection, other) => withEnd(selection, endOf(other), false, () => selection.set.rulesFor(other)),
+    withPods(selection, other) {
+      const { hostNetwork, partial } = other.pod
+      if (hostNetwork || partial || selection.set.rulesFor(other).rules.length > 0) return withPods(selection, other)
+      // Most pods match no rule, and have the same result.
+      const known = unmatched.get(selection)
+      const found = known ?? withPods(selection, other)
+      if (!known) unmatched.set(selection, found)
+      return found
+    },
     withAddress: (selection, rules) =>
       withEnd(selection, { end: ADDRESS, names: NO_NAMES }, false, () => selection.set.some(rules)),
   }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../objects/group-by.ts'
 import { selects } from '../../../objects/selectors.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../workloads/read-namespace.ts'
 import type { Steps } from '../../steps.ts'
@@ -9,6 +10,7 @@ import type { PolicyIndex } from '../explain/policies.ts'
 import type { Peer } from '../model.ts'
 import { allRules } from '../parts.ts'
 import { labelsFor } from '../selected-pods.ts'
+import { neededTrait, traitsOf } from './traits.ts'
 
 /** At most this many are listed. */
 const MOST = 100
@@ -19,6 +21,10 @@ const MOST = 100
  */
 export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex): Steps<PodEndpoint[]> {
   const found = new Map<string, PodEndpoint>()
+  const byTrait = groupBy(
+    known.flatMap(pod => traitsOf(pod).map(trait => ({ trait, pod }))),
+    one => one.trait,
+  )
   for (const namespace of new Set(known.map(pod => pod.namespace))) {
     const context = { namespace, blockOf: index.blockOf }
     for (const peer of index
@@ -26,9 +32,9 @@ export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex):
       .flatMap(({ policy }) => allRules(policy).flatMap(rule => rule.peers))) {
       if (found.size === MOST) return [...found.values()]
       yield
+      if (byTrait.get(neededTrait(peer, namespace))?.some(({ pod }) => meansPeer(peer, pod, context))) continue
       const pod = podFor(peer, namespace)
-      if (!pod || found.has(pod.title) || known.some(one => meansPeer(peer, one, context))) continue
-      found.set(pod.title, pod)
+      if (pod && !found.has(pod.title)) found.set(pod.title, pod)
     }
   }
   return [...found.values()]

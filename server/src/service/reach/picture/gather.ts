@@ -1,4 +1,5 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
+import { groupBy } from '../../../objects/group-by.ts'
 import { dependsOn } from '../words.ts'
 import { type DiagramNode, isDrawn, type NodeContent } from './actors.ts'
 
@@ -24,14 +25,15 @@ export interface Naming {
  */
 export function gathered(all: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
   const others = all.filter(({ verdict }) => verdict.allowed !== 'depends' || verdict.ports.length > 0)
-  let rest = others.filter(({ verdict }) => isDrawn(verdict))
+  const rest = new Set(others.filter(({ verdict }) => isDrawn(verdict)))
+  if (rest.size < 2) return [...rest]
   const lines: ConnectedNode[] = []
   for (const { members, crowd, least } of crowdsOf(others, naming)) {
     const [first] = members
-    const isNew = members.every(member => rest.includes(member))
+    const isNew = members.every(member => rest.has(member))
     if (!first || members.length < least || !isNew || !members.every(isLike(first))) continue
     lines.push({ actor: undefined, crowd, verdict: first.verdict })
-    rest = rest.filter(one => !members.includes(one))
+    for (const member of members) rest.delete(member)
   }
   return [...lines, ...rest]
 }
@@ -53,14 +55,15 @@ function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }:
       crowd: { type, title: isSome ? `${title} not isolated for ${side}` : title, ends: [] },
     }
   }
-  const namespaces = new Set(pods.flatMap(({ actor }) => actor?.workload?.namespace ?? []))
+  const namespaces = groupBy(pods, ({ actor }) => actor?.workload?.namespace)
+  namespaces.delete(undefined)
   return [
     { members: partly ? [] : others, least: 2, crowd: { type: 'anyone', title: everybody, ends: [] } },
     crowd('anyone', everybody, others, 2),
     { members: partly ? [] : pods, least: 2, crowd: { type: 'pods', title: 'any pod', ends: [] } },
     crowd('pods', 'any pod', pods, 2),
-    ...Array.from(namespaces, namespace => ({
-      members: pods.filter(({ actor }) => actor?.workload?.namespace === namespace),
+    ...Array.from(namespaces, ([namespace, members]) => ({
+      members,
       least: 3,
       crowd: { type: 'pods' as const, title: `everything in ${namespace}`, ends: [] },
     })),

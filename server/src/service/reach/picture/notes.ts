@@ -1,4 +1,4 @@
-import type { Reach } from '../../../api/reach.ts'
+import type { Reach, ReachSide } from '../../../api/reach.ts'
 import { dependsOn } from '../words.ts'
 
 /** What is not shown. */
@@ -25,8 +25,13 @@ export function notesOf(reach: Reach, missing: Missing): string[] {
 /** Sentences below lists and tables. A picture marks its open workloads instead. */
 export const listNotesOf = (reach: Reach): string[] => [
   ...openWorkloads(reach),
+  ...(reach.verdicts.some(({ egress, ingress }) => [egress, ingress].some(isUnnamed))
+    ? ['Choose a workload to see which policies deny its connections.']
+    : []),
   ...notesOf(reach, { edges: 0, workloads: reach.leftOut }),
 ]
+
+const isUnnamed = ({ allowed, policies }: ReachSide): boolean => allowed === 'none' && policies.length === 0
 
 /** No advice for a single workload, because that scope cannot be narrowed. */
 function narrower({ scope }: Reach): string[] {

@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import type { Reach } from '../../../../server/src/api/reach.ts'
+import { formatReach } from '../../../../server/src/service/reach/formats.ts'
+import { openReach, READABLE } from '../../../../server/src/service/reach/reach.ts'
+
+const COUNT = 400
+
+/** Each pod has its own policy, which accepts the pod before it and lets it connect to the next two. */
+const podWithPolicy = (i: number): string => `apiVersion: v1
+kind: Pod
+metadata: {name: p${i}, namespace: shop, labels: {app: p${i}}}
+spec: {hostNetwork: ${i === 9}, containers: [{name: web, image: web}]}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: p${i}, namespace: shop}
+spec:
+  podSelector: {matchLabels: {app: p${i}}}
+  ingress: [{from: [{podSelector: {matchLabels: {app: p${i - 1}}}}], ports: [{port: 80}]}]
+  egress: [{to: [{podSelector: {matchExpressions: [{key: app, operator: In, values: [p${i + 1}, p${i + 2}]}]}}]}]
+`
+
+const text = Array.from({ length: COUNT }, (_, i) => podWithPolicy(i)).join('---\n')
+const { ask } = openReach([{ uri: 'shop.yaml', text }])
+const all = ask({}, READABLE)
+
+it('Denied pairs neither leave workloads out nor make the answer large', () => {
+  assert.deepEqual([all.inScope, all.leftOut], [COUNT, 0])
+  assert.ok(all.verdicts.length < 10 * COUNT)
+  const printed = formatReach(all, 'text')
+  assert.match(printed, /TCP 80 +shop\/p6 +\(egress rule 1 of shop\/p5, ingress rule 1 of shop\/p6\)/)
+  assert.match(printed, /shop\/p7 +\(denied at ingress\)/)
+  assert.match(printed, /Choose a workload to see which policies deny/)
+})
+
+it('One workload has the same results, with the policies that deny', () => {
+  const rowIn = ({ ends, matrix, verdicts }: Reach) => {
+    const row = matrix[ends.findIndex(({ title }) => title === 'shop/p5')] ?? []
+    return new Map(row.slice(0, COUNT).map((verdict, i) => [ends[i]?.title, verdicts[verdict]?.allowed]))
+  }
+  const one = ask({ workload: 'shop/p5' }, READABLE)
+  assert.deepEqual(rowIn(one), rowIn(all))
+  assert.match(formatReach(one, 'text'), /shop\/p7 +\(denied at ingress by shop\/p7\)/)
+  assert.doesNotMatch(formatReach(one, 'text'), /Choose a workload/)
+})
+
+it('Workloads are left out if there are too many connections', () => {
+  const { inScope, leftOut } = ask({}, 100)
+  assert.ok(inScope > 0 && inScope < 50)
+  assert.equal(leftOut, COUNT - inScope)
+})
