@@ -88,6 +88,11 @@ test('After a choice, answers are about the rendered objects, and lead to the fi
   await client.connection.sendRequest('whichrule/deploy', { choice: null })
   assert.deepEqual(await client.connection.sendRequest('whichrule/renderedText', {}), { text: '' })
   assert.equal((await verdictOf(client, request))?.uri, OPEN)
+  // Only answers about the files follow a text that is not saved.
+  client.open(readFileSync(new URL(OPEN), 'utf8').replaceAll('  egress:\n', '  egress:\n    - {}\n'), OPEN)
+  const open = await verdictOf(client, request)
+  assert(open?.kind === 'network-policy')
+  assert.notEqual(open.outcome.allowed, false)
 })
 
 test('If a deployment cannot be rendered, the message is that of the program, and answers stay', async () => {

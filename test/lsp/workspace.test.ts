@@ -286,3 +286,19 @@ subjects: [{kind: Group, name: staff}]
   client.open('patches: [{path: patch.yaml}]\n', kustomization)
   assert.deepEqual(await codes(client, patch), [])
 })
+
+test('An expectation depends on a missing resource until it exists, even without supported objects', async () => {
+  const files: Record<string, string> = {
+    [`${ROOT}/kustomization.yaml`]: 'resources: [pods.yaml, policies/web.yaml, secret.yaml]\n',
+    [`${ROOT}/pods.yaml`]: [deployment('web'), deployment('api')].join('---\n'),
+  }
+  const client = await withFiles(files)
+  client.open(`# expect: ${REQUEST} => denied\n${isolated('web')}`, POLICY)
+  const hasFailed = async () => (await codes(client)).some(code => String(code).startsWith('expect/'))
+  assert.match((await verdict(client)) ?? '', /^Denied if the objects from .*secret.yaml/)
+  assert.ok(await hasFailed())
+  files[`${ROOT}/secret.yaml`] = 'apiVersion: v1\nkind: Secret\nmetadata: {name: web}\n'
+  await changed(client, `${ROOT}/secret.yaml`)
+  assert.match((await verdict(client)) ?? '', /^Denied at ingress/)
+  assert.ok(!(await hasFailed()))
+})

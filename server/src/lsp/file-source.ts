@@ -43,8 +43,9 @@ export function manifestFiles(source: FileSource, connection: Connection): FileS
     },
     async read(uri) {
       try {
-        const text = (await source.read(uri)) ?? ''
-        if (hasRoom(uri, text)) return mayBeManifest({ uri, text }) ? text : undefined
+        const text = await source.read(uri)
+        // Other files count as empty, because answers depend on the resources of a kustomization that are missing.
+        if (hasRoom(uri, text ?? '')) return text === undefined || mayBeManifest({ uri, text }) ? text : ''
       } catch (error) {
         logUnread(uri, error instanceof Error ? error.message : String(error))
         return undefined

@@ -22,7 +22,7 @@ import {
   WITH_BRANCHES,
   WITH_SOME_BRANCHES,
 } from './target-namespaces.ts'
-import { templateCases } from './template-cases.ts'
+import { MAX_CASES, templateCases } from './template-cases.ts'
 import { combineVariants, isDecision, unknownPart } from './variants/differences.ts'
 import { combineMounts, type VariantMounts } from './variants/mounts.ts'
 import { subjectsOf } from './variants/subjects.ts'
@@ -115,6 +115,11 @@ function variantExplainer(contents: Contents, options: AnswerOptions) {
     for (const name of namespaces) {
       let own: readonly PlacedExplanation[] = yield* enginesIn(name)(kind)(request)
       for (const [i, engines] of (own.some(isDecision) ? casesOf(kind) : []).entries()) {
+        if (i === MAX_CASES) {
+          // More roles only allow more, so all branches and none decide. A further policy can also deny.
+          own = own.map(one => (one.kind === 'network-policy' ? dependingOn(one, WITH_BRANCHES) : one))
+          break
+        }
         const other = yield* engines()(name)(kind)(request)
         const combined =
           i === 0

@@ -11,7 +11,7 @@ import type { PlacedDocument } from './placed-documents.ts'
 import type { Contents } from './target-namespaces.ts'
 
 /** Each case needs its own index of all objects. */
-const MAX_CASES = 64
+export const MAX_CASES = 64
 
 /** The contents without what conditions of templates and subcharts can omit; undefined if there is nothing. */
 export function certainContents(contents: Contents): Contents | undefined {
@@ -31,7 +31,6 @@ export function templateCases(contents: Contents): (() => Contents)[] {
   if (distinct.size === 1) return []
   return [...distinct.values()]
     .sort((a, b) => a.length - b.length)
-    .slice(0, MAX_CASES)
     .map(chosen => () => contentsWith(contents, branch => branch.every(one => chosen.includes(one))))
 }
 

@@ -70,6 +70,7 @@ export function openTextIndex(): TextIndex {
   const arounds = new Map<Kind, { state: number; around: RelatedObjects }>()
   let findUse: FindKustomizeUse = () => undefined
   let building: Steps<void> | undefined
+  let hasKustomization = false
   let edits = 0
   let state = 0
   let clusterState = 0
@@ -176,7 +177,9 @@ export function openTextIndex(): TextIndex {
       building &&= build()
       const isPatch = findUse(uri)?.isPatch === true
       const isDeployer = [...gone, ...come].some(({ document }) => mayHaveDeployer(document.text))
-      if (isPatch || isDeployer || isKustomization(uri)) content = ++state
+      hasKustomization ||= isKustomization(uri)
+      const mayBeMissed = hasKustomization && !(before && stream)
+      if (isPatch || isDeployer || mayBeMissed || isKustomization(uri)) content = ++state
       const inputOf = (documents: StreamDocuments) =>
         documents.map(document => kustomizeInput({ uri, document }, isPatch)).join('\n')
       if (inputOf(gone) === inputOf(come)) return

@@ -14,6 +14,11 @@ const REQUEST = 'shop/(app=web) -> shop/db 5432'
 
 const textsOf = (files: Record<string, string>) => Object.entries(files).map(([uri, text]) => ({ uri, text }))
 
+const ifSet = (text: string, name: string) => `{{- if .Values.${name} }}\n${text}{{- end }}\n`
+
+const allowing = (length: number, wrap: typeof ifSet) =>
+  Object.fromEntries(Array.from({ length }, (_, i) => [`a${i}.yaml`, wrap(ALLOW.replace('deny', `a${i}`), `a${i}`)]))
+
 const CASES: [title: string, files: Record<string, string>, verdict: string][] = [
   [
     'Folders without a common object are applied together',
@@ -39,6 +44,31 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
     'A file that its kustomization does not name is optional',
     { 'kustomization.yaml': 'resources: [db.yaml]', 'db.yaml': POD, 'deny.yaml': DENY },
     'Denied if deny.yaml is applied',
+  ],
+  [
+    'A resource that was not read can change the answer',
+    { 'kustomization.yaml': 'resources: [db.yaml, deny.yaml, large.yaml]', 'db.yaml': POD, 'deny.yaml': DENY },
+    'Denied if the objects from large.yaml do not matter',
+  ],
+  [
+    'An empty resource and an unread CRD change nothing',
+    {
+      'kustomization.yaml': 'resources: [db.yaml, deny.yaml, a.yaml, shop-crd.yaml]',
+      'db.yaml': POD,
+      'deny.yaml': DENY,
+      'a.yaml': '',
+    },
+    'Denied at ingress by shop/deny',
+  ],
+  [
+    'The last of too many optional files can deny',
+    { 'kustomization.yaml': 'resources: [db.yaml]', 'db.yaml': POD, ...allowing(40, text => text), 'deny.yaml': DENY },
+    'Allowed if the objects from files that no kustomization names do not matter',
+  ],
+  [
+    'The last of too many conditions can deny',
+    { 'db.yaml': POD, ...allowing(70, ifSet), 'deny.yaml': ifSet(DENY, 'deny') },
+    "Allowed if the template's conditions are true",
   ],
   [
     'A folder in a comment is optional, and gets the namespace',
@@ -208,3 +238,12 @@ for (const [title, toUri] of Object.entries(PATHS)) {
     assert.equal(explain(texts, REQUEST)[0]?.verdict, 'Denied at ingress by shop/deny')
   })
 }
+
+it('A variable of envsubst without braces can be any namespace', () => {
+  const texts = textsOf({ 'db.yaml': POD, 'deny.yaml': DENY.replace('shop', '$NAMESPACE') })
+  assert.match(explain(texts, REQUEST)[0]?.verdict ?? '', /^Denied if /)
+  assert.deepEqual(
+    check(texts).filter(({ severity }) => severity === 'error'),
+    [],
+  )
+})

@@ -21,6 +21,10 @@ const AFTER_NAMES = { patchesJson6902: patchedSilently, replacements: replaced, 
 /** Below this depth, or if there is no time left, the resources of a kustomization count as missing. */
 const DEEPEST = 50
 
+/** Files of CustomResourceDefinitions and Grafana dashboards are often too large to be read, and change no answer. */
+const WITHOUT_POLICIES =
+  /(?:\bcrds?\/(?:bases\/)?[^/]{1,255}|\bcrds?|CustomResourceDefinition|dashboard(?:Definition)?s)\.ya?ml$/
+
 /** Builds kustomizations without running kustomize, each only once. */
 export function openBuilder(project: Project): (kustomization: Kustomization) => Steps<Build> {
   const known = new Map<Kustomization, Build>()
@@ -38,8 +42,8 @@ export function openBuilder(project: Project): (kustomization: Kustomization) =>
   function* take(path: string, depth: number): Steps<Build> {
     const inner = project.kustomizationAt(path)
     if (inner) return yield* build(inner, depth + 1)
-    // Editors do not keep files without objects that matter, so only folders count as missing.
-    return { resources: project.resourcesAt(path), missing: /\.(?:ya?ml|json)$/.test(path) ? undefined : titleOf(path) }
+    const isMissing = project.documentsAt(path).length === 0 && !WITHOUT_POLICIES.test(path)
+    return { resources: project.resourcesAt(path), missing: isMissing ? titleOf(path) : undefined }
   }
 
   /** A component gets the resources that were taken in before it. */

@@ -91,7 +91,7 @@ export function* combineUnits(units: readonly Unit[], most: number): Steps<{ set
     yield
   }
   // Independent choices, such as between two policies and between two workloads, can be made in any way.
-  for (const set of all.length <= MOST_MIXED.units ? sets : []) {
+  for (const set of all.filter(({ claims }) => claims.size > 0).length <= MOST_MIXED.units ? sets : []) {
     for (const one of all) {
       if (set.includes(one) || sets.length >= Math.min(most, MOST_MIXED.sets)) continue
       const mixed = startingWith([one, ...set])

@@ -32,7 +32,8 @@ export interface Variants {
 
 /** The number of objects in all variants together that can be compared in a few seconds. */
 const MOST_OBJECTS = 300_000
-const MOST_ALONE = 10
+/** The number of optional files and folders with NetworkPolicies that are each tried alone. */
+const MOST_ALONE = 30
 
 /** undefined if the files can only be applied in one way, as they are. */
 function* readChoices(documents: readonly PlacedDocument[]) {
@@ -42,7 +43,12 @@ function* readChoices(documents: readonly PlacedDocument[]) {
   const size = units.reduce((sum, { resources }) => sum + resources.length, 1)
   const { sets, isComplete } = yield* combineUnits(units, Math.max(2, MOST_OBJECTS / size))
   if (project.overlays.length + project.deployers.length === 0 && sets.length < 2) return undefined
-  return { units, sets, isComplete, homesOf: subjectFinder(units) }
+  const optional = new Set(
+    units.flatMap(({ resources }) =>
+      resources.flatMap(one => (one.object.kind === 'NetworkPolicy' && one.optional) || []),
+    ),
+  )
+  return { units, sets, isComplete, isEachTried: optional.size <= MOST_ALONE, homesOf: subjectFinder(units) }
 }
 
 const choicesOf = memoizeByObject((documents: readonly PlacedDocument[]) => onceInSteps(() => readChoices(documents)))
@@ -57,7 +63,7 @@ export function* openVariants(given: Contents, options: Pick<CheckOptions, 'buck
       together: () => asWritten,
       missing: () => undefined,
     }
-  const { units, sets, isComplete, homesOf } = choices
+  const { units, sets, isComplete, isEachTried, homesOf } = choices
   const read = contentsReader(given, options)
   const toVariant = (sources: Variant['sources']): Variant => ({
     sources,
@@ -91,6 +97,7 @@ export function* openVariants(given: Contents, options: Pick<CheckOptions, 'buck
     },
     together: once(() => toVariant(sourcesIn(units, () => true))),
     missing(subjects) {
+      if (!isEachTried && subjects.some(({ type }) => type === 'pods')) return 'files that no kustomization names'
       const homes = subjects.map(homesOf)
       const isKnown = homes.length > 0 && homes.every(all => all.length > 0)
       const concerned = isKnown ? homes.flat().map(({ unit }) => unit) : units

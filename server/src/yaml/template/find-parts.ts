@@ -69,19 +69,23 @@ function holesAt(text: string, start: number): TemplatePart {
   return { start, end, ...OUTPUT }
 }
 
-const MARKS = ['{{', '{%', '{#', '${', HOLE]
+const MARKS = ['{{', '{%', '{#', '$', HOLE]
+
+/** The start of a part. "$NAME" is common in scripts, so it only counts as a variable in a name or a namespace. */
+const START = /[{\ue000]|\$(?<=\bname(?:space)?: ["']?[\w.-]{0,63}\$)[A-Z][A-Z0-9_]*/g
 
 /** The template parts of a text, in order. Parts that are not closed are text. */
 export function findParts(text: string): TemplatePart[] {
   const parts: TemplatePart[] = []
   if (!MARKS.some(mark => text.includes(mark))) return parts
-  const next = /[{\ue000]/g
+  const next = new RegExp(START)
   /** The second characters of brackets that are not closed from here on. */
   const unclosed = new Set<string>()
   for (let match = next.exec(text); match; match = next.exec(text)) {
     const start = match.index
     const variable = variableAt(text, start)
     if (variable) parts.push(variable)
+    else if (text[start] === '$') parts.push({ start, end: start + match[0].length, ...OUTPUT })
     else if (match[0] === HOLE) parts.push(holesAt(text, start))
     else if (isOpening(text, start) && !unclosed.has(text[start + 1] as string)) {
       const end = endOfPart(text, start)
