@@ -174,4 +174,6 @@ test('a large file is read if it is named, otherwise skipped with a message', ()
   for (const words of ['. large.yaml', 'large.yaml .', '*.yaml']) {
     assert.match(run(`whichrule check ${words}`).stdout, /2 problems \(2 errors\) in 2 files\./, words)
   }
+  write('more.yaml', '# comment\n'.repeat(100_001))
+  assert.deepEqual(outcome(run('whichrule check .')).stderr, [`${message} The same applies to more.yaml.`])
 })

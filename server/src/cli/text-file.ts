@@ -25,6 +25,7 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   const read: TextFile[] = []
   const hasRoom = openManifestRoom()
   const skipped = ({ uri }: InputFile, reason: string) => `${uri} was skipped: ${reason}. To read it, pass its path.`
+  const large: { file: InputFile; reason: string }[] = []
   for (const file of files) {
     const isFound = file.limit === LARGEST_FOUND
     try {
@@ -32,11 +33,14 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
       if (!isFound || hasRoom(file.uri, input.text)) read.push(input)
       else terminal.fail(skipped(file, TOO_MANY))
     } catch (error) {
-      if (error instanceof OutsideError || (error instanceof TooLargeError && isFound)) {
-        terminal.err(`whichrule: ${skipped(file, error.message)}`)
-      } else terminal.fail(`${file.uri} cannot be read: ${systemReason(error)}.`)
+      if (error instanceof TooLargeError && isFound) large.push({ file, reason: error.message })
+      else if (error instanceof OutsideError) terminal.err(`whichrule: ${skipped(file, error.message)}`)
+      else terminal.fail(`${file.uri} cannot be read: ${systemReason(error)}.`)
     }
   }
+  const [first, ...others] = large
+  const more = others.length > 0 ? ` The same applies to ${others.map(({ file }) => file.uri).join(', ')}.` : ''
+  if (first) terminal.err(`whichrule: ${skipped(first.file, first.reason)}${more}`)
   return read
 }
 
