@@ -20,6 +20,7 @@ import { firstOfEachRule } from './first-of-each-rule.ts'
 import { openJudge } from './judge-fixes.ts'
 import { readKustomizations } from './kustomize/kustomize-use.ts'
 import { unlessOverwritten } from './kustomize/overwritten.ts'
+import { unlessNamedLater } from './named-later.ts'
 import { keepValidOptions, optionProblems } from './option-problems.ts'
 import { formatMinors, minorsOf, versionsOf } from './options.ts'
 import type { PlacedDocument } from './placed-documents.ts'
@@ -198,13 +199,15 @@ function acrossVersions(
   context: Omit<CheckContext, 'version'>,
 ): LocatedFinding[] {
   const minors = minorsOf(range)
+  const findingsIn = (version: Minor) =>
+    kind.check(object, { version, ...context }).map(one => unlessNamedLater(one, object))
   const [only] = minors
   if (minors.length === 1 && only !== undefined) {
-    return foundIn(object, kind.id, kind.check(object, { version: only, ...context }))
+    return foundIn(object, kind.id, findingsIn(only))
   }
   const merged = new Map<string, { finding: Finding; minors: Minor[] }>()
   for (const version of minors) {
-    for (const finding of kind.check(object, { version, ...context })) {
+    for (const finding of findingsIn(version)) {
       const key = JSON.stringify([finding.rule, finding.at, finding.apiServer?.path, finding.message])
       const known = merged.get(key)
       if (known) known.minors.push(version)

@@ -48,6 +48,7 @@ const BOT = 'kind: ServiceAccount, name: bot, namespace: tools'
 const RELEASE = 'labels: {helm.sh/chart: bot-1.0}'
 const TO_EDIT = 'rbac.authorization.k8s.io/aggregate-to-edit: "true"'
 const COLLECTOR = object('ClusterRole', 'name: all', 'aggregationRule: {clusterRoleSelectors: [{matchLabels: {a: b}}]}')
+const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n'
 const WARNING = 'warning rbac/escalating-grant'
 const NOTE = 'information rbac/escalating-grant'
 
@@ -57,6 +58,23 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['a controller', role('pods/exec, events') + bind(BOT), NOTE],
   ['a release with its own role', role('pods/exec') + bind(BOT, 'some', RELEASE), NOTE],
   ['a release with cluster-admin', bind(BOT, 'cluster-admin', RELEASE), WARNING],
+  ['a release with wildcards', role('"*"', '"*"', '', '*') + bind(BOT, 'some', RELEASE), WARNING],
+  ['a release with edit everywhere', bind(BOT, 'edit', RELEASE), WARNING],
+  ['events are no reason for cluster-admin', role('events') + bind(BOT) + bind(BOT, 'cluster-admin'), WARNING],
+  ['an application that elects a leader', role('pods/exec, leases', 'create', '', '*') + bind(BOT), WARNING],
+  [
+    'an operator that elects a leader',
+    role('pods/exec, leases', 'create', '', '*') + bind(BOT.replace('bot', 'db-operator')),
+    NOTE,
+  ],
+  ['a program that writes a status', role('pods/status', 'patch') + bind(BOT) + bind(BOT, 'cluster-admin'), NOTE],
+  ['an installer', bind(BOT.replace('bot', 'velero'), 'cluster-admin'), NOTE],
+  ['a leftover next to real resources', role('pods, external', 'get'), 'information rbac/unknown-resource'],
+  ['only an unknown resource', role('external', 'get'), 'warning rbac/unknown-resource'],
+  ['no name', ACCOUNT, 'error apiserver/required'],
+  ['a name for sed', `${ACCOUNT}  name: ##NAME##`, 'information apiserver/required'],
+  ['a name from an operator', `${ACCOUNT}# name and labels are set at runtime`, 'information apiserver/required'],
+  ['a placeholder', `${ACCOUNT}  name: bot\n  annotations: {eks.amazonaws.com/role-arn: ROLE_ARN}`],
   ['a released operator', bind(BOT.replace('bot', 'gitops-operator'), 'cluster-admin', RELEASE), NOTE],
   ['a namespace from a template', bind(BOT.replace('tools', '"{{ .Release.Namespace }}"'), 'cluster-admin'), WARNING],
   ['the domain of an address', bind('kind: User, name: ann@platform.example.com', 'cluster-admin'), WARNING],

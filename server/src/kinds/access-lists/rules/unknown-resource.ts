@@ -60,7 +60,9 @@ export default defineListRule({
           break
         }
         case 'unknown': {
-          const severity = fault.sure ? 'warning' : 'hint'
+          // Next to other resources, a name that resembles none is usually a leftover that no request needs.
+          const isLeftover = grants && !meant && list.resources.length > 1
+          const severity = fault.sure ? (isLeftover ? 'information' : 'warning') : 'hint'
           report(meant ? 'near' : 'none', at, { item, Groups: haveGroups(list), meant }, { fixes, severity })
           break
         }

@@ -68,7 +68,7 @@ function judge(grant: MatchedSubject, escalation: Escalation, index: RbacIndex):
   // The rules for shared subjects cannot see a role whose name a template fills in.
   const shared: EscalatingGrant = hasHole(binding.model.roleRef.name) ? grant : { ...grant, danger: 'shared' }
   if (EVERYBODY.has(`${subject.kind} ${subject.name}`)) return shared
-  if (isTrusted(subject, binding, index)) return grant
+  if (isTrusted(grant, escalation, index)) return grant
   if (isDefaultAccount(subject)) return shared
   const isAccount = subject.kind === 'ServiceAccount'
   if (binding.namespace === '')

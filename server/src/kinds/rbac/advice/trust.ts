@@ -3,7 +3,8 @@ import { hasHole } from '../../../yaml/hole.ts'
 import { memoizeByObject } from '../../../yaml/memoize.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import type { PlacedBinding, PolicyRule, Subject } from '../model.ts'
-import type { RbacIndex } from '../rbac-index.ts'
+import type { MatchedSubject, RbacIndex } from '../rbac-index.ts'
+import type { Escalation } from './escalations.ts'
 
 /** The subjects that include everyone, by kind and name. */
 export const EVERYBODY: ReadonlyMap<string, 'anonymous' | 'authenticated' | 'accounts'> = new Map([
@@ -30,40 +31,53 @@ function isAdministrator({ name }: Subject): boolean {
   return !READERS.test(local) && ADMINISTRATORS.some(names => names.test(local))
 }
 
-/** Whether a subject probably has strong permissions by design. Files do not state this, so it only lowers severities. */
-export function isTrusted(subject: Subject, binding: PlacedBinding, index: RbacIndex): boolean {
-  if (hasHole(subject.kind + subject.name)) return true
-  if (subject.kind !== 'ServiceAccount') return isAdministrator(subject)
-  return isTailored(subject, binding) || controllersIn(index).has(accountKey(subject, binding))
+/** Programs that apply or restore objects of every kind. */
+const INSTALLERS = /(?:^|-)(?:velero(?:-server)?|gitops-agent|fleet-agent|argocd-manager|flux)$/
+const CONTROLLERS = /\b(?:operator|controller)\b/
+
+/** Whether a subject probably has a strong permission by design. Files do not state this, so it only lowers severities. */
+export function isTrusted({ subject, binding }: MatchedSubject, escalation: Escalation, index: RbacIndex): boolean {
+  const { kind, name } = subject
+  if (hasHole(kind + name)) return true
+  if (kind !== 'ServiceAccount') return isAdministrator(subject)
+  const writes = (accountsIn: typeof statusWriters) => accountsIn(index).has(accountKey(subject, binding))
+  if (INSTALLERS.test(name) || writes(statusWriters)) return true
+  // Ordinary applications also have charts, record events and elect a leader, so none of this is enough for every permission.
+  const isLikely = isReleased(binding) || /\bcsi\b/.test(name) || writes(eventWriters)
+  return CONTROLLERS.test(name) ? isLikely || writes(leaseWriters) : isLikely && isTailored(binding, escalation)
 }
 
-/** Released software brings a role for what it does. Taking cluster-admin instead shows no such care, unless it installs other software. */
-const isTailored = ({ name }: Subject, { object, model: { metadata, roleRef } }: PlacedBinding): boolean =>
-  (roleRef.name !== 'cluster-admin' || /(?:operator|controller(?:-manager)?)$/.test(name)) &&
-  (/\bcsi\b/.test(name) ||
-    isInAnyChart(object.uri) ||
-    metadata.labels.has('helm.sh/chart') ||
-    metadata.labels.has('app.kubernetes.io/version'))
+const isReleased = ({ object, model: { metadata } }: PlacedBinding): boolean =>
+  isInAnyChart(object.uri) || metadata.labels.has('helm.sh/chart') || metadata.labels.has('app.kubernetes.io/version')
+
+/** Careful software lists what it writes, instead of taking "*" or a role for people in all namespaces. */
+const isTailored = ({ namespace, model: { roleRef } }: PlacedBinding, { resources, verbs }: Escalation): boolean =>
+  !(namespace === '' ? ['cluster-admin', 'admin', 'edit'] : ['cluster-admin']).includes(roleRef.name) &&
+  (!resources.includes('*') || verbs.includes('get'))
 
 /** The bindings of one account often leave its namespace to kubectl or kustomize, so a name of its own has to be enough. */
 const accountKey = (subject: Subject, { namespace }: PlacedBinding): string =>
   isDefaultAccount(subject) ? `${subject.namespace || namespace}/default` : subject.name
 
-const controllersIn = memoizeByObject(
-  (index: RbacIndex): ReadonlySet<string> =>
-    new Set(
-      index.bindings.flatMap(binding => {
-        const { isDefault, rules } = index.roleOf(binding)
-        return !isDefault && isControllerRole(rules) ? binding.model.subjects.map(one => accountKey(one, binding)) : []
-      }),
-    ),
-)
+/** Finds the accounts that a role in the files allows to write one of these resources. */
+function writersOf(wanted: RegExp): (index: RbacIndex) => ReadonlySet<string> {
+  const isWriter = memoizeByObject((rules: readonly EffectiveRule[]) =>
+    rules.some(({ rule }) => canWrite(rule) && rule.resources.some(item => wanted.test(item))),
+  )
+  return memoizeByObject(
+    (index: RbacIndex) =>
+      new Set(
+        index.bindings.flatMap(binding => {
+          const { isDefault, rules } = index.roleOf(binding)
+          return !isDefault && isWriter(rules) ? binding.model.subjects.map(one => accountKey(one, binding)) : []
+        }),
+      ),
+  )
+}
 
-const isControllerRole = memoizeByObject((rules: readonly EffectiveRule[]) =>
-  rules.some(({ rule }) => reconciles(rule)),
-)
+const canWrite = ({ verbs }: PolicyRule): boolean =>
+  verbs.some(verb => ['create', 'update', 'patch', '*'].includes(verb))
 
-/** Controllers elect a leader, record events and write the status of objects. */
-const reconciles = ({ resources, verbs }: PolicyRule): boolean =>
-  verbs.some(verb => ['create', 'update', 'patch', '*'].includes(verb)) &&
-  resources.some(item => /^(?:leases|events)$|\/(?:status|finalizers)$/.test(item))
+const statusWriters = writersOf(/\/(?:status|finalizers)$/)
+const eventWriters = writersOf(/^events$/)
+const leaseWriters = writersOf(/^leases$/)

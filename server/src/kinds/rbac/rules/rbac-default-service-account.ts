@@ -16,7 +16,7 @@ export default defineRule<RbacContext>()({
     finds: 'A binding for the "default" service account.',
     why: 'Every pod that does not set a service account runs as "default" of its namespace, and so gets these permissions. A separate service account limits them to the pods that need them.',
     ignores:
-      'For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning, unless the account belongs to a controller or a chart.',
+      'For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning, unless the account is strong by design, as that rule describes.',
     bad: bindingExample('{kind: ServiceAccount, name: default, namespace: shop}'),
     good: bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}'),
   },
@@ -29,7 +29,9 @@ export default defineRule<RbacContext>()({
     for (const subject of model.subjects.filter(isCertainSubject).filter(isDefaultAccount)) {
       const index = indexAround(object, context)
       const binding = placedRbac(object, model)
-      const isGrave = escalatingThrough(binding, index).length > 0 && !isTrusted(subject, binding, index)
+      const isGrave = escalatingThrough(binding, index).some(
+        one => !isTrusted({ subject, binding }, one.escalation, index),
+      )
       const role = model.roleRef.name === '' ? 'this role' : `the role ${model.roleRef.name}`
       report('found', atValue([...subject.path, 'name']), { role }, isGrave ? { severity: 'warning' } : {})
     }
