@@ -154,6 +154,23 @@ test('A changed file on disk updates the problems, unless it is open in the edit
   assert.deepEqual(await codes(client), ['netpol/selects-no-pods'])
 })
 
+test('A namespace without policies is reported once, while policies of other namespaces come and go', async () => {
+  const client = await withFiles({})
+  client.open(deployment('web').replace('shop', 'tools'), `${ROOT}/pods.yaml`)
+  client.open(openPolicy('[]'), POLICY)
+  await ask(client, REQUEST)
+  const found = ['netpol/unprotected-workloads']
+  assert.deepEqual(await codes(client), found)
+  for (const [name, ...expected] of [
+    ['tools', [], []],
+    ['web', found, []],
+    ['api', [], found],
+  ] as const) {
+    client.open(openPolicy('[]').replace('shop', name), open)
+    assert.deepEqual([await codes(client), await codes(client, open)], expected, name)
+  }
+})
+
 test('A related place in another file moves with its document', async () => {
   const client = await withFiles({})
   client.open(openPolicy('[{}]'), open)

@@ -11,6 +11,8 @@ export interface RelatedObjects {
   readonly objects: readonly KubernetesObject[]
   /** The objects for which Kind.neighbours returns this key. */
   neighbours(key: string): readonly KubernetesObject[]
+  /** The keys that have objects. */
+  keys(): readonly string[]
   /** The documents of all files. */
   documents(): readonly { uri: string; document: StreamDocument }[]
   /** Computes a value once for all objects. */
@@ -25,6 +27,7 @@ export function findRelatedObjects(given: Omit<RelatedObjects, 'shared'>): Relat
     },
     documents: given.documents,
     neighbours: given.neighbours,
+    keys: given.keys,
     shared: work => shared(work),
   }
   const shared = sharing(around)

@@ -32,6 +32,8 @@ export interface KubernetesObject {
   addedLabels?: readonly AddedLabels[] | undefined
   /** A kustomization patches an object of its file, and `root` does not show that. */
   isPatched?: boolean | undefined
+  /** Several overlays use its file, and may put it in other namespaces than `root` shows. */
+  isMovable?: boolean
   /** The values in `root` that patches have written, the latest last. */
   patches?: readonly PatchedValue[] | undefined
   /** The folder of a kustomization that changes it in a way that only kustomize knows. */
@@ -78,6 +80,9 @@ export function remembering(given: Omit<KubernetesObject, 'shared'>): Kubernetes
 /** Whether the object may differ from what is written: it is a template or a patch, or some text is unreadable. */
 export const canDiffer = ({ document, root }: Pick<KubernetesObject, 'document' | 'root'>): boolean =>
   document.template || document.problems.length > 0 || root.open
+
+/** Whether a kustomization uses its file. */
+export const isKustomized = ({ addedLabels }: KubernetesObject): boolean => addedLabels !== undefined
 
 /** Objects are read again for each question. A document stays the same until it is edited, even if it moves. */
 export const isSameObject = (a: KubernetesObject, b: KubernetesObject): boolean =>

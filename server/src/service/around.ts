@@ -22,6 +22,7 @@ export function openAround(
     const objects = objectsOf(kind)
     const groups = once(() => groupBy(objects, object => kind.neighbours?.(object) ?? ''))
     const neighbours = (key: string) => groups().get(key) ?? []
-    return findRelatedObjects({ cluster: cluster(), objects, neighbours, documents: () => documents })
+    const keys = () => [...groups().keys()]
+    return findRelatedObjects({ cluster: cluster(), objects, neighbours, keys, documents: () => documents })
   })
 }

@@ -33,7 +33,9 @@ export const recognised = (uri: string, document: StreamDocument, settings: Read
 
 /** The object after kustomize changes it, and after its file is applied to the namespace. */
 export function asDeployed(object: KubernetesObject, { namespace, findKustomizeUse }: ReadSettings): KubernetesObject {
-  const built = kustomized(object, findKustomizeUse?.(object.uri))
+  const use = findKustomizeUse?.(object.uri)
+  const isMovable = use?.namespace === '' && use.accounts.length > 1
+  const built = kustomized(isMovable ? { ...object, isMovable } : object, use)
   return namespace === undefined ? built : appliedTo(built, namespace)
 }
 

@@ -4,6 +4,7 @@ import { finish, type Steps } from '../kinds/steps.ts'
 import { groupBy } from '../objects/group-by.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { type ClusterPart, clusterOf, EMPTY_PART, type ManifestCluster } from '../workloads/cluster.ts'
+import type { Workload } from '../workloads/workload.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
 import { HOLE } from '../yaml/hole.ts'
 import { memoize } from '../yaml/memoize.ts'
@@ -68,6 +69,8 @@ export function openTextIndex(): TextIndex {
   const replaced = new WeakSet<YamlDocument>()
   const groups = new Map<string, GroupState>()
   const arounds = new Map<Kind, { state: number; around: RelatedObjects }>()
+  /** The groups that changed since the last question, and whether they were empty then. */
+  const touched = new Map<string, boolean>()
   let findUse: FindKustomizeUse = () => undefined
   let building: Steps<void> | undefined
   let hasKustomization = false
@@ -105,6 +108,7 @@ export function openTextIndex(): TextIndex {
     if (part !== EMPTY_PART && !isSame) clusterContent = state
     for (const name of names.keys()) {
       const group = groupNamed(name)
+      if (!touched.has(name)) touched.set(name, group.documents.size === 0)
       if (!isSame) group.state = state
       const documents = (group.documents.get(uri) ?? 0) + by
       if (documents > 0) group.documents.set(uri, documents)
@@ -138,6 +142,20 @@ export function openTextIndex(): TextIndex {
   function applyUses(): void {
     if (building) finish(building)
     building = undefined
+    if (touched.size === 0) return
+    const changed = [...touched].flatMap(([name, wasEmpty]) =>
+      wasEmpty === isEmpty(name) ? [] : name.slice(0, name.indexOf(' ') + 1),
+    )
+    for (const prefix of new Set(changed)) noteGroupsChanged(prefix)
+    touched.clear()
+  }
+
+  const isEmpty = (name: string): boolean => !groups.get(name)?.documents.size
+
+  /** Which groups exist only matters to other groups while workloads are, or were, in a namespace without one. */
+  function noteGroupsChanged(prefix: string): void {
+    const lacksGroup = ({ namespace }: Workload) => isEmpty(prefix + namespace) || touched.get(prefix + namespace)
+    if (clusterNow(clusterState).workloads.some(lacksGroup)) groupNamed(prefix + HOLE).state = state
   }
 
   const inGroup = (name: string): KubernetesObject[] =>
@@ -155,6 +173,12 @@ export function openTextIndex(): TextIndex {
       },
       documents: () => documentsNow(edits),
       neighbours: memoize((key: string) => inGroup(groupName(kind, key))),
+      keys() {
+        const prefix = groupName(kind, '')
+        return [...groups].flatMap(([name, { documents }]) =>
+          documents.size > 0 && name.startsWith(prefix) ? [name.slice(prefix.length)] : [],
+        )
+      },
     })
 
   return {
@@ -269,6 +293,9 @@ function readHeld(uri: string, at: StreamDocument, findKustomizeUse: FindKustomi
       found.map(({ object }) => object),
     )
   }
+  const movable = objects.flatMap(({ kind, object }) => (object.isMovable ? groupName(kind, HOLE) : []))
+  // Like an object whose namespace a template fills in, a movable one concerns all others.
+  for (const name of movable) if (!groups.has(name)) groups.set(name, [])
   const dependsOnAll = objects.length > 0 && hasExpectations(at.document)
   const open = objects.flatMap(({ kind }) => ['default', HOLE].map(key => groupName(kind, key)))
   return { part, objects, groups, dependsOn: [...new Set([...groups.keys(), ...open])], dependsOnAll }

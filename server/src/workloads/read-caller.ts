@@ -6,15 +6,21 @@ import { structs } from './read-route.ts'
 import { groupOf } from './read-workload.ts'
 import type { Route } from './workload.ts'
 
-type ReadTargets = (own: StructReader, namespace: string) => Pick<Route, 'caller' | 'backends'>
+type ReadTargets = (own: StructReader, namespace: string) => Pick<Route, 'caller' | 'backends'> | undefined
 
 const webhooks: ReadTargets = own => calledByApiServer(structs(own, 'webhooks').map(one => one.struct('clientConfig')))
+const conversion: ReadTargets = own => {
+  const client = own.struct('spec')?.struct('conversion')?.struct('webhook')?.struct('clientConfig')
+  // With only one version, there is nothing to convert.
+  return client && structs(own.struct('spec'), 'versions').length > 1 ? calledByApiServer([client]) : undefined
+}
 /** Only its namespace matters, because the operator starts its pods there. */
 const prometheus: ReadTargets = () => ({ caller: 'prometheus', backends: [] })
 
 const READERS: Partial<Record<string, ReadTargets>> = {
   'admissionregistration.k8s.io ValidatingWebhookConfiguration': webhooks,
   'admissionregistration.k8s.io MutatingWebhookConfiguration': webhooks,
+  'apiextensions.k8s.io CustomResourceDefinition': conversion,
   'apiregistration.k8s.io APIService': own => calledByApiServer([own.struct('spec')]),
   'monitoring.coreos.com ServiceMonitor': monitor('endpoints', 'services'),
   'monitoring.coreos.com PodMonitor': monitor('podMetricsEndpoints', 'pods'),
@@ -30,7 +36,8 @@ export function readCaller(object: KubernetesObject): Route | undefined {
   const own = readerOf(object.root, object.path)
   const { name, namespace: written, partial } = readObjectMeta(own)
   const namespace = written || 'default'
-  return { object, kind, name, namespace, partial, gateways: undefined, ...read(own, namespace) }
+  const targets = read(own, namespace)
+  return targets && { object, kind, name, namespace, partial, gateways: undefined, ...targets }
 }
 
 const calledByApiServer = (clients: readonly (StructReader | undefined)[]): ReturnType<ReadTargets> => ({
@@ -48,12 +55,15 @@ const calledByApiServer = (clients: readonly (StructReader | undefined)[]): Retu
 /** Each endpoint is read for at most this many namespaces. */
 const MOST_NAMESPACES = 10
 
-/** A monitor for all namespaces is only followed in its own, because it does not name the others. */
+/** The namespace of a backend that is in all of them. */
+export const ANY_NAMESPACE = '*'
+
 function monitor(key: string, selected: 'services' | 'pods'): ReadTargets {
   return (own, home) => {
     const spec = own.struct('spec')
     const written = spec?.struct('selector')
-    const named = spec?.struct('namespaceSelector')?.texts('matchNames') ?? []
+    const scope = spec?.struct('namespaceSelector')
+    const named = scope?.bool('any') ? [ANY_NAMESPACE] : (scope?.texts('matchNames') ?? [])
     const namespaces = named.length > 0 ? named.slice(0, MOST_NAMESPACES) : [home]
     const selector = written && readSelector(written)
     const backends = structs(spec, key).flatMap(endpoint => {

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
-import type { Labels } from '../objects/selectors.ts'
+import type { LabelSelector, Labels } from '../objects/selectors.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 import type { Namespace } from './workload.ts'
 
@@ -9,6 +9,12 @@ export const NAMESPACE_NAME_LABEL = 'kubernetes.io/metadata.name'
 
 export const withNameLabel = (name: string, labels: Labels = new Map()): Labels =>
   new Map([...labels, [NAMESPACE_NAME_LABEL, name]])
+
+/** Every namespace has the label with its name, so asking whether it exists excludes none. */
+export const selectsAllNamespaces = ({ matchLabels, matchExpressions, partial }: LabelSelector): boolean =>
+  !partial &&
+  matchLabels.size === 0 &&
+  matchExpressions.every(({ key, operator }) => key === NAMESPACE_NAME_LABEL && operator === 'Exists')
 
 /** undefined if it is not a core Namespace. */
 export function readNamespace(object: KubernetesObject): Namespace | undefined {

@@ -56,7 +56,10 @@ describe('advice on a policy looks at the other files', () => {
   })
 
   it('pods of other namespaces say nothing about this one', () => {
-    assert.deepEqual(told(policy('names', 'web', DNS), pod('queue', 'mail')), [])
+    // The only problem is that "mail" has no policy.
+    assert.deepEqual(told(policy('names', 'web', DNS), pod('queue', 'mail')), [
+      '0.yaml information netpol/unprotected-workloads',
+    ])
   })
 
   it('a document that is looked at alone is not blamed for what others may allow', () => {

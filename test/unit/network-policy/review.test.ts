@@ -26,6 +26,14 @@ const NOT_TEST = '{from: [{podSelector: {matchExpressions: [{key: env, operator:
 const EXCEPT = '{from: [{ipBlock: {cidr: 8.0.0.0/8, except: [8.1.0.0/16, 8.2.0.0/16]}}]}'
 const OPT_OUT = policy('podSelector: {matchExpressions: [{key: skip-policy, operator: DoesNotExist}]}')
 const DENY = policy('podSelector: {}', 'deny')
+const inOther = (text: string, name = 'other') => text.replace('namespace: shop', `namespace: ${name}`)
+const NAMED = '{namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]}}'
+const definition = (versions: string) =>
+  object(
+    'apiextensions.k8s.io/v1',
+    'CustomResourceDefinition',
+    `versions: [${versions}], conversion: {strategy: Webhook, webhook: {clientConfig: {service: {name: web, namespace: shop}}}}`,
+  )
 
 /** The only problem of each row is a warning in its first file. */
 const WARNINGS: [name: string, rule: string, ...texts: string[]][] = [
@@ -42,6 +50,22 @@ const WARNINGS: [name: string, rule: string, ...texts: string[]][] = [
   ['the cluster IP of kube-apiserver', 'api-server-blocked', egress(`${DNS}, ${CLUSTER_IP}`)],
   ['a label that switches isolation off', 'opt-out-label', OPT_OUT],
   ['a database without a policy', 'unprotected-workloads', ingress(INSIDE), WEB, DB],
+  [
+    'a monitor for all namespaces',
+    'caller-blocked',
+    ingress(INSIDE),
+    WEB,
+    inOther(MONITOR).replace('selector', 'namespaceSelector: {any: true}, selector'),
+  ],
+  [
+    'a conversion webhook',
+    'caller-blocked',
+    ingress(INSIDE),
+    WEB,
+    service('ClusterIP'),
+    definition('{name: v1}, {name: v2}'),
+  ],
+  ['every namespace with a name', 'sensitive-port-open', ingress(`{from: [${NAMED}]}`), pod('image: redis')],
 ]
 
 const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
@@ -69,6 +93,23 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
     WEB,
     service('ClusterIP').replace('80', '80, targetPort: 8000'),
   ],
+  ['a monitor for another namespace', [], ingress(INSIDE), WEB, inOther(MONITOR)],
+  ['nothing to convert', [], ingress(INSIDE), WEB, service('ClusterIP'), definition('{name: v1}')],
+  [
+    'an exclusion that every namespace undoes',
+    ['warning except-undone'],
+    ingress(`{from: [${NAMED.replace('Exists', 'NotIn, values: [test]')}, ${NAMED}]}`),
+  ],
+  [
+    'a namespace without policies',
+    ['information unprotected-workloads'],
+    DENY,
+    inOther(DENY, 'third'),
+    inOther(WEB),
+    inOther(DB),
+  ],
+  ['kube-system and "default"', [], DENY, inOther(WEB, 'kube-system'), inOther(WEB, 'default')],
+  ['a default deny for any namespace', [], DENY, inOther(DENY, '{{ .Release.Namespace }}'), inOther(DB)],
   ['a database client', ['hint allows-everything'], ingress('{}'), pod('image: postgres, command: [pg_dump]')],
   ['a port that other programs also use', [], ingress('{ports: [{port: 9200}]}'), WEB],
   ['SSH of a Git server', [], policy('podSelector: {}, ingress: [{ports: [{port: 22}]}]', 'gitea')],
@@ -98,6 +139,7 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
     WEB,
   ],
   ['two policies without DNS', ['warning dns-blocked'], egress(OUT), egress(OUT, 'b')],
+  ['a database with only egress policies', ['information unprotected-workloads'], egress(DNS), DB],
   ['files without a namespace', [], ...[DENY, WEB].map(text => text.replace('  namespace: shop\n', ''))],
 ]
 
@@ -130,6 +172,22 @@ describe('connections that should be open or closed', () => {
     })
   }
   for (const [name, expected, ...texts] of OTHERS) it(name, () => assert.deepEqual(problemsIn(...texts), expected))
+
+  it('a namespace without policies gets a default deny, unless kustomize can move it', () => {
+    const fixesIn = (...more: string[]) =>
+      check([...filesOf([DENY, ...more]), { uri: 'file:///other/db.yaml', text: inOther(DB) }])[0]?.fixes
+    assert.deepEqual(problemsIn(withEdits(DENY, fixesIn()?.[0]?.edits ?? []), inOther(DB)), [])
+    assert.deepEqual(fixesIn('resources: [0.yaml]\nnamespace: shop'), [])
+  })
+
+  it('a policy of a base protects the namespace of each overlay', () => {
+    const overlays = ['a', 'b'].flatMap(name => [
+      [`${name}/kustomization`, `resources: [../base, db.yaml]\nnamespace: ${name}`],
+      [`${name}/db`, DB],
+    ])
+    const files = [['base/kustomization', 'resources: [deny.yaml]'], ['base/deny', DENY], ...overlays]
+    assert.deepEqual(check(files.map(([name, text = '']) => ({ uri: `file:///${name}.yaml`, text }))), [])
+  })
 
   it('reach counts the workloads without a policy', () => {
     const text = formatReach(reach(filesOf([ingress(INSIDE), WEB, DB])), 'text')

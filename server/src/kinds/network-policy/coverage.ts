@@ -1,8 +1,12 @@
+import { isKustomized } from '../../objects/object.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
 import type { Workload } from '../../workloads/workload.ts'
+import { hasHole } from '../../yaml/hole.ts'
+import { once } from '../../yaml/memoize.ts'
+import type { RelatedObjects } from '../related-objects.ts'
 import { isExclusion } from './covers.ts'
 import { isolates } from './defaults.ts'
-import type { PlacedPolicy } from './explain/policies.ts'
+import { namespaceIn, type PlacedPolicy } from './explain/policies.ts'
 import type { Direction, NetworkPolicy } from './model.ts'
 import { folderOf, isFinal, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
 
@@ -21,8 +25,37 @@ export function leadingPolicy(policies: readonly PlacedPolicy[]): PlacedPolicy |
   )
 }
 
+export interface NamespacesWithoutPolicies {
+  names(): string[]
+  /** Only policies have problems, so the leading policy of this namespace reports them. */
+  reportedIn: string | undefined
+}
+
+/** Files without a namespace can be applied to any, and a default deny in kube-system stops the cluster's own pods. */
+export function namespacesWithoutPolicies(
+  around: RelatedObjects,
+  withWorkloads: readonly string[],
+): NamespacesWithoutPolicies {
+  const isNamed = (name: string) => name !== 'default' && !hasHole(name)
+  const keys = around.keys()
+  const hasMovablePolicy = once(() => around.objects.some(one => one.isMovable && isNamed(namespaceIn(one))))
+  const isUncertain = ({ object }: Workload) => object.isMovable || (isKustomized(object) && hasMovablePolicy())
+  return {
+    reportedIn: keys.filter(isNamed).sort()[0],
+    names() {
+      const others = new Set([...keys, 'kube-system'])
+      return withWorkloads.filter(
+        name => isNamed(name) && !others.has(name) && !around.cluster.workloadsIn(name).some(isUncertain),
+      )
+    },
+  }
+}
+
 /** Unrelated files without a namespace all count as "default", so there only the folder of the policy counts. */
-export function namespaceCoverage({ namespace, object }: PlacedPolicy, around: Surroundings): NamespaceCoverage {
+export function namespaceCoverage(
+  { namespace, object }: Pick<PlacedPolicy, 'namespace' | 'object'>,
+  around: Surroundings,
+): NamespaceCoverage {
   const all = around.cluster
     .workloadsIn(namespace)
     .filter(one => namespace !== 'default' || folderOf(one.object) === folderOf(object))

@@ -7,7 +7,7 @@ import {
   selects,
   selectsAll,
 } from '../../objects/selectors.ts'
-import { withNameLabel } from '../../workloads/read-namespace.ts'
+import { selectsAllNamespaces, withNameLabel } from '../../workloads/read-namespace.ts'
 import { protocolOf } from './defaults.ts'
 import type { IPBlock, NetworkPolicyRule, Peer, PolicyPort } from './model.ts'
 import { bucketsBySelector } from './selector-index.ts'
@@ -54,7 +54,9 @@ export function coversPeer(wide: Peer, narrow: Peer, namespace: string): boolean
 function coversNamespaces(wide: Peer, narrow: Peer, namespace: string): boolean {
   const [outer, inner] = [wide.namespaceSelector, narrow.namespaceSelector]
   if (!outer) return !inner
-  return inner ? coversSelector(outer, inner) : selects(outer, withNameLabel(namespace))
+  return inner
+    ? (selectsAllNamespaces(outer) && !inner.partial) || coversSelector(outer, inner)
+    : selects(outer, withNameLabel(namespace))
 }
 
 /** Whether `narrow` has every condition of `wide`. */

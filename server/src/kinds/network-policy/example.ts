@@ -35,3 +35,18 @@ spec:
               containerPort: 9000
               protocol: UDP
 `
+
+/** The Service of WEB_DEPLOYMENT. */
+export const webService = (type = 'ClusterIP'): string => `apiVersion: v1
+kind: Service
+metadata:
+  name: web
+  namespace: shop
+spec:
+  type: ${type}
+  selector:
+    app: web
+  ports:
+    - port: 80
+      targetPort: http
+`

@@ -1,5 +1,6 @@
 import { parseCidr } from '../../kubernetes/cidr.ts'
 import { selectsAll } from '../../objects/selectors.ts'
+import { selectsAllNamespaces } from '../../workloads/read-namespace.ts'
 import { hasExclusions, opensPort } from './covers.ts'
 import { isolates, protocolOf } from './defaults.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
@@ -60,4 +61,6 @@ function isWide(rule: NetworkPolicyRule, review: PolicyContext): boolean {
 const isInternet = ({ ipBlock }: Peer): boolean => ipBlock !== undefined && (parseCidr(ipBlock.cidr)?.prefix ?? 2) <= 1
 
 const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
-  namespaceSelector !== undefined && selectsAll(namespaceSelector) && (!podSelector || selectsAll(podSelector))
+  namespaceSelector !== undefined &&
+  selectsAllNamespaces(namespaceSelector) &&
+  (!podSelector || selectsAll(podSelector))

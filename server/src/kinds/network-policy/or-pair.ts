@@ -1,4 +1,5 @@
 import { selectsAll } from '../../objects/selectors.ts'
+import { selectsAllNamespaces } from '../../workloads/read-namespace.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { namespaceOf } from './defaults.ts'
 import { isDnsSelector } from './dns.ts'
@@ -49,7 +50,7 @@ export function evidenceIn(
   const { namespaceSelector } = namespaces
   const { podSelector } = pods
   if (!namespaceSelector || !podSelector) return undefined
-  if (selectsAll(namespaceSelector)) return 'all'
+  if (selectsAllNamespaces(namespaceSelector)) return 'all'
   const own = namespaceOf(policy)
   if (isDnsSelector(podSelector) && own !== 'kube-system') return 'elsewhere'
   if (cluster.workloadsIn(own).length === 0 || lookup.hasPartial(own)) return undefined

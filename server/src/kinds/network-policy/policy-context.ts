@@ -2,11 +2,11 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { isSameObject } from '../../objects/object.ts'
 import { clusterOf, type ManifestCluster } from '../../workloads/cluster.ts'
 import { HOLE, hasHole } from '../../yaml/hole.ts'
-import { memoize } from '../../yaml/memoize.ts'
+import { memoize, once } from '../../yaml/memoize.ts'
 import type { CheckContext } from '../context.ts'
 import type { RelatedObjects } from '../related-objects.ts'
 import { type BlockedRoutes, openBlockedRoutes } from './blocked-routes.ts'
-import { leadingPolicy } from './coverage.ts'
+import { leadingPolicy, type NamespacesWithoutPolicies, namespacesWithoutPolicies } from './coverage.ts'
 import { type CanReachDns, createDnsChecker } from './dns.ts'
 import {
   indexPolicies,
@@ -35,6 +35,7 @@ interface ClusterContext {
   asksDns: CanReachDns
   blockedRoutes: BlockedRoutes
   leadingPolicyIn(namespace: string): PlacedPolicy | undefined
+  withoutPolicies(): NamespacesWithoutPolicies | undefined
 }
 
 export function policyContextOf(
@@ -48,16 +49,18 @@ export function policyContextOf(
 }
 
 /** All policies whose namespace a template fills in are neighbors, so that HOLE finds them. */
-function surroundingsOf({ neighbours, cluster }: RelatedObjects): ClusterContext {
+function surroundingsOf(around: RelatedObjects): ClusterContext {
+  const { neighbours, cluster } = around
   const objectsIn = (name: string) =>
     name !== HOLE && hasHole(name) ? neighbours(HOLE).filter(one => namespaceIn(one) === name) : neighbours(name)
   return surroundingsFrom(
     cluster,
     indexPolicies(objectsIn, object => object.shared(readWhole)),
+    around,
   )
 }
 
-function surroundingsFrom(cluster: ManifestCluster, index: PolicyIndex): ClusterContext {
+function surroundingsFrom(cluster: ManifestCluster, index: PolicyIndex, around?: RelatedObjects): ClusterContext {
   const lookup = lookupIn(cluster, index)
   return {
     cluster,
@@ -66,6 +69,7 @@ function surroundingsFrom(cluster: ManifestCluster, index: PolicyIndex): Cluster
     asksDns: createDnsChecker(cluster, index),
     blockedRoutes: openBlockedRoutes({ cluster, lookup }),
     leadingPolicyIn: memoize(namespace => leadingPolicy(index.inNamespace(namespace))),
+    withoutPolicies: once(() => around && namespacesWithoutPolicies(around, lookup.namespaces)),
   }
 }
 

@@ -1,5 +1,6 @@
 import { groupBy } from '../../objects/group-by.ts'
 import type { ManifestCluster } from '../../workloads/cluster.ts'
+import { ANY_NAMESPACE } from '../../workloads/read-caller.ts'
 import type { Backend, Route, Service, ServicePort, Workload } from '../../workloads/workload.ts'
 import type { CalledPort } from './admits-caller.ts'
 import { isFinal, type Surroundings } from './pod-policies.ts'
@@ -15,13 +16,14 @@ export interface RouteTarget {
   servicePort?: number
 }
 
-/** At most this many Services of a monitor, and pods of a Service, are checked. */
+/** At most this many monitors for all namespaces, Services of a monitor, and pods of a Service, are checked. */
 const ENOUGH = 20
 
 /** Empty if a template may add pods. */
 export function targetsIn(namespace: string, { cluster, lookup }: Surroundings): RouteTarget[] {
-  const sent = cluster.shared(sentByNamespace).get(namespace)
-  if (!sent || lookup.hasPartial(namespace)) return []
+  const sentTo = (name: string) => cluster.shared(sentByNamespace).get(name) ?? []
+  const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE).slice(0, ENOUGH)]
+  if (sent.length === 0 || lookup.hasPartial(namespace)) return []
   const services = cluster
     .servicesIn(namespace)
     .filter(one => !one.partial && isFinal(one.object) && one.selector.size > 0)

@@ -1,6 +1,7 @@
 import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
 import type { ManifestCluster } from '../../../workloads/cluster.ts'
 import { podTexts } from '../../../workloads/read-containers.ts'
+import { selectsAllNamespaces } from '../../../workloads/read-namespace.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { memoizeByObject } from '../../../yaml/memoize.ts'
 import { atEntry } from '../../../yaml/path.ts'
@@ -96,7 +97,10 @@ function attemptsIn({ peers, ports }: NetworkPolicyRule, review: PolicyContext):
     const { ipBlock, namespaceSelector, podSelector } = peer
     const certain = [{ peer, isCertain: true }]
     if (ipBlock) return CLUSTER_IPS.includes(ipBlock.cidr) && !review.cluster.shared(hasApiService) ? certain : []
-    if (!namespaceSelector || !(selectsAll(namespaceSelector) || hasValue(namespaceSelector, 'default', 'kube-system')))
+    if (
+      !namespaceSelector ||
+      !(selectsAllNamespaces(namespaceSelector) || hasValue(namespaceSelector, 'default', 'kube-system'))
+    )
       return []
     if (podSelector && !selectsAll(podSelector)) {
       return hasValue(podSelector, 'kube-apiserver', 'apiserver') && podsMatchingPeer(peer, review).length === 0

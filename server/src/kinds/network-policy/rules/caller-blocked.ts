@@ -3,7 +3,7 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { allowCaller, blockedPorts, ingressPlace } from '../allow-caller.ts'
 import { namespaceOf } from '../defaults.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT, webService } from '../example.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 const example = (rule: string): string =>
@@ -13,19 +13,7 @@ policyTypes: [Ingress]
 ingress:
   - ${rule}`),
     WEB_DEPLOYMENT,
-    `apiVersion: v1
-kind: Service
-metadata:
-  name: web
-  namespace: shop
-spec:
-  type: LoadBalancer
-  selector:
-    app: web
-  ports:
-    - port: 80
-      targetPort: 8080
-`,
+    webService('LoadBalancer'),
   )
 
 export default defineRule<PolicyContext>()({
@@ -33,7 +21,7 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds:
-      'Pods that do not accept the connections of their LoadBalancer or NodePort Service, ServiceMonitor, PodMonitor, webhook or APIService.',
+      'Pods that do not accept the connections of their LoadBalancer or NodePort Service, ServiceMonitor, PodMonitor, admission webhook, conversion webhook or APIService.',
     why: 'Clients outside the cluster, Prometheus and kube-apiserver need a rule like any other source. Without it, visitors get timeouts, alerts never fire, and a webhook can block every change that it should check.',
     ignores:
       'Ports that a rule opens to any address range, or to pods that may be the caller; results that templates, patches or policies of other engines can change. If another port of an exposed Service is open, the severity is information.',

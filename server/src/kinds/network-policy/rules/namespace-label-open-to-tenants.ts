@@ -1,5 +1,5 @@
 import { selectsAll } from '../../../objects/selectors.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../workloads/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL, selectsAllNamespaces } from '../../../workloads/read-namespace.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atValue } from '../../../yaml/path.ts'
@@ -57,7 +57,8 @@ ingress:
     for (const { peers } of policy.ingress) {
       for (const peer of peers) {
         const { path, namespaceSelector, podSelector } = peer
-        if (!namespaceSelector || !podSelector || !selectsAll(namespaceSelector) || selectsAll(podSelector)) continue
+        if (!namespaceSelector || !podSelector || !selectsAllNamespaces(namespaceSelector) || selectsAll(podSelector))
+          continue
         report('open', atValue([...path, 'namespaceSelector']), {}, { fixes: onlyWhereTheyAre(peer, review) })
       }
     }

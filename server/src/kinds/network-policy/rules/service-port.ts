@@ -4,12 +4,25 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { opensPort } from '../covers.ts'
 import { protocolOf } from '../defaults.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT, webService } from '../example.ts'
 import type { PolicyPort } from '../model.ts'
 import { allRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { targetPortNumber } from '../route-targets.ts'
 import { destinationsOf, selectsWholeNamespace } from '../selected-pods.ts'
+
+const example = (port: number): string =>
+  joinDocuments(
+    networkPolicyExample(`podSelector:
+  matchLabels:
+    app: web
+policyTypes: [Ingress]
+ingress:
+  - ports:
+      - port: ${port}`),
+    WEB_DEPLOYMENT,
+    webService(),
+  )
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/service-port',
@@ -20,50 +33,8 @@ export default defineRule<PolicyContext>()({
     ignores:
       'Ports that a container has or that a Service targets, and pods that are not in the checked files. If the rule applies to all pods of a namespace, the severity is information, because the files may not contain all of them. If it also allows the port of the pods, the severity is hint.',
     fixes: 'Changes it to the port of the pods.',
-    bad: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - ports:
-      - port: 80`),
-      WEB_DEPLOYMENT,
-      `apiVersion: v1
-kind: Service
-metadata:
-  name: web
-  namespace: shop
-spec:
-  selector:
-    app: web
-  ports:
-    - port: 80
-      targetPort: http
-`,
-    ),
-    good: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - ports:
-      - port: 8080`),
-      WEB_DEPLOYMENT,
-      `apiVersion: v1
-kind: Service
-metadata:
-  name: web
-  namespace: shop
-spec:
-  selector:
-    app: web
-  ports:
-    - port: 80
-      targetPort: http
-`,
-    ),
+    bad: example(80),
+    good: example(8080),
   },
   messages: {
     spare:

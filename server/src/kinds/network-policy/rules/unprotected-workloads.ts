@@ -1,14 +1,14 @@
 import type { Workload } from '../../../workloads/workload.ts'
-import type { FixPlan, Json } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineRule, type RuleContext } from '../../rule.ts'
 import { wordsOf } from '../admits-caller.ts'
 import { namespaceCoverage, optOutsOf } from '../coverage.ts'
+import { defaultDenyFixes } from '../default-deny.ts'
 import { namespaceOf } from '../defaults.ts'
-import { DNS_RULE } from '../dns.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import { MOST_COMPARED } from '../lookup.ts'
+import type { Direction } from '../model.ts'
 import { DIRECTIONS, SECTIONS, specPath } from '../parts.ts'
 import { isFinal } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
@@ -18,58 +18,66 @@ import { findUnmatchedSelector } from '../unmatched-selector.ts'
 const example = (selector: string): string =>
   joinDocuments(networkPolicyExample(`podSelector:${selector}\npolicyTypes: [Ingress]`, 'deny'), WEB_DEPLOYMENT)
 
+const messages = {
+  open: 'In {where}, no policy restricts {gaps}. Add a default deny.',
+  server: '{kind} "{name}" opens {server} to every pod: in {where}, no policy restricts {gaps}. Add a default deny.',
+}
+
 export default defineRule<PolicyContext>()({
   id: 'netpol/unprotected-workloads',
   severity: 'information',
   docs: {
     finds:
-      'Workloads that no policy protects, in a namespace that has policies. Each namespace is reported once, at one of its policies.',
-    why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open, the severity is warning.',
+      'Workloads that no policy protects, in files that use policies. Each namespace is reported once: at one of its policies, or else at a policy of the first namespace that has any.',
+    why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open in a namespace that has ingress policies, the severity is warning.',
     ignores:
-      'Namespaces without policies, and directions that no policy of the namespace isolates; `whichrule reach` counts those. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+      'Namespaces without policies if they are kube-system or "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; `whichrule reach` counts those. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
     fixes:
-      'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet.',
+      'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet. For a namespace without policies, there is no fix in templates and in files that a kustomization uses.',
     bad: example('\n  matchLabels:\n    role: payments'),
     good: example(' {}'),
   },
-  messages: {
-    open: 'In this namespace, no policy restricts {gaps}. Add a default deny.',
-    server:
-      '{kind} "{name}" opens {server} to every pod: in this namespace, no policy restricts {gaps}. Add a default deny.',
-  },
+  messages,
   check(review, { report }) {
-    const { policy, index } = review
-    const namespace = namespaceOf(policy)
+    const namespace = namespaceOf(review.policy)
     const leading = review.leadingPolicyIn(namespace)
-    if (!leading || isOtherPolicy(review, leading) || policy.partial) return
-    const coverage = namespaceCoverage(leading, review)
-    const gaps = DIRECTIONS.filter(one => coverage[one].length > 0 && index.isolating(namespace, one).length > 0)
-    if (gaps.length === 0 || hasOtherCause(review)) return
-    const [exposed] = gaps.includes('Ingress') ? coverage.Ingress.flatMap(serversIn) : []
-    const words = gaps.map(
-      one => `${SECTIONS[one]} for ${coverage[one].length} of ${coverage.total} workloads (${namesOf(coverage[one])})`,
-    )
-    const related = gaps.flatMap(one =>
-      coverage[one].slice(0, MOST_RELATED).map(({ object, metadata }) => ({
-        object,
-        at: atKey(metadata.path),
-        message: `No policy restricts its ${SECTIONS[one]}.`,
-      })),
-    )
-    const fixes = [
-      defaultDeny('Add a default deny that allows DNS', { policyTypes: [...DIRECTIONS], egress: [DNS_RULE] }, review),
-      ...(gaps.includes('Egress')
-        ? []
-        : [defaultDeny('Add a default deny for ingress', { policyTypes: ['Ingress'] }, review)]),
-    ]
-    const data = { ...exposed, gaps: words.join(' or ') }
-    report(exposed ? 'server' : 'open', atKey(specPath(policy)), data, {
-      ...(exposed && { severity: 'warning' }),
-      related,
-      fixes,
-    })
+    if (!leading || isOtherPolicy(review, leading)) return
+    if (!review.policy.partial) checkNamespace(namespace, review, report)
+    const others = review.withoutPolicies()
+    if (others?.reportedIn === namespace) for (const name of others.names()) checkNamespace(name, review, report)
   },
 })
+
+function checkNamespace(
+  namespace: string,
+  review: PolicyContext,
+  report: RuleContext<PolicyContext, keyof typeof messages>['report'],
+): void {
+  const { policy, object, index } = review
+  const isOwn = namespace === namespaceOf(policy)
+  const coverage = namespaceCoverage({ namespace, object }, review)
+  const isIsolated = (one: Direction) => index.isolating(namespace, one).length > 0
+  const [exposed] = coverage.Ingress.flatMap(serversIn)
+  const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !isOwn)) || isIsolated(one)
+  const gaps = DIRECTIONS.filter(one => coverage[one].length > 0 && isExpected(one))
+  if (gaps.length === 0 || (isOwn && hasOtherCause(review))) return
+  const words = gaps.map(
+    one => `${SECTIONS[one]} for ${coverage[one].length} of ${coverage.total} workloads (${namesOf(coverage[one])})`,
+  )
+  const related = gaps.flatMap(one =>
+    coverage[one].slice(0, MOST_RELATED).map(({ object, metadata }) => ({
+      object,
+      at: atKey(metadata.path),
+      message: `No policy restricts its ${SECTIONS[one]}.`,
+    })),
+  )
+  const data = { ...exposed, where: isOwn ? 'this namespace' : `namespace "${namespace}"`, gaps: words.join(' or ') }
+  report(exposed ? 'server' : 'open', atKey(specPath(policy)), data, {
+    ...(exposed && isIsolated('Ingress') && { severity: 'warning' }),
+    related,
+    fixes: defaultDenyFixes(namespace, gaps, review),
+  })
+}
 
 const MOST_RELATED = 10
 
@@ -92,19 +100,3 @@ const hasOtherCause = (review: PolicyContext): boolean =>
         optOutsOf(policy).length > 0 ||
         findUnmatchedSelector(policy.podSelector, [namespace], review),
     )
-
-/** It needs a new name, because it would replace a policy with the same one. */
-function defaultDeny(title: string, spec: Record<string, Json>, { policy, lookup }: PolicyContext): FixPlan {
-  const taken = new Set(lookup.policiesIn(namespaceOf(policy)).map(one => one.policy.metadata.name))
-  let name = 'default-deny'
-  for (let i = 2; taken.has(name); i++) name = `default-deny-${i}`
-  const { namespace } = policy.metadata
-  const metadata = { name, ...(namespace !== '' && { namespace }) }
-  const beside = {
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'NetworkPolicy',
-    metadata,
-    spec: { podSelector: {}, ...spec },
-  }
-  return { title: `${title} (blocks what no policy allows)`, changes: [], beside }
-}
