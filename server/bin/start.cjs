@@ -2,6 +2,10 @@ const { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } =
 const { basename, dirname, join } = require('node:path')
 const { setFlagsFromString } = require('node:v8')
 const { Script } = require('node:vm')
+const { gunzipSync, gzipSync } = require('node:zlib')
+
+/** V8 crashes on damaged code. gzip without compression adds a checksum that is fast to verify. */
+const AS_IT_IS = { level: 0, chunkSize: 4_000_000 }
 
 /**
  * Runs a bundle of dist/. Compiling it is half of the start, so the first run keeps the result. That is code, so it is kept in
@@ -11,7 +15,7 @@ module.exports = function start(bundle) {
   const filename = join(__dirname, '../dist', bundle)
   // V8 rejects the result of another version, but of the source it only compares the length.
   const cache = join(__dirname, '../.cache', `${basename(bundle)}-${statSync(filename).mtimeMs}-${process.version}`)
-  const cachedData = ifPossible(() => readFileSync(cache))
+  const cachedData = ifPossible(() => gunzipSync(readFileSync(cache), AS_IT_IS))
   const source = `(function (require, __dirname) {${readFileSync(filename, 'utf8')}\n})`
   const script = new Script(source, { filename, cachedData })
   // At the end, the functions that have run are compiled too.
@@ -34,7 +38,7 @@ function keep(script, cache) {
   mkdirSync(dirname(cache), { recursive: true, mode: 0o755 })
   optimizeLater(1)
   try {
-    writeFileSync(unfinished, script.createCachedData(), { flag: 'wx', flush: true, mode: 0o644 })
+    writeFileSync(unfinished, gzipSync(script.createCachedData(), AS_IT_IS), { flag: 'wx', flush: true, mode: 0o644 })
     renameSync(unfinished, cache)
   } finally {
     rmSync(unfinished, { force: true })

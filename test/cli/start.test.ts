@@ -1,7 +1,17 @@
 /** The command keeps its compiled code, and never depends on it. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { after, test } from 'node:test'
@@ -51,5 +61,12 @@ test('A cache that was cut off is replaced', () => {
 test('The command runs if it cannot keep anything', () => {
   const { prints, cache } = install()
   writeFileSync(cache, '')
+  prints('a')
+})
+
+test('A cache that was damaged is not run', () => {
+  const { prints, kept } = install()
+  prints('a')
+  writeFileSync(kept(), readFileSync(kept()).fill(0, 100, 300))
   prints('a')
 })
