@@ -95,3 +95,15 @@ test('a request that contains other line separators is one line', () => {
   const { stdout, status } = whichrule(['explain', '--format', 'json', '--requests', '-', 'policy.yaml'], { input })
   assert.deepEqual([JSON.parse(stdout).request.user, status], ['a\u2028b', 0])
 })
+
+const WRITERS = {
+  'closes the pipe': ["process.nextTick(() => this.emit('error', { code: 'EPIPE' }))", 1],
+  'throws an exception': ["throw new Error('broken')", 2],
+  'never finishes': ['return false', 2],
+} as const
+
+for (const [name, [body, status]] of Object.entries(WRITERS))
+  test(`a check with errors ends with ${status} if its output ${name}`, () => {
+    write('writer.cjs', `process.stdout.write = function () { ${body} }`)
+    assert.equal(whichrule(['check', '-'], { input: POLICY, env: { NODE_OPTIONS: '-r ./writer.cjs' } }).status, status)
+  })

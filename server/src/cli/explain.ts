@@ -102,6 +102,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
       between = format === 'text' ? '\n' : ''
     }
     if (answers.some(({ explanations }) => explanations.length === 0)) status = 1
+    if (terminal.isClosed()) break
   }
   return status
 }

@@ -1,12 +1,15 @@
 import { run } from './run.ts'
 import { openTerminal } from './terminal.ts'
 
-// It is not an error if the reader closes the pipe early (`| head`).
-process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code !== 'EPIPE') throw error
-  process.exit()
+const terminal = openTerminal(process)
+
+// Node would end with 0 if the command never finishes, and with 1 after an exception. Both are answers about the files.
+process.exitCode = 2
+process.on('uncaughtException', error => {
+  terminal.fail('the command failed unexpectedly.', error.stack)
+  process.exit(2)
 })
 
-void run(process.argv.slice(2), openTerminal(process)).then(status => {
+void run(process.argv.slice(2), terminal).then(status => {
   process.exitCode = status
 })

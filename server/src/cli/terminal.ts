@@ -19,6 +19,8 @@ export interface Terminal {
   /** The same for a failure. The command continues, and ends with exit status 2. */
   fail(line: string, details?: string): void
   hasFailed(): boolean
+  /** The reader has closed the pipe (`| head`). Further output is dropped, and the exit status is still the command's. */
+  isClosed(): boolean
   /** Replaces the last line of a terminal, until something else is written. Nothing is shown in a file or pipe. */
   progress(text: string): void
   stdin: NodeJS.ReadableStream
@@ -29,7 +31,13 @@ const ERASE_LINE = '\u001b[K'
 export function openTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Process): Terminal {
   const colour = wantsColour(env, stdout.isTTY)
   let failed = false
+  let closed = false
   let progress = ''
+  stderr.on('error', throwUnlessClosed)
+  stdout.on('error', error => {
+    throwUnlessClosed(error)
+    closed = true
+  })
   const showProgress = (text: string): void => {
     if (text === progress || !stderr.isTTY) return
     progress = text
@@ -43,7 +51,8 @@ export function openTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Process
     cwd: cwd(),
     colour,
     async out(text, format = 'text') {
-      if (text !== '' && !stdout.write(printableOutput(text, format, colour))) await once(stdout, 'drain')
+      if (text === '' || closed) return
+      if (!stdout.write(printableOutput(text, format, colour))) await once(stdout, 'drain').catch(throwUnlessClosed)
     },
     err,
     fail(line, details) {
@@ -51,9 +60,14 @@ export function openTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Process
       err(`whichrule: ${line}`, details)
     },
     hasFailed: () => failed,
+    isClosed: () => closed,
     progress: showProgress,
     stdin,
   }
+}
+
+function throwUnlessClosed(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error
 }
 
 /** FORCE_COLOR overrides NO_COLOR, as in Node itself. Otherwise colors need a terminal that is not "dumb". */
