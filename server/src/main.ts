@@ -1,5 +1,6 @@
 import { MessageType, ShowMessageNotification } from 'vscode-languageserver'
 import type { BrowserMessageReader } from 'vscode-languageserver/browser'
+import type { StreamMessageReader } from 'vscode-languageserver/node'
 import manifest from '../package.json' with { type: 'json' }
 import { connectionOptions } from './lsp/connection-options.ts'
 import { browserEnvironment } from './lsp/environment.ts'
@@ -13,7 +14,8 @@ declare const self: ConstructorParameters<typeof BrowserMessageReader>[0]
 async function serveInNode(): Promise<void> {
   // The words of the command line say how to talk: --stdio, --node-ipc, --socket or --pipe.
   readTransport(process)
-  const { createConnection } = await import('vscode-languageserver/node')
+  const { createConnection, StreamMessageReader } = await import('vscode-languageserver/node')
+  if (process.argv.includes('--stdio')) endAtBrokenHeader(StreamMessageReader)
   const connection = createConnection(connectionOptions)
   const reportConfiguration = (problem: string): void => {
     connection.console.warn(problem)
@@ -23,6 +25,21 @@ async function serveInNode(): Promise<void> {
     void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
   }
   serve(connection, { ...nodeHost(process.argv[1], reportConfiguration), logs: nodeLogs(__dirname) })
+}
+
+/**
+ * Without the length of a message, no later one can be found. The connection ignores that and waits forever, so a second
+ * reader looks at the headers. Editors restart a server that has ended.
+ */
+function endAtBrokenHeader(Reader: typeof StreamMessageReader): void {
+  const reader = new Reader(process.stdin, {
+    contentTypeDecoder: { name: 'none', decode: async () => ({ jsonrpc: '' }) },
+  })
+  reader.onError(() => {
+    process.stderr.write('whichrule-language-server: a message has no valid Content-Length header.\n')
+    process.exit(2)
+  })
+  reader.listen(() => {})
 }
 
 async function serveInWorker(): Promise<void> {

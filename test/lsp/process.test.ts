@@ -184,3 +184,11 @@ test('a configuration file that cannot be read is named in the log, and a messag
   await connection.sendNotification('exit')
   assert.equal(await exitOf(server), 0)
 })
+
+test('The server continues after broken JSON, and ends after a header without a length', async () => {
+  const { server, connection } = start([SERVER, '--stdio'])
+  server.stdin?.write('Content-Length: 1\r\n\r\n{')
+  await initialize(connection)
+  server.stdin?.end('Content-Type: text\r\n\r\n{}')
+  assert.equal(await exitOf(server), 2)
+})
