@@ -90,3 +90,13 @@ test('Buckets of objects in other texts are completed inside the string', async 
     ['app-intent', 'x', '*'],
   )
 })
+
+test('A bar in a key does not end its cell in the hover, where the rest would be an image', async () => {
+  const client = await startClient()
+  client.open(roles('"a|![x](y)": [] }'))
+  const { contents } = await client.connection.sendRequest<{ contents: { value: string } }>('textDocument/hover', {
+    textDocument: { uri: URI },
+    position: { line: 6, character: 6 },
+  })
+  assert.ok(contents.value.includes(String.raw`| a\|!\[x\](y) |`), contents.value)
+})

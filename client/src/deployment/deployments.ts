@@ -15,6 +15,7 @@ import type { DeploymentChoice, RenderedResult } from '../../../server/src/lsp/p
 import type { Policies } from '../policies.ts'
 import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
+import { withoutLinks } from '../without-links.ts'
 import { chooseDeployment } from './choose.ts'
 
 /** What answers are about instead of the files. */
@@ -70,19 +71,19 @@ export function openDeployments(context: ExtensionContext, server: Server, polic
     const progress = {
       location: ProgressLocation.Notification,
       cancellable: true,
-      title: l10n.t('Reading {0}', choice.title),
+      title: l10n.t('Reading {0}', withoutLinks(choice.title)),
     }
     const result = await window.withProgress(progress, (_, token) => render(choice, token))
     if (!result) return
     if ('problem' in result) {
-      window.showErrorMessage(l10n.t('{0} cannot be read: {1}', choice.title, result.problem))
+      window.showErrorMessage(withoutLinks(l10n.t('{0} cannot be read: {1}', choice.title, result.problem)))
       return
     }
     if (result.unread.length > 0)
       window.showWarningMessage(
         l10n.t(
           'Some objects could not be read, so questions that need them have no answer: {0}',
-          result.unread.join('\n'),
+          withoutLinks(result.unread.join('\n')),
         ),
       )
     show({ ...result, choice })

@@ -9,6 +9,13 @@ export function code(text: string): string {
   return `${fence}${pad}${text.replaceAll(/\s/g, ' ')}${pad}${fence}`
 }
 
+/**
+ * `code` for a table, where a bar ends the cell even in code. Renderers disagree about an escaped bar after a backslash, so
+ * such a name is plain text.
+ */
+export const codeInTable = (text: string): string =>
+  text.includes('|') ? escapeMarkdown(text.replaceAll(/\s/g, ' ')) : code(text)
+
 /** Joins paragraphs, without empty ones. */
 export const paragraphs = (...texts: readonly (string | undefined)[]): string =>
   texts.filter(text => text !== undefined && text !== '').join('\n\n')

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { pinComment } from '../../../client/src/explain/pin.ts'
 import { serially } from '../../../client/src/serially.ts'
 import { problemCount, statusText } from '../../../client/src/status-text.ts'
+import { withoutLinks } from '../../../client/src/without-links.ts'
 
 const object = (title: string, document: number) => ({
   kind: 'audit-policy',
@@ -54,4 +55,8 @@ test('work that failed can be done again', async () => {
   await assert.rejects(work)
   await work()
   assert.equal(runs, 2)
+})
+
+test('the error of a chart has no links in a notification', () => {
+  assert.equal(withoutLinks('[Retry](command:a) [b](command:b)'), '[Retry] (command:a) [b] (command:b)')
 })

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { Spot } from '../../../../yaml/spot.ts'
 import type { CheckContext } from '../../../context.ts'
-import { code, paragraphs } from '../../../markdown.ts'
+import { code, codeInTable, paragraphs } from '../../../markdown.ts'
 import { formatShortList } from '../../../quoting.ts'
 import { type Annotation, annotationOf } from '../annotation.ts'
 import { isGuarded } from '../guarded-object.ts'
@@ -39,13 +39,13 @@ function annotationInWords(annotation: Annotation, names: BucketNames): string {
   if (!grants) return 'It is not valid, so the webhook ignores all of it.'
   const lines = [...grants].map(([key, values]) => {
     const { matched } = judgeKey(key, names)
-    const what = matched.length === 0 ? 'no resource' : formatShortList(matched, code)
+    const what = matched.length === 0 ? 'no resource' : formatShortList(matched, codeInTable)
     const which = values.some(matchesAll)
       ? 'every label value'
       : values.length === 0
         ? 'nothing'
-        : formatShortList(values, code)
-    return `| ${code(key)} | ${what} | ${which} |`
+        : formatShortList(values, codeInTable)
+    return `| ${codeInTable(key)} | ${what} | ${which} |`
   })
   return lines.length === 0
     ? 'It is empty and allows nothing.'
