@@ -4,6 +4,7 @@ import { operations } from '../kinds/audit-policy/coverage/operations.ts'
 import { combinedResource } from '../kinds/audit-policy/match/conditions.ts'
 import { ANONYMOUS } from '../kubernetes/identities.ts'
 import { groupBy } from '../objects/group-by.ts'
+import { toApiRequest } from '../request/normalize.ts'
 import { bySize, NODES, type Origin, originOf, type Source } from './source.ts'
 
 /** Smaller sources are not worth a rule. */
@@ -19,7 +20,10 @@ export function suggestionsFor(
   bytes: number,
   ownRequests: readonly ApiRequest[],
 ): LogSuggestion[] {
-  const kept = [...operations().flatMap(({ requests }) => requests.map(({ request }) => request)), ...ownRequests]
+  const kept = [
+    ...operations().flatMap(({ requests }) => requests.map(({ request }) => toApiRequest(request))),
+    ...ownRequests,
+  ]
   const targets = new Set(kept.map(request => targetOf(originOf(request))))
   const routine = logged.filter(source => isRoutine(source) && !targets.has(targetOf(source)))
   const groups = groupBy(routine, ({ user, apiGroup, resource, subresource, path }) =>

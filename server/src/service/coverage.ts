@@ -13,10 +13,11 @@ import { droppedInScopes } from '../kinds/audit-policy/coverage/recorded.ts'
 import { load } from '../kinds/audit-policy/loading/load.ts'
 import { validateFile } from '../kinds/audit-policy/loading/validate-file.ts'
 import { isUncertain } from '../kinds/audit-policy/match/answer.ts'
-import { compile } from '../kinds/audit-policy/match/evaluate.ts'
+import { compileRules, outcomeFor } from '../kinds/audit-policy/match/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../kinds/audit-policy/model.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { normalizeRequest } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { hasHole } from '../yaml/hole.ts'
 import { versionsOf } from './options.ts'
@@ -56,12 +57,12 @@ export function coverageOf(
   const version = versionsOf(kubernetesVersion, object).to
   const policy = acceptedPolicy(object, version)
   if (!policy) return undefined
-  const evaluate = compile(policy, version)
+  const evaluate = compileRules(policy, version)
   const record = (
     { id, title, group }: Pick<Operation, 'id' | 'title' | 'group'>,
     { text, request }: Pick<TypicalRequest, 'text' | 'request'>,
   ): RecordedRequest => {
-    const outcome = evaluate(request)
+    const outcome = outcomeFor(evaluate(request), request)
     return { id, title, group, request: text, ...recordingOf(outcome), contains: contentOf(outcome) }
   }
   const typical = operations().flatMap(operation => operation.requests.map(request => record(operation, request)))
@@ -72,7 +73,9 @@ export function coverageOf(
   const named = droppedInScopes(policy, version)
     .flatMap(({ dropped }) => dropped.map(({ operation, request }) => record(operation, request)))
     .filter(({ id, rule }) => !shown.has(`${id} ${rule}`))
-  const further = requestsOf(own).map(one => record({ id: one.title, title: one.title, group: OWN }, one))
+  const further = requestsOf(own).map(({ title, text, request }) =>
+    record({ id: title, title, group: OWN }, { text, request: normalizeRequest(request) }),
+  )
   const template = templateIn(object, version)
   const found: Coverage = {
     operations: [...typical, ...further],

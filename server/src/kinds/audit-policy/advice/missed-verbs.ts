@@ -1,6 +1,6 @@
-import type { ApiRequest } from '../../../api/request.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { groupBy } from '../../../objects/group-by.ts'
+import { type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { listAnd } from '../../wording.ts'
 import type { RecordedOperation } from '../coverage/recorded.ts'
@@ -11,17 +11,18 @@ import type { AuditPolicy } from '../model.ts'
 const STREAMS: ReadonlySet<string | undefined> = new Set(['exec', 'attach', 'portforward'])
 
 /** The verb of a request that does the same, and that people think of first. */
-function betterKnownVerb({ verb, subresource }: ApiRequest): string | undefined {
+function betterKnownVerb({ verb, subresource }: RequestAttributes): string | undefined {
   if (verb === 'deletecollection') return 'delete'
   return verb === 'get' && STREAMS.has(subresource) ? 'create' : undefined
 }
 
 /** Adds verbs to the rules that log the same with another verb, if that is enough to log all of these requests. */
 export function addMissedVerbs(policy: AuditPolicy, missing: readonly RecordedOperation[], version: Minor): FixPlan[] {
+  if (!missing.every(({ request }) => betterKnownVerb(request.request))) return []
   const evaluate = compile(policy, version)
   const additions = missing.flatMap(({ request: { request }, outcome }) => {
     const verb = betterKnownVerb(request)
-    const { level, ruleIndex } = verb === undefined ? outcome : evaluate({ ...request, verb })
+    const { level, ruleIndex } = verb === undefined ? outcome : evaluate(toApiRequest({ ...request, verb }))
     const rule = policy.rules[ruleIndex]
     const isBefore = outcome.ruleIndex < 0 || ruleIndex < outcome.ruleIndex
     return rule && isBefore && level !== 'None' ? [{ rule, verb: request.verb }] : []

@@ -3,7 +3,7 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { resourceIn, resourcesInGroup, resourcesNamed } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { groupBy } from '../../../objects/group-by.ts'
-import { normalizeRequest, type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
+import { type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
 import { operations } from '../coverage/operations.ts'
 import { LEVELS, STAGES } from '../levels.ts'
 import { ruleMatches } from '../match/conditions.ts'
@@ -30,7 +30,7 @@ export function outcomeChanges(before: AuditPolicy, after: AuditPolicy, version:
   const rules = policies.flatMap(policy => policy.rules)
   const senders = sendersFor(rules)
   // The operations that matter are the best examples.
-  let all = operations().flatMap(({ requests }) => requests.map(({ request }) => normalizeRequest(request)))
+  let all = operations().flatMap(({ requests }) => requests.map(({ request }) => request))
   for (const kind of ['resource', 'url'] as const) {
     const boxes = policies.map(policy => part.boxesOf(policy.rules, kind))
     const stages = senders && (kind === 'resource' ? resourceStages : urlStages)(rules, version, senders)

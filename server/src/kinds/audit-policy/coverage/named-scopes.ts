@@ -1,4 +1,4 @@
-import { memoizeByObject } from '../../../yaml/memoize.ts'
+import { memoizeByObject, once } from '../../../yaml/memoize.ts'
 import type { AuditRule } from '../model.ts'
 import { type Operation, operations, type TypicalRequest, typicalRequest } from './operations.ts'
 
@@ -36,21 +36,31 @@ export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedS
     .slice(0, MOST),
 )
 
-/** What a person does in the operations, with the sender and the namespace of the scope. */
-export const requestsIn = ({
-  rule,
-  flags,
-  namespace,
-}: NamedScope): { operation: Operation; request: TypicalRequest }[] =>
+/** What a person does with resources in the operations, and the words around the namespace. */
+const actionsOfPerson = once(() =>
   operations().flatMap(operation =>
     operation.requests
-      .filter(({ sender, request }) => sender === 'person' && request.resource && mayMatch(rule, request))
-      .map(({ action }) => (namespace ? action.replace(/-n \S+/, `-n ${namespace}`) : action))
-      .filter((action, i, all) => all.indexOf(action) === i)
-      .flatMap(action => typicalRequest(action, 'person', flags))
-      .map(request => ({ operation, request })),
-  )
+      .filter(({ sender, request }) => sender === 'person' && request.resource)
+      .map(({ action, request }) => ({ operation, action, request, words: action.split(/(?<=-n )\S+/) })),
+  ),
+)
 
-/** This saves most of the parsing, which would be repeated after each keystroke. */
-const mayMatch = ({ verbs }: AuditRule, { verb }: TypicalRequest['request']): boolean =>
-  verbs.length === 0 || verbs.includes(verb)
+const actionsInOneNamespace = once(() =>
+  actionsOfPerson().filter(
+    ({ operation, words }, i, all) =>
+      all.findIndex(one => one.operation === operation && `${one.words}` === `${words}`) === i,
+  ),
+)
+
+/** These actions with the sender and the namespace of the scope. Only the sender is parsed: a file can have thousands. */
+export function requestsIn({ flags, namespace }: NamedScope): { operation: Operation; request: TypicalRequest }[] {
+  const [sample] = typicalRequest('list pods', 'person', flags)
+  if (!sample) return []
+  const { user, groups } = sample.request
+  return (namespace ? actionsInOneNamespace() : actionsOfPerson()).map(one => {
+    const moved = one.words.length > 1 ? namespace : undefined
+    const action = moved ? one.words.join(moved) : one.action
+    const request = { ...one.request, user, groups, namespace: moved ?? one.request.namespace }
+    return { operation: one.operation, request: { text: `${action} ${flags}`, action, sender: 'person', request } }
+  })
+}

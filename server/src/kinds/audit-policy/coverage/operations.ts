@@ -1,4 +1,4 @@
-import type { ApiRequest } from '../../../api/request.ts'
+import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
 import { memoizeByObject, once } from '../../../yaml/memoize.ts'
 import rows from './operations.json' with { type: 'json' }
@@ -24,7 +24,7 @@ export interface TypicalRequest {
   /** The same without the user. */
   action: string
   sender: SenderType
-  request: ApiRequest
+  request: RequestAttributes
 }
 
 export type SenderType = keyof typeof SENDERS
@@ -60,15 +60,9 @@ export const variationsOf = memoizeByObject(({ requests }: Operation): TypicalRe
 
 const AUTHENTICATED: readonly SenderType[] = ['person', 'admin', 'workload']
 
-/** Problems and the code lens need the same requests after each keystroke. Names change while typing, so there is a limit. */
-const parsed = new Map<string, ApiRequest | undefined>()
-const MOST_PARSED = 10_000
-
 export function typicalRequest(action: string, sender: SenderType, flags = SENDERS[sender]): TypicalRequest[] {
   const user = action.includes(' /') ? flags.replace('--as', 'as') : flags
   const text = `${action} ${user}`
-  if (parsed.size > MOST_PARSED) parsed.clear()
-  const request = parsed.get(text) ?? mainRequest(parseRequest(text))
-  parsed.set(text, request)
-  return request ? [{ text, action, sender, request }] : []
+  const request = mainRequest(parseRequest(text))
+  return request ? [{ text, action, sender, request: normalizeRequest(request) }] : []
 }

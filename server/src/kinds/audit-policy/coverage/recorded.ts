@@ -1,11 +1,11 @@
-import type { AuditOutcome } from '../../../api/explanation.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { groupBy } from '../../../objects/group-by.ts'
+import { normalizeRequest } from '../../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
 import { memoizeByObject, once } from '../../../yaml/memoize.ts'
 import { isUncertain } from '../match/answer.ts'
 import { CONDITIONS } from '../match/conditions.ts'
-import { compile } from '../match/evaluate.ts'
+import { compileRules, type RuleOutcome } from '../match/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 import { namedScopes, requestsIn } from './named-scopes.ts'
 import { type Operation, operations, type TypicalRequest } from './operations.ts'
@@ -13,15 +13,17 @@ import { type Operation, operations, type TypicalRequest } from './operations.ts
 export interface RecordedOperation {
   operation: Operation
   request: TypicalRequest
-  outcome: AuditOutcome
+  outcome: RuleOutcome
 }
 
+const allRequests = once(() =>
+  operations().flatMap(operation => operation.requests.map(request => ({ operation, request }))),
+)
+
 /** What the policy records of each request of the operations. */
-export function recordedOperations(policy: AuditPolicy, version: Minor) {
-  const evaluate = compile(policy, version)
-  return operations().flatMap((operation): RecordedOperation[] =>
-    operation.requests.map(request => ({ operation, request, outcome: evaluate(request.request) })),
-  )
+function recordedOperations(policy: AuditPolicy, version: Minor): RecordedOperation[] {
+  const evaluate = compileRules(policy, version)
+  return allRequests().map(({ operation, request }) => ({ operation, request, outcome: evaluate(request.request) }))
 }
 
 const isCatchAll = (rule: AuditRule): boolean => CONDITIONS.every(({ name }) => rule[name].length === 0)
@@ -49,11 +51,11 @@ export function blindSpots(policy: AuditPolicy, version: Minor) {
 
 /** What rules drop of the operations for the people and in the namespaces that they name. */
 export function droppedInScopes(policy: AuditPolicy, version: Minor) {
-  const evaluate = compile(policy, version)
+  const evaluate = compileRules(policy, version)
   return namedScopes(policy.rules).map(scope => ({
     ...scope,
     dropped: requestsIn(scope)
-      .map((one): RecordedOperation => ({ ...one, outcome: evaluate(one.request.request) }))
+      .map(({ operation, request }): RecordedOperation => ({ operation, request, outcome: evaluate(request.request) }))
       .filter(({ outcome }) => outcome.ruleIndex === scope.rule.index && isCertain(policy, outcome)),
   }))
 }
@@ -61,7 +63,7 @@ export function droppedInScopes(policy: AuditPolicy, version: Minor) {
 const firstUncertain = memoizeByObject((rules: AuditPolicy['rules']): number => rules.findIndex(isUncertain))
 
 /** A rule that a template writes may match before. */
-function isCertain({ rules }: AuditPolicy, { ruleIndex }: AuditOutcome): boolean {
+function isCertain({ rules }: AuditPolicy, { ruleIndex }: RuleOutcome): boolean {
   const firstUnknown = firstUncertain(rules)
   return firstUnknown < 0 || (ruleIndex >= 0 && ruleIndex < firstUnknown)
 }
@@ -78,13 +80,13 @@ const SYSTEM_CHANGES = [
 const systemChanges = once(() =>
   SYSTEM_CHANGES.flatMap(change => {
     const request = mainRequest(parseRequest(change.text))
-    return request ? [{ ...change, request }] : []
+    return request ? [{ ...change, request: normalizeRequest(request) }] : []
   }),
 )
 
 /** Rules that drop changes by components of the cluster, with one example for each. */
 export function droppedSystemChanges(policy: AuditPolicy, version: Minor) {
-  const evaluate = compile(policy, version)
+  const evaluate = compileRules(policy, version)
   const dropped = systemChanges().flatMap(change => {
     const outcome = evaluate(change.request)
     const rule = isCertain(policy, outcome) ? policy.rules[outcome.ruleIndex] : undefined

@@ -3,6 +3,7 @@ import type { ApiRequest } from '../../../api/request.ts'
 import { longRunning } from '../../../kubernetes/long-running.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
+import { memoize } from '../../../yaml/memoize.ts'
 import { LEVELS, STAGES } from '../levels.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 import { ruleMatches } from './conditions.ts'
@@ -12,15 +13,17 @@ export type Evaluate = (request: ApiRequest) => AuditOutcome
 
 /** Values that a template fills in match nothing here; explainPolicy shows what depends on them. */
 export function compile(policy: AuditPolicy, version: Minor): Evaluate {
-  const outcomes = new Array<RuleOutcome | undefined>(policy.rules.length)
-  const noRule = ruleOutcome(policy, undefined)
+  const decide = compileRules(policy, version)
   return request => {
     const attributes = normalizeRequest(request)
-    const number = policy.rules.findIndex(rule => ruleMatches(rule, attributes, version))
-    if (number < 0) return outcomeFor(noRule, attributes)
-    outcomes[number] ??= ruleOutcome(policy, policy.rules[number])
-    return outcomeFor(outcomes[number], attributes)
+    return outcomeFor(decide(attributes), attributes)
   }
+}
+
+/** The same without the events, which is much faster. Requests that match the same rule share their outcome. */
+export function compileRules(policy: AuditPolicy, version: Minor): (request: RequestAttributes) => RuleOutcome {
+  const outcomeOf = memoize((rule: AuditRule | undefined) => ruleOutcome(policy, rule))
+  return request => outcomeOf(policy.rules.find(rule => ruleMatches(rule, request, version)))
 }
 
 /** The part of an outcome that depends only on the matching rule. */

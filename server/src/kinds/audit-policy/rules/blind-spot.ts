@@ -1,5 +1,5 @@
-import type { ApiRequest } from '../../../api/request.ts'
 import { groupBy } from '../../../objects/group-by.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey, type Path } from '../../../yaml/path.ts'
 import { policyExample } from '../../access-lists/examples.ts'
@@ -90,14 +90,15 @@ function sendersInWords(missing: readonly RecordedOperation[]): string | undefin
 
 function operationsInWords(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]): string {
   const titles = [...new Set(missing.map(({ operation }) => operation.title))]
-  const isEverything = operations().every(
-    ({ isBlindSpot, title, requests }) =>
-      !isBlindSpot ||
-      typical.some(({ operation }) => operation.title === title) ||
-      requests.every(one => one.sender === 'anonymous'),
-  )
+  const isEverything = () =>
+    operations().every(
+      ({ isBlindSpot, title, requests }) =>
+        !isBlindSpot ||
+        typical.some(({ operation }) => operation.title === title) ||
+        requests.every(one => one.sender === 'anonymous'),
+    )
   const isEveryone = ['person', 'workload'].every(sender => typical.some(({ request }) => request.sender === sender))
-  if (isEverything && isEveryone) return 'requests of authenticated users'
+  if (isEveryone && isEverything()) return 'requests of authenticated users'
   const [title = ''] = titles
   return titles.length === 1
     ? `requests to ${title.charAt(0).toLowerCase()}${title.slice(1)}`
@@ -110,7 +111,7 @@ const KEPT = ['users', 'userGroups', 'verbs', 'namespaces'] as const
 function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: AuditRule): FixPlan {
   const { index } = rule
   const kept = Object.fromEntries(KEPT.filter(name => rule[name].length > 0).map(name => [name, rule[name]]))
-  const byGroup = groupBy(missing, ({ request: { request } }) => request.apiGroup ?? '')
+  const byGroup = groupBy(missing, ({ request: { request } }) => request.apiGroup)
   const resources = Array.from(byGroup, ([group, some]) => ({
     group,
     resources: [...new Set(some.map(({ request: { request } }) => patternFor(request)))],
@@ -121,7 +122,7 @@ function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: Aud
   }
 }
 
-const patternFor = ({ resource = '', subresource = '' }: ApiRequest): string => combinedResource(resource, subresource)
+const patternFor = ({ resource, subresource }: RequestAttributes): string => combinedResource(resource, subresource)
 
 const dropReads = ({ path, verbs }: AuditRule): FixPlan[] =>
   verbs.length > 0
