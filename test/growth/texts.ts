@@ -226,6 +226,8 @@ spec: {podSelector: {matchLabels: {app: web${i}}}, ingress: [{}]}
   'merged rules': copies => policyWith(`  - &rule {level: None, verb: [get]}\n${'  - <<: *rule\n'.repeat(copies)}`),
   'policies in strings': copies =>
     `apiVersion: v1\nkind: ConfigMap\ndata:\n${repeat(copies, i => `  policy${i}.yaml: |\n${POLICY.replaceAll(/^/gm, '    ')}\n`)}`,
+  'expectations in strings': copies =>
+    `apiVersion: v1\nkind: ConfigMap\ndata:\n${repeat(copies, i => `  Pod${i}.yaml: |\n    # expect: get pods => None\n${POLICY.replaceAll(/^/gm, '    ')}\n`)}`,
   'empty documents': copies => '---\n'.repeat(copies),
 }
 

@@ -31,6 +31,10 @@ import { openVariants, type Variant, type Variants } from './variants/variants.t
 type AnswerOptions = ExplainOptions & Pick<ExplainContext, 'isBrief'>
 type Explainer = ReturnType<Kind['explain']>
 
+/** Further variants add to the cost of a request, or thousands of overlays would multiply the work without a limit. */
+const FREE_VARIANTS = 10
+const COST_OF_ASKING = 40
+
 /** Answers with paths in the objects, for callers that only need what the answer is. */
 export function placedExplainerOf(
   contents: Contents,
@@ -42,11 +46,13 @@ export function placedExplainerOf(
     variantExplainer({ ...variant.contents(), documents: contents.documents }, options),
   )
 
-  /** Costs as much as the average variant, so that a project with more overlays can have as many expectations. */
+  /** Costs as much as the average variant, so that a project with some overlays can have as many expectations. */
   function* askEach(variants: Variants, kind: Kind, request: Request): Steps<VariantMounts[]> {
     const all = yield* variants.about(subjectsOf(request))
+    const share = 1 / Math.min(all.length, FREE_VARIANTS)
     return yield* mapInSteps(all, function* (variant) {
-      return { variant, answers: yield* withCostShare(explainerIn(variant)(kind, request), 1 / all.length) }
+      yield COST_OF_ASKING * share
+      return { variant, answers: yield* withCostShare(explainerIn(variant)(kind, request), share) }
     })
   }
 

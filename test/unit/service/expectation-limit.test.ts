@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { finish } from '../../../server/src/kinds/steps.ts'
+import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { placedExplainerOf } from '../../../server/src/service/answers.ts'
 import { openAround } from '../../../server/src/service/around.ts'
 import { checkDocument } from '../../../server/src/service/diagnostics.ts'
+import { readAllContents } from '../../../server/src/service/document-contents.ts'
 import { inlayHintsOf } from '../../../server/src/service/inlay-hints.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 
@@ -43,3 +46,21 @@ for (const [expectation, policies] of Object.entries(CASES))
     const labels = finish(inlayHintsOf(uri, stream, EVERYWHERE, { around })).map(({ label }) => label)
     assert.match(labels[labels.lastIndexOf('✓') + 1] ?? '', /not answered/)
   })
+
+test('With many overlays, each further one adds to the cost of a request', () => {
+  const [request, policy] = Object.entries(CASES)[0] ?? []
+  const parsed = parseRequest(request?.split(' =>')[0] ?? '')
+  assert.ok(policy && 'requests' in parsed && parsed.requests[0])
+  const [connection] = parsed.requests
+  const costWith = (length: number) => {
+    const overlays = Array.from({ length }, (_, i) => ({
+      uri: `file:///o${i}/kustomization.yaml`,
+      text: `resources: [../many.yaml]\ncommonLabels: {stage: s${i}}`,
+    }))
+    const explain = placedExplainerOf(readAllContents([{ uri, text: policy.replaceAll('b,b,', '') }, ...overlays]), {
+      namespace: 'shop',
+    })
+    return [...explain(connection)].reduce((sum: number, cost = 0) => sum + cost, 0)
+  }
+  assert.ok(costWith(30) > 2 * costWith(10))
+})

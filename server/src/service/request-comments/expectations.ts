@@ -37,11 +37,12 @@ export function* checkExpectations(
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
   const allowance = once(() => allowanceOf(uri, document.document, aroundOf(ours, options)))
+  const part = once(() => clusterPartIn(uri, document, options))
   for (const { host, comments, objects } of requestComments(uri, document, ours)) {
     const expectations = comments.filter(({ keyword }) => keyword.text === 'expect')
     const isKnown = objects.every(({ kind }) => !kind.neighbours || options.around)
     if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
-    const ask = once(() => openAnswers(objects, clusterPartIn(uri, document, options), { ...options, isBrief: true }))
+    const ask = once(() => openAnswers(objects, part(), { ...options, isBrief: true }))
     const findings: Finding[] = []
     for (const comment of expectations) {
       const found =
