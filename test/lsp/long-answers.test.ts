@@ -8,7 +8,11 @@ import {
   ResponseError,
 } from 'vscode-languageserver'
 import type { Permissions } from '../../server/src/api/permissions.ts'
+import { flatMapInSteps } from '../../server/src/kinds/steps.ts'
+import type { Converter } from '../../server/src/lsp/convert.ts'
+import { perDocument } from '../../server/src/lsp/per-document.ts'
 import type { ExplainResult, Limited, ReachResult } from '../../server/src/lsp/protocol.ts'
+import { openStream } from '../../server/src/yaml/stream.ts'
 import { cursor, startClient, type TestClient, URI } from './client.ts'
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
@@ -242,4 +246,27 @@ test('Building many overlays stops when the request is canceled, and the next re
   source.cancel()
   await stopped
   assert.ok(await hover(client))
+})
+
+test('Expectations are checked again when an earlier document leaves enough of the limit', async () => {
+  const expectation = '# expect: shop/(app=a) -> shop/(app=b) 80 => denied\n'
+  const large = policy(0).replace(
+    'matchLabels: { app: a0 }',
+    `matchExpressions: [{ key: app, operator: In, values: [${'b,'.repeat(4000)}] }]`,
+  )
+  const client = await opened(`${expectation.repeat(400)}${policy(1)}---\n${expectation}${large}`)
+  await client.connection.sendRequest('whichrule/workloads', FILE)
+  assert.match(JSON.stringify(await client.pull()), /expect\/invalid/)
+  client.change(2, [{ range: { start: { line: 0, character: 0 }, end: { line: 400, character: 0 } }, text: '' }])
+  assert.doesNotMatch(JSON.stringify(await client.pull()), /expect\/invalid/)
+})
+
+test('Two checks of a document both end if its kustomization changed between their starts', () => {
+  const { inSteps } = perDocument({} as Converter, ({ look }) => flatMapInSteps(numbers(3), () => [look.use]))
+  const [at] = openStream('a: b').documents
+  assert.ok(at)
+  const options = {}
+  const checks = ['a', 'b'].map(use => inSteps(URI, at, { options, use }))
+  const results = numbers(10).flatMap(() => checks.flatMap<unknown>(check => check.next().value ?? []))
+  assert.equal(results.join(''), 'aaabbb')
 })

@@ -1,6 +1,6 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
-import { finish, type Steps } from '../kinds/steps.ts'
+import { finish, onceInSteps, type Steps } from '../kinds/steps.ts'
 import type { FindOld } from '../service/baseline.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
 import type { Converter } from './convert.ts'
@@ -45,7 +45,7 @@ export function perDocument<T, Look extends DependsOn>(
   isValid: (value: T, look: Look, document: YamlDocument) => boolean = () => true,
 ): Results<T, Look> {
   const results = new WeakMap<YamlDocument, DependsOn & { value: T }>()
-  const begun = new WeakMap<YamlDocument, { look: Look; steps: Steps<T> }>()
+  const begun = new WeakMap<YamlDocument, { look: Look; steps: () => Steps<T> }>()
   const isSame = (a: DependsOn | undefined, b: DependsOn) =>
     a?.options === b.options && a.old === b.old && a.use === b.use
   const lately = (document: YamlDocument, look: Look) => {
@@ -61,7 +61,7 @@ export function perDocument<T, Look extends DependsOn>(
     const at = { document, index, offset: 0, line: 0 }
     const stream = { documents: [at] }
     const toClient = (range: Range) => converter.toClient(stream, range)
-    return { look, steps: workOut({ uri, at, stream, look, before, toClient }) }
+    return { look, steps: onceInSteps(() => workOut({ uri, at, stream, look, before, toClient })) }
   }
   function* inSteps(uri: string, at: StreamDocument, look: Look): Steps<T> {
     const { document } = at
@@ -70,16 +70,15 @@ export function perDocument<T, Look extends DependsOn>(
       if (fresh !== undefined) return fresh
       const earlier = begun.get(document)
       const work = earlier && isSame(earlier.look, look) ? earlier : begin(uri, at, look)
-      begun.delete(document)
-      const step = work.steps.next()
-      if (step.done) {
+      begun.set(document, work)
+      // A caller keeps its work if one with another context begins. Otherwise they would restart each other forever.
+      const value = yield* work.steps()
+      if (begun.get(document) === work) {
+        begun.delete(document)
         const { options, old, use } = work.look
-        results.set(document, { options, old, use, value: step.value })
-        if (work.look === look) return step.value
-      } else {
-        begun.set(document, work)
-        yield
+        results.set(document, { options, old, use, value })
       }
+      if (work.look === look) return value
     }
   }
   return { known, lately, inSteps, of: (...asked) => finish(inSteps(...asked)) }

@@ -123,8 +123,8 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
       for (let at: World | undefined; at !== world; ) {
         at = world
         await at.reading
+        await whenBuilt(uri)
       }
-      await whenBuilt(uri)
       return indexOf(uri)
     },
     whenBuilt,

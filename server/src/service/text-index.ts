@@ -15,7 +15,7 @@ import { mayHaveDeployer } from './kustomize/deployers.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import { type FindKustomizeUse, kustomizeInput, readKustomizations } from './kustomize/kustomize-use.ts'
 import type { Recognised } from './recognised.ts'
-import { hasExpectations } from './request-comments/read.ts'
+import { expectedRequests, hasExpectations } from './request-comments/read.ts'
 import type { Contents } from './target-namespaces.ts'
 
 /**
@@ -204,6 +204,8 @@ export function openTextIndex(): TextIndex {
       hasKustomization ||= isKustomization(uri)
       const mayBeMissed = hasKustomization && !(before && stream)
       if (isPatch || isDeployer || mayBeMissed || isKustomization(uri)) content = ++state
+      // The expectations of a file share a limit, so those of one document decide whether others are checked.
+      if (isSame && requestsIn(gone) !== requestsIn(come)) content = ++state
       const inputOf = (documents: StreamDocuments) =>
         documents.map(document => kustomizeInput({ uri, document }, isPatch)).join('\n')
       if (inputOf(gone) === inputOf(come)) return
@@ -277,6 +279,9 @@ function changedDocuments(
   while (tail < shorter - head && isSame(before.length - 1 - tail, after.length - 1 - tail)) tail++
   return { gone: before.slice(head, before.length - tail), come: after.slice(head, after.length - tail) }
 }
+
+const requestsIn = (documents: StreamDocuments): string =>
+  documents.map(({ document }) => expectedRequests(document)).join()
 
 const haveSameContent = (gone: StreamDocuments, come: StreamDocuments): boolean =>
   gone.length === come.length &&

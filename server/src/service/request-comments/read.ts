@@ -55,6 +55,12 @@ export function requestComments(uri: string, document: StreamDocument, ours: rea
   ].filter(({ comments }) => comments.length > 0)
 }
 
+/** What the document's own expectations ask, one request on each line. */
+export const expectedRequests = (document: YamlDocument): string =>
+  (hasExpectations(document) ? document.comments.flatMap(readComment) : [])
+    .flatMap(({ keyword, request }) => (keyword.text === 'expect' ? [request.text] : []))
+    .join('\n')
+
 function readComment(comment: Comment): RequestComment[] {
   const { text } = comment
   const [head = '', marks = '', word = ''] = KEYWORD.exec(text) ?? SIMILAR.exec(text) ?? []
