@@ -57,10 +57,14 @@ test('With many overlays, each further one adds to the cost of a request', () =>
       uri: `file:///o${i}/kustomization.yaml`,
       text: `resources: [../many.yaml]\ncommonLabels: {stage: s${i}}`,
     }))
-    const explain = placedExplainerOf(readAllContents([{ uri, text: policy.replaceAll('b,b,', '') }, ...overlays]), {
-      namespace: 'shop',
-    })
+    const explain = placedExplainerOf(
+      readAllContents([{ uri, text: policy.replace(/matchExp.*?}]/, 'matchLabels: {app: b}') }, ...overlays]),
+      {
+        namespace: 'shop',
+      },
+    )
     return [...explain(connection)].reduce((sum: number, cost = 0) => sum + cost, 0)
   }
-  assert.ok(costWith(30) > 2 * costWith(10))
+  const [few, many] = [costWith(20), costWith(60)]
+  assert.ok(many > 2 * few, `${few} and ${many}`)
 })
