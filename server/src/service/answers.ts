@@ -29,11 +29,15 @@ import { subjectsOf } from './variants/subjects.ts'
 import { openVariants, type Variant, type Variants } from './variants/variants.ts'
 
 type AnswerOptions = ExplainOptions & Pick<ExplainContext, 'isBrief'>
+type OnKeep = (contents: Contents) => void
 type Explainer = ReturnType<Kind['explain']>
 
 /** Further variants add to the cost of a request, or thousands of overlays would multiply the work without a limit. */
 const FREE_VARIANTS = 10
 const COST_OF_ASKING = 40
+
+/** The number of objects that the engines for all variants and namespaces keep between requests. */
+const MOST_KEPT = 300_000
 
 /** Answers with paths in the objects, for callers that only need what the answer is. */
 export function placedExplainerOf(
@@ -41,9 +45,22 @@ export function placedExplainerOf(
   options: AnswerOptions,
   asked: readonly Kind[] = kinds,
 ): Explainer {
+  let kept = 0
+  const open = () =>
+    openExplainer(contents, options, asked, ({ objects, cluster }) => {
+      kept += objects.length + cluster.workloads.length + cluster.services.length
+    })
+  let explain = open()
+  return request => {
+    if (kept > MOST_KEPT) [explain, kept] = [open(), 0]
+    return explain(request)
+  }
+}
+
+function openExplainer(contents: Contents, options: AnswerOptions, asked: readonly Kind[], onKeep: OnKeep): Explainer {
   const readVariants = onceInSteps(() => openVariants(contents, options))
   const explainerIn = memoize((variant: Variant) =>
-    variantExplainer({ ...variant.contents(), documents: contents.documents }, options),
+    variantExplainer({ ...variant.contents(), documents: contents.documents }, options, onKeep),
   )
 
   /** Costs as much as the average variant, so that a project with some overlays can have as many expectations. */
@@ -89,11 +106,12 @@ export function placedExplainerOf(
 }
 
 /** Compares the answers for each namespace that the files may be applied to, with and without the branches of templates. */
-function variantExplainer(contents: Contents, options: AnswerOptions) {
+function variantExplainer(contents: Contents, options: AnswerOptions, onKeep: OnKeep) {
   const { kubernetesVersion, featureGates: gates = {}, bucketPermission, isBrief = false } = options
   let opened = 0
   const openEngines = (all: Contents) =>
     memoize((namespace: string) => {
+      onKeep(all)
       const { objects, cluster } = contentsIn(all, namespace)
       return memoize((kind: Kind) => {
         const own = objects.filter(found => found.kind === kind).map(({ object }) => object)

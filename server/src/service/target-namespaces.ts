@@ -3,11 +3,12 @@ import type { PlacedExplanation } from '../kinds/explanation.ts'
 import { serviceAccountOf } from '../kubernetes/identities.ts'
 import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
 import { groupBy } from '../objects/group-by.ts'
+import type { KubernetesObject } from '../objects/object.ts'
 import { canDiffer } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 import type { ManifestCluster } from '../workloads/cluster.ts'
-import { memoizeByObject } from '../yaml/memoize.ts'
+import { memoizeByObject, memoizeLast } from '../yaml/memoize.ts'
 import type { PlacedDocument } from './placed-documents.ts'
 import type { Recognised } from './recognised.ts'
 
@@ -21,9 +22,18 @@ export interface Contents {
 
 /** The contents after the files are applied to a namespace, which may be unknown. */
 export const contentsIn = ({ objects, cluster }: Contents, namespace = FILES_NAMESPACE): Contents => ({
-  objects: latestObjects(objects.map(({ object, kind }) => ({ object: appliedTo(object, namespace), kind }))),
-  cluster: cluster.appliedTo(namespace),
+  objects: latestObjects(objects.map(({ object, kind }) => ({ object: object.shared(objectIn)(namespace), kind }))),
+  cluster: cluster.shared(clusterIn)(namespace),
 })
+
+/** Variants and the cases of templates have most of their objects in common, and so share what is read from them. */
+const objectIn = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
+  dependsOnTargetNamespace(object) ? memoizeLast(MOST_KEPT, name => appliedTo(object, name)) : () => object
+
+const clusterIn = (cluster: ManifestCluster) => memoizeLast(MOST_KEPT, cluster.appliedTo)
+
+/** Most requests are about up to three namespaces. */
+const MOST_KEPT = 4
 
 /**
  * The namespaces to which files may be applied, as far as they can change the answer to a request: those that it names,
@@ -137,6 +147,7 @@ export function dependingOn(
 
 /** If a file has several objects with the same name, kubectl applies the last one over the others. */
 function latestObjects(objects: readonly Recognised[]): Recognised[] {
+  const identityOf = ({ object, kind }: Recognised) => kind.serve && object.shared(identityInFile)
   const byName = groupBy(objects, identityOf)
   return objects.filter(one => {
     const identity = identityOf(one)
@@ -145,9 +156,9 @@ function latestObjects(objects: readonly Recognised[]): Recognised[] {
 }
 
 /** undefined if others can be applied next to it: a template can choose between objects with the same name. */
-function identityOf({ object, kind }: Recognised): string | undefined {
+function identityInFile(object: KubernetesObject): string | undefined {
   const metadata = readerOf(object.root, object.path).struct('metadata')
   const name = metadata?.text('name')
-  if (!name || !kind.serve || object.outerPath.length > 0 || canDiffer(object)) return undefined
+  if (!name || object.outerPath.length > 0 || canDiffer(object)) return undefined
   return [object.uri, object.kind, metadata?.text('namespace'), name].join(' ')
 }

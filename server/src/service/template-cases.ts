@@ -59,6 +59,8 @@ const branchesBefore = memoizeByObject((documents: readonly PlacedDocument[]) =>
   })
 })
 
+const branchesAfter = ({ document }: KubernetesObject) =>
+  memoize((before: string) => branchesIn(document.text, JSON.parse(before)))
 const regionsIn = ({ document }: KubernetesObject) => regionsOf(findParts(document.text))
 const UNSEEN: Branch = ['a condition in a document that was not read']
 
@@ -68,7 +70,7 @@ function takenPart(
   before: Branch,
   isTaken: (branch: Branch) => boolean,
 ): KubernetesObject | undefined {
-  const branchAt = branchesIn(object.document.text, before)
+  const branchAt = object.shared(branchesAfter)(JSON.stringify(before))
   let isWhole = true
   const isKept = ({ start }: Span): boolean => {
     const branch = branchAt(start)

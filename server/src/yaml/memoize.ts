@@ -10,6 +10,18 @@ export function memoize<Question, Answer>(ask: (question: Question) => Answer): 
   }
 }
 
+/** The same for questions without end: only the last results are kept. */
+export function memoizeLast<Answer>(most: number, ask: (question: string) => Answer): (question: string) => Answer {
+  const answers = new Map<string, Answer>()
+  return question => {
+    const answer = answers.get(question) ?? ask(question)
+    answers.delete(question)
+    answers.set(question, answer)
+    if (answers.size > most) answers.delete(answers.keys().next().value as string)
+    return answer
+  }
+}
+
 /** The same for objects, whose results are forgotten together with them. */
 export function memoizeByObject<Question extends object, Answer>(
   ask: (question: Question) => Answer,
