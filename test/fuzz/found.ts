@@ -278,4 +278,10 @@ export const FOUND: (Input & { why: string })[] = [
     at: 96,
     request: '',
   },
+  {
+    why: 'each fix: netpol/unprotected-workloads, Add a default deny in Ingress that allows DNS (blocks what no policy allows): the API server rejects the fixed text',
+    text: 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata:\n  name: f\n  namespace: p\n---\napiVersion: apps/\nkind: Deployment\nmetadata:\n namespace: Ingress',
+    at: 0,
+    request: '',
+  },
 ]

@@ -40,10 +40,10 @@ test('the npm package names every package that it bundles, with its license text
   const file: string = (await import(`${root}/scripts/package.mjs`)).packageLibrary(folder)
   execFileSync('tar', ['-xzf', file], { cwd: folder })
   const dist = join(folder, 'package/dist')
-  const bundles = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name => name.endsWith('.js'))
+  const bundles = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(name => /\.c?js$/.test(name))
   assertComplete(
     readFileSync(join(folder, 'package/THIRD_PARTY_NOTICES.txt'), 'utf8'),
-    bundles.map(name => join(dist, name)),
+    bundles.map(name => join(root, 'server/dist', name)),
   )
   for (const name of ['LICENSE', 'SECURITY.md']) assert.ok(existsSync(join(folder, 'package', name)), name)
 })

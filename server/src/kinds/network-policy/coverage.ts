@@ -1,3 +1,4 @@
+import { isDns1123Label } from '../../kubernetes/names.ts'
 import { isKustomized } from '../../objects/object.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
 import type { Workload } from '../../workloads/workload.ts'
@@ -45,7 +46,11 @@ export function namespacesWithoutPolicies(
     names() {
       const others = new Set([...keys, 'kube-system'])
       return withWorkloads.filter(
-        name => isNamed(name) && !others.has(name) && !around.cluster.workloadsIn(name).some(isUncertain),
+        name =>
+          isNamed(name) &&
+          isDns1123Label(name) &&
+          !others.has(name) &&
+          !around.cluster.workloadsIn(name).some(isUncertain),
       )
     },
   }
