@@ -138,6 +138,9 @@ subjects: [{ kind: ServiceAccount, name: gateway, namespace: sandbox }]
     assert(rules({ 'a.yaml': gateway }).includes('rbac/service-account-not-found'))
     const kustomization = 'namespace: sandbox\nresources: [a.yaml]\n'
     assert.deepEqual(rules({ 'a.yaml': gateway, 'kustomization.yaml': kustomization }), [])
+    // For kustomize, an account without a namespace is in "default".
+    const unplaced = gateway.replace(', namespace: ingress', '').replace('sandbox', 'default')
+    assert.deepEqual(rules({ 'a.yaml': unplaced, 'kustomization.yaml': kustomization }), [])
   })
   it('does not hide the earlier version of an object', () => {
     const kustomization = { uri: 'kustomization.yaml', text: 'namespace: storage\nresources: [a.yaml]\n' }

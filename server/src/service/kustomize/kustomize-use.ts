@@ -21,7 +21,7 @@ export interface KustomizeUse {
   /** The labels that all overlays add, and those that any adds. */
   labels: readonly AddedLabels[]
   anyLabels: readonly AddedLabels[]
-  /** The service accounts of each overlay, as their files name them: "system/manager". */
+  /** The service accounts of each overlay, as their files name them: "system/manager". For kustomize, no namespace is "default". */
   accounts: readonly ReadonlySet<string>[]
   overwritten: Overwritten
   /** Uses with the same text are the same. */
@@ -39,7 +39,7 @@ export function* readKustomizations(documents: readonly PlacedDocument[]): Steps
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
     )
-    const accounts = new Set(written.map(({ namespace, name }) => `${namespace}/${name}`))
+    const accounts = new Set(written.map(({ namespace, name }) => `${namespace || 'default'}/${name}`))
     return resources.flatMap(({ object, names, namespace, labels }) => {
       const uris = new Set([object.uri, ...(object.patches ?? []).map(patch => patch.object.uri)])
       return Array.from(uris, uri => ({
