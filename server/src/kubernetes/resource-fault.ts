@@ -40,7 +40,10 @@ export function resourceFault(group: string, pattern: string, minor: Minor): Res
   if (isBuiltInGroup(group)) return faultOfUnknown(group, name, pattern, minor)
   if (isExtraGroup(group)) {
     const meant = resourceMeant(name, group, minor)
-    return meant?.group === group ? { fault: 'unknown', meant: renamed(pattern, name, meant), sure: false } : undefined
+    if (meant?.group !== group) return undefined
+    // Programs authorize their own endpoints with names such as "routers/metrics", which only resemble a resource.
+    if (subresource !== '' && !SUBRESOURCES.has(subresource)) return undefined
+    return { fault: 'unknown', meant: renamed(pattern, name, meant), sure: false }
   }
   return /[A-Z]/.test(name) ? { fault: 'upper-case' } : undefined
 }

@@ -9,5 +9,5 @@ const isNamedLater = ({ document }: KubernetesObject): boolean => NAMED_LATER.te
 /** A missing name is not an error if the document says that a program fills in names before it is applied. */
 export function unlessNamedLater(finding: Finding, object: KubernetesObject): Finding {
   const isName = finding.rule === 'apiserver/required' && /\.name(?:space)?$/.test(finding.apiServer?.path ?? '')
-  return isName && object.shared(isNamedLater) ? { ...finding, severity: 'information' } : finding
+  return isName && object.shared(isNamedLater) ? { ...finding, severity: 'hint' } : finding
 }

@@ -46,6 +46,8 @@ const bind = (subject: string, name = 'some', metadata = ''): string =>
 const TEAM = 'kind: Group, name: team'
 const BOT = 'kind: ServiceAccount, name: bot, namespace: tools'
 const RELEASE = 'labels: {helm.sh/chart: bot-1.0}'
+const COMPONENT = 'labels: {app.kubernetes.io/component: controller}'
+const ACCOUNTS = 'kind: Group, name: "system:serviceaccounts:edge"'
 const TO_EDIT = 'rbac.authorization.k8s.io/aggregate-to-edit: "true"'
 const COLLECTOR = object('ClusterRole', 'name: all', 'aggregationRule: {clusterRoleSelectors: [{matchLabels: {a: b}}]}')
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n'
@@ -72,8 +74,8 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['a leftover next to real resources', role('pods, external', 'get'), 'information rbac/unknown-resource'],
   ['only an unknown resource', role('external', 'get'), 'warning rbac/unknown-resource'],
   ['no name', ACCOUNT, 'error apiserver/required'],
-  ['a name for sed', `${ACCOUNT}  name: ##NAME##`, 'information apiserver/required'],
-  ['a name from an operator', `${ACCOUNT}# name and labels are set at runtime`, 'information apiserver/required'],
+  ['a name for sed', `${ACCOUNT}  name: ##NAME##`, 'hint apiserver/required'],
+  ['a name from an operator', `${ACCOUNT}# name and labels are set at runtime`, 'hint apiserver/required'],
   ['a placeholder', `${ACCOUNT}  name: bot\n  annotations: {eks.amazonaws.com/role-arn: ROLE_ARN}`],
   ['a released operator', bind(BOT.replace('bot', 'gitops-operator'), 'cluster-admin', RELEASE), NOTE],
   ['a namespace from a template', bind(BOT.replace('tools', '"{{ .Release.Namespace }}"'), 'cluster-admin'), WARNING],
@@ -105,6 +107,41 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
   ['administrators', bind('kind: Group, name: "oidc:admins"', 'cluster-admin'), NOTE],
   ['administrators of something else', bind('kind: Group, name: shop-admins', 'cluster-admin'), WARNING],
+  [
+    'the verbs of an object for its status',
+    role('pods/status', 'create, delete, update'),
+    'hint rbac/verb-without-meaning',
+  ],
+  ['delete for a status', role('pods/status', 'list, delete'), 'hint rbac/verb-without-meaning'],
+  ['create instead of update for a status', role('pods/status'), 'warning rbac/verb-without-meaning'],
+  ['queries through a proxy', role('pods', 'get, create', '', 'metrics.k8s.io')],
+  ['an endpoint of a program', role('routers/metrics', 'get', '', 'route.openshift.io')],
+  [
+    'a typo with a real subresource',
+    role('routers/status', 'get', '', 'route.openshift.io'),
+    'hint rbac/unknown-resource',
+  ],
+  [
+    'namespaces and their status in a Role',
+    role('namespaces, namespaces/status', 'get, list').replace('ClusterRole', 'Role'),
+    'information rbac/cluster-scoped-in-role',
+  ],
+  [
+    'a path to redirect to',
+    `${ACCOUNT}  name: dex\n  annotations: {serviceaccounts.openshift.io/oauth-redirecturi.dex: callback}`,
+  ],
+  [
+    'a default binding that is kept empty',
+    bind('', 'some', 'annotations: {rbac.authorization.kubernetes.io/autoupdate: "false"}').replace('[{}]', '[]'),
+  ],
+  ['the accounts of a namespace', role('pods/exec') + bind(ACCOUNTS), WARNING],
+  ['the accounts of a controller', role('pods/exec, pods/status', 'create, update') + bind(ACCOUNTS), NOTE],
+  [
+    'a controller by name and label',
+    role('pods/exec') + bind(BOT.replace('bot', 'controller'), 'some', COMPONENT),
+    NOTE,
+  ],
+  ['a controller only by its label', role('pods/exec') + bind(BOT, 'some', COMPONENT), WARNING],
   ['a list of a status', role('pods/status', 'list'), 'hint rbac/verb-without-meaning'],
   [
     'create for a named lease',

@@ -70,7 +70,8 @@ export default defineListRule({
           const owner = fault.resource === '*' ? 'Resources have' : `"${fault.resource}" has`
           const data = { owner, subresource: fault.subresource, meant }
           // Generated roles have such entries next to the resource itself, and no one needs what they do not grant.
-          const severity = grants && !meant ? 'information' : 'warning'
+          const harmless = fault.subresource === 'status' ? 'hint' : 'information'
+          const severity = grants && !meant ? harmless : 'warning'
           report(meant ? 'near-subresource' : 'no-subresource', at, data, { fixes, severity })
           break
         }

@@ -39,12 +39,25 @@ const CONTROLLERS = /\b(?:operator|controller)\b/
 export function isTrusted({ subject, binding }: MatchedSubject, escalation: Escalation, index: RbacIndex): boolean {
   const { kind, name } = subject
   if (hasHole(kind + name)) return true
-  if (kind !== 'ServiceAccount') return isAdministrator(subject)
   const writes = (accountsIn: typeof statusWriters) => accountsIn(index).has(accountKey(subject, binding))
+  // The accounts of one namespace can be several instances of a controller.
+  if (
+    kind === 'Group' &&
+    name.startsWith('system:serviceaccounts:') &&
+    isTailored(binding, escalation) &&
+    writes(statusWriters)
+  )
+    return true
+  if (kind !== 'ServiceAccount') return isAdministrator(subject)
   if (INSTALLERS.test(name) || writes(statusWriters)) return true
   // Ordinary applications also have charts, record events and elect a leader, so none of this is enough for every permission.
   const isLikely = isReleased(binding) || /\bcsi\b/.test(name) || writes(eventWriters)
-  return CONTROLLERS.test(name) ? isLikely || writes(leaseWriters) : isLikely && isTailored(binding, escalation)
+  if (!CONTROLLERS.test(name)) return isLikely && isTailored(binding, escalation)
+  return (
+    isLikely ||
+    writes(leaseWriters) ||
+    CONTROLLERS.test(binding.model.metadata.labels.get('app.kubernetes.io/component') ?? '')
+  )
 }
 
 const isReleased = ({ object, model: { metadata } }: PlacedBinding): boolean =>

@@ -1,5 +1,5 @@
 import type { AnnotatedKind, KnownAnnotation } from './known-annotation.ts'
-import { BOOLEAN, GOOGLE_ACCOUNT, GUID, ROLE_ARN, TRUE, URL } from './value-syntax.ts'
+import { BOOLEAN, GOOGLE_ACCOUNT, GUID, ROLE_ARN, TRUE } from './value-syntax.ts'
 
 const RBAC: readonly AnnotatedKind[] = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding']
 const ACCOUNT: readonly AnnotatedKind[] = ['ServiceAccount']
@@ -273,9 +273,9 @@ export const KNOWN_ANNOTATIONS: readonly KnownAnnotation[] = [
   },
   {
     key: 'serviceaccounts.openshift.io/oauth-redirecturi.',
-    means: 'A URL to which the OpenShift OAuth server can redirect users, with this service account as the client.',
+    means:
+      'A URL to which the OpenShift OAuth server can redirect users, with this service account as the client. Next to an oauth-redirectreference, it can be a part of a URL, such as a path.',
     ...ON_ACCOUNT,
-    value: URL,
   },
   {
     key: 'serviceaccounts.openshift.io/oauth-redirectreference.',

@@ -38,9 +38,3 @@ export const GOOGLE_ACCOUNT: ValueSyntax = {
   words: 'the email address of a Google service account: NAME@PROJECT.iam.gserviceaccount.com',
   hint: text => (text.includes('@') ? undefined : 'a name is not enough'),
 }
-
-export const URL: ValueSyntax = {
-  type: 'pattern',
-  matches: /^https?:\/\/\S{1,2000}$/,
-  words: 'a URL',
-}

@@ -30,6 +30,7 @@ export default defineRule<RbacContext>()({
     if (review.object.kind !== 'Role') return
     for (const found of resourceRules(review)) {
       const { rule } = found
+      const hasNamespaces = rule.resources.includes('namespaces')
       rule.resources.forEach((item, index) => {
         if (!isClusterScoped(rule, item)) return
         const at = atValue([...rule.path, 'resources', index])
@@ -37,6 +38,8 @@ export default defineRule<RbacContext>()({
         if (!own) report('found', at, { item }, { fixes: removal(found, index) })
         const others = !own ? [] : rule.verbs.filter(verb => verb !== '*' && !own.has(verb))
         if (others.length === 0) return
+        // The problem of "namespaces" also covers its subresources.
+        if (item.startsWith('namespaces/') && hasNamespaces) return
         const isDead = others.length === rule.verbs.length
         report(
           'namespaces',

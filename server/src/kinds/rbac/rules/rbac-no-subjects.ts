@@ -11,7 +11,8 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A binding without subjects.',
     why: 'It grants nothing to anyone.',
-    ignores: 'Bindings that Kubernetes itself keeps empty (system:node), and bindings partly written by a template.',
+    ignores:
+      'Bindings that Kubernetes itself keeps empty (system:node), default bindings that are kept empty with autoupdate: "false", and bindings partly written by a template.',
     bad: bindingExample('{kind: User, name: alice}').replace(/\n {2}- .*/, ' []'),
     good: bindingExample('{kind: User, name: alice}'),
   },
@@ -21,6 +22,7 @@ export default defineRule<RbacContext>()({
   check({ model, object }, { report }) {
     if (!isBinding(model) || model.partial || model.subjects.length > 0) return
     if (model.metadata.name.startsWith('system:')) return
+    if (model.metadata.annotations.get('rbac.authorization.kubernetes.io/autoupdate') === 'false') return
     const path = [...object.path, 'subjects']
     report('found', fieldOf(object.root, 'subjects') ? atEntry(path) : atKey([...object.path, 'roleRef']))
   },

@@ -24,7 +24,7 @@ export default defineRule<RbacContext>()({
       'A binding to a role that is not in the files, although others are: a typo, the wrong kind, or the wrong namespace.',
     why: 'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
     ignores:
-      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role with a similar name, the severity is warning.',
+      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role with a similar name, the severity is warning. For a ClusterRole that resembles none, it is hint.',
     fixes: 'Changes the name or kind to that of the existing role.',
     bad: joinDocuments(
       ROLE,
@@ -49,7 +49,13 @@ export default defineRule<RbacContext>()({
     const { name, kind, path } = model.roleRef
     const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
     if (missing.why === 'none') {
-      report('none', atValue([...path, 'name']), { title })
+      // Platforms and operators install ClusterRoles for others to bind.
+      report(
+        'none',
+        atValue([...path, 'name']),
+        { title },
+        { severity: kind === 'ClusterRole' ? 'hint' : 'information' },
+      )
       return
     }
     const { why, other } = missing

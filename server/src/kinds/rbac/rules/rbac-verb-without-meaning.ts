@@ -21,7 +21,7 @@ export default defineRule<RbacContext>()({
       'A verb that no resource in the rule supports, or a resource that supports none of the verbs: create on pods/log, get on pods/eviction.',
     why: 'Some resources and most subresources support few verbs: pods/log only get, pods/eviction and serviceaccounts/token only create, pods/exec get and create, a status get, update and patch. No request has the other verbs, so the rule grants less than it seems to.',
     ignores:
-      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; "*". If the rule grants nothing at all, the severity is warning; if only get, list or watch are unnecessary, it is hint.',
+      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; create next to get or list in metrics.k8s.io, which proxies check; "*". If the rule grants nothing at all, the severity is warning; if only get, list or watch are unnecessary, or a status has the verbs of its object, it is hint.',
     fixes: 'Removes the verbs.',
     bad: roleExample([ruleExample('[""]', '[pods/log]', '[get, update, delete]')]),
     good: roleExample([ruleExample('[""]', '[pods/log]', '[get]')]),
@@ -49,21 +49,22 @@ export default defineRule<RbacContext>()({
       const dead = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
       for (const { item, index, verbs } of dead) {
         const isWhole = dead.length === items.length
-        // The default role "view" does the same, and the status is read with its object.
-        const isHabit = item.endsWith('/status') && rule.verbs.every(verb => READS.has(verb))
         const at = atValue([...rule.path, 'resources', index])
         report(
           isWhole ? 'rule' : 'item',
           at,
           { item, group, has: supportedInWords(verbs) },
-          { severity: isHabit ? 'hint' : isWhole ? 'warning' : 'information' },
+          { severity: isCopiedToStatus(rule, item) ? 'hint' : isWhole ? 'warning' : 'information' },
         )
       }
       if (dead.length === items.length || items.some(({ verbs }) => !verbs)) continue
-      const idle = rule.verbs.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))
+      // Proxies in front of Prometheus authorize a query that is sent with POST as "create" in the metrics API.
+      const checked = rule.verbs.filter(verb => group === '' || verb !== 'create')
+      const idle = checked.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))
       const [verb] = idle
       if (verb === undefined) continue
-      const severity = idle.every(one => READS.has(one)) ? 'hint' : 'information'
+      const isHabit = idle.every(one => READS.has(one)) || items.every(({ item }) => isCopiedToStatus(rule, item))
+      const severity = isHabit ? 'hint' : 'information'
       const data = {
         verbs: joined(idle, 'and', quoteValue),
         grants: idle.length > 1 ? 'grant' : 'grants',
@@ -81,6 +82,10 @@ const MOST_PAIRS = 20_000
 
 /** Many roles list them together out of habit. */
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
+
+/** Roles repeat an object's verbs for its status, as "view" does. Only "create" alone is a failed attempt to write it. */
+const isCopiedToStatus = ({ verbs }: PolicyRule, item: string): boolean =>
+  item.endsWith('/status') && (!verbs.includes('create') || verbs.includes('update') || verbs.includes('patch'))
 
 const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 'verbs', verbs.indexOf(verb)])
 
