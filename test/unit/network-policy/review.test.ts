@@ -17,6 +17,13 @@ const service = (type: string) =>
 
 const WEB = pod('ports: [{name: metrics, containerPort: 9102}]')
 const DB = pod('image: postgres', 'db')
+const job = (container: string) => object('batch/v1', 'Job', `template: {spec: {containers: [{${container}}]}}`, 'job')
+const HTTPS = egress('{ports: [{port: 443}]}')
+const CLIENT = object('v1', 'Pod', 'serviceAccountName: web')
+const BINDING = object('rbac.authorization.k8s.io/v1', 'RoleBinding', '').replace(
+  'spec: {}',
+  'roleRef: {kind: ClusterRole, name: view}\nsubjects: [{kind: ServiceAccount, name: web, namespace: shop}]',
+)
 const INSIDE = '{from: [{podSelector: {}}]}'
 const OUT = '{to: [{podSelector: {}}]}'
 const MONITOR = object('monitoring.coreos.com/v1', 'PodMonitor', 'selector: {}, podMetricsEndpoints: [{port: metrics}]')
@@ -137,6 +144,36 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
     ['information dns-blocked', 'information rule-without-peer'],
     egress('{ports: [{port: 6443}]}'),
     WEB,
+  ],
+  ['HTTPS without DNS', ['warning dns-blocked', 'information rule-without-peer'], HTTPS, CLIENT],
+  [
+    'HTTPS without DNS for a controller',
+    ['information dns-blocked', 'information rule-without-peer'],
+    HTTPS,
+    CLIENT,
+    BINDING,
+  ],
+  ['a complete isolation', [], policy('podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress, Egress]')],
+  [
+    'a policy that a program completes',
+    ['hint apiserver/required'],
+    ingress('{from: [{podSelector: {}}], ports: [{port: http}]}').replace('name: web', '# name is set at runtime'),
+    WEB,
+  ],
+  [
+    'a test of a chart',
+    [],
+    ingress(INSIDE),
+    WEB,
+    pod('', 'test').replace('labels:', 'annotations: {helm.sh/hook: test}\n  labels:'),
+  ],
+  ['a job without ports', [], ingress(INSIDE), WEB, job('')],
+  [
+    'a job with a port',
+    ['information unprotected-workloads'],
+    ingress(INSIDE),
+    WEB,
+    job('ports: [{containerPort: 80}]'),
   ],
   ['two policies without DNS', ['warning dns-blocked'], egress(OUT), egress(OUT, 'b')],
   ['a database with only egress policies', ['information unprotected-workloads'], egress(DNS), DB],

@@ -19,6 +19,8 @@ export interface NamedPort {
 
 /** Named ports of rules whose pods are in the files. */
 export function namedPorts(review: PolicyContext): NamedPort[] {
+  // A program completes a policy without a name, usually also its selector and the pods' ports.
+  if (review.policy.metadata.name === '') return []
   return allRules(review.policy).flatMap(rule => {
     const named = rule.ports.flatMap(port =>
       typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],

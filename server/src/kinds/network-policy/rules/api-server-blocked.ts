@@ -1,6 +1,6 @@
 import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
+import { isApiClient } from '../../../workloads/api-client.ts'
 import type { ManifestCluster } from '../../../workloads/cluster.ts'
-import { podTexts } from '../../../workloads/read-containers.ts'
 import { selectsAllNamespaces } from '../../../workloads/read-namespace.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { memoizeByObject } from '../../../yaml/memoize.ts'
@@ -60,11 +60,7 @@ export default defineRule<PolicyContext>()({
     const blocked = selectedPods(review).filter(
       pod => !pod.hostNetwork && isolatingPolicies(pod, 'Egress', review)?.every(one => !mayAllow(one.policy)),
     )
-    const isNeeded = blocked.some(
-      ({ workload, namespace }) =>
-        isCertain ||
-        (workload && cluster.shared(boundAccounts).has(`${namespace}/${podTexts(workload).serviceAccountName}`)),
-    )
+    const isNeeded = blocked.some(({ workload }) => isCertain || (workload && isApiClient(workload, cluster)))
     if (!isNeeded) return
     const value = { ports: [443, 6443].map(port => ({ protocol: 'TCP', port })) }
     const fix: FixPlan = {
@@ -116,6 +112,3 @@ const hasValue = ({ matchLabels }: LabelSelector, ...values: string[]): boolean 
 
 const hasApiService = ({ servicesIn }: ManifestCluster): boolean =>
   servicesIn('default').some(({ name }) => name === 'kubernetes')
-
-const boundAccounts = ({ access }: ManifestCluster): Set<string> =>
-  new Set(access.flatMap(one => ('role' in one ? one.serviceAccounts : [])))

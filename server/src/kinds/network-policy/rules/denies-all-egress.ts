@@ -16,7 +16,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A policy that blocks all egress traffic, including DNS, while no other policy allows DNS.',
     why: 'Egress in policyTypes without egress rules blocks every connection. It is easy to forget that the selected pods can then not resolve names either.',
     ignores:
-      'A default deny for the whole namespace, and pods for which another policy in the checked files allows DNS.',
+      'A default deny for the whole namespace, a policy that blocks both directions completely, and pods for which another policy in the checked files allows DNS.',
     fixes: 'Adds a rule for DNS. Not applied automatically, because blocking everything may be intended.',
     bad: networkPolicyExample(
       `podSelector:
@@ -53,7 +53,7 @@ egress:
     const { policy } = review
     const at = policy.policyTypes.indexOf('Egress')
     if (policy.partial || at < 0 || policy.policyTypes.some(hasHole)) return
-    if (selectsAll(policy.podSelector) && policy.ingress.length === 0) return
+    if ((selectsAll(policy.podSelector) || isolates(policy, 'Ingress')) && policy.ingress.length === 0) return
     if (policy.egress.length > 0 || !isolates(policy, 'Egress') || canReachDns(review, 'UDP')) return
     const path = sectionPath(policy, 'Egress')
     const isGiven = isSectionGiven(review, 'Egress')

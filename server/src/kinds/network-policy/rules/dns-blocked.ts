@@ -1,3 +1,4 @@
+import { isApiClient } from '../../../workloads/api-client.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
@@ -11,6 +12,7 @@ import { MOST_COMPARED } from '../lookup.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import { sectionPath } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
+import { selectedPods } from '../selected-pods.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/dns-blocked',
@@ -19,7 +21,7 @@ export default defineRule<PolicyContext>()({
     finds: 'Egress rules that do not allow DNS: no policy lets the selected pods reach it over UDP.',
     why: 'Pods that are isolated for egress reach only what a rule allows, and the cluster DNS runs in pods too. A rule for a database is of little use if its name does not resolve.',
     ignores:
-      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, or all rules are for addresses or kube-apiserver, the severity is information.',
+      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, or all rules are for addresses or kube-apiserver (port 6443, or 443 for pods whose service account has a binding), the severity is information.',
     fixes: 'Adds a rule for the DNS pods in kube-system, on port 53 over UDP and TCP.',
     bad: joinDocuments(
       networkPolicyExample(
@@ -109,7 +111,9 @@ metadata:
     if (canReachDns(review, 'UDP')) return
     const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
     if (!overTcp && isReportedElsewhere(review)) return
-    const isWarning = hasAround && (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(review)))
+    const isWarning =
+      hasAround &&
+      (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(review) && !isOnlyForApi(review)))
     report(
       overTcp ? 'tcp' : 'blocked',
       atKey(sectionPath(policy, 'Egress')),
@@ -145,6 +149,16 @@ function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
 /** Addresses can be reached without DNS, and pods get that of kube-apiserver from their environment. */
 const needsNames = ({ peers, ports }: NetworkPolicyRule): boolean =>
   peers.length === 0 ? !ports.some(({ port }) => port === 6443) : peers.some(({ ipBlock }) => !ipBlock)
+
+/** For a controller, a rule for port 443 alone is usually meant for kube-apiserver. */
+function isOnlyForApi(review: PolicyContext): boolean {
+  const isHttps = ({ peers, ports }: NetworkPolicyRule) =>
+    peers.length === 0 && ports.length === 1 && ports[0]?.port === 443
+  return (
+    review.policy.egress.filter(needsNames).every(isHttps) &&
+    selectedPods(review).every(({ workload }) => workload && isApiClient(workload, review.cluster))
+  )
+}
 
 /** Not preferred, like the other fix: the author of the policy decides what it allows. */
 function addUdp({ path, ports }: NetworkPolicyRule): FixPlan {

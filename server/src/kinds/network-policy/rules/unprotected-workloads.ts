@@ -31,7 +31,7 @@ export default defineRule<PolicyContext>()({
       'Workloads that no policy protects, in files that use policies. Each namespace is reported once: at one of its policies, or else at a policy of the first namespace that has any.',
     why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open in a namespace that has ingress policies, the severity is warning.',
     ignores:
-      'Namespaces without policies if they are kube-system or "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; `whichrule reach` counts those. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+      'Namespaces without policies if they are kube-system or "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; `whichrule reach` counts those. Namespaces where only Helm hooks without ports are unprotected, or only the ingress of jobs without ports. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
     fixes:
       'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet. For a namespace without policies, there is no fix in templates and in files that a kustomization uses.',
     bad: example('\n  matchLabels:\n    role: payments'),
@@ -59,7 +59,7 @@ function checkNamespace(
   const isIsolated = (one: Direction) => index.isolating(namespace, one).length > 0
   const [exposed] = coverage.Ingress.flatMap(serversIn)
   const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !isOwn)) || isIsolated(one)
-  const gaps = DIRECTIONS.filter(one => coverage[one].length > 0 && isExpected(one))
+  const gaps = DIRECTIONS.filter(one => coverage[one].some(pod => needsPolicy(pod, one)) && isExpected(one))
   if (gaps.length === 0 || (isOwn && hasOtherCause(review))) return
   const words = gaps.map(
     one => `${SECTIONS[one]} for ${coverage[one].length} of ${coverage.total} workloads (${namesOf(coverage[one])})`,
@@ -77,6 +77,12 @@ function checkNamespace(
     related,
     fixes: defaultDenyFixes(namespace, gaps, review),
   })
+}
+
+/** Helm's hooks and tests only run for a moment, and nothing connects to a job without ports. */
+function needsPolicy(pod: Workload, direction: Direction): boolean {
+  if (pod.ports.length > 0 || serversIn(pod).length > 0) return true
+  return !pod.metadata.annotations.has('helm.sh/hook') && (direction === 'Egress' || !pod.kind.endsWith('Job'))
 }
 
 const MOST_RELATED = 10
