@@ -23,6 +23,7 @@ const WORDS = [
   'WebhookConfiguration',
   'monitoring.coreos.com',
   'RoleBinding',
+  'authorization.openshift.io/v1',
   'serviceaccounts/token',
   'kubeVersion',
   'dependencies:',

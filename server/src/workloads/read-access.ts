@@ -2,10 +2,14 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { readerOf, type StructReader } from '../objects/struct-reader.ts'
 import type { AccessBinding, AccessObject, AccessRole } from './access.ts'
 
+/** OpenShift stores the roles of its older API as ordinary ones. */
+export const isOpenShiftRole = ({ apiVersion, kind }: KubernetesObject): boolean =>
+  apiVersion === 'authorization.openshift.io/v1' && (kind === 'Role' || kind === 'ClusterRole')
+
 /** undefined if it is neither a role nor a binding. */
 export function readAccess(object: KubernetesObject): AccessObject | undefined {
   const { kind, apiVersion, root, path } = object
-  if (apiVersion !== 'rbac.authorization.k8s.io/v1') return undefined
+  if (apiVersion !== 'rbac.authorization.k8s.io/v1' && !isOpenShiftRole(object)) return undefined
   const own = readerOf(root, path)
   if (kind === 'Role' || kind === 'ClusterRole') return readRole(object, kind, own)
   return kind === 'RoleBinding' || kind === 'ClusterRoleBinding' ? readBinding(object, kind, own) : undefined

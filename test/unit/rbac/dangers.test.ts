@@ -142,6 +142,10 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     NOTE,
   ],
   ['a controller only by its label', role('pods/exec') + bind(BOT, 'some', COMPONENT), WARNING],
+  [
+    'a role in the API of OpenShift',
+    role('pods', 'get').replace('rbac.authorization.k8s', 'authorization.openshift') + COLLECTOR + bind(TEAM),
+  ],
   ['a list of a status', role('pods/status', 'list'), 'hint rbac/verb-without-meaning'],
   [
     'create for a named lease',

@@ -1,3 +1,5 @@
+import type { ManifestCluster } from '../../../workloads/cluster.ts'
+import { isOpenShiftRole } from '../../../workloads/read-access.ts'
 import { HOLE, hasHole } from '../../../yaml/hole.ts'
 import type { RelatedObjects } from '../../related-objects.ts'
 import { indexRelatedObjects } from '../around-index.ts'
@@ -30,6 +32,10 @@ export interface KnownRoles {
   /** The start and end of names that a template fills in. */
   open: readonly { kind: string; start: string; end: string }[]
 }
+
+/** For `cluster.shared`. These roles are not checked, but bindings can grant them. */
+export const openShiftRoleNames = ({ access }: ManifestCluster): ReadonlySet<string> =>
+  new Set(access.filter(({ object }) => isOpenShiftRole(object)).map(({ name }) => name))
 
 const MOST_CANDIDATES = 500
 

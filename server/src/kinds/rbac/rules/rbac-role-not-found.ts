@@ -5,7 +5,7 @@ import { atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
 import type { RelatedObjects } from '../../related-objects.ts'
 import { defineRule } from '../../rule.ts'
-import { isBuiltInRole, isTemplatedName, knownRoles } from '../advice/known-roles.ts'
+import { isBuiltInRole, isTemplatedName, knownRoles, openShiftRoleNames } from '../advice/known-roles.ts'
 import { isTypo } from '../advice/typo.ts'
 import { indexAround } from '../around-index.ts'
 import { type AnyBinding, isBinding, type PlacedRole } from '../model.ts'
@@ -94,6 +94,7 @@ function missingRole(binding: AnyBinding, around: RelatedObjects): MissingRole |
   const known = around.shared(knownRoles)
   const named = known.byName.get(name) ?? []
   if (named.some(role => canGive(binding, role)) || isTemplatedName(known, kind, name)) return undefined
+  if (around.cluster.shared(openShiftRoleNames).has(name)) return undefined
   const ofOtherKind = named.find(role => canGive(withKind(binding, role.model.kind), role))
   if (ofOtherKind) return { why: 'kind', other: ofOtherKind }
   const elsewhere = kind === 'Role' ? named.find(role => role.model.kind === 'Role') : undefined
