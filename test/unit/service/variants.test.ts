@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { check, explain, permissions } from '../../../server/src/index.ts'
+import { check, explain, permissions, reach } from '../../../server/src/index.ts'
 
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: { name: db, namespace: shop, labels: { app: db } }\n'
 const DENY =
@@ -49,6 +49,20 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
     'A resource that was not read can change the answer',
     { 'kustomization.yaml': 'resources: [db.yaml, deny.yaml, large.yaml]', 'db.yaml': POD, 'deny.yaml': DENY },
     'Denied if the objects from large.yaml do not matter',
+  ],
+  [
+    'A patch that was not read can change any object',
+    { ...APPS, 'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: large.yaml }]' },
+    'Denied if the changes that apps makes to Pod db do not matter',
+  ],
+  [
+    'A patch whose text an editor does not keep can change its target',
+    {
+      ...APPS,
+      'apps/a.yaml': '',
+      'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: a.yaml, target: { name: deny } }]',
+    },
+    'Denied if the changes that apps makes to NetworkPolicy deny do not matter',
   ],
   [
     'An empty resource and an unread CRD change nothing',
@@ -243,7 +257,20 @@ it('A variable of envsubst without braces can be any namespace', () => {
   const texts = textsOf({ 'db.yaml': POD, 'deny.yaml': DENY.replace('shop', '$NAMESPACE') })
   assert.match(explain(texts, REQUEST)[0]?.verdict ?? '', /^Denied if /)
   assert.deepEqual(
+    reach(texts).verdicts.filter(({ allowed }) => allowed === 'none'),
+    [],
+  )
+  assert.deepEqual(
     check(texts).filter(({ severity }) => severity === 'error'),
     [],
   )
+})
+
+it('A file keeps its errors if it is checked without the patches of its kustomization', () => {
+  const kustomization = 'resources: [deny.yaml]\npatches: [{ path: other.yaml }]'
+  const texts = textsOf({
+    'kustomization.yaml': kustomization,
+    'deny.yaml': DENY.replace('{}', '{}, policyTypes: [In]'),
+  })
+  assert.equal(check(texts)[0]?.severity, 'error')
 })

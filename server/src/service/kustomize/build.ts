@@ -25,8 +25,14 @@ const DEEPEST = 50
 const WITHOUT_POLICIES =
   /(?:\bcrds?\/(?:bases\/)?[^/]{1,255}|\bcrds?|CustomResourceDefinition|dashboard(?:Definition)?s)\.ya?ml$/
 
-/** Builds kustomizations without running kustomize, each only once. */
-export function openBuilder(project: Project): (kustomization: Kustomization) => Steps<Build> {
+/**
+ * Builds kustomizations without running kustomize, each only once. For answers, a patch that was not read can change
+ * any object. For problems it does not, so that a file has its errors also if it is checked alone.
+ */
+export function openBuilder(
+  project: Project,
+  purpose: 'answers' | 'problems',
+): (kustomization: Kustomization) => Steps<Build> {
   const known = new Map<Kustomization, Build>()
   const canSpend = openBudget()
 
@@ -83,7 +89,8 @@ export function openBuilder(project: Project): (kustomization: Kustomization) =>
     let resources = before
     for (const [key, apply] of Object.entries(changes)) {
       for (const patch of readPatches(by, key, project.documentsAt)) {
-        const next = changeAll(resources, patch, canSpend, one => apply(one, patch, by.folder))
+        const isOpen = purpose === 'answers' && patch.isUnread && !patch.item.given('target')
+        const next = !isOpen && changeAll(resources, patch, canSpend, one => apply(one, patch, by.folder))
         if (!next) return resources.map(one => withUnknownChange(one, by.folder))
         resources = next
         yield

@@ -34,7 +34,7 @@ export type FindKustomizeUse = (uri: string) => KustomizeUse | undefined
 export function* readKustomizations(documents: readonly PlacedDocument[]): Steps<FindKustomizeUse> {
   if (!documents.some(({ uri }) => isKustomization(uri))) return () => undefined
   const project = readProject(documents)
-  const builds = yield* mapInSteps(project.overlays, openBuilder(project))
+  const builds = yield* mapInSteps(project.overlays, openBuilder(project, 'problems'))
   const ways = yield* flatMapInSteps(builds, ({ resources }) => {
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],

@@ -17,6 +17,8 @@ import { isTarget } from './target.ts'
 
 /** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
 export interface Patch {
+  /** Its file is missing or too large, so it can name any object. */
+  isUnread?: boolean
   /** undefined if it cannot be read. */
   root: Node | undefined
   /** The item, with "target" and "options". */
@@ -43,7 +45,15 @@ export function* readPatches(
           object: textObject(uri, document),
           at: [],
         }))
-    if (found.length === 0) yield { root: text === '' ? node : undefined, item, object, at: path }
+    // An editor keeps files without supported objects as empty texts. As patches, they only matter with a target.
+    if (found.every(({ document }) => document.text === ''))
+      yield {
+        root: text === '' ? node : undefined,
+        item,
+        object,
+        at: path,
+        isUnread: text !== '' && found.length === 0,
+      }
     for (const { document, object, at } of found) {
       const { root, problems } = document
       if (!root || root.type === 'scalar') continue

@@ -16,7 +16,7 @@ export interface Unit extends Build {
 }
 
 export function* readUnits(project: Project): Steps<Unit[]> {
-  const build = openBuilder(project)
+  const build = openBuilder(project, 'answers')
   const overlays = yield* mapInSteps(project.overlays, function* (by) {
     const { resources, missing } = yield* build(by)
     const path = by.folder

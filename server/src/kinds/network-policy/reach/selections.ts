@@ -1,4 +1,5 @@
 import type { LabelSelector } from '../../../objects/selectors.ts'
+import { hasHole } from '../../../yaml/hole.ts'
 import { memoize } from '../../../yaml/memoize.ts'
 import { FILLED_IN } from '../explain/answer.ts'
 import type { PodEndpoint } from '../explain/ends.ts'
@@ -45,7 +46,9 @@ export function openSelections(
 
   function select(side: TrafficSide, pods: PodClass): Selection {
     const { selecting, others } = policiesFor(side, pods.pod, index)
-    const isOpen = selecting.some(({ policy, isTemplate }) => isTemplate && policy.partial)
+    const isOpen = selecting.some(
+      ({ policy, isTemplate, namespace }) => (isTemplate && policy.partial) || hasHole(namespace),
+    )
     const mayGrow = others.some(({ policy, isTemplate }) => isTemplate && policy.podSelector.partial)
     const engine = index.others.find(one => one.sides.includes(side) && isAbout(one, pods.pod) !== false)
     const mayBeSelected =
