@@ -284,4 +284,16 @@ export const FOUND: (Input & { why: string })[] = [
     at: 0,
     request: '',
   },
+  {
+    why: 'each fix: netpol/peer-matches-no-pods, Select these pods in "…": the API server rejects the fixed text',
+    text: 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: b,namespace: bookstore}\nspec:\n ingress:\n - from:\n   - podSelector:\n      matchLabels: {app: web}\n---\nkind: Pod\nmetadata: {namespace: t\to,labels: {app: web\n---\nkind: Pod\nmetadata: {namespace: bookstore',
+    at: 270,
+    request: '',
+  },
+  {
+    why: 'diagnostics after edits: other diagnostics',
+    text: 'kind: KubeadmControlPlane\nspec\n kubeadmConfigSpec:\n  clusterConfiguration:\n   apiServer\n    extraArgs:\n    - name: audit-policy-file\n      value: /\n version: 1.2-\n---\nrules:\n  - level: \n    resources:\n    - group: "extensions"',
+    at: 148,
+    request: '',
+  },
 ]

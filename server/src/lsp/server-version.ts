@@ -9,7 +9,7 @@ import { memoize, memoizeByObject } from '../yaml/memoize.ts'
 export function optionsFor(uri: string, index: TextIndex, options: CheckOptions): CheckOptions {
   const first = index.get(uri)?.documents[0]
   const [found] =
-    options.kubernetesVersion === undefined && first?.document.text.includes('audit.k8s.io')
+    options.kubernetesVersion === undefined && first && /audit\.k8s\.io|\blevel\b/.test(first.document.text)
       ? recognised(uri, first)
       : []
   if (!found || found.object.clusterVersion !== undefined) return options

@@ -153,6 +153,12 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
     CLIENT,
     BINDING,
   ],
+  [
+    'two unrelated labels that are "allowed"',
+    [],
+    ingress('{from: [{podSelector: {matchLabels: {scraping: allowed}}}]}'),
+    WEB.replace('labels: {', 'labels: {internet: allowed, '),
+  ],
   ['a complete isolation', [], policy('podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress, Egress]')],
   [
     'a policy that a program completes',

@@ -72,6 +72,18 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['a program that writes a status', role('pods/status', 'patch') + bind(BOT) + bind(BOT, 'cluster-admin'), NOTE],
   ['an installer', bind(BOT.replace('bot', 'velero'), 'cluster-admin'), NOTE],
   ['a leftover next to real resources', role('pods, external', 'get'), 'information rbac/unknown-resource'],
+  ['a kind next to its plural', role('pods, Pod', 'get'), 'hint rbac/unknown-resource'],
+  ['nodes in a Role', role('nodes', 'get').replace('ClusterRole', 'Role'), 'warning rbac/cluster-scoped-in-role'],
+  [
+    'nodes in a Role and in its ClusterRole',
+    role('nodes', 'get') + role('nodes', 'get').replace('ClusterRole', 'Role'),
+    'hint rbac/cluster-scoped-in-role',
+  ],
+  [
+    'all writes of a named object',
+    role('configmaps', 'create, delete, patch, update').replace('verbs', 'resourceNames: [a], verbs'),
+    'information rbac/resource-names-nameless',
+  ],
   ['only an unknown resource', role('external', 'get'), 'warning rbac/unknown-resource'],
   ['no name', ACCOUNT, 'error apiserver/required'],
   ['a name for sed', `${ACCOUNT}  name: ##NAME##`, 'hint apiserver/required'],

@@ -1,3 +1,4 @@
+import { isDns1123Label } from '../../kubernetes/names.ts'
 import { NAMESPACE_NAME_LABEL } from '../../workloads/read-namespace.ts'
 import type { Change, FixPlan, Json } from '../../yaml/change.ts'
 import { atKey, type Place } from '../../yaml/path.ts'
@@ -30,7 +31,7 @@ export function allowCaller(
   }
   const [first, second] = review.cluster.shared(callerNamespaces)[caller]
   const namespace = caller === 'prometheus' ? (first ?? 'monitoring') : first === pod.namespace ? second : first
-  if (namespace === undefined) return []
+  if (namespace === undefined || !isDns1123Label(namespace)) return []
   const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
   const title = `Allow namespace ${namespace} ${onPorts}${first === undefined ? ' (if Prometheus runs there)' : ''}`
   return [{ title, changes: [addIngressRule(review, { from, ports })] }]

@@ -84,7 +84,8 @@ function isVariant(one: string, other: string): boolean {
 const SHORT = 3
 
 /** Many different labels have the value "true", so it does not identify one. */
-const isTelling = (value: string): boolean => value.length > 2 && !['true', 'false'].includes(value)
+const isTelling = (value: string): boolean =>
+  value.length > 2 && !/^(?:true|false|yes|allow|allowed|enabled)$/.test(value)
 
 /** Whether the labels meet all conditions except the label `key`. */
 function othersHold({ matchLabels, matchExpressions }: LabelSelector, key: string, labels: Labels): boolean {

@@ -31,7 +31,7 @@ export default defineListRule({
       finds: 'A resource or subresource that no group of the rule has: "Pod", "po", "secret", "pods/logs".',
       why: 'Entries in "resources" are compared with the names in request URLs: plural and lowercase, as "kubectl api-resources" lists them. A kind, a singular, a short name or a misspelled name grants nothing, and the intended requests are denied.',
       ignores:
-        'Groups that are not part of Kubernetes, except for uppercase letters and typos in well-known ones; names that only authorizers use (nodes/metrics, signers, "…/finalizers").',
+        'Groups that are not part of Kubernetes, except for uppercase letters and typos in well-known ones; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). If the role also grants the plural, the severity is hint.',
       fixes: 'Changes it to the plural or to the closest name.',
       bad: roleExample([ruleExample('[""]', '[Secret, configmap, pods/logs]', '[get]')]),
       good: roleExample([ruleExample('[""]', '[secrets, configmaps, pods/log]', '[get]')]),
@@ -56,7 +56,8 @@ export default defineListRule({
       switch (fault.fault) {
         case 'word': {
           const data = { item, meant, plural: plainName(meant), subresource: subresourceOf(meant) }
-          report(isRight ? 'word' : 'no-word', at, data, { fixes })
+          const isGranted = list.groups.length === 1 && list.groups.every(group => list.isCovered?.(group, meant))
+          report(isRight ? 'word' : 'no-word', at, data, { fixes, severity: isGranted ? 'hint' : 'warning' })
           break
         }
         case 'unknown': {

@@ -1,7 +1,7 @@
+import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
 import { NAMESPACE_NAME_LABEL, selectsAllNamespaces } from '../../../workloads/read-namespace.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
-import { hasHole } from '../../../yaml/hole.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
@@ -69,7 +69,7 @@ ingress:
 function onlyWhereTheyAre(peer: Peer, review: PolicyContext): FixPlan[] {
   const namespaces = [...new Set(podsMatchingPeer(peer, review).map(({ namespace }) => namespace))]
   const [only] = namespaces
-  if (only === undefined || namespaces.length > 1 || hasHole(only)) return []
+  if (only === undefined || namespaces.length > 1 || !isDns1123Label(only)) return []
   const path = [...peer.path, 'namespaceSelector']
   if (only === namespaceOf(review.policy)) {
     return [{ title: 'Allow only pods from this namespace', changes: [{ op: 'remove', path }] }]

@@ -1,3 +1,4 @@
+import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { selects, selectsAll } from '../../../objects/selectors.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../workloads/read-namespace.ts'
 import { atKey } from '../../../yaml/path.ts'
@@ -63,7 +64,7 @@ ingress:
         report('near', atKey(at), { meant }, { fixes: [fix] })
       }
       const there = miss ? undefined : onlyElsewhere(peer, review)
-      if (there === undefined) continue
+      if (there === undefined || !isDns1123Label(there)) continue
       const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: there } }
       const add = { op: 'insert', path: peer.path, key: 'namespaceSelector', value, before: '' } as const
       const fix = { title: `Select these pods in ${quoteIfNeeded(there)}`, preferred: true, changes: [add] }

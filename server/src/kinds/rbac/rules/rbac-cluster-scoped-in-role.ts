@@ -4,8 +4,10 @@ import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { joined } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { isClusterScoped, ownNamespaceVerbs } from '../advice/cluster-scoped.ts'
+import { roleRuleCovers } from '../advice/covers.ts'
 import { removeItems } from '../advice/edit-rule.ts'
 import { type RuleOfRole, resourceRules } from '../advice/resource-rules.ts'
+import { indexAround } from '../around-index.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
@@ -15,7 +17,7 @@ export default defineRule<RbacContext>()({
     finds: 'A cluster-scoped resource in a Role: nodes, persistentvolumes, clusterroles.',
     why: 'A Role grants access only in its own namespace. Requests for cluster-scoped resources have no namespace, so no Role applies and they are denied. Use a ClusterRole with a ClusterRoleBinding.',
     ignores:
-      'get, update, patch and delete of namespaces, which a Role grants for its own namespace; "use" of security policies, which is checked in the namespace of the pod; "bind" on clusterroles; unknown custom resources.',
+      'get, update, patch and delete of namespaces, which a Role grants for its own namespace; "use" of security policies, which is checked in the namespace of the pod; "bind" on clusterroles; unknown custom resources. If a ClusterRole with the same name grants it, the severity is hint.',
     fixes: 'Removes it. Not applied automatically, because the access may be needed.',
     bad: roleExample([ruleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
@@ -35,7 +37,13 @@ export default defineRule<RbacContext>()({
         if (!isClusterScoped(rule, item)) return
         const at = atValue([...rule.path, 'resources', index])
         const own = ownNamespaceVerbs(rule, item)
-        if (!own) report('found', at, { item }, { fixes: removal(found, index) })
+        if (!own)
+          report(
+            'found',
+            at,
+            { item },
+            { fixes: removal(found, index), severity: isInClusterRole(review, found, item) ? 'hint' : 'warning' },
+          )
         const others = !own ? [] : rule.verbs.filter(verb => verb !== '*' && !own.has(verb))
         if (others.length === 0) return
         // The problem of "namespaces" also covers its subresources.
@@ -51,6 +59,14 @@ export default defineRule<RbacContext>()({
     }
   },
 })
+
+/** Charts repeat the rules of their ClusterRole in a Role with the same name, so nothing is missing. */
+function isInClusterRole({ object, context }: RbacContext, { role, rule }: RuleOfRole, item: string): boolean {
+  const rules = indexAround(object, context).role('', role.metadata.name)?.model.rules ?? []
+  return rules.slice(0, MOST_COMPARED).some(other => roleRuleCovers(other, { ...rule, resources: [item] }))
+}
+
+const MOST_COMPARED = 50
 
 function removal(found: RuleOfRole, index: number): FixPlan[] {
   const changes = removeItems(found, 'resources', [index])

@@ -43,7 +43,7 @@ export default defineRule<RbacContext>()({
         if (verb === 'create' && !areOnlyObjects(rule.resources)) continue
         const isApply = verb === 'create' && rule.verbs.includes('patch')
         // A client that updates does not use server-side apply, unless the rule just lists every verb.
-        const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list')
+        const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list') && !rule.verbs.includes('delete')
         const extra = {
           fixes: fixesFor(found, [verb]),
           ...(isApply && !isNeeded && { severity: 'information' as const }),
