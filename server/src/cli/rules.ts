@@ -55,7 +55,7 @@ function describe({ id, severity, docs }: RulePage, paint: Paint): string {
   const parts = [
     `${paint.bold(id)} (${paint.severity(severity, severity)})`,
     wrapped(finds),
-    wrapped(why),
+    ...why.split('\n\n').map(wrapped),
     ...(ignores === undefined ? [] : [wrapped(`Exceptions: ${ignores}`)]),
     ...(fixes === undefined ? [] : [wrapped(`Fix: ${fixes}`)]),
     ...(bad === undefined ? [] : [`${paint.bold('Reported:')}\n\n${indented(bad)}`]),

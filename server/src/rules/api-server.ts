@@ -29,7 +29,7 @@ export const apiServerRules: readonly RulePage[] = [
     severity: 'error',
     docs: {
       finds: 'A missing required field.',
-      why: 'kubectl apply fails, and nothing changes. For an audit policy, kube-apiserver logs the error and does not start. Missing, null and empty values are treated the same. A missing name is only a hint if a program fills it in: `name: ##NAME##`, or a comment such as `# name is set at runtime`.',
+      why: 'kubectl apply fails, and nothing changes. For an audit policy, kube-apiserver logs the error and does not start. Missing, null and empty values are treated the same. A missing name is only a hint if a program fills it in: "name: ##NAME##", or a comment such as "# name is set at runtime".',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]

@@ -159,6 +159,18 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
     ingress('{from: [{podSelector: {matchLabels: {scraping: allowed}}}]}'),
     WEB.replace('labels: {', 'labels: {internet: allowed, '),
   ],
+  [
+    'two ports to anywhere',
+    ['information rule-without-peer'],
+    egress(
+      '{ports: [{port: 6443}]}, {ports: [{port: 6443, protocol: UDP}]}, {ports: [{port: 53}, {port: 53, protocol: UDP}]}',
+    ),
+  ],
+  [
+    'a port to anywhere next to everything',
+    ['hint allows-everything', 'hint redundant-rule'],
+    egress('{}, {ports: [{port: 443}]}'),
+  ],
   ['a complete isolation', [], policy('podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress, Egress]')],
   [
     'a policy that a program completes',

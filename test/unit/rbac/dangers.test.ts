@@ -45,6 +45,7 @@ const bind = (subject: string, name = 'some', metadata = ''): string =>
 
 const TEAM = 'kind: Group, name: team'
 const BOT = 'kind: ServiceAccount, name: bot, namespace: tools'
+const LOCAL_NODES = (role('nodes', 'get') + bind(BOT)).replaceAll('ClusterRole', 'Role').replaceAll('some', 'local')
 const RELEASE = 'labels: {helm.sh/chart: bot-1.0}'
 const COMPONENT = 'labels: {app.kubernetes.io/component: controller}'
 const ACCOUNTS = 'kind: Group, name: "system:serviceaccounts:edge"'
@@ -83,6 +84,16 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'all writes of a named object',
     role('configmaps', 'create, delete, patch, update').replace('verbs', 'resourceNames: [a], verbs'),
     'information rbac/resource-names-nameless',
+  ],
+  [
+    'nodes in a Role of an account that has them',
+    role('nodes', 'get') + bind(BOT) + LOCAL_NODES,
+    'hint rbac/cluster-scoped-in-role',
+  ],
+  [
+    'nodes in a Role while others have them',
+    role('nodes', 'get') + bind(TEAM) + LOCAL_NODES,
+    'warning rbac/cluster-scoped-in-role',
   ],
   ['only an unknown resource', role('external', 'get'), 'warning rbac/unknown-resource'],
   ['no name', ACCOUNT, 'error apiserver/required'],

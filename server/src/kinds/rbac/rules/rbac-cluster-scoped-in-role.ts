@@ -6,9 +6,13 @@ import { defineRule } from '../../rule.ts'
 import { isClusterScoped, ownNamespaceVerbs } from '../advice/cluster-scoped.ts'
 import { roleRuleCovers } from '../advice/covers.ts'
 import { removeItems } from '../advice/edit-rule.ts'
+import { nearestBindings } from '../advice/escalating-grants.ts'
 import { type RuleOfRole, resourceRules } from '../advice/resource-rules.ts'
 import { indexAround } from '../around-index.ts'
+import { accountOf } from '../defaults.ts'
+import { isRole, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import { placedRbac } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/cluster-scoped-in-role',
@@ -17,7 +21,7 @@ export default defineRule<RbacContext>()({
     finds: 'A cluster-scoped resource in a Role: nodes, persistentvolumes, clusterroles.',
     why: 'A Role grants access only in its own namespace. Requests for cluster-scoped resources have no namespace, so no Role applies and they are denied. Use a ClusterRole with a ClusterRoleBinding.',
     ignores:
-      'get, update, patch and delete of namespaces, which a Role grants for its own namespace; "use" of security policies, which is checked in the namespace of the pod; "bind" on clusterroles; unknown custom resources. If a ClusterRole with the same name grants it, the severity is hint.',
+      'get, update, patch and delete of namespaces, which a Role grants for its own namespace; "use" of security policies, which is checked in the namespace of the pod; "bind" on clusterroles; unknown custom resources. If a ClusterRole with the same name or for the same service account grants it, the severity is hint.',
     fixes: 'Removes it. Not applied automatically, because the access may be needed.',
     bad: roleExample([ruleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
@@ -27,7 +31,7 @@ export default defineRule<RbacContext>()({
       'A Role cannot grant access to cluster-scoped resources such as {item}. Use a ClusterRole and a ClusterRoleBinding.',
     namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
   },
-  check(review, { report }) {
+  check(review, { report, shared }) {
     // The model only guesses a kind that a template fills in.
     if (review.object.kind !== 'Role') return
     for (const found of resourceRules(review)) {
@@ -42,7 +46,10 @@ export default defineRule<RbacContext>()({
             'found',
             at,
             { item },
-            { fixes: removal(found, index), severity: isInClusterRole(review, found, item) ? 'hint' : 'warning' },
+            {
+              fixes: removal(found, index),
+              severity: isGrantedBy(shared(clusterWideRules), rule, item) ? 'hint' : 'warning',
+            },
           )
         const others = !own ? [] : rule.verbs.filter(verb => verb !== '*' && !own.has(verb))
         if (others.length === 0) return
@@ -53,20 +60,40 @@ export default defineRule<RbacContext>()({
           'namespaces',
           at,
           { item, verbs: joined(others, 'and') },
-          { severity: isDead ? 'warning' : 'information' },
+          {
+            severity: isGrantedBy(shared(clusterWideRules), { ...rule, verbs: others }, item)
+              ? 'hint'
+              : isDead
+                ? 'warning'
+                : 'information',
+          },
         )
       })
     }
   },
 })
 
-/** Charts repeat the rules of their ClusterRole in a Role with the same name, so nothing is missing. */
-function isInClusterRole({ object, context }: RbacContext, { role, rule }: RuleOfRole, item: string): boolean {
-  const rules = indexAround(object, context).role('', role.metadata.name)?.model.rules ?? []
-  return rules.slice(0, MOST_COMPARED).some(other => roleRuleCovers(other, { ...rule, resources: [item] }))
-}
+/** Nothing is missing if the role's accounts also get it from a ClusterRole. */
+const isGrantedBy = (rules: readonly PolicyRule[], rule: PolicyRule, item: string): boolean =>
+  rules.some(other => roleRuleCovers(other, { ...rule, resources: [item] }))
 
-const MOST_COMPARED = 50
+const MOST = { bindings: 10, rules: 100 }
+
+/** The rules of a ClusterRole with the same name, and of those that are bound to the role's only service account. */
+function clusterWideRules({ object, context, model }: RbacContext): PolicyRule[] {
+  if (!isRole(model)) return []
+  const index = indexAround(object, context)
+  const [account, ...others] = new Set(
+    nearestBindings(placedRbac(object, model), index)
+      .slice(0, MOST.bindings)
+      .flatMap(({ model }) => model.subjects.slice(0, MOST.bindings).map(one => accountOf(one, model))),
+  )
+  const bound = account === undefined || others.length > 0 ? [] : index.boundUser(account)
+  const roles = bound
+    .slice(0, MOST.bindings)
+    .map(({ binding }) => (binding.namespace === '' ? index.roleOf(binding).role : undefined))
+  return [index.role('', model.metadata.name), ...roles].flatMap(role => role?.model.rules.slice(0, MOST.rules) ?? [])
+}
 
 function removal(found: RuleOfRole, index: number): FixPlan[] {
   const changes = removeItems(found, 'resources', [index])

@@ -27,7 +27,7 @@ const example = (resource: string, verb: string): string =>
 
 const ROWS = ESCALATIONS.map(
   ({ verbs, resources, what, source }) =>
-    `| \`${verbs.join(', ')}\` | \`${resources.join(', ')}\` | ${what} | ${source} |`,
+    `With ${verbs.join(', ')} on ${resources.join(', ')}, one can ${what} (${source}).`,
 )
 
 const messages = {
@@ -45,7 +45,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds:
       'A permission that amounts to more than it says: cluster-admin, wildcards, Secrets, pods/exec, workloads, bind, escalate, impersonate.',
-    why: `Some permissions lead to others. Each role gets one problem, at its most dangerous permission. It is a warning if a binding grants the permission in all namespaces or next to a stronger service account, if it lifts a namespace's isolation, or if a label makes view, edit or admin stronger than they are meant to be. Use a RoleBinding or resourceNames to limit it.\n\n| verbs | resources | their holder can | source |\n| --- | --- | --- | --- |\n${ROWS.join('\n')}`,
+    why: `Some permissions lead to others. Each role gets one problem, at its most dangerous permission. It is a warning if a binding grants the permission in all namespaces or next to a stronger service account, if it lifts a namespace's isolation, or if a label makes view, edit or admin stronger than they are meant to be. Use a RoleBinding or resourceNames to limit it.\n\n${ROWS.join('\n\n')}`,
     ignores:
       'Rules limited by resourceNames; workloads in a namespace without a stronger service account. The severity is information for roles that nothing binds, for what programs commonly need (Secrets, workloads, webhooks), and for subjects that are strong by design: controllers (service accounts that write a status, or that are named operator or controller and write leases or have such a component label), installers such as Velero and Flux, the service accounts that record events or belong to CSI drivers, charts and versioned releases (with cluster-admin, admin, edit or write access to "*", only those named operator or controller), and users or groups with names such as admins, ops or platform. What a program commonly needs in its own namespace is a hint.',
     bad: example('pods/exec', 'create'),
