@@ -21,7 +21,9 @@ module.exports = function start(bundle) {
   // At the end, the functions that have run are compiled too.
   if (script.cachedDataRejected !== false) process.once('exit', () => ifPossible(() => keep(script, cache)))
   script.runInThisContext()(require, dirname(filename))
-  optimizeLater(8)
+  // The server first has to load more of Node's modules.
+  if (bundle.startsWith('lsp/')) setImmediate(optimizeLater, 8)
+  else optimizeLater(8)
 }
 
 /**
