@@ -6,7 +6,7 @@ import type { Kind } from '../kinds/kind.ts'
 import { objectsOf } from '../kinds/objects.ts'
 import { wholeObject } from '../kinds/whole-object.ts'
 import { appliedTo } from '../objects/applied-to.ts'
-import type { KubernetesObject } from '../objects/object.ts'
+import { type KubernetesObject, remembering } from '../objects/object.ts'
 import { mayHoldParts } from '../workloads/pod-places.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { memoizeByObject } from '../yaml/memoize.ts'
@@ -35,7 +35,7 @@ export const recognised = (uri: string, document: StreamDocument, settings: Read
 export function asDeployed(object: KubernetesObject, { namespace, findKustomizeUse }: ReadSettings): KubernetesObject {
   const use = findKustomizeUse?.(object.uri)
   const isMovable = use?.namespace === '' && use.accounts.length > 1
-  const built = kustomized(isMovable ? { ...object, isMovable } : object, use)
+  const built = kustomized(isMovable ? remembering({ ...object, isMovable }) : object, use)
   return namespace === undefined ? built : appliedTo(built, namespace)
 }
 

@@ -28,12 +28,9 @@ export const contentsIn = ({ objects, cluster }: Contents, namespace = FILES_NAM
 
 /** Variants and the cases of templates have most of their objects in common, and so share what is read from them. */
 const objectIn = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
-  dependsOnTargetNamespace(object) ? memoizeLast(MOST_KEPT, name => appliedTo(object, name)) : () => object
+  dependsOnTargetNamespace(object) ? memoizeLast(name => appliedTo(object, name)) : () => object
 
-const clusterIn = (cluster: ManifestCluster) => memoizeLast(MOST_KEPT, cluster.appliedTo)
-
-/** Most requests are about up to three namespaces. */
-const MOST_KEPT = 4
+const clusterIn = (cluster: ManifestCluster) => memoizeLast(cluster.appliedTo)
 
 /**
  * The namespaces to which files may be applied, as far as they can change the answer to a request: those that it names,

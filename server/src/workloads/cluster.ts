@@ -2,7 +2,7 @@ import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects
 import { groupBy } from '../objects/group-by.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
-import { memoize, memoizeByObject, sharing } from '../yaml/memoize.ts'
+import { memoizeByObject, memoizeLast, sharing } from '../yaml/memoize.ts'
 import type { AccessObject } from './access.ts'
 import { type Chart, readChart } from './chart.ts'
 import { workloadAt } from './find-workload.ts'
@@ -96,7 +96,7 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
 
 /** The variants of a project have most of their parts in common. */
 const partIn = memoizeByObject(({ open }: ClusterPart) =>
-  memoize((namespace: string) => clusterPart(open.map(one => appliedTo(one, namespace)))),
+  memoizeLast(namespace => clusterPart(open.map(one => appliedTo(one, namespace)))),
 )
 
 export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {

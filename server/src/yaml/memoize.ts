@@ -10,14 +10,17 @@ export function memoize<Question, Answer>(ask: (question: Question) => Answer): 
   }
 }
 
-/** The same for questions without end: only the last results are kept. */
-export function memoizeLast<Answer>(most: number, ask: (question: string) => Answer): (question: string) => Answer {
+/** Most requests are about up to three namespaces. */
+const MOST_KEPT = 4
+
+/** The same for any number of different questions: only the last few results are kept. */
+export function memoizeLast<Answer>(ask: (question: string) => Answer): (question: string) => Answer {
   const answers = new Map<string, Answer>()
   return question => {
     const answer = answers.get(question) ?? ask(question)
     answers.delete(question)
     answers.set(question, answer)
-    if (answers.size > most) answers.delete(answers.keys().next().value as string)
+    if (answers.size > MOST_KEPT) answers.delete(answers.keys().next().value as string)
     return answer
   }
 }

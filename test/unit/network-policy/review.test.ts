@@ -161,6 +161,11 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
   ],
   [
     'two ports to anywhere',
+    ['information rule-without-peer', 'information rule-without-peer'],
+    egress('{ports: [{port: 6443}]}, {ports: [{port: 5432}]}, {ports: [{port: 53}, {port: 53, protocol: UDP}]}'),
+  ],
+  [
+    'one port to anywhere over TCP and UDP',
     ['information rule-without-peer'],
     egress(
       '{ports: [{port: 6443}]}, {ports: [{port: 6443, protocol: UDP}]}, {ports: [{port: 53}, {port: 53, protocol: UDP}]}',

@@ -50,3 +50,13 @@ spec:
     - port: 80
       targetPort: http
 `
+
+/** A policy that opens one port of WEB_DEPLOYMENT. */
+export const webPortPolicy = (port: number | string, protocol?: string): string =>
+  networkPolicyExample(`podSelector:
+  matchLabels:
+    app: web
+policyTypes: [Ingress]
+ingress:
+  - ports:
+      - port: ${port}${protocol ? `\n        protocol: ${protocol}` : ''}`)

@@ -40,6 +40,7 @@ export const cidrWarnings = (policy: NetworkPolicy): Finding[] =>
 type WarningKind = NonNullable<ApiServerVerdict['warningKind']>
 
 function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
+  // Nearly all ranges are ordinary IPv4 ranges, and need none of the texts below.
   if (cidr.strict && cidr.written.bits === 32 && !hasHostBits(cidr)) return []
   const value = goQuote(cidr.text)
   const network = networkText(cidr)

@@ -39,7 +39,7 @@ export function openReach(texts: readonly SourceText[], options: ExplainOptions 
   }
 }
 
-/** The number of connections that take about a second. People read much shorter lists. */
+/** The number of connections that take a few seconds. People read much shorter lists. */
 export const READABLE = 100_000
 
 /** For objects that are already parsed. */

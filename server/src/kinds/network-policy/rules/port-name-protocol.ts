@@ -2,7 +2,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { protocolOf } from '../defaults.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
+import { WEB_DEPLOYMENT, webPortPolicy } from '../example.ts'
 import { namedPorts } from '../named-ports.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -14,27 +14,8 @@ export default defineRule<PolicyContext>()({
     why: 'Name and protocol must both match, and a port without a protocol is TCP. Otherwise the port allows nothing.',
     ignores: 'Pods that are not in the checked files, and pods partly written by a template.',
     fixes: 'Changes the protocol to that of the port.',
-    bad: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - ports:
-      - port: control`),
-      WEB_DEPLOYMENT,
-    ),
-    good: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - ports:
-      - port: control
-        protocol: UDP`),
-      WEB_DEPLOYMENT,
-    ),
+    bad: joinDocuments(webPortPolicy('control'), WEB_DEPLOYMENT),
+    good: joinDocuments(webPortPolicy('control', 'UDP'), WEB_DEPLOYMENT),
   },
   messages: {
     other: 'This port allows nothing: "{name}" is {had} on these pods, not {protocol}.',

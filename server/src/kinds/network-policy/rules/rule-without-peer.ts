@@ -12,7 +12,7 @@ export default defineRule<PolicyContext>()({
     finds: 'An egress rule with ports but no destination.',
     why: 'Without "to", the rule allows these ports to every pod and every address on the internet. Rules for the API server or a database are often written like this, and let data out to any host that listens on the port.',
     ignores:
-      'Further rules of the same policy, policies that allow all egress, rules for DNS, and ingress rules, where a port that is open to everyone is normal (see netpol/sensitive-port-open).',
+      'Rules that repeat the ports of an earlier rule, policies that allow all egress, rules for DNS, and ingress rules, where a port that is open to everyone is normal (see netpol/sensitive-port-open).',
     bad: networkPolicyExample(
       `podSelector:
   matchLabels:
@@ -53,11 +53,13 @@ egress:
   check({ policy }, { report }) {
     if (policy.partial || !isolates(policy, 'Egress')) return
     if (policy.egress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
+    const reported = new Set<string>()
     for (const { path, peers, ports, partial } of policy.egress) {
       if (partial || peers.length > 0 || ports.length === 0) continue
       if (ports.some(port => isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP'))) continue
-      report('anywhere', atKey([...path, 'ports']))
-      return
+      const numbers = ports.map(({ port, endPort }) => `${port}-${endPort}`).join()
+      if (!reported.has(numbers)) report('anywhere', atKey([...path, 'ports']))
+      reported.add(numbers)
     }
   },
 })

@@ -4,25 +4,14 @@ import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { opensPort } from '../covers.ts'
 import { protocolOf } from '../defaults.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT, webService } from '../example.ts'
+import { WEB_DEPLOYMENT, webPortPolicy, webService } from '../example.ts'
 import type { PolicyPort } from '../model.ts'
 import { allRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { targetPortNumber } from '../route-targets.ts'
 import { destinationsOf, selectsWholeNamespace } from '../selected-pods.ts'
 
-const example = (port: number): string =>
-  joinDocuments(
-    networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - ports:
-      - port: ${port}`),
-    WEB_DEPLOYMENT,
-    webService(),
-  )
+const example = (port: number): string => joinDocuments(webPortPolicy(port), WEB_DEPLOYMENT, webService())
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/service-port',

@@ -3,7 +3,7 @@ import { nearest } from '../../../kubernetes/nearest.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
+import { WEB_DEPLOYMENT, webPortPolicy } from '../example.ts'
 import { namedPorts } from '../named-ports.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -16,26 +16,8 @@ export default defineRule<PolicyContext>()({
     ignores:
       'Pods that are not in the checked files, and pods partly written by a template. If the rule applies to all pods of a namespace, the severity is information, because the files may not contain all of them. If it also lists the similar name that the pods have, the severity is hint.',
     fixes: 'Changes it to the name that was probably intended.',
-    bad: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - ports:
-      - port: htpp`),
-      WEB_DEPLOYMENT,
-    ),
-    good: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - ports:
-      - port: http`),
-      WEB_DEPLOYMENT,
-    ),
+    bad: joinDocuments(webPortPolicy('htpp'), WEB_DEPLOYMENT),
+    good: joinDocuments(webPortPolicy('http'), WEB_DEPLOYMENT),
   },
   messages: {
     none: 'This port allows nothing: no container of these pods has a port named "{name}".',

@@ -41,41 +41,28 @@ export default defineRule<RbacContext>()({
         if (!isClusterScoped(rule, item)) return
         const at = atValue([...rule.path, 'resources', index])
         const own = ownNamespaceVerbs(rule, item)
-        if (!own)
+        const isGranted = (verbs: PolicyRule['verbs']) =>
+          shared(clusterWideRules).some(other => roleRuleCovers(other, { ...rule, verbs, resources: [item] }))
+        if (!own) {
           report(
             'found',
             at,
             { item },
-            {
-              fixes: removal(found, index),
-              severity: isGrantedBy(shared(clusterWideRules), rule, item) ? 'hint' : 'warning',
-            },
+            { fixes: removal(found, index), severity: isGranted(rule.verbs) ? 'hint' : 'warning' },
           )
-        const others = !own ? [] : rule.verbs.filter(verb => verb !== '*' && !own.has(verb))
+          return
+        }
+        const others = rule.verbs.filter(verb => verb !== '*' && !own.has(verb))
         if (others.length === 0) return
         // The problem of "namespaces" also covers its subresources.
         if (item.startsWith('namespaces/') && hasNamespaces) return
-        const isDead = others.length === rule.verbs.length
-        report(
-          'namespaces',
-          at,
-          { item, verbs: joined(others, 'and') },
-          {
-            severity: isGrantedBy(shared(clusterWideRules), { ...rule, verbs: others }, item)
-              ? 'hint'
-              : isDead
-                ? 'warning'
-                : 'information',
-          },
-        )
+        const ifMissing = others.length === rule.verbs.length ? 'warning' : 'information'
+        const severity = isGranted(others) ? 'hint' : ifMissing
+        report('namespaces', at, { item, verbs: joined(others, 'and') }, { severity })
       })
     }
   },
 })
-
-/** Nothing is missing if the role's accounts also get it from a ClusterRole. */
-const isGrantedBy = (rules: readonly PolicyRule[], rule: PolicyRule, item: string): boolean =>
-  rules.some(other => roleRuleCovers(other, { ...rule, resources: [item] }))
 
 const MOST = { bindings: 10, rules: 100 }
 
