@@ -9,7 +9,6 @@ metadata:
 spec:
   podSelector: {}
   egress:
-    # whichrule-disable-next-line netpol/allows-everything -- a crawler connects to everything
     - {}
   policyTypes:
     - Egress

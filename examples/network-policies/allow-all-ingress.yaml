@@ -8,7 +8,6 @@ metadata:
 spec:
   podSelector: {}
   ingress:
-    # whichrule-disable-next-line netpol/allows-everything -- public pods are open to everyone
     - {}
   policyTypes:
     - Ingress

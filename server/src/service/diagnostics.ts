@@ -20,7 +20,7 @@ import { firstOfEachRule } from './first-of-each-rule.ts'
 import { openJudge } from './judge-fixes.ts'
 import { readKustomizations } from './kustomize/kustomize-use.ts'
 import { unlessOverwritten } from './kustomize/overwritten.ts'
-import { unlessNamedLater } from './named-later.ts'
+import { isFilledInLater } from './named-later.ts'
 import { keepValidOptions, optionProblems } from './option-problems.ts'
 import { formatMinors, minorsOf, versionsOf } from './options.ts'
 import type { PlacedDocument } from './placed-documents.ts'
@@ -200,7 +200,7 @@ function acrossVersions(
 ): LocatedFinding[] {
   const minors = minorsOf(range)
   const findingsIn = (version: Minor) =>
-    kind.check(object, { version, ...context }).map(one => unlessNamedLater(one, object))
+    kind.check(object, { version, ...context }).filter(one => !isFilledInLater(one, object))
   const [only] = minors
   if (minors.length === 1 && only !== undefined) {
     return foundIn(object, kind.id, findingsIn(only))

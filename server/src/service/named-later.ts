@@ -1,13 +1,21 @@
 import type { Finding } from '../kinds/finding.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { nodeAt } from '../yaml/locate.ts'
 
-/** "name: ##NAME##" for sed, which YAML reads as a comment, or "# name is set at runtime" in the files of an operator. */
+/**
+ * "name: ##NAME##" for sed, which YAML reads as a comment, or "# name is set at runtime" in the files of an operator.
+ */
 const NAMED_LATER = /\bname: ##\w+##|# name\b.{0,80}\bat run ?time\b/i
+
+/** "helm create" replaces <CHARTNAME> in a starter chart, and Chainsaw evaluates "($namespace)" in a test. */
+const REPLACED = /<CHARTNAME>|^\([^$]*\$\w/
 
 const isNamedLater = ({ document }: KubernetesObject): boolean => NAMED_LATER.test(document.text)
 
-/** A missing name is not an error if the document says that a program fills in names before it is applied. */
-export function unlessNamedLater(finding: Finding, object: KubernetesObject): Finding {
-  const isName = finding.rule === 'apiserver/required' && /\.name(?:space)?$/.test(finding.apiServer?.path ?? '')
-  return isName && object.shared(isNamedLater) ? { ...finding, severity: 'hint' } : finding
+/** Whether a finding is about a name that a program fills in. */
+export function isFilledInLater({ rule, apiServer, at }: Finding, object: KubernetesObject): boolean {
+  if (rule === 'apiserver/required')
+    return /\.name(?:space)?$/.test(apiServer?.path ?? '') && object.shared(isNamedLater)
+  const value = rule === 'apiserver/invalid' ? nodeAt(object.root, at.path.slice(object.path.length)) : undefined
+  return value?.type === 'scalar' && REPLACED.test(value.text)
 }

@@ -1,3 +1,7 @@
+import type { KubernetesObject } from '../objects/object.ts'
+import { hasHole } from '../yaml/hole.ts'
+import { valueBelow } from '../yaml/template/written.ts'
+
 /**
  * What is applied together with a file: the file alone, or all templates of its chart. Equal for files that are applied
  * together. Paths may be relative to the chart: "templates/driver.yaml".
@@ -17,3 +21,26 @@ export const isInChart = (uri: string, folder: string): boolean => uri.startsWit
 
 /** Whether a file is a template of any chart. */
 export const isInAnyChart = (uri: string): boolean => `/${uri}`.includes(TEMPLATES)
+
+/** Whether an object is in a template of a chart, or in the output of "helm template". */
+export const isFromChart = ({ uri, outer }: KubernetesObject): boolean =>
+  isInAnyChart(uri) || /^# Source: \S+\/templates\//m.test(outer.text.slice(0, 300))
+
+const SAMPLES = /^(?:examples?|samples?|demos?|docs?|tests?|testdata|e2e|hack)$/i
+
+/** Whether a file is in a folder of examples or tests that does not contain the other file. */
+export function isSampleFor(uri: string, other: string): boolean {
+  const others = other.split('/')
+  const folders = uri.split('/').slice(0, -1)
+  const fork = folders.findIndex((name, i) => name !== others[i])
+  return fork >= 0 && folders.slice(fork).some(name => SAMPLES.test(name))
+}
+
+/** The code that writes a value; undefined for a plain value. In one chart, the same code writes the same value. */
+export function codeAt({ uri, root, document }: KubernetesObject, path: readonly string[]): string | undefined {
+  const value = document.template ? valueBelow(root, path) : undefined
+  if (value?.type !== 'scalar' || !hasHole(value.text)) return undefined
+  return `${releaseOf(uri)} ${document.text.slice(value.start, value.end).replace(/[\s"']/g, '')}`
+}
+
+export const folderOf = ({ uri }: KubernetesObject): string => uri.slice(0, uri.lastIndexOf('/') + 1)

@@ -179,7 +179,7 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
   ['a complete isolation', [], policy('podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress, Egress]')],
   [
     'a policy that a program completes',
-    ['hint apiserver/required'],
+    [],
     ingress('{from: [{podSelector: {}}], ports: [{port: http}]}').replace('name: web', '# name is set at runtime'),
     WEB,
   ],

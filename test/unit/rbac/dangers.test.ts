@@ -44,6 +44,7 @@ const bind = (subject: string, name = 'some', metadata = ''): string =>
   )
 
 const TEAM = 'kind: Group, name: team'
+const USERS = 'kind: Group, name: "system:authenticated"'
 const BOT = 'kind: ServiceAccount, name: bot, namespace: tools'
 const LOCAL_NODES = (role('nodes', 'get') + bind(BOT)).replaceAll('ClusterRole', 'Role').replaceAll('some', 'local')
 const RELEASE = 'labels: {helm.sh/chart: bot-1.0}'
@@ -97,9 +98,33 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
   ['only an unknown resource', role('external', 'get'), 'warning rbac/unknown-resource'],
   ['no name', ACCOUNT, 'error apiserver/required'],
-  ['a name for sed', `${ACCOUNT}  name: ##NAME##`, 'hint apiserver/required'],
-  ['a name from an operator', `${ACCOUNT}# name and labels are set at runtime`, 'hint apiserver/required'],
+  ['a name for sed', `${ACCOUNT}  name: ##NAME##`],
+  ['a name from an operator', `${ACCOUNT}# name and labels are set at runtime`],
   ['a placeholder', `${ACCOUNT}  name: bot\n  annotations: {eks.amazonaws.com/role-arn: ROLE_ARN}`],
+  ['a starter chart', `${ACCOUNT}  name: <CHARTNAME>-worker`],
+  ['a forgotten placeholder', `${ACCOUNT}  name: <NAME>`, 'error apiserver/invalid'],
+  ['a masked value', `${ACCOUNT}  name: bot\n  annotations: {azure.workload.identity/client-id: 1a2b-xxxx}`],
+  [
+    'a weight without a hook',
+    `${ACCOUNT}  name: bot\n  annotations: {helm.sh/hook-weight: "1"}`,
+    'information rbac/annotation-without-partner',
+  ],
+  ['a role of the platform', role('pods', 'get') + bind(BOT) + bind(BOT, 'monitoring')],
+  ['a renamed role', role('pods', 'get') + bind(BOT, 'monitoring'), 'information rbac/role-not-found'],
+  ['administrators with a space', bind('kind: Group, name: Home Cluster Admins', 'cluster-admin'), NOTE],
+  ['a collector at the kubelet', role('nodes/proxy', 'get') + bind(BOT.replace('bot', 'prometheus')), NOTE],
+  ['a collector in pods', role('nodes/proxy, pods/exec') + bind(BOT.replace('bot', 'prometheus')), WARNING],
+  [
+    'a release from Kubebuilder',
+    bind(BOT, 'cluster-admin', RELEASE).replace('cluster-admin', 'manager-rolebinding'),
+    NOTE,
+  ],
+  ['a public ConfigMap', role('configmaps], resourceNames: [info', 'get') + bind(USERS)],
+  [
+    'a public Secret',
+    role('secrets], resourceNames: [key', 'get') + bind(USERS),
+    'information rbac/granted-to-everybody',
+  ],
   ['a released operator', bind(BOT.replace('bot', 'gitops-operator'), 'cluster-admin', RELEASE), NOTE],
   ['a namespace from a template', bind(BOT.replace('tools', '"{{ .Release.Namespace }}"'), 'cluster-admin'), WARNING],
   ['the domain of an address', bind('kind: User, name: ann@platform.example.com', 'cluster-admin'), WARNING],
@@ -129,7 +154,29 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'hint rbac/wrong-group',
   ],
   ['administrators', bind('kind: Group, name: "oidc:admins"', 'cluster-admin'), NOTE],
-  ['administrators of something else', bind('kind: Group, name: shop-admins', 'cluster-admin'), WARNING],
+  ['administrators of something else', bind('kind: Group, name: tenant-a-admins', 'cluster-admin'), WARNING],
+  ['administrators of a named cluster', bind('kind: Group, name: prod-admins', 'cluster-admin'), NOTE],
+  [
+    'administrators of a namespace',
+    role('namespaces', 'patch') + bind('kind: Group, name: shop-admins', 'some', 'namespace: shop'),
+    WARNING,
+  ],
+  ['Argo CD', bind(BOT.replace('bot', 'gitops-argocd-application-controller'), 'cluster-admin'), NOTE],
+  ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'warning rbac/get-connects'],
+  ['an expression of Chainsaw', `${ACCOUNT}  name: bot\n  namespace: ($namespace)`],
+  ['a check of a gateway', role('audit], resourceNames: [logs', 'create', '', 'loki.grafana.com')],
+  [
+    'a review of oneself',
+    role('selfsubjectrulesreviews', 'create', '', 'authorization.k8s.io').replace('ClusterRole', 'Role'),
+  ],
+  ['the own namespace in all groups', role('namespaces', 'get', '', '*').replace('ClusterRole', 'Role')],
+  ['describe next to its verbs', role('pods', 'get, list, describe'), 'hint rbac/unknown-verb'],
+  ['subjects for later', bind('', 'view').replace('[{}]', '[]')],
+  [
+    'a wrong group with one more verb',
+    role('services', 'list, watch]}, {apiGroups: [apps], resources: [services], verbs: [get, list, watch'),
+    'information rbac/wrong-group',
+  ],
   [
     'the verbs of an object for its status',
     role('pods/status', 'create, delete, update'),
@@ -155,7 +202,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
   [
     'a default binding that is kept empty',
-    bind('', 'some', 'annotations: {rbac.authorization.kubernetes.io/autoupdate: "false"}').replace('[{}]', '[]'),
+    bind('', 'some', 'annotations: {rbac.authorization.kubernetes.io/autoupdate: "false"}').replace('[{}]', ''),
   ],
   ['the accounts of a namespace', role('pods/exec') + bind(ACCOUNTS), WARNING],
   ['the accounts of a controller', role('pods/exec, pods/status', 'create, update') + bind(ACCOUNTS), NOTE],

@@ -3,7 +3,7 @@ import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import { type Paint, paintFor } from '../colour.ts'
 import { printable } from '../printable.ts'
-import { type CheckReport, riskOf, SEVERITIES, type View } from '../report.ts'
+import { type CheckReport, isFailure, riskOf, SEVERITIES, type View } from '../report.ts'
 import { excerptOf, splitLines } from './excerpt.ts'
 
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
@@ -14,24 +14,30 @@ export function text(report: CheckReport, { colour }: View): string {
     problems.filter(({ severity }) => isBrief && severity === 'warning'),
     ({ rule }) => rule,
   )
-  const repeated = [...byRule].filter(([, same]) => same.length > MOST_OF_A_RULE)
+  const repeated = [...byRule].filter(([, same]) => isRepeated(same))
   const counted = new Set(repeated.flatMap(([, same]) => same.slice(1)))
-  const blocks = problemBlocks(
-    problems
-      .filter(one => !counted.has(one))
-      .map(one => (isBrief && one.related ? { ...one, related: one.related.slice(0, MOST_RELATED) } : one)),
-    texts,
-    paint,
-  )
-  const more = [...repeated.map(([rule, same]) => `${same.length - 1} more of ${rule}`), ...bySeverity(minor)]
+  const shown = problems
+    .filter(one => !counted.has(one))
+    .map(one => (isBrief && one.related ? { ...one, related: one.related.slice(0, MOST_RELATED) } : one))
+  const isOverview = isBrief && shown.length > 1 && !isFailure(report)
+  const blocks = isOverview
+    ? shown.map(one => `${headline(one, paint)}\n`).join('')
+    : problemBlocks(shown, texts, paint)
+  const more = [
+    ...(isOverview ? ['details'] : []),
+    ...repeated.map(([rule, same]) => `${same.length - 1} more of ${rule}`),
+    ...bySeverity(minor),
+  ]
   const least = SEVERITIES.findLast(one => minor.some(({ severity }) => severity === one)) ?? 'warning'
   const rest =
     more.length === 0 ? '' : `${paint.dim(`Not shown: ${more.join(', ')}. List them with --severity ${least}.`)}\n`
   return `${blocks}${blocks === '' ? '' : '\n'}${paint.bold(totals(report))}\n${rest}`
 }
 
-/** Of more warnings with the same rule, only the first is shown. */
-const MOST_OF_A_RULE = 2
+/** Two warnings of a rule are both shown, unless the second would only repeat the first, as in a generated copy. */
+const isRepeated = ([first, second, third]: readonly Problem[]): boolean =>
+  third !== undefined || first?.message === second?.message
+
 /** This keeps the default output for one problem within ten lines. */
 const MOST_RELATED = 3
 
@@ -51,16 +57,19 @@ export function problemBlocks(
   return problems.map(problem => block(problem, lines.get(problem.uri) ?? [], paint)).join('\n')
 }
 
-function block(problem: Problem, lines: readonly string[], paint: Paint): string {
-  const { severity, message, rule, range, uri } = problem
+function headline({ severity, message, rule, range, uri }: Problem, paint: Paint): string {
   const place = paint.bold(`${printable(uri)}:${position(range)}:`)
-  const head = `${place} ${paint.severity(severity, severity)}: ${printable(message)} ${paint.dim(`[${rule}]`)}`
+  return `${place} ${paint.severity(severity, severity)}: ${printable(message)} ${paint.dim(`[${rule}]`)}`
+}
+
+function block(problem: Problem, lines: readonly string[], paint: Paint): string {
+  const { severity, range } = problem
   const number = String(range.start.line + 1)
   const margin = ' '.repeat(number.length)
   const { line, carets } = excerptOf(lines, range)
   const bar = paint.dim('|')
   return [
-    head,
+    headline(problem, paint),
     `  ${paint.dim(number)} ${bar} ${line}`,
     `  ${margin} ${bar} ${paint.severity(severity, carets)}`,
     ...notes(problem).map(note => `  ${margin} ${paint.dim('=')} ${note}`),

@@ -44,8 +44,8 @@ export interface ResourceList {
   verbs: readonly string[]
   /** Resources whose mistakes another rule reports. */
   reported?: ReadonlySet<string>
-  /** Whether another list already does for a resource what this one was meant to do. */
-  isCovered?(group: string, resource: string): boolean
+  /** Whether another list already does for a resource what this one was meant to do, for this share of its verbs. */
+  isCovered?(group: string, resource: string, share?: number): boolean
   /** The fix that moves resources to the groups that have them. */
   moveTo(moves: readonly CorrectedResource[]): FixPlan[]
 }

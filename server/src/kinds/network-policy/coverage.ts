@@ -1,6 +1,7 @@
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { isKustomized } from '../../objects/object.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
+import { folderOf, isSampleFor } from '../../workloads/release.ts'
 import type { Workload } from '../../workloads/workload.ts'
 import { hasHole } from '../../yaml/hole.ts'
 import { once } from '../../yaml/memoize.ts'
@@ -9,9 +10,10 @@ import { isExclusion } from './covers.ts'
 import { isolates } from './defaults.ts'
 import { namespaceIn, type PlacedPolicy } from './explain/policies.ts'
 import type { Direction, NetworkPolicy } from './model.ts'
-import { folderOf, isFinal, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
+import { isFinal, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
+import { serversOf } from './sensitive-ports.ts'
 
-/** The workloads of a namespace that certainly no policy isolates, by direction. */
+/** The workloads of a namespace that need a policy and certainly have none, by direction. */
 export interface NamespaceCoverage extends Record<Direction, Workload[]> {
   total: number
 }
@@ -63,10 +65,21 @@ export function namespaceCoverage(
 ): NamespaceCoverage {
   const all = around.cluster
     .workloadsIn(namespace)
-    .filter(one => namespace !== 'default' || folderOf(one.object) === folderOf(object))
+    .filter(one =>
+      namespace === 'default' ? folderOf(one.object) === folderOf(object) : !isSampleFor(one.object.uri, object.uri),
+    )
   const unprotected = (direction: Direction) =>
-    all.filter(one => isFinal(one.object) && policiesOfWorkload(one, direction, around)?.length === 0)
+    all.filter(
+      one =>
+        needsPolicy(one, direction) && isFinal(one.object) && policiesOfWorkload(one, direction, around)?.length === 0,
+    )
   return { total: all.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
+}
+
+/** Helm's hooks and tests only run for a moment, and nothing connects to a job without ports. */
+function needsPolicy(pod: Workload, direction: Direction): boolean {
+  if (pod.ports.length > 0 || serversOf(pod).length > 0) return true
+  return !pod.metadata.annotations.has('helm.sh/hook') && (direction === 'Egress' || !pod.kind.endsWith('Job'))
 }
 
 /** The conditions of a policy that is for all pods, except those with certain labels. */

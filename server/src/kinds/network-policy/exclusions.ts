@@ -9,6 +9,7 @@ import { MOST_COMPARED } from './lookup.ts'
 import type { Direction, NetworkPolicyRule, Peer } from './model.ts'
 import { rulesForDirection } from './model.ts'
 import { exceptFrom } from './peer-values.ts'
+import { hasSameNamespaceCode } from './pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from './policy-context.ts'
 
 interface Exclusion {
@@ -72,6 +73,7 @@ export function rivals(direction: Direction, review: PolicyContext): Rival[] {
     .filter(
       placed =>
         isOtherPolicy(review, placed) &&
+        hasSameNamespaceCode(review.object, placed.object) &&
         isolates(placed.policy, direction) &&
         coversSelector(placed.policy.podSelector, policy.podSelector),
     )

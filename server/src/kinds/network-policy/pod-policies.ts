@@ -2,6 +2,7 @@ import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
 import { selects, selectsAll } from '../../objects/selectors.ts'
 import type { ManifestCluster } from '../../workloads/cluster.ts'
 import { runningLabels } from '../../workloads/pod-labels.ts'
+import { codeAt, folderOf } from '../../workloads/release.ts'
 import type { Workload } from '../../workloads/workload.ts'
 import { HOLE } from '../../yaml/hole.ts'
 import { isolates } from './defaults.ts'
@@ -67,8 +68,10 @@ export function policiesOfWorkload(
   return isolatingPolicies({ namespace, labels: runningLabels(workload, `${name}-0`).labels }, direction, around)
 }
 
-export const folderOf = ({ uri }: KubernetesObject): string => uri.slice(0, uri.lastIndexOf('/') + 1)
-
 /** Unrelated files without a namespace all count as "default", so there a policy has to name the pods or be next to them. */
 export const isWrittenFor = ({ policy, object }: Pick<PlacedPolicy, 'policy' | 'object'>, pod: Workload): boolean =>
   pod.namespace !== 'default' || !selectsAll(policy.podSelector) || folderOf(object) === folderOf(pod.object)
+
+/** All namespaces that a template fills in look alike, but only the same code is sure to write the same one. */
+export const hasSameNamespaceCode = (a: KubernetesObject, b: KubernetesObject): boolean =>
+  codeAt(a, ['metadata', 'namespace']) === codeAt(b, ['metadata', 'namespace'])

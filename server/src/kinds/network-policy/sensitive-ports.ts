@@ -19,7 +19,7 @@ const SERVERS: readonly { server: string; ports?: number[]; shared?: number[]; i
   { server: 'CouchDB', ports: [5984], images: ['couchdb'] },
   { server: 'Neo4j', ports: [7687], images: ['neo4j'] },
   { server: 'ClickHouse', shared: [8123, 9000], images: ['clickhouse', 'clickhouse-server'] },
-  { server: 'Elasticsearch', shared: [9200, 9300], images: ['elasticsearch', 'opensearch'] },
+  { server: 'Elasticsearch or OpenSearch', shared: [9200, 9300], images: ['elasticsearch', 'opensearch'] },
   { server: 'Redis', ports: [6379, 26379], images: ['redis', 'valkey', 'keydb'] },
   { server: 'Memcached', ports: [11211], images: ['memcached'] },
   { server: 'etcd', ports: [2379, 2380], images: ['etcd'] },

@@ -42,8 +42,8 @@ export function listsOf(review: RbacContext, minor: Minor): AccessLists<RuleReso
       resources: rule.resources,
       verbs: rule.verbs,
       ...(rule.apiGroups.includes('') && { reported: inCore }),
-      isCovered: (group, resource) =>
-        role.rules.slice(0, MOST_COMPARED).some(one => grants(one, group, resource, rule)),
+      isCovered: (group, resource, share = 1) =>
+        role.rules.slice(0, MOST_COMPARED).some(one => grants(one, group, resource, rule, share)),
       moveTo: moves => moveToGroups({ role, rule }, moves, minor),
     }),
   )
@@ -61,11 +61,11 @@ export function listsOf(review: RbacContext, minor: Minor): AccessLists<RuleReso
 
 const MOST_COMPARED = 50
 
-const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: PolicyRule): boolean =>
+const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: PolicyRule, share: number): boolean =>
   rule.resourceNames.length === 0 &&
   rule.apiGroups.includes(group) &&
   rule.resources.includes(resource) &&
-  (rule.verbs.includes('*') || verbs.every(verb => rule.verbs.includes(verb)))
+  (rule.verbs.includes('*') || verbs.filter(verb => rule.verbs.includes(verb)).length >= share * verbs.length)
 
 /** Without the lists of rules with mistakes, which have to be corrected first. */
 function* repeatable(review: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {

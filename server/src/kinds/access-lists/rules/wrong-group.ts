@@ -22,7 +22,7 @@ export default defineListRule({
         'A resource that belongs to another API group than those of its rule, such as deployments in the core group.',
       why: 'A rule grants each of its resources only in its own groups. A resource of another group is not granted, and requests for it are denied.',
       ignores:
-        'Groups of custom resources, whose resources are not known; rules with several groups, if one of them has the resource. If another rule of the role already grants it, the severity is hint.',
+        'Groups of custom resources, whose resources are not known; rules with several groups, if one of them has the resource. If another rule of the role already grants it, the severity is hint, or information if it grants most of the verbs.',
       fixes: 'Corrects the group or adds it. If that would grant more, moves the resource to a separate rule.',
       bad: roleExample([ruleExample('[""]', '[services, deployments]', '[get, list]')]),
       good: roleExample([ruleExample('["", apps]', '[services, deployments]', '[get, list]')]),
@@ -39,7 +39,9 @@ export default defineListRule({
       const [first] = items
       const { list } = first
       const fixes = list.moveTo(items.map(({ index, fault }) => ({ index, to: { ...fault, resource: fault.meant } })))
-      const isHarmless = items.length <= FEW && items.every(({ fault }) => list.isCovered?.(fault.group, fault.meant))
+      const isCovered = (share: number) =>
+        items.length <= FEW && items.every(({ fault }) => list.isCovered?.(fault.group, fault.meant, share))
+      const severity = isCovered(1) ? 'hint' : isCovered(0.6) ? 'information' : 'warning'
       const isWhole =
         items.length === list.resources.length &&
         list.groups.length === 1 &&
@@ -59,7 +61,7 @@ export default defineListRule({
         // The fix moves all items. It is available at each of a few, and preferred at the first, to be applied once.
         const isFirst = index === first.index
         const own = isFirst || items.length <= FEW ? fixes.map(fix => ({ ...fix, preferred: isFirst })) : []
-        report(message, at, data, { fixes: own, ...(isHarmless && { severity: 'hint' }) })
+        report(message, at, data, { fixes: own, severity })
       }
     }
   },

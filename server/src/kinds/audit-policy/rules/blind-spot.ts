@@ -18,7 +18,7 @@ export default defineRule<AuditPolicy>()({
     finds: 'Security-relevant requests that are not logged, such as reading Secrets or running commands in pods.',
     why: 'The first rule that matches a request decides. If a rule with level None matches too many requests, an attack leaves no trace in the log.',
     ignores:
-      'Requests that many clusters do not log for good reasons, such as reading ConfigMaps. To see them, run whichrule coverage. The severity is information if the rule only drops changes by nodes or service accounts in kube-system, or if it is limited to namespaces, users or groups other than kube-system and the administrators.',
+      'Requests that many clusters do not log for good reasons, such as reading ConfigMaps. To see them, run whichrule coverage. The severity is information if the rule only drops changes by nodes or service accounts in kube-system, or if it is limited to namespaces, users or groups other than kube-system and the administrators. Policies in a ConfigMap named after metrics-server or prometheus-adapter, which serve none of these resources.',
     fixes:
       'Adds verbs to a rule that logs the same requests with another verb: kubectl exec sends get, not create, and deletecollection deletes all objects at once. Otherwise inserts a rule that logs these requests at level Metadata. None of this is applied automatically.',
     bad: policyExample(
@@ -42,7 +42,7 @@ verbs: [get, list, watch]`,
       'No rule matches {what}, for example "{request}", so they are not logged. Add a last rule without conditions.',
   },
   check(policy, { report, version, shared }) {
-    if (policy.partial || policy.rules.length === 0) return
+    if (policy.partial || policy.isForMetrics || policy.rules.length === 0) return
     const spots = new Map(shared(blindSpots))
     // Only the author knows how important the team's own users and namespaces are.
     const mayBeIntended = new Set<number>()

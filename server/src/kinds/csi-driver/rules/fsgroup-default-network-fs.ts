@@ -9,6 +9,8 @@ const HEAD = `  attachRequired: false
   volumeLifecycleModes: [Persistent]
 `
 
+const WITH_MOUNT_GROUP = ['smb.csi.k8s.io', 'file.csi.azure.com', 'blob.csi.azure.com']
+
 export default defineRule<DriverReviewContext>()({
   id: 'csi/fsgroup-default-network-fs',
   severity: 'information',
@@ -16,7 +18,7 @@ export default defineRule<DriverReviewContext>()({
     finds: 'A driver for a network file system without an fsGroupPolicy.',
     why: 'With the default, ReadWriteOnceWithFSType, the kubelet applies a pod\'s fsGroup only to volumes with an fsType and ReadWriteOnce. Network file systems usually have neither, so pods that do not run as root get "permission denied". With File the kubelet always applies it, with None never.',
     ignores:
-      'Drivers whose names do not suggest a network file system. Drivers with VOLUME_MOUNT_GROUP apply fsGroup themselves.',
+      'Drivers whose names do not suggest a network file system. Drivers with VOLUME_MOUNT_GROUP apply fsGroup themselves; those for SMB and Azure are known.',
     fixes: 'Sets fsGroupPolicy to File or None.',
     bad: exampleDriver(HEAD, 'nfs.csi.example.com'),
     good: exampleDriver(
@@ -33,6 +35,7 @@ export default defineRule<DriverReviewContext>()({
     const { name, path } = driver.metadata
     if (
       networkFileSystem(name) === undefined ||
+      WITH_MOUNT_GROUP.includes(name) ||
       !isUnset(driver, 'fsGroupPolicy') ||
       !modesOf(driver)?.includes('Persistent')
     )

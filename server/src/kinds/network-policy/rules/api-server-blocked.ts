@@ -7,7 +7,7 @@ import { memoizeByObject } from '../../../yaml/memoize.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { opensPort } from '../covers.ts'
-import { isolates } from '../defaults.ts'
+import { CLUSTER_IPS, isolates } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
 import { sectionPath } from '../parts.ts'
@@ -15,8 +15,6 @@ import { isolatingPolicies } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { podsMatchingPeer, selectedPods } from '../selected-pods.ts'
 
-/** Service "kubernetes" in kubeadm, k3s, kubespray and OpenShift. The network plugin of EKS does match its cluster IP. */
-const CLUSTER_IPS = ['10.96.0.1/32', '10.43.0.1/32', '10.233.0.1/32', '172.30.0.1/32']
 const PORTS = [443, 6443, 8443]
 
 const example = (peer: string): string =>

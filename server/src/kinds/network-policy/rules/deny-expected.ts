@@ -6,6 +6,7 @@ import { networkPolicyExample } from '../example.ts'
 import { MOST_COMPARED } from '../lookup.ts'
 import { rulesForDirection } from '../model.ts'
 import { DIRECTIONS, directionPlace } from '../parts.ts'
+import { hasSameNamespaceCode } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({
@@ -50,6 +51,7 @@ policyTypes: [Ingress]`),
               ({ peers, ports, partial }) => !partial && peers.length + ports.length === 0,
             ) &&
             isOtherPolicy(review, other) &&
+            hasSameNamespaceCode(review.object, other.object) &&
             isolates(other.policy, type) &&
             coversSelector(other.policy.podSelector, policy.podSelector),
         )

@@ -21,7 +21,7 @@ export default defineRule<PolicyContext>()({
     finds: 'Egress rules that do not allow DNS: no policy lets the selected pods reach it over UDP.',
     why: 'Pods that are isolated for egress reach only what a rule allows, and the cluster DNS runs in pods too. A rule for a database is of little use if its name does not resolve.',
     ignores:
-      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, or all rules are for addresses or kube-apiserver (port 6443, or 443 for pods whose service account has a binding), the severity is information.',
+      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, other policies allow DNS for some of the pods, or all rules are for addresses or kube-apiserver (port 6443, or 443 for pods whose service account has a binding), the severity is information.',
     fixes: 'Adds a rule for the DNS pods in kube-system, on port 53 over UDP and TCP.',
     bad: joinDocuments(
       networkPolicyExample(
@@ -103,6 +103,7 @@ metadata:
   messages: {
     blocked:
       'The selected pods cannot resolve DNS names: no egress rule allows the cluster DNS (port 53, UDP and TCP).',
+    some: 'Some selected pods, such as "{pod}", cannot resolve DNS names: no egress rule allows them to reach the cluster DNS.',
     tcp: 'The selected pods cannot resolve DNS names: DNS uses UDP, and port 53 without "protocol: UDP" is TCP only.',
   },
   check(review, { report }) {
@@ -111,13 +112,18 @@ metadata:
     if (canReachDns(review, 'UDP')) return
     const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
     if (!overTcp && isReportedElsewhere(review)) return
+    const pods = selectedPods(review)
+    const blocked = pods.filter(pod => !review.asksDns(pod, 'UDP'))
+    // If some pods get DNS from other policies, the rest may not need it.
+    const pod = !overTcp && blocked.length < pods.length ? blocked[0]?.workload?.name : undefined
     const isWarning =
+      pod === undefined &&
       hasAround &&
       (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(review) && !isOnlyForApi(review)))
     report(
-      overTcp ? 'tcp' : 'blocked',
+      overTcp ? 'tcp' : pod === undefined ? 'blocked' : 'some',
       atKey(sectionPath(policy, 'Egress')),
-      {},
+      { pod: pod ?? '' },
       {
         ...(!isWarning && { severity: 'information' }),
         fixes: [overTcp ? addUdp(overTcp) : allowDns(policy)],
@@ -148,7 +154,9 @@ function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
 
 /** Addresses can be reached without DNS, and pods get that of kube-apiserver from their environment. */
 const needsNames = ({ peers, ports }: NetworkPolicyRule): boolean =>
-  peers.length === 0 ? !ports.some(({ port }) => port === 6443) : peers.some(({ ipBlock }) => !ipBlock)
+  peers.length === 0
+    ? !ports.some(({ port }) => port === 6443)
+    : peers.some(({ ipBlock }) => !ipBlock) && !(ports.length === 1 && ports[0]?.port === 6443)
 
 /** For a controller, a rule for port 443 alone is usually meant for kube-apiserver. */
 function isOnlyForApi(review: PolicyContext): boolean {

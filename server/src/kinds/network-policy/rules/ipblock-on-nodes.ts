@@ -1,7 +1,7 @@
 import { parseCidr } from '../../../kubernetes/cidr.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { isolates } from '../defaults.ts'
+import { CLUSTER_IPS, isolates } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -16,7 +16,8 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds: 'An egress ipBlock with the node address of kube-apiserver.',
     why: 'Some network plugins do not match nodes by address, so an ipBlock has no effect on them; Cilium does so only with policyCIDRMatchMode set to nodes. The addresses are those of the endpoints of Service "kubernetes", and they change with the control plane.',
-    ignores: 'Ranges wider than /24, and rules without TCP port 6443.',
+    ignores:
+      'Ranges wider than /24, the usual addresses of the Service, further addresses in the same rule, and rules without TCP port 6443.',
     bad: networkPolicyExample(
       `podSelector:
   matchLabels:
@@ -54,7 +55,9 @@ egress:
       for (const { ipBlock } of peers) {
         const cidr = ipBlock && parseCidr(ipBlock.cidr)
         if (!ipBlock || !cidr || cidr.prefix < (cidr.family === 4 ? NARROW : 120)) continue
+        if (CLUSTER_IPS.includes(ipBlock.cidr)) continue
         report('node', atValue([...ipBlock.path, 'cidr']))
+        break
       }
     }
   },

@@ -19,7 +19,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A namespaceSelector for the label "name", which namespaces do not have by default.',
     why: 'Namespaces are selected by label. Every namespace has the label kubernetes.io/metadata.name, but "name" exists only if it was added. Without it, the peer selects nothing.',
     ignores:
-      'Values that a namespace in the checked files has in this label. For namespaces that Kubernetes creates, and those in the files without the label, the severity is warning; otherwise information.',
+      'Values that a namespace in the checked files has in this label, and the namespaces of OpenShift, some of which have it. For namespaces that Kubernetes creates, and those in the files without the label, the severity is warning; otherwise information.',
     fixes: 'Selects by kubernetes.io/metadata.name.',
     bad: networkPolicyExample(
       `podSelector: {}
@@ -50,7 +50,7 @@ ingress:
   check({ policy, cluster }, { report }) {
     const selectors = allRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
     for (const { value, at, change } of selectors.flatMap(nameConditions)) {
-      if (hasHole(value) || isCarried(value, cluster)) continue
+      if (hasHole(value) || value.startsWith('openshift-') || isCarried(value, cluster)) continue
       const isKnown = cluster.namespaces.has(value)
       const isSure = isKnown || BUILT_IN.has(value)
       const fix = { title: `Select by ${NAMESPACE_NAME_LABEL}`, preferred: isSure, changes: [change] }

@@ -1,10 +1,10 @@
+import { folderOf } from '../../../workloads/release.ts'
 import type { Change, FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
-import { folderOf } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { selectedWorkloads } from '../selected-pods.ts'
 

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../objects/group-by.ts'
 import type { Workload } from '../../../workloads/workload.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
@@ -5,7 +6,7 @@ import { defineRule, type RuleContext } from '../../rule.ts'
 import { wordsOf } from '../admits-caller.ts'
 import { namespaceCoverage, optOutsOf } from '../coverage.ts'
 import { defaultDenyFixes } from '../default-deny.ts'
-import { namespaceOf } from '../defaults.ts'
+import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import { MOST_COMPARED } from '../lookup.ts'
 import type { Direction } from '../model.ts'
@@ -19,8 +20,8 @@ const example = (selector: string): string =>
   joinDocuments(networkPolicyExample(`podSelector:${selector}\npolicyTypes: [Ingress]`, 'deny'), WEB_DEPLOYMENT)
 
 const messages = {
-  open: 'In {where}, no policy restricts {gaps}. Add a default deny.',
-  server: '{kind} "{name}" opens {server} to every pod: in {where}, no policy restricts {gaps}. Add a default deny.',
+  open: 'In {where}, no policy restricts {gaps}. {remedy}',
+  server: '{kind} "{name}" opens {server} to every pod: in {where}, no policy restricts {gaps}. {remedy}',
 }
 
 export default defineRule<PolicyContext>()({
@@ -31,7 +32,7 @@ export default defineRule<PolicyContext>()({
       'Workloads that no policy protects, in files that use policies. Each namespace is reported once: at one of its policies, or else at a policy of the first namespace that has any.',
     why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open in a namespace that has ingress policies, the severity is warning.',
     ignores:
-      'Namespaces without policies if they are kube-system or "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Namespaces where only Helm hooks without ports are unprotected, or only the ingress of jobs without ports. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+      'Namespaces without policies if they are kube-system or "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Helm hooks without ports, the ingress of jobs without ports, and workloads in a separate folder of examples or tests. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
     fixes:
       'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet. For a namespace without policies, there is no fix in templates and in files that a kustomization uses.',
     bad: example('\n  matchLabels:\n    role: payments'),
@@ -59,10 +60,15 @@ function checkNamespace(
   const isIsolated = (one: Direction) => index.isolating(namespace, one).length > 0
   const [exposed] = coverage.Ingress.flatMap(serversIn)
   const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !isOwn)) || isIsolated(one)
-  const gaps = DIRECTIONS.filter(one => coverage[one].some(pod => needsPolicy(pod, one)) && isExpected(one))
+  const gaps = DIRECTIONS.filter(one => coverage[one].length > 0 && isExpected(one))
   if (gaps.length === 0 || (isOwn && hasOtherCause(review))) return
-  const words = gaps.map(
-    one => `${SECTIONS[one]} for ${coverage[one].length} of ${coverage.total} workloads (${namesOf(coverage[one])})`,
+  const byWorkloads = groupBy(
+    gaps,
+    one => `${coverage[one].length} of ${coverage.total} workloads (${namesOf(coverage[one])})`,
+  )
+  const words = Array.from(
+    byWorkloads,
+    ([which, same]) => `${same.map(one => SECTIONS[one]).join(' or ')} for ${which}`,
   )
   const related = gaps.flatMap(one =>
     coverage[one].slice(0, MOST_RELATED).map(({ object, metadata }) => ({
@@ -71,18 +77,19 @@ function checkNamespace(
       message: `No policy restricts its ${SECTIONS[one]}.`,
     })),
   )
-  const data = { ...exposed, where: isOwn ? 'this namespace' : `namespace "${namespace}"`, gaps: words.join(' or ') }
+  const isUnmatched = isOwn && gaps.some(one => isolates(policy, one) && coverage[one].length === coverage.total)
+  const remedy = isUnmatched ? 'Is this podSelector meant for them?' : 'Add a default deny.'
+  const data = {
+    ...exposed,
+    remedy,
+    where: isOwn ? 'this namespace' : `namespace "${namespace}"`,
+    gaps: words.join(' or '),
+  }
   report(exposed ? 'server' : 'open', atKey(specPath(policy)), data, {
     ...(exposed && isIsolated('Ingress') && { severity: 'warning' }),
     related,
     fixes: defaultDenyFixes(namespace, gaps, review),
   })
-}
-
-/** Helm's hooks and tests only run for a moment, and nothing connects to a job without ports. */
-function needsPolicy(pod: Workload, direction: Direction): boolean {
-  if (pod.ports.length > 0 || serversIn(pod).length > 0) return true
-  return !pod.metadata.annotations.has('helm.sh/hook') && (direction === 'Egress' || !pod.kind.endsWith('Job'))
 }
 
 const MOST_RELATED = 10

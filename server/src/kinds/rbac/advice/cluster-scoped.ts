@@ -11,6 +11,8 @@ const VIRTUAL = new Set(['users', 'groups', 'uids', 'signers'])
 export function isClusterScoped({ apiGroups }: PolicyRule, item: string): boolean {
   const name = plainName(item)
   if (name === '*' || hasHole(item)) return false
+  // system:basic-user grants these reviews to everyone, so their scope does not matter.
+  if (name.startsWith('selfsubject')) return false
   const found = apiGroups.flatMap(group => scopesIn(group, item, name))
   return found.length > 0 && found.every(namespaced => !namespaced)
 }
@@ -33,7 +35,7 @@ const USE: ReadonlySet<string> = new Set(['use'])
 /** The verbs on a cluster-scoped item that are checked in a namespace nevertheless; undefined if there are none. */
 export function ownNamespaceVerbs({ apiGroups, verbs }: PolicyRule, item: string): ReadonlySet<string> | undefined {
   // The request "get namespaces/shop" has the namespace shop (RequestInfo).
-  if (plainName(item) === 'namespaces' && apiGroups.includes('')) return OBJECT_VERBS
+  if (plainName(item) === 'namespaces' && (apiGroups.includes('') || apiGroups.includes('*'))) return OBJECT_VERBS
   // "bind" is checked in the namespace of the RoleBinding that is written.
   if (item === 'clusterroles' && verbs.includes('bind')) return BIND
   return item === 'podsecuritypolicies' || item === 'securitycontextconstraints' ? USE : undefined

@@ -13,6 +13,7 @@ export const isBuiltInRole = (name: string): boolean =>
 const OTHERS: ReadonlySet<string> = new Set([
   'extension-apiserver-authentication-reader',
   'basic-user',
+  'cluster-monitoring-view',
   'cluster-reader',
   'cluster-status',
   'registry-admin',

@@ -1,4 +1,4 @@
-import { isInAnyChart } from '../../../workloads/release.ts'
+import { isFromChart } from '../../../workloads/release.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { memoizeByObject } from '../../../yaml/memoize.ts'
 import type { EffectiveRule } from '../aggregate.ts'
@@ -16,9 +16,9 @@ export const EVERYBODY: ReadonlyMap<string, 'anonymous' | 'authenticated' | 'acc
 
 export const isDefaultAccount = ({ kind, name }: Subject): boolean => kind === 'ServiceAccount' && name === 'default'
 
-/** Names of people who run the cluster, and of its own components. "shop-admins" only run a shop. */
+/** Names of people who run the cluster, and of its own components. */
 const ADMINISTRATORS = [
-  /(?:^|:|cluster|k8s|kubernetes|sys|infra)[-_]?admin(?:istrator)?s?\b/i,
+  /(?:^|:|cluster|k8s|kubernetes|sys|infra)[-_ ]?admin(?:istrator)?s?\b/i,
   /\b(?:sres?|ops|platform|break-?glass)\b/i,
   /^(?:system:(?!serviceaccount|nodes$|bootstrap)|eks:|kube-apiserver)|controller(?:-manager)?$/,
 ]
@@ -26,14 +26,19 @@ const ADMINISTRATORS = [
 const READERS = /\b(?:view(?:ers?)?|read(?:ers?|-?only)?)\b/i
 
 /** The domain of an address says nothing about the person. */
-function isAdministrator({ name }: Subject): boolean {
+function isAdministrator({ name }: Subject, { namespace }: PlacedBinding): boolean {
   const [local = ''] = name.split('@')
-  return !READERS.test(local) && ADMINISTRATORS.some(names => names.test(local))
+  // With a RoleBinding, "shop-admins" only run a shop. With a ClusterRoleBinding, "shop" is usually the cluster.
+  const isOfCluster = namespace === '' && /-admins?$/i.test(local) && !/tenant|namespace|project|team/i.test(local)
+  return !READERS.test(local) && (isOfCluster || ADMINISTRATORS.some(names => names.test(local)))
 }
 
 /** Programs that apply or restore objects of every kind. */
-const INSTALLERS = /(?:^|-)(?:velero(?:-server)?|gitops-agent|fleet-agent|argocd-manager|flux)$/
+const INSTALLERS =
+  /(?:^|-)(?:velero(?:-server)?|gitops-agent|fleet-agent|argocd(?:-manager|-server|-application-controller)?|olm-operator(?:-serviceaccount)?|flux)$/
 const CONTROLLERS = /\b(?:operator|controller)\b/
+/** Most of them still read the kubelets' metrics through nodes/proxy. */
+const COLLECTORS = /\b(?:prometheus|vmagent|collector|alloy|promtail|grafana-agent|telegraf|metricbeat)\b/
 
 /** Whether a subject probably has a strong permission by design. Files do not state this, so it only lowers severities. */
 export function isTrusted({ subject, binding }: MatchedSubject, escalation: Escalation, index: RbacIndex): boolean {
@@ -48,11 +53,14 @@ export function isTrusted({ subject, binding }: MatchedSubject, escalation: Esca
     writes(statusWriters)
   )
     return true
-  if (kind !== 'ServiceAccount') return isAdministrator(subject)
+  if (kind !== 'ServiceAccount') return isAdministrator(subject, binding)
   if (INSTALLERS.test(name) || writes(statusWriters)) return true
+  if (COLLECTORS.test(name) && escalation.resources.includes('nodes/proxy')) return true
   // Ordinary applications also have charts, record events and elect a leader, so none of this is enough for every permission.
   const isLikely = isReleased(binding) || /\bcsi\b/.test(name) || writes(eventWriters)
-  if (!CONTROLLERS.test(name)) return isLikely && isTailored(binding, escalation)
+  // Kubebuilder names the binding of every operator like this.
+  const isController = CONTROLLERS.test(name) || binding.model.metadata.name.endsWith('manager-rolebinding')
+  if (!isController) return isLikely && isTailored(binding, escalation)
   return (
     isLikely ||
     writes(leaseWriters) ||
@@ -61,7 +69,7 @@ export function isTrusted({ subject, binding }: MatchedSubject, escalation: Esca
 }
 
 const isReleased = ({ object, model: { metadata } }: PlacedBinding): boolean =>
-  isInAnyChart(object.uri) || metadata.labels.has('helm.sh/chart') || metadata.labels.has('app.kubernetes.io/version')
+  isFromChart(object) || metadata.labels.has('helm.sh/chart') || metadata.labels.has('app.kubernetes.io/version')
 
 /** Careful software lists what it writes, instead of taking "*" or a role for people in all namespaces. */
 const isTailored = ({ namespace, model: { roleRef } }: PlacedBinding, { resources, verbs }: Escalation): boolean =>

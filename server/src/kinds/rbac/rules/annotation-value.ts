@@ -7,7 +7,7 @@ import { knownAnnotation } from '../annotations/table.ts'
 import { valueProblem } from '../annotations/value-problem.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
-const PLACEHOLDER = /^[A-Z]+_[A-Z\d_]+$/
+const PLACEHOLDER = /^[A-Z]+_[A-Z\d_]+$|xxxx|XXXX/
 
 export default defineRule<RbacContext>()({
   id: 'rbac/annotation-value',
@@ -15,7 +15,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A value that a well-known annotation of a role, binding or service account does not support.',
     why: 'The API server accepts any text. The tool that reads the annotation ignores an unknown value or fails: a pod gets no cloud identity, a hook does not run, an option has no effect.',
-    ignores: 'Values that a template or another tool fills in, and placeholders such as ROLE_ARN.',
+    ignores: 'Values that a template or another tool fills in, and placeholders such as ROLE_ARN or xxxx.',
     fixes: 'Changes it to the intended value, if that is clear: different case, or a Helm value used for Argo CD.',
     bad: accountExample('eks.amazonaws.com/role-arn: uploads'),
     good: accountExample('eks.amazonaws.com/role-arn: arn:aws:iam::123456789012:role/uploads'),

@@ -12,6 +12,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'An annotation that has no effect because a related annotation or label is missing.',
     why: 'The settings of an AWS role, the weight of a Helm hook and the name of a Helm release are read only together with the annotation that they belong to. Helm adopts an object only if both release annotations and the label app.kubernetes.io/managed-by: Helm are set.',
+    ignores: 'For the settings of a Helm hook the severity is information, because Helm still installs the object.',
     fixes: 'Adds the label.',
     bad: accountExample('eks.amazonaws.com/token-expiration: "86400"'),
     good: accountExample(
@@ -30,7 +31,8 @@ export default defineRule<RbacContext>()({
     const all = annotationsOf(model)
     for (const { key, path } of all) {
       const needs = knownAnnotation(key)?.needs
-      if (needs !== undefined && !metadata.annotations.has(needs)) report('partner', atKey(path), { key, needs })
+      if (needs === undefined || metadata.annotations.has(needs)) continue
+      report('partner', atKey(path), { key, needs }, { severity: needs === 'helm.sh/hook' ? 'information' : 'warning' })
     }
     const release = all.find(({ key }) => key === RELEASE)
     if (release && metadata.annotations.has(RELEASE_NAMESPACE) && metadata.labels.get(MANAGED_BY) !== 'Helm') {

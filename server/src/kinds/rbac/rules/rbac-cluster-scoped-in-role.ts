@@ -1,4 +1,8 @@
+import { groupBy } from '../../../objects/group-by.ts'
+import { isInAnyChart, releaseOf } from '../../../workloads/release.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
+import { hasHole } from '../../../yaml/hole.ts'
+import { memoizeByObject } from '../../../yaml/memoize.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { joined } from '../../quoting.ts'
@@ -12,6 +16,7 @@ import { indexAround } from '../around-index.ts'
 import { accountOf } from '../defaults.ts'
 import { isRole, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import type { RbacIndex } from '../rbac-index.ts'
 import { placedRbac } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
@@ -21,7 +26,7 @@ export default defineRule<RbacContext>()({
     finds: 'A cluster-scoped resource in a Role: nodes, persistentvolumes, clusterroles.',
     why: 'A Role grants access only in its own namespace. Requests for cluster-scoped resources have no namespace, so no Role applies and they are denied. Use a ClusterRole with a ClusterRoleBinding.',
     ignores:
-      'get, update, patch and delete of namespaces, which a Role grants for its own namespace; "use" of security policies, which is checked in the namespace of the pod; "bind" on clusterroles; unknown custom resources. If a ClusterRole with the same name or for the same service account grants it, the severity is hint.',
+      'get, update, patch and delete of namespaces, which a Role grants for its own namespace; "use" of security policies, which is checked in the namespace of the pod; "bind" on clusterroles; selfsubjectrulesreviews and similar, which everyone can create; unknown custom resources. If a ClusterRole with the same name, in the same chart or for the same service account grants it, the severity is hint.',
     fixes: 'Removes it. Not applied automatically, because the access may be needed.',
     bad: roleExample([ruleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
     good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
@@ -29,6 +34,8 @@ export default defineRule<RbacContext>()({
   messages: {
     found:
       'A Role cannot grant access to cluster-scoped resources such as {item}. Use a ClusterRole and a ClusterRoleBinding.',
+    granted:
+      '"{item}" has no effect in a Role, because it is cluster-scoped. A ClusterRole in these files also lists it.',
     namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
   },
   check(review, { report, shared }) {
@@ -41,24 +48,17 @@ export default defineRule<RbacContext>()({
         if (!isClusterScoped(rule, item)) return
         const at = atValue([...rule.path, 'resources', index])
         const own = ownNamespaceVerbs(rule, item)
-        const isGranted = (verbs: PolicyRule['verbs']) =>
-          shared(clusterWideRules).some(other => roleRuleCovers(other, { ...rule, verbs, resources: [item] }))
-        if (!own) {
-          report(
-            'found',
-            at,
-            { item },
-            { fixes: removal(found, index), severity: isGranted(rule.verbs) ? 'hint' : 'warning' },
-          )
+        const verbs = own ? rule.verbs.filter(verb => verb !== '*' && !own.has(verb)) : rule.verbs
+        // The problem of "namespaces" also covers its subresources.
+        if (own && (verbs.length === 0 || (item.startsWith('namespaces/') && hasNamespaces))) return
+        const isWhole = verbs.length === rule.verbs.length
+        const fixes = own ? [] : removal(found, index)
+        if (shared(clusterWideRules).some(other => roleRuleCovers(other, { ...rule, verbs, resources: [item] }))) {
+          if (isWhole) report('granted', at, { item }, { fixes, severity: 'hint' })
           return
         }
-        const others = rule.verbs.filter(verb => verb !== '*' && !own.has(verb))
-        if (others.length === 0) return
-        // The problem of "namespaces" also covers its subresources.
-        if (item.startsWith('namespaces/') && hasNamespaces) return
-        const ifMissing = others.length === rule.verbs.length ? 'warning' : 'information'
-        const severity = isGranted(others) ? 'hint' : ifMissing
-        report('namespaces', at, { item, verbs: joined(others, 'and') }, { severity })
+        const data = { item, verbs: joined(verbs, 'and') }
+        report(own ? 'namespaces' : 'found', at, data, { fixes, severity: isWhole ? 'warning' : 'information' })
       })
     }
   },
@@ -79,8 +79,20 @@ function clusterWideRules({ object, context, model }: RbacContext): PolicyRule[]
   const roles = bound
     .slice(0, MOST.bindings)
     .map(({ binding }) => (binding.namespace === '' ? index.roleOf(binding).role : undefined))
-  return [index.role('', model.metadata.name), ...roles].flatMap(role => role?.model.rules.slice(0, MOST.rules) ?? [])
+  // A chart's accounts are unknown, and its Role is often the limited alternative to its ClusterRole.
+  const ofChart = isInAnyChart(object.uri) ? (clusterRolesByRelease(index).get(releaseOf(object.uri)) ?? []) : []
+  const namesake = hasHole(model.metadata.name) ? undefined : index.role('', model.metadata.name)
+  return [namesake, ...roles, ...ofChart.slice(0, MOST.bindings)].flatMap(
+    role => role?.model.rules.slice(0, MOST.rules) ?? [],
+  )
 }
+
+const clusterRolesByRelease = memoizeByObject(({ roles }: RbacIndex) =>
+  groupBy(
+    roles.filter(({ model }) => model.kind === 'ClusterRole'),
+    ({ object }) => releaseOf(object.uri),
+  ),
+)
 
 function removal(found: RuleOfRole, index: number): FixPlan[] {
   const changes = removeItems(found, 'resources', [index])

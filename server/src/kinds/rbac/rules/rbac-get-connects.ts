@@ -4,9 +4,13 @@ import { atValue } from '../../../yaml/path.ts'
 import { subresourceOf } from '../../access-lists/access-lists.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
+import { isDangerous, nearestBindings, worstGrant } from '../advice/escalating-grants.ts'
+import { escalatingIn } from '../advice/escalations.ts'
 import { resourceRules } from '../advice/resource-rules.ts'
-import { isRole, type PolicyRule } from '../model.ts'
+import { indexAround } from '../around-index.ts'
+import { type AnyRole, isRole, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import { placedRbac } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/get-connects',
@@ -14,28 +18,42 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: '"get" without "create" on pods/exec, pods/attach or pods/portforward.',
     why: 'Clients connect with a POST (create) or a WebSocket (get). Before Kubernetes 1.35, "get" alone is enough to run commands in a pod, so it is not a read-only permission. In 1.35 and later (feature gate AuthorizePodWebsocketUpgradeCreatePermission) create is required as well, and get alone does not connect.',
+    ignores:
+      'Further subresources in the same rule. If the cluster may be older than 1.35, the severity is warning where rbac/escalating-grant would warn about create.',
     bad: roleExample([ruleExample('[""]', '[pods, pods/exec]', '[get, list]')]),
     good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')]),
   },
   messages: {
     connects: '"get" on {item} is more than read access: it allows WebSocket connections, so {what}.',
     'not-enough': '"get" alone does not allow {item}: Kubernetes {minor} and later also requires "create".',
+    either:
+      'Before Kubernetes {minor}, "get" on {item} is more than read access: {what}. Later versions also require "create".',
   },
   check(review, { report, version }) {
     const created = createdIn(review)
-    for (const { rule } of resourceRules(review)) {
+    const { gates, isVersionAssumed } = review.context
+    for (const { rule, role } of resourceRules(review)) {
       if (!rule.verbs.includes('get') || !rule.apiGroups.includes('')) continue
-      rule.resources.forEach((item, index) => {
-        const what = CONNECTS.get(item)
-        if (what === undefined || created.has(item)) return
-        const at = atValue([...rule.path, 'resources', index])
-        const further = furtherVerb('get', '', item, version, review.context.gates)
-        if (further) report('not-enough', at, { item, minor: formatMinor(further.since) })
-        else report('connects', at, { item, what })
-      })
+      const [item, what] = [...CONNECTS].find(([name]) => rule.resources.includes(name) && !created.has(name)) ?? []
+      if (item === undefined || what === undefined) continue
+      const at = atValue([...rule.path, 'resources', rule.resources.indexOf(item)])
+      const further = furtherVerb('get', '', item, version, gates)
+      const data = { item, what, minor: formatMinor(further?.since ?? version) }
+      if (further && !isVersionAssumed) report('not-enough', at, data)
+      else {
+        const isGrave = isDangerousIn(review, role, { ...rule, resources: [item], verbs: ['create'] })
+        report(further ? 'either' : 'connects', at, data, { severity: isGrave ? 'warning' : 'information' })
+      }
     }
   },
 })
+
+/** Whether rbac/escalating-grant would warn if the role had this rule. */
+function isDangerousIn({ object, context }: RbacContext, role: AnyRole, rule: PolicyRule): boolean {
+  const index = indexAround(object, context)
+  const grantOf = worstGrant(index)(nearestBindings(placedRbac(object, role), index))
+  return escalatingIn([rule]).some(({ escalation }) => isDangerous(grantOf(escalation)))
+}
 
 const CONNECTS: ReadonlyMap<string, string> = new Map([
   ['pods/exec', 'its holder can run commands in every pod'],

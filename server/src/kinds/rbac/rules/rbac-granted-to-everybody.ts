@@ -17,7 +17,7 @@ export default defineRule<RbacContext>()({
       'A binding for everyone: system:anonymous, system:unauthenticated, system:authenticated, system:serviceaccounts.',
     why: 'system:authenticated is every user and service account of the cluster; in some clouds, everyone with an account there. system:unauthenticated and system:anonymous are everyone who can reach the API server.',
     ignores:
-      'Bindings that Kubernetes creates (system:discovery, system:public-info-viewer and similar, cluster-info of kubeadm). For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning. It is also warning if users need no login, unless the role can only read a few named objects or URLs.',
+      'Bindings that Kubernetes creates (system:discovery, system:public-info-viewer and similar, cluster-info of kubeadm), and roles that let system:authenticated read a few named objects or URLs. For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning. It is also warning if users need no login, unless the role can only read a few named objects or URLs.',
     bad: bindingExample(
       '{kind: Group, name: "system:authenticated", apiGroup: rbac.authorization.k8s.io}',
       '{apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}',
@@ -37,6 +37,7 @@ export default defineRule<RbacContext>()({
       if (!who) continue
       const [strongest] = escalatingThrough(placedRbac(object, model), indexAround(object, context))
       const isGrave = strongest !== undefined || (who === 'anonymous' && !isHarmless(review, model))
+      if (!isGrave && who === 'authenticated' && isHarmless(review, model)) continue
       const severity = isGrave ? 'warning' : 'information'
       report(who, atValue([...path, 'name']), { name, role: model.roleRef.name }, { severity })
     }
@@ -51,9 +52,10 @@ const isPublic = (role: string): boolean =>
 function isHarmless({ object, context }: RbacContext, { roleRef, metadata }: AnyBinding): boolean {
   const index = indexAround(object, context)
   const role = index.role(roleRef.kind === 'Role' ? metadata.namespace || 'default' : '', roleRef.name)
-  return role !== undefined && index.rulesOf(role).every(({ rule }) => isReadOfFew(rule))
+  return role !== undefined && !role.model.partial && index.rulesOf(role).every(({ rule }) => isReadOfFew(rule))
 }
 
-const isReadOfFew = ({ verbs, resourceNames, nonResourceURLs }: PolicyRule): boolean =>
+const isReadOfFew = ({ verbs, resources, resourceNames, nonResourceURLs }: PolicyRule): boolean =>
+  !resources.some(item => item === 'secrets' || /[*/]/.test(item)) &&
   verbs.every(verb => verb === 'get' || verb === 'head' || verb === 'list' || verb === 'watch') &&
   (resourceNames.length > 0 || (nonResourceURLs.length > 0 && !nonResourceURLs.includes('*')))

@@ -18,7 +18,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A resource granted only in its old API group, such as ingresses in extensions.',
     why: 'Requests use the group that serves the resource now, and a rule for the old group does not match them. Operators that were installed long ago often stop working after a cluster upgrade for this reason.',
-    ignores: 'Rules and roles that also name the new group.',
+    ignores: 'Rules and roles that also name the new group, and subresources next to their resource.',
     fixes: 'Changes the group to the new one, or adds the new one.',
     bad: roleExample([ruleExample('[extensions]', '[ingresses]', '[get, list, watch]')]),
     good: roleExample([ruleExample('[networking.k8s.io]', '[ingresses]', '[get, list, watch]')]),
@@ -34,9 +34,11 @@ export default defineRule<RbacContext>()({
     for (const [rule, items] of byRule) {
       const [first] = items
       if (!first) continue
+      const listed = new Set(rule.resources)
       const moves = items.map(({ index, home }) => ({ index, to: home }))
       const fixes = moveToGroups(first, moves, version)
       for (const { index, item, home, group } of items) {
+        if (index !== first.index && item !== plainName(item) && listed.has(plainName(item))) continue
         const gone = resourceIn(group, plainName(item))?.removed ?? groupGoneAt(group) ?? version
         const data = { item, right: nameOfGroup(home.group), group, minor: formatMinor(gone) }
         const at = atValue([...rule.path, 'resources', index])

@@ -1,3 +1,4 @@
+import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atValue } from '../../../yaml/path.ts'
@@ -19,7 +20,7 @@ export default defineRule<RbacContext>()({
       'resourceNames together with verbs whose requests have no object name: create, deletecollection, list, watch.',
     why: 'resourceNames is compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so they are denied, although "kubectl auth can-i create configmap/x" says yes. Exceptions: a list or watch with the field selector metadata.name=NAME, and "create" when a server-side apply (a patch) creates the object.',
     ignores:
-      'Subresources, whose create requests have a name (pods/exec); lists that contain ""; verbs that another rule of the role allows for every name. For list and watch the severity is hint, or information if the rule has no other verbs; for "create" together with "patch" it is information, unless the other verbs show that the client does not use server-side apply.',
+      'Subresources, whose create requests have a name (pods/exec); rules with only get and create in other groups than those of Kubernetes, which gateways check; lists that contain ""; verbs that another rule of the role allows for every name. For list and watch the severity is hint, or information if the rule has no other verbs; for "create" together with "patch" it is information, unless the other verbs show that the client does not use server-side apply.',
     fixes:
       'Moves the verb to a separate rule without resourceNames. This grants more, so it is not applied automatically.',
     bad: roleExample([ruleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),
@@ -40,7 +41,7 @@ export default defineRule<RbacContext>()({
       const { rule, role } = found
       const open = (verb: string) => rule.verbs.includes(verb) && !grantsEveryName(role, rule, verb)
       for (const verb of NEVER_NAMED.filter(open)) {
-        if (verb === 'create' && !areOnlyObjects(rule.resources)) continue
+        if (verb === 'create' && (!areOnlyObjects(rule.resources) || isForGateway(rule))) continue
         const isApply = verb === 'create' && rule.verbs.includes('patch')
         // A client that updates does not use server-side apply, unless the rule just lists every verb.
         const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list') && !rule.verbs.includes('delete')
@@ -59,6 +60,11 @@ export default defineRule<RbacContext>()({
     }
   },
 })
+
+/** Gateways such as those of Loki and Tempo check "get" and "create" with a name, on resources that do not exist. */
+const isForGateway = ({ apiGroups, verbs }: PolicyRule): boolean =>
+  !apiGroups.some(group => group === '*' || isBuiltInGroup(group)) &&
+  verbs.every(verb => verb === 'get' || verb === 'create')
 
 const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 'verbs', verbs.indexOf(verb)])
 

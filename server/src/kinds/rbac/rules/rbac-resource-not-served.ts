@@ -28,7 +28,7 @@ export default defineRule<RbacContext>()({
     good: roleExample([ruleExample('[policy]', '[poddisruptionbudgets]', '[get]')]),
   },
   messages: {
-    gone: '"{item}" grants nothing: it was removed in Kubernetes {minor}.{instead}',
+    gone: '"{item}" grants nothing: it was removed{from} in Kubernetes {minor}.{instead}',
     comes: 'Before Kubernetes {minor} "{item}" grants nothing: it does not exist yet.',
   },
   check(_, { report, shared }) {
@@ -37,7 +37,12 @@ export default defineRule<RbacContext>()({
       const instead = found.instead === '' ? '' : ` Replacement: ${found.instead}.`
       const at = atValue([...rule.path, 'resources', index])
       const extra = when === 'comes' ? {} : { fixes: removal(found) }
-      report(when, at, { item, minor: formatMinor(minor), instead }, extra)
+      report(
+        when,
+        at,
+        { item, from: found.group ? ` from group "${found.group}"` : '', minor: formatMinor(minor), instead },
+        extra,
+      )
     }
   },
 })
@@ -51,6 +56,8 @@ function removal(found: UnservedItem): FixPlan[] {
 interface UnservedItem extends RuleOfRole, UnservedTime {
   index: number
   item: string
+  /** Set if the whole group is absent. Another group may have had the resource for longer. */
+  group?: string
 }
 
 /** Leaves out resources that moved to another group; for `shared`. */
@@ -69,7 +76,7 @@ function ofLivingGroup(
 function ofAbsentGroup({ role, rule, index, item, group }: AbsentItem, minor: Minor): UnservedItem[] {
   const absence = groupAbsence(group, minor)
   if (!absence) return []
-  const found = { role, rule, index, item, instead: '' }
+  const found = { role, rule, index, item, group, instead: '' }
   if ('comes' in absence) return [{ ...found, when: 'comes', minor: absence.comes }]
   const gone = lookUp(group, item)?.subresource?.removed ?? resourceIn(group, plainName(item))?.removed ?? absence.gone
   return [{ ...found, when: 'gone', minor: gone }]

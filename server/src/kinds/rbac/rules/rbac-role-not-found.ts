@@ -1,6 +1,8 @@
 import { isPathSegmentName } from '../../../kubernetes/names.ts'
+import { isKustomized } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
+import { memoizeByObject } from '../../../yaml/memoize.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
 import type { RelatedObjects } from '../../related-objects.ts'
@@ -8,8 +10,10 @@ import { defineRule } from '../../rule.ts'
 import { isBuiltInRole, isTemplatedName, knownRoles, openShiftRoleNames } from '../advice/known-roles.ts'
 import { isTypo } from '../advice/typo.ts'
 import { indexAround } from '../around-index.ts'
+import { aggregatedInto } from '../default-roles.ts'
 import { type AnyBinding, isBinding, type PlacedRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import type { RbacIndex } from '../rbac-index.ts'
 import { rbacObjectTitle } from '../rbac-index.ts'
 
 const PODS = ruleExample('[""]', '[pods]', '[get, list]')
@@ -24,7 +28,7 @@ export default defineRule<RbacContext>()({
       'A binding to a role that is not in the files, although others are: a typo, the wrong kind, or the wrong namespace.',
     why: 'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
     ignores:
-      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role with a similar name, the severity is warning. For a ClusterRole that resembles none, it is hint.',
+      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role with a similar name, the severity is warning. If it resembles none, a ClusterRole, or any role in a kustomization, is only reported if the same file has a role that nothing binds.',
     fixes: 'Changes the name or kind to that of the existing role.',
     bad: joinDocuments(
       ROLE,
@@ -49,13 +53,12 @@ export default defineRule<RbacContext>()({
     const { name, kind, path } = model.roleRef
     const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
     if (missing.why === 'none') {
-      // Platforms and operators install ClusterRoles for others to bind.
-      report(
-        'none',
-        atValue([...path, 'name']),
-        { title },
-        { severity: kind === 'ClusterRole' ? 'hint' : 'information' },
+      // Platforms and operators install ClusterRoles for others to bind, and a kustomization can have remote bases.
+      if (
+        (kind === 'Role' && !isKustomized(object)) ||
+        filesWithUnboundRole(indexAround(object, context)).has(object.uri)
       )
+        report('none', atValue([...path, 'name']), { title })
       return
     }
     const { why, other } = missing
@@ -70,6 +73,12 @@ export default defineRule<RbacContext>()({
     report(why, at, { title, other: other.title }, { severity, related, fixes })
   },
 })
+
+/** In these files, a role may have been renamed without its binding. */
+const filesWithUnboundRole = memoizeByObject(
+  ({ roles, bindingsOf }: RbacIndex) =>
+    new Set(roles.flatMap(role => (bindingsOf(role).length > 0 || aggregatedInto(role.model) ? [] : role.object.uri))),
+)
 
 function fixesFor({ kind, roleRef: { path } }: AnyBinding, missing: MissingRole): FixPlan[] {
   if (missing.why === 'none' || missing.why === 'namespace') return []

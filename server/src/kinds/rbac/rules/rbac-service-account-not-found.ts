@@ -1,4 +1,5 @@
 import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
+import { folderOf } from '../../../workloads/release.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
@@ -25,7 +26,7 @@ export default defineRule<RbacContext>()({
     finds: 'A binding for a service account that the files have under another name or in another namespace.',
     why: 'Kubernetes accepts any name here. Pods that use the existing service account get no permissions, and their requests are denied.',
     ignores:
-      'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; objects whose namespace is set by kubectl. If the account is in another file or has its own binding, the severity is information.',
+      'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; objects whose namespace is set by kubectl or differs between overlays; accounts of another folder and namespace that have their own binding. If the account is in another file or has its own binding, the severity is information.',
     fixes: 'Changes the name or namespace to that of the existing service account.',
     bad: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operators, namespace: shop}')),
     good: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}')),
@@ -43,11 +44,15 @@ export default defineRule<RbacContext>()({
       const namespace = subject.namespace || model.metadata.namespace
       if (!isCertain(subject, namespace)) continue
       const same = known.named(name)
-      if (same.some(({ namespace: other }) => other === namespace || isUnknownText(other))) continue
+      if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace) || one.object.isMovable))
+        continue
       const [first] = same
       const near = first ?? nearestAccount(name, namespace, known) ?? renamedAccount(name, known.in(namespace), index())
       if (!near) continue
       const isSure = first ? near.object.uri === object.uri : !isBound(near, index())
+      // Names such as "pipeline" are used in many namespaces.
+      if (first && same.slice(0, MOST).every(one => folderOf(one.object) !== folderOf(object) && isBound(one, index())))
+        continue
       const severity = isSure ? 'warning' : 'information'
       const fixes = first
         ? same.length === 1

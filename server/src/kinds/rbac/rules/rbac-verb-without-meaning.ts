@@ -5,6 +5,7 @@ import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { faultyItems } from '../../access-lists/faulty-items.ts'
 import { joined, quoteValue } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
+import { quotedOr } from '../../wording.ts'
 import { removeItems } from '../advice/edit-rule.ts'
 import { absentItems } from '../advice/gone.ts'
 import { type RuleOfRole, resourceRules } from '../advice/resource-rules.ts'
@@ -21,10 +22,10 @@ export default defineRule<RbacContext>()({
       'A verb that no resource in the rule supports, or a resource that supports none of the verbs: create on pods/log, get on pods/eviction.',
     why: 'Some resources and most subresources support few verbs: pods/log only get, pods/eviction and serviceaccounts/token only create, pods/exec get and create, a status get, update and patch. No request has the other verbs, so the rule grants less than it seems to.',
     ignores:
-      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; create next to get or list in metrics.k8s.io, which proxies check; "*". If the rule grants nothing at all, the severity is warning; if only get, list or watch are unnecessary, or a status has the verbs of its object, it is hint.',
+      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; create next to get or list in metrics.k8s.io, which proxies check; "*". If the rule grants nothing at all, the severity is warning; if only get, list or watch are unnecessary, the rule also has all supported verbs, or a status has the verbs of its object, it is hint.',
     fixes: 'Removes the verbs.',
-    bad: roleExample([ruleExample('[""]', '[pods/log]', '[get, update, delete]')]),
-    good: roleExample([ruleExample('[""]', '[pods/log]', '[get]')]),
+    bad: roleExample([ruleExample('[""]', '[pods/eviction, pods]', '[delete]')]),
+    good: roleExample([ruleExample('[""]', '[pods/eviction]', '[create]')]),
   },
   messages: {
     verb: '{verbs} {grants} nothing here: "{item}"{group} supports {has}.',
@@ -53,7 +54,7 @@ export default defineRule<RbacContext>()({
         report(
           isWhole ? 'rule' : 'item',
           at,
-          { item, group, has: supportedInWords(verbs) },
+          { item, group, has: (verbs?.size ?? 0) < 4 ? supportedInWords(verbs) : `no ${quotedOr(rule.verbs)}` },
           { severity: isCopiedToStatus(rule, item) ? 'hint' : isWhole ? 'warning' : 'information' },
         )
       }
@@ -64,7 +65,8 @@ export default defineRule<RbacContext>()({
       const [verb] = idle
       if (verb === undefined) continue
       const isHabit = idle.every(one => READS.has(one)) || items.every(({ item }) => isCopiedToStatus(rule, item))
-      const severity = isHabit ? 'hint' : 'information'
+      const isComplete = items.every(({ verbs = [] }) => [...verbs].every(one => rule.verbs.includes(one)))
+      const severity = isHabit || isComplete ? 'hint' : 'information'
       const data = {
         verbs: joined(idle, 'and', quoteValue),
         grants: idle.length > 1 ? 'grant' : 'grants',

@@ -1,0 +1,144 @@
+import assert from 'node:assert/strict'
+import { describe, it } from 'node:test'
+import { check } from '../../server/src/index.ts'
+
+const object = (apiVersion: string, kind: string, metadata: string, rest = ''): string =>
+  `---\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {${metadata}}\n${rest}\n`
+const rbac = (kind: string, metadata: string, rest: string) =>
+  object('rbac.authorization.k8s.io/v1', kind, metadata, rest)
+const policy = (spec: string, name = 'web', namespace = 'shop') =>
+  object('networking.k8s.io/v1', 'NetworkPolicy', `name: ${name}, namespace: ${namespace}`, `spec: {${spec}}`)
+const pod = (spec: string, namespace = 'shop') =>
+  object('v1', 'Pod', `name: web, namespace: ${namespace}, labels: {app: web}`, `spec: {${spec}}`)
+const egress = (peer: string, port = '6443') =>
+  policy(`podSelector: {}, egress: [{to: [{${peer}}], ports: [{port: ${port}}]}]`)
+const driver = (metadata: string) => object('storage.k8s.io/v1', 'CSIDriver', metadata, 'spec: {}')
+const bind = (namespace: string) =>
+  rbac(
+    'ClusterRoleBinding',
+    `name: ${namespace}`,
+    `roleRef: {kind: ClusterRole, name: view}\nsubjects: [{kind: ServiceAccount, name: bot, namespace: ${namespace}}]`,
+  )
+const auditPolicy = (name: string, level: string) =>
+  object(
+    'v1',
+    'ConfigMap',
+    `name: ${name}`,
+    `data:\n  policy.yaml: |\n    apiVersion: audit.k8s.io/v1\n    kind: Policy\n    rules: [{level: ${level}}]`,
+  )
+
+const DENY = 'podSelector: {}'
+const NODES = 'rules: [{apiGroups: [""], resources: [nodes], verbs: [get]}]'
+
+/** The files have the problem with the first word, and not with the second. */
+const PAIRS: [problem: string, reported: string, quiet: string, files: (word: string) => Record<string, string>][] = [
+  ['warning audit/credentials-logged', 'audit', 'metrics-server-audit', name => ({ a: auditPolicy(name, 'Request') })],
+  ['warning audit/blind-spot', 'audit', 'prometheus-adapter', name => ({ a: auditPolicy(name, 'None') })],
+  [
+    'error csi/inline-mode-missing',
+    'apps',
+    'examples',
+    folder => ({
+      'demo/driver': driver('name: a.example.com'),
+      [`demo/${folder}/pod`]: pod('volumes: [{name: a, csi: {driver: a.example.com}}]'),
+    }),
+  ],
+  [
+    'information netpol/unprotected-workloads',
+    'apps',
+    'docs',
+    folder => ({ deny: policy(DENY), [`${folder}/pod`]: pod('', 'other') }),
+  ],
+  [
+    'hint netpol/allows-everything',
+    'web',
+    'allow-all-ingress',
+    name => ({ a: policy(`${DENY}, ingress: [{}]`, name) }),
+  ],
+  [
+    'information netpol/deny-expected',
+    '.Values.own',
+    '.Values.other',
+    code => ({
+      'templates/a':
+        policy(DENY, 'deny', '"{{ .Values.own }}"') + policy(`${DENY}, ingress: [{}]`, 'open', `"{{ ${code} }}"`),
+    }),
+  ],
+  [
+    'warning rbac/cluster-scoped-in-role',
+    'other',
+    'own',
+    chart => ({
+      'own/templates/role': rbac('Role', 'name: "{{ .Values.local }}"', NODES),
+      [`${chart}/templates/global`]: rbac('ClusterRole', 'name: "{{ .Values.global }}"', NODES),
+    }),
+  ],
+  [
+    'information rbac/service-account-not-found',
+    'a',
+    'b',
+    namespace => ({
+      'base/kustomization': 'resources: [account.yaml]',
+      'base/account': object('v1', 'ServiceAccount', 'name: bot, namespace: base'),
+      'a/kustomization': 'resources: [../base]\nnamespace: a',
+      'b/kustomization': `resources: [../base]\nnamespace: ${namespace}`,
+      binding: bind('b'),
+    }),
+  ],
+  [
+    'information rbac/service-account-not-found',
+    'a',
+    'b',
+    folder => ({
+      'a/account': object('v1', 'ServiceAccount', 'name: bot, namespace: a') + bind('a'),
+      [`${folder}/binding`]: bind('b'),
+    }),
+  ],
+  [
+    'information netpol/selects-no-pods',
+    'k8s-app',
+    'cnpg.io/cluster',
+    key => ({ a: policy(`podSelector: {matchLabels: {${key}: web}}`) + pod('') }),
+  ],
+  [
+    'information netpol/namespace-label-unknown',
+    'ingress',
+    'openshift-ingress',
+    name => ({ a: egress(`namespaceSelector: {matchLabels: {name: ${name}}}`) }),
+  ],
+  ['hint netpol/ipblock-on-nodes', '10.0.0.7', '10.43.0.1', ip => ({ a: egress(`ipBlock: {cidr: ${ip}/32}`) })],
+  ['information netpol/ipblock-on-pods', '24', '16', bits => ({ a: egress(`ipBlock: {cidr: 10.42.0.0/${bits}}`) })],
+  ['warning netpol/dns-blocked', '5432', '6443', port => ({ a: egress(DENY, port) + pod('') })],
+  [
+    'warning netpol/dns-blocked',
+    'none',
+    'web',
+    app => ({
+      a: egress(DENY, '80') + pod('') + pod('').replaceAll('web', 'exporter'),
+      b: policy(`podSelector: {matchLabels: {app: ${app}}}, egress: [{}]`, 'out'),
+    }),
+  ],
+  ['information csi/fsgroup-default-network-fs', 'nfs', 'smb', name => ({ a: driver(`name: ${name}.csi.k8s.io`) })],
+  [
+    'hint csi/helm-hook-annotations',
+    'Copy',
+    'Source',
+    word => ({
+      a: driver('name: a.example.com, annotations: {helm.sh/hook: pre-install}').replace(
+        '\n',
+        `\n# ${word}: a/templates/a.yaml\n`,
+      ),
+    }),
+  ],
+]
+
+describe('files that only look like a mistake', () => {
+  for (const [problem, reported, quiet, files] of PAIRS) {
+    const hasProblem = (word: string) =>
+      check(Object.entries(files(word)).map(([name, text]) => ({ uri: `file:///${name}.yaml`, text }))).some(
+        ({ severity, rule }) => `${severity} ${rule}` === problem,
+      )
+    it(`${problem} is for ${reported}, not for ${quiet}`, () =>
+      assert.deepEqual([reported, quiet].map(hasProblem), [true, false]))
+  }
+})
