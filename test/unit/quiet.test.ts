@@ -130,6 +130,36 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       ),
     }),
   ],
+  [
+    'warning netpol/peers-or-not-and',
+    'proxy-private',
+    'frontend',
+    app => ({
+      a: egress(
+        `namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: proxy}}}, {podSelector: {matchLabels: {app: ${app}}}`,
+      ),
+    }),
+  ],
+  [
+    'warning netpol/sensitive-port-open',
+    'base/db',
+    'db',
+    folder => ({
+      kustomization: `resources: [base/open.yaml, ${folder}/pod.yaml]`,
+      'base/open': policy(`${DENY}, ingress: [{}]`, 'open', '""'),
+      [`${folder}/pod`]: pod('containers: [{image: postgres}]', '""'),
+    }),
+  ],
+  [
+    'warning rbac/escalating-grant',
+    'strong',
+    'weak',
+    folder => ({
+      'strong/role': rbac('ClusterRole', 'name: bot', NODES.replace('nodes', 'nodes/proxy')),
+      'weak/role': rbac('ClusterRole', 'name: bot', NODES),
+      [`${folder}/binding`]: bind('a').replace('view', 'bot'),
+    }),
+  ],
 ]
 
 describe('files that only look like a mistake', () => {

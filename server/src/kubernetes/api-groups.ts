@@ -79,7 +79,8 @@ function nearGroup(group: string): string | undefined {
   if (group.endsWith('x-k8s.io')) return undefined
   const dotted = group.includes('.')
   const found = nearest(group, dotted ? DOTTED_GROUPS : PLAIN_GROUPS)
-  if (found === undefined || !dotted || group.endsWith('.k8s.io') || `${group}.io` === found) return found
+  // Early add-ons also used k8s.io, and two letters turn keda into node.
+  if (found === undefined || !dotted || /^.{6,}\.k8s\.io$/.test(group) || `${group}.io` === found) return found
   return distance(group, found, 1) === undefined ? undefined : found
 }
 

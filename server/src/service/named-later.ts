@@ -7,8 +7,8 @@ import { nodeAt } from '../yaml/locate.ts'
  */
 const NAMED_LATER = /\bname: ##\w+##|# name\b.{0,80}\bat run ?time\b/i
 
-/** "helm create" replaces <CHARTNAME> in a starter chart, and Chainsaw evaluates "($namespace)" in a test. */
-const REPLACED = /<CHARTNAME>|^\([^$]*\$\w/
+/** "helm create" replaces <CHARTNAME> in a starter chart, Chainsaw evaluates "($namespace)", and some bases say so. */
+const REPLACED = /<CHARTNAME>|^replaced by |^\([^$]*\$\w/
 
 const isNamedLater = ({ document }: KubernetesObject): boolean => NAMED_LATER.test(document.text)
 

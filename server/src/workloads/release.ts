@@ -29,11 +29,16 @@ export const isFromChart = ({ uri, outer }: KubernetesObject): boolean =>
 const SAMPLES = /^(?:examples?|samples?|demos?|docs?|tests?|testdata|e2e|hack)$/i
 
 /** Whether a file is in a folder of examples or tests that does not contain the other file. */
-export function isSampleFor(uri: string, other: string): boolean {
+export const isSampleFor = (uri: string, other: string): boolean =>
+  uri
+    .split('/')
+    .slice(sharedFolders(uri, other), -1)
+    .some(name => SAMPLES.test(name))
+
+/** The number of folders that contain both files. */
+export function sharedFolders(uri: string, other: string): number {
   const others = other.split('/')
-  const folders = uri.split('/').slice(0, -1)
-  const fork = folders.findIndex((name, i) => name !== others[i])
-  return fork >= 0 && folders.slice(fork).some(name => SAMPLES.test(name))
+  return uri.split('/').findIndex((name, i, all) => i === all.length - 1 || name !== others[i])
 }
 
 /** The code that writes a value; undefined for a plain value. In one chart, the same code writes the same value. */

@@ -190,6 +190,19 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
     WEB,
     pod('', 'test').replace('labels:', 'annotations: {helm.sh/hook: test}\n  labels:'),
   ],
+  [
+    'several namespaces without policies',
+    ['information unprotected-workloads'],
+    DENY,
+    inOther(WEB),
+    inOther(WEB, 'third'),
+  ],
+  ['the placeholder of Kubebuilder', [], inOther(DENY, 'system'), WEB],
+  [
+    'a label for tenants next to everything',
+    ['hint allows-everything', 'hint redundant-rule'],
+    ingress('{}, {from: [{namespaceSelector: {}, podSelector: {matchLabels: {a: b}}}]}'),
+  ],
   ['a job without ports', [], ingress(INSIDE), WEB, job('')],
   [
     'a job with a port',
@@ -248,6 +261,9 @@ describe('connections that should be open or closed', () => {
     const files = [['base/kustomization', 'resources: [deny.yaml]'], ['base/deny', DENY], ...overlays]
     assert.deepEqual(check(files.map(([name, text = '']) => ({ uri: `file:///${name}.yaml`, text }))), [])
   })
+
+  it('copies of a workload count once', () =>
+    assert.match(check(filesOf([ingress(INSIDE), WEB, WEB, DB, DB]))[0]?.message ?? '', /1 of 2 workloads \(db\)/))
 
   it('reach counts the workloads without a policy', () => {
     const text = formatReach(reach(filesOf([ingress(INSIDE), WEB, DB])), 'text')

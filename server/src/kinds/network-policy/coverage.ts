@@ -1,4 +1,5 @@
 import { isDns1123Label } from '../../kubernetes/names.ts'
+import { groupBy } from '../../objects/group-by.ts'
 import { isKustomized } from '../../objects/object.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
 import { folderOf, isSampleFor } from '../../workloads/release.ts'
@@ -13,7 +14,7 @@ import type { Direction, NetworkPolicy } from './model.ts'
 import { isFinal, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
 import { serversOf } from './sensitive-ports.ts'
 
-/** The workloads of a namespace that need a policy and certainly have none, by direction. */
+/** The workloads of a namespace that certainly no policy isolates, by direction. */
 export interface NamespaceCoverage extends Record<Direction, Workload[]> {
   total: number
 }
@@ -39,7 +40,8 @@ export function namespacesWithoutPolicies(
   around: RelatedObjects,
   withWorkloads: readonly string[],
 ): NamespacesWithoutPolicies {
-  const isNamed = (name: string) => name !== 'default' && !hasHole(name)
+  // "system" is the placeholder of Kubebuilder.
+  const isNamed = (name: string) => name !== 'default' && name !== 'system' && !hasHole(name)
   const keys = around.keys()
   const hasMovablePolicy = once(() => around.objects.some(one => one.isMovable && isNamed(namespaceIn(one))))
   const isUncertain = ({ object }: Workload) => object.isMovable || (isKustomized(object) && hasMovablePolicy())
@@ -68,19 +70,22 @@ export function namespaceCoverage(
     .filter(one =>
       namespace === 'default' ? folderOf(one.object) === folderOf(object) : !isSampleFor(one.object.uri, object.uri),
     )
+  const known = all.filter(one => isFinal(one.object) && !isHook(one))
+  // Generated install files repeat the workloads.
+  const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]
   const unprotected = (direction: Direction) =>
-    all.filter(
-      one =>
-        needsPolicy(one, direction) && isFinal(one.object) && policiesOfWorkload(one, direction, around)?.length === 0,
-    )
-  return { total: all.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
+    copies.flatMap(same => same.find(one => policiesOfWorkload(one, direction, around)?.length === 0) ?? [])
+  return { total: copies.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
 }
 
-/** Helm's hooks and tests only run for a moment, and nothing connects to a job without ports. */
-function needsPolicy(pod: Workload, direction: Direction): boolean {
-  if (pod.ports.length > 0 || serversOf(pod).length > 0) return true
-  return !pod.metadata.annotations.has('helm.sh/hook') && (direction === 'Egress' || !pod.kind.endsWith('Job'))
-}
+const canListen = (pod: Workload): boolean => pod.ports.length > 0 || serversOf(pod).length > 0
+
+/** Helm's hooks and tests only run for a moment. */
+const isHook = (pod: Workload): boolean => pod.metadata.annotations.has('helm.sh/hook') && !canListen(pod)
+
+/** Nothing connects to a job without ports. */
+export const needsPolicy = (pod: Workload, direction: Direction): boolean =>
+  direction === 'Egress' || !pod.kind.endsWith('Job') || canListen(pod)
 
 /** The conditions of a policy that is for all pods, except those with certain labels. */
 export const optOutsOf = ({ podSelector: { matchLabels, matchExpressions } }: NetworkPolicy): SelectorRequirement[] =>

@@ -1,6 +1,7 @@
 import { selectsAll } from '../../objects/selectors.ts'
-import { selectsAllNamespaces } from '../../workloads/read-namespace.ts'
+import { NAMESPACE_NAME_LABEL, selectsAllNamespaces } from '../../workloads/read-namespace.ts'
 import type { FixPlan } from '../../yaml/change.ts'
+import { hasHole } from '../../yaml/hole.ts'
 import { namespaceOf } from './defaults.ts'
 import { isDnsSelector } from './dns.ts'
 import { namespacesOf } from './lookup.ts'
@@ -40,22 +41,27 @@ const isPods = ({ namespaceSelector, podSelector, ipBlock }: Peer): boolean =>
   podSelector !== undefined && !selectsAll(podSelector) && !namespaceSelector && !ipBlock
 
 /**
- * The evidence that one item was meant: all namespaces are selected, or pods with these labels exist only elsewhere.
- * undefined: there is no evidence.
+ * The evidence that one item was meant: all namespaces are selected, or the pods exist only elsewhere, or are named after
+ * the other namespace. undefined: there is no evidence.
  */
 export function evidenceIn(
   { namespaces, pods }: OrPair,
   { policy, cluster, lookup }: PolicyContext,
-): 'all' | 'elsewhere' | undefined {
+): 'all' | 'elsewhere' | 'named' | undefined {
   const { namespaceSelector } = namespaces
   const { podSelector } = pods
   if (!namespaceSelector || !podSelector) return undefined
   if (selectsAllNamespaces(namespaceSelector)) return 'all'
   const own = namespaceOf(policy)
   if (isDnsSelector(podSelector) && own !== 'kube-system') return 'elsewhere'
-  if (cluster.workloadsIn(own).length === 0 || lookup.hasPartial(own)) return undefined
+  if (lookup.hasPartial(own)) return undefined
   const hasPods = (name: string) => lookup.workloads(name, podSelector).length > 0
   if (hasPods(own)) return undefined
+  const other = namespaceSelector.matchLabels.get(NAMESPACE_NAME_LABEL)
+  const isNamedAfter =
+    other && other !== own && [...podSelector.matchLabels.values()].some(one => one.startsWith(other))
+  if (isNamedAfter && policy.metadata.namespace !== '' && !hasHole(own + other)) return 'named'
+  if (cluster.workloadsIn(own).length === 0) return undefined
   const others = namespacesOf(namespaceSelector, lookup, cluster)
   return others.some(hasPods) ? 'elsewhere' : undefined
 }

@@ -1,4 +1,4 @@
-import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
+import { canDiffer, isKustomized, type KubernetesObject } from '../../objects/object.ts'
 import { selects, selectsAll } from '../../objects/selectors.ts'
 import type { ManifestCluster } from '../../workloads/cluster.ts'
 import { runningLabels } from '../../workloads/pod-labels.ts'
@@ -68,9 +68,12 @@ export function policiesOfWorkload(
   return isolatingPolicies({ namespace, labels: runningLabels(workload, `${name}-0`).labels }, direction, around)
 }
 
-/** Unrelated files without a namespace all count as "default", so there a policy has to name the pods or be next to them. */
+/** Unrelated files without a namespace all count as "default", so there a policy has to name the pods or be near them. */
 export const isWrittenFor = ({ policy, object }: Pick<PlacedPolicy, 'policy' | 'object'>, pod: Workload): boolean =>
-  pod.namespace !== 'default' || !selectsAll(policy.podSelector) || folderOf(object) === folderOf(pod.object)
+  pod.namespace !== 'default' ||
+  !selectsAll(policy.podSelector) ||
+  folderOf(object) === folderOf(pod.object) ||
+  (isKustomized(object) && isKustomized(pod.object) && pod.object.uri.startsWith(folderOf(object)))
 
 /** All namespaces that a template fills in look alike, but only the same code is sure to write the same one. */
 export const hasSameNamespaceCode = (a: KubernetesObject, b: KubernetesObject): boolean =>

@@ -48,7 +48,7 @@ function warningsFor(cidr: Cidr, { at, path }: WrittenCidr): Finding[] {
   const warn = (warningKind: WarningKind, message: string, server: string, suggest: string[]) =>
     findings.push({
       rule: 'apiserver/warning',
-      severity: 'warning',
+      severity: warningKind === 'noncanonical' ? 'information' : 'warning',
       message,
       at: atValue(at),
       apiServer: {

@@ -31,7 +31,7 @@ export default defineListRule({
       finds: 'A resource or subresource that no group of the rule has: "Pod", "po", "secret", "pods/logs".',
       why: 'Entries in "resources" are compared with the names in request URLs: plural and lowercase, as "kubectl api-resources" lists them. A kind, a singular, a short name or a misspelled name grants nothing, and the intended requests are denied.',
       ignores:
-        'Groups that are not part of Kubernetes, except for uppercase letters and typos in well-known ones; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). If the role also grants the plural, the severity is hint.',
+        'Groups that are not part of Kubernetes, except for uppercase letters and typos in well-known ones; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). If the role also grants the plural, or a name next to other resources resembles none, the severity is hint.',
       fixes: 'Changes it to the plural or to the closest name.',
       bad: roleExample([ruleExample('[""]', '[Secret, configmap, pods/logs]', '[get]')]),
       good: roleExample([ruleExample('[""]', '[secrets, configmaps, pods/log]', '[get]')]),
@@ -53,17 +53,18 @@ export default defineListRule({
       const meant = ('meant' in fault ? fault.meant : undefined) ?? ''
       const isRight = meant !== '' && isServed(list, meant, version)
       const fixes = isRight ? correctItemFix({ path, items: list.resources }, index, [meant]) : []
+      const isGranted = (name: string) =>
+        list.groups.length === 1 && list.groups.every(group => list.isCovered?.(group, name))
       switch (fault.fault) {
         case 'word': {
           const data = { item, meant, plural: plainName(meant), subresource: subresourceOf(meant) }
-          const isGranted = list.groups.length === 1 && list.groups.every(group => list.isCovered?.(group, meant))
-          report(isRight ? 'word' : 'no-word', at, data, { fixes, severity: isGranted ? 'hint' : 'warning' })
+          report(isRight ? 'word' : 'no-word', at, data, { fixes, severity: isGranted(meant) ? 'hint' : 'warning' })
           break
         }
         case 'unknown': {
           // Next to other resources, a name that resembles none is usually a leftover that no request needs.
           const isLeftover = grants && !meant && list.resources.length > 1
-          const severity = fault.sure ? (isLeftover ? 'information' : 'warning') : 'hint'
+          const severity = fault.sure && !isLeftover ? 'warning' : 'hint'
           report(meant ? 'near' : 'none', at, { item, Groups: haveGroups(list), meant }, { fixes, severity })
           break
         }
@@ -77,7 +78,7 @@ export default defineListRule({
           break
         }
         case 'upper-case':
-          report('upper-case', at, { item })
+          report('upper-case', at, { item }, { severity: isGranted(`${item.toLowerCase()}s`) ? 'hint' : 'warning' })
       }
     }
   },

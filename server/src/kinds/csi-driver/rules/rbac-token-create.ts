@@ -48,7 +48,7 @@ export default defineRule<DriverReviewContext>()({
   },
   messages: {
     allowed:
-      'Anyone who compromises a node can take over the cluster: service account {account} can create tokens for any other ({role}). The driver does not need this.',
+      'Anyone who compromises a node can take over the cluster: service account {account} can create tokens for any other ({role}). Use tokenRequests instead.',
   },
   check({ object, driver, surroundings }, { report }) {
     if (driver.tokenRequests.length === 0 || !surroundings) return

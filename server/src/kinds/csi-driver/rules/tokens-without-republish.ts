@@ -10,6 +10,7 @@ export default defineRule<DriverReviewContext>()({
   docs: {
     finds: 'A driver that gets tokens only once, when a volume is mounted.',
     why: 'Tokens expire, by default after an hour. The driver gets new ones only with the next NodePublishVolume call, and without requiresRepublish there is none while the pod runs. This is fine for a driver that reads data once, but breaks one that keeps the token.',
+    ignores: 'If requiresRepublish is set to false, which is usually a decision, the severity is hint.',
     fixes: 'Sets requiresRepublish to true. The driver must support repeated NodePublishVolume calls.',
     bad: exampleDriver(TOKEN_SPEC.replace('  requiresRepublish: true\n', '')),
     good: exampleDriver(TOKEN_SPEC),
@@ -27,7 +28,10 @@ export default defineRule<DriverReviewContext>()({
       'once',
       fieldOrSpecPlace(driver, field),
       { seconds },
-      { fixes: [{ title: 'Set requiresRepublish to true', changes: [change] }] },
+      {
+        severity: field === 'tokenRequests' ? 'information' : 'hint',
+        fixes: [{ title: 'Set requiresRepublish to true', changes: [change] }],
+      },
     )
   },
 })

@@ -54,6 +54,8 @@ ingress:
   check(review, { report }) {
     const { policy } = review
     if (policy.partial || !isolates(policy, 'Ingress')) return
+    // A rule that allows everything is the larger problem.
+    if (policy.ingress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
     for (const { peers } of policy.ingress) {
       for (const peer of peers) {
         const { path, namespaceSelector, podSelector } = peer

@@ -4,7 +4,7 @@ import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule, type RuleContext } from '../../rule.ts'
 import { wordsOf } from '../admits-caller.ts'
-import { namespaceCoverage, optOutsOf } from '../coverage.ts'
+import { namespaceCoverage, needsPolicy, optOutsOf } from '../coverage.ts'
 import { defaultDenyFixes } from '../default-deny.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
@@ -21,6 +21,8 @@ const example = (selector: string): string =>
 
 const messages = {
   open: 'In {where}, no policy restricts {gaps}. {remedy}',
+  others:
+    '{count} other namespaces have no policy ({names}), so their workloads accept connections from everywhere. Add a default deny to each.',
   server: '{kind} "{name}" opens {server} to every pod: in {where}, no policy restricts {gaps}. {remedy}',
 }
 
@@ -28,9 +30,8 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/unprotected-workloads',
   severity: 'information',
   docs: {
-    finds:
-      'Workloads that no policy protects, in files that use policies. Each namespace is reported once: at one of its policies, or else at a policy of the first namespace that has any.',
-    why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open in a namespace that has ingress policies, the severity is warning.',
+    finds: 'Workloads that no policy protects, in files that use policies.',
+    why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open in a namespace that has ingress policies, the severity is warning. Each namespace is reported once: at one of its policies, or else at a policy of the first namespace that has any. There, namespaces without an open database share one problem.',
     ignores:
       'Namespaces without policies if they are kube-system or "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Helm hooks without ports, the ingress of jobs without ports, and workloads in a separate folder of examples or tests. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
     fixes:
@@ -45,22 +46,45 @@ export default defineRule<PolicyContext>()({
     if (!leading || isOtherPolicy(review, leading)) return
     if (!review.policy.partial) checkNamespace(namespace, review, report)
     const others = review.withoutPolicies()
-    if (others?.reportedIn === namespace) for (const name of others.names()) checkNamespace(name, review, report)
+    if (others?.reportedIn === namespace) checkOthers(others.names(), review, report)
   },
 })
 
-function checkNamespace(
-  namespace: string,
-  review: PolicyContext,
-  report: RuleContext<PolicyContext, keyof typeof messages>['report'],
-): void {
+type Report = RuleContext<PolicyContext, keyof typeof messages>['report']
+
+/** All namespaces without policies are reported at the same place, so only an open server is worth a problem of its own. */
+function checkOthers(names: readonly string[], review: PolicyContext, report: Report): void {
+  const plain = names.flatMap(name => {
+    const open = namespaceCoverage({ namespace: name, object: review.object }, review).Ingress
+    const pod = open.find(one => needsPolicy(one, 'Ingress'))
+    if (open.flatMap(serversIn).length === 0) return pod ? [{ name, pod }] : []
+    checkNamespace(name, review, report)
+    return []
+  })
+  const first = plain.slice(0, MOST_RELATED)
+  if (plain.length < 2) for (const { name } of plain) checkNamespace(name, review, report)
+  else
+    report(
+      'others',
+      atKey(specPath(review.policy)),
+      { count: plain.length, names: namesOf(plain) },
+      {
+        related: first.map(({ name, pod }) => placeOf(pod, `Namespace "${name}" has no policy.`)),
+        fixes: first.flatMap(({ name }) => defaultDenyFixes(name, DIRECTIONS, review)),
+      },
+    )
+}
+
+const placeOf = ({ object, metadata }: Workload, message: string) => ({ object, at: atKey(metadata.path), message })
+
+function checkNamespace(namespace: string, review: PolicyContext, report: Report): void {
   const { policy, object, index } = review
   const isOwn = namespace === namespaceOf(policy)
   const coverage = namespaceCoverage({ namespace, object }, review)
   const isIsolated = (one: Direction) => index.isolating(namespace, one).length > 0
   const [exposed] = coverage.Ingress.flatMap(serversIn)
   const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !isOwn)) || isIsolated(one)
-  const gaps = DIRECTIONS.filter(one => coverage[one].length > 0 && isExpected(one))
+  const gaps = DIRECTIONS.filter(one => coverage[one].some(pod => needsPolicy(pod, one)) && isExpected(one))
   if (gaps.length === 0 || (isOwn && hasOtherCause(review))) return
   const byWorkloads = groupBy(
     gaps,
@@ -71,14 +95,10 @@ function checkNamespace(
     ([which, same]) => `${same.map(one => SECTIONS[one]).join(' or ')} for ${which}`,
   )
   const related = gaps.flatMap(one =>
-    coverage[one].slice(0, MOST_RELATED).map(({ object, metadata }) => ({
-      object,
-      at: atKey(metadata.path),
-      message: `No policy restricts its ${SECTIONS[one]}.`,
-    })),
+    coverage[one].slice(0, MOST_RELATED).map(pod => placeOf(pod, `No policy restricts its ${SECTIONS[one]}.`)),
   )
   const isUnmatched = isOwn && gaps.some(one => isolates(policy, one) && coverage[one].length === coverage.total)
-  const remedy = isUnmatched ? 'Is this podSelector meant for them?' : 'Add a default deny.'
+  const remedy = isUnmatched ? 'Check this podSelector, or add a default deny.' : 'Add a default deny.'
   const data = {
     ...exposed,
     remedy,
@@ -94,7 +114,7 @@ function checkNamespace(
 
 const MOST_RELATED = 10
 
-const namesOf = (all: readonly Workload[]): string =>
+const namesOf = (all: readonly { name: string }[]): string =>
   [...all.slice(0, 2).map(({ name }) => name), ...(all.length > 2 ? ['…'] : [])].join(', ')
 
 const serversIn = (pod: Workload) =>

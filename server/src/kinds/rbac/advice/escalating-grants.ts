@@ -1,5 +1,5 @@
 import { groupBy } from '../../../objects/group-by.ts'
-import { releaseOf } from '../../../workloads/release.ts'
+import { releaseOf, sharedFolders } from '../../../workloads/release.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { memoize, memoizeByObject } from '../../../yaml/memoize.ts'
 import type { EffectiveRule } from '../aggregate.ts'
@@ -34,8 +34,33 @@ const canGrant = ({ namespace }: PlacedBinding, escalation: Escalation): boolean
 export function nearestBindings(role: PlacedRole, index: RbacIndex): readonly PlacedBinding[] {
   const all = index.bindingsOf(role)
   const code = codeOfName(role.object, 'metadata')
-  return byOrigin(all).get(code ?? releaseOf(role.object.uri)) ?? (code === undefined ? all : [])
+  return (
+    byOrigin(all).get(code ?? releaseOf(role.object.uri)) ??
+    (code === undefined ? withoutThoseOfOthers(all, role, index) : [])
+  )
 }
+
+const MOST_NAMESAKES = 10
+
+/** Leaves out bindings that share more folders with another complete role of that name. */
+function withoutThoseOfOthers(
+  all: readonly PlacedBinding[],
+  role: PlacedRole,
+  index: RbacIndex,
+): readonly PlacedBinding[] {
+  const namesakes = rolesByTitle(index).get(role.title) ?? []
+  if (namesakes.length < 2 || namesakes.length > MOST_NAMESAKES || role.model.partial) return all
+  return all.filter(({ object: { uri } }) =>
+    namesakes.every(other => sharedFolders(uri, other.object.uri) <= sharedFolders(uri, role.object.uri)),
+  )
+}
+
+const rolesByTitle = memoizeByObject(({ roles }: RbacIndex) =>
+  groupBy(
+    roles.filter(({ model }) => !model.partial),
+    ({ title }) => title,
+  ),
+)
 
 const byOrigin = memoizeByObject((bindings: readonly PlacedBinding[]) =>
   groupBy(bindings, ({ object }) => codeOfName(object, 'roleRef') ?? releaseOf(object.uri)),

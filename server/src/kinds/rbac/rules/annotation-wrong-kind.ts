@@ -16,7 +16,7 @@ export default defineRule<RbacContext>()({
   },
   messages: {
     found: '{key} has no effect on a {kind}. It belongs on {belongs}.',
-    use: 'azure.workload.identity/use has no effect here: version 1.0 and later of the webhook reads it on pods. Move it to the pod template.',
+    use: 'azure.workload.identity/use has no effect here: version 1.0 and later of the webhook reads it on pods. It belongs in the pod template.',
   },
   check({ model }, { report }) {
     for (const { key, path, holder } of annotationsOf(model)) {
@@ -25,7 +25,7 @@ export default defineRule<RbacContext>()({
       report('found', atKey(path), { key, belongs: known.belongs, kind: holder })
     }
     if (model.kind !== 'ServiceAccount' || !model.metadata.labels.has(USE)) return
-    report('use', atKey([...model.metadata.path, 'labels', USE]), {}, { severity: 'information' })
+    report('use', atKey([...model.metadata.path, 'labels', USE]), {}, { severity: 'hint' })
   },
 })
 

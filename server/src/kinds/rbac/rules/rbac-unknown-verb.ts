@@ -9,7 +9,7 @@ import { quotedOr } from '../../wording.ts'
 import { editableList } from '../advice/edit-rule.ts'
 import { resourceRules } from '../advice/resource-rules.ts'
 import { isKnownVerb } from '../advice/verbs.ts'
-import type { PolicyRule } from '../model.ts'
+import type { AnyRole, PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
@@ -35,14 +35,14 @@ export default defineRule<RbacContext>()({
   check(review, { report }) {
     // Verbs of its own on custom resources show that the role is for a program that checks such verbs.
     const hasOwnVerbs = resourceRules(review).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
-    for (const { rule } of resourceRules(review)) {
+    for (const { rule, role } of resourceRules(review)) {
       rule.verbs.forEach((verb, index) => {
         if (isKnownVerb(verb) || hasHole(verb)) return
         const fault = verbMistake(verb, 'resource', isKnownVerb)
         // "connect" is an admission operation, and no authorizer checks it.
         const why = fault.why === 'permission' || fault.why === 'object-verb' ? 'unknown' : fault.why
         const isGranted =
-          why === 'other-word' && fault.on === undefined && fault.verbs.every(one => rule.verbs.includes(one))
+          why === 'other-word' && isMeantGranted(role, rule, verb === 'describe' ? { verbs: ['get'] } : fault)
         const severity = isGranted ? 'hint' : severityOf(why, rule)
         if (why === 'unknown' && hasOwnVerbs) return
         const meant = quotedOr(fault.verbs) + (fault.on === undefined ? '' : ` on ${fault.on}`)
@@ -54,6 +54,18 @@ export default defineRule<RbacContext>()({
     }
   },
 })
+
+const MOST_COMPARED = 100
+
+/** Whether the role also has what a word such as "describe" or "exec" means. */
+function isMeantGranted(
+  { rules }: AnyRole,
+  rule: PolicyRule,
+  { verbs, on }: Pick<VerbMistake, 'verbs' | 'on'>,
+): boolean {
+  const candidates = on === undefined ? [rule] : rules.slice(0, MOST_COMPARED).filter(one => one.resources.includes(on))
+  return candidates.some(one => verbs.every(verb => one.verbs.includes(verb)))
+}
 
 const isCustom = ({ apiGroups }: PolicyRule): boolean => apiGroups.some(group => !isBuiltInGroup(group))
 

@@ -22,7 +22,7 @@ export default defineRule<RbacContext>()({
       'A verb that no resource in the rule supports, or a resource that supports none of the verbs: create on pods/log, get on pods/eviction.',
     why: 'Some resources and most subresources support few verbs: pods/log only get, pods/eviction and serviceaccounts/token only create, pods/exec get and create, a status get, update and patch. No request has the other verbs, so the rule grants less than it seems to.',
     ignores:
-      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; create next to get or list in metrics.k8s.io, which proxies check; "*". If the rule grants nothing at all, the severity is warning; if only get, list or watch are unnecessary, the rule also has all supported verbs, or a status has the verbs of its object, it is hint.',
+      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; create next to get or list in metrics.k8s.io, which proxies check; "*". If the rule grants nothing at all, the severity is warning; if only get, list or watch are unnecessary, the rule also has all supported verbs or one that writes, or a status has the verbs of its object, it is hint.',
     fixes: 'Removes the verbs.',
     bad: roleExample([ruleExample('[""]', '[pods/eviction, pods]', '[delete]')]),
     good: roleExample([ruleExample('[""]', '[pods/eviction]', '[create]')]),
@@ -65,7 +65,11 @@ export default defineRule<RbacContext>()({
       const [verb] = idle
       if (verb === undefined) continue
       const isHabit = idle.every(one => READS.has(one)) || items.every(({ item }) => isCopiedToStatus(rule, item))
-      const isComplete = items.every(({ verbs = [] }) => [...verbs].every(one => rule.verbs.includes(one)))
+      const isComplete = items.every(
+        ({ verbs = [] }) =>
+          [...verbs].every(one => rule.verbs.includes(one)) ||
+          [...verbs].some(one => !READS.has(one) && rule.verbs.includes(one)),
+      )
       const severity = isHabit || isComplete ? 'hint' : 'information'
       const data = {
         verbs: joined(idle, 'and', quoteValue),
