@@ -114,7 +114,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     'none',
     'web',
     app => ({
-      a: egress(DENY, '80') + pod('') + pod('').replaceAll('web', 'exporter'),
+      a: egress(DENY, '80') + pod('') + pod('').replace('web', 'second') + pod('').replaceAll('web', 'exporter'),
       b: policy(`podSelector: {matchLabels: {app: ${app}}}, egress: [{}]`, 'out'),
     }),
   ],
@@ -131,7 +131,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'warning netpol/peers-or-not-and',
+    'information netpol/peers-or-not-and',
     'proxy-private',
     'frontend',
     app => ({
@@ -151,23 +151,35 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'warning rbac/escalating-grant',
-    'strong',
-    'weak',
-    folder => ({
-      'strong/role': rbac('ClusterRole', 'name: bot', NODES.replace('nodes', 'nodes/proxy')),
-      'weak/role': rbac('ClusterRole', 'name: bot', NODES),
-      [`${folder}/binding`]: bind('a').replace('view', 'bot'),
+    'information netpol/unprotected-workloads',
+    'docs/pod.yaml',
+    'other.yaml',
+    file => ({
+      kustomization: `resources: [deny.yaml, ${file}]`,
+      other: '',
+      deny: policy('podSelector: {matchLabels: {a: b}}'),
+      'docs/pod': pod(''),
     }),
   ],
 ]
 
+const problemsIn = (files: Record<string, string>) =>
+  check(Object.entries(files).map(([name, text]) => ({ uri: `file:///${name}.yaml`, text })))
+
+it('a binding is for the nearest role with its name, unless that hides a danger', () => {
+  const strong = rbac('ClusterRole', 'name: bot', NODES.replace('nodes', 'nodes/proxy'))
+  const warned = (near: string) =>
+    problemsIn({ far: strong, 'a/near': near, 'a/binding': bind('a').replace('view', 'bot') }).flatMap(
+      ({ severity, uri }) => (severity === 'warning' ? uri : []),
+    )
+  assert.deepEqual(warned(strong), ['file:///a/near.yaml'])
+  assert.deepEqual(warned(strong.replace('/proxy', '')), ['file:///far.yaml'])
+})
+
 describe('files that only look like a mistake', () => {
   for (const [problem, reported, quiet, files] of PAIRS) {
     const hasProblem = (word: string) =>
-      check(Object.entries(files(word)).map(([name, text]) => ({ uri: `file:///${name}.yaml`, text }))).some(
-        ({ severity, rule }) => `${severity} ${rule}` === problem,
-      )
+      problemsIn(files(word)).some(({ severity, rule }) => `${severity} ${rule}` === problem)
     it(`${problem} is for ${reported}, not for ${quiet}`, () =>
       assert.deepEqual([reported, quiet].map(hasProblem), [true, false]))
   }

@@ -29,7 +29,7 @@ export const apiServerRules: readonly RulePage[] = [
     severity: 'error',
     docs: {
       finds: 'A missing required field.',
-      why: 'kubectl apply fails, and nothing changes. For an audit policy, kube-apiserver logs the error and does not start. Missing, null and empty values are treated the same. A missing name is only a hint if a program fills it in: "name: ##NAME##", or a comment such as "# name is set at runtime".',
+      why: 'kubectl apply fails, and nothing changes. For an audit policy, kube-apiserver logs the error and does not start. Missing, null and empty values are treated the same. A missing name is not reported if a program fills it in: "name: ##NAME##", or a comment such as "# name is set at runtime".',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -53,6 +53,8 @@ rules:
     docs: {
       finds: 'A value with an invalid format.',
       why: 'This one value causes the whole object, or the whole audit policy file, to be rejected.',
+      ignores:
+        'Values that a program replaces: <CHARTNAME> in a starter chart, ($name) in a Chainsaw test, and "replaced by …".',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]

@@ -5,10 +5,10 @@ import { nodeAt } from '../yaml/locate.ts'
 /**
  * "name: ##NAME##" for sed, which YAML reads as a comment, or "# name is set at runtime" in the files of an operator.
  */
-const NAMED_LATER = /\bname: ##\w+##|# name\b.{0,80}\bat run ?time\b/i
+const NAMED_LATER = /\bname: ##\w+##|# name(?:,| and | is | set ).{0,80}\bat run ?time\b/i
 
 /** "helm create" replaces <CHARTNAME> in a starter chart, Chainsaw evaluates "($namespace)", and some bases say so. */
-const REPLACED = /<CHARTNAME>|^replaced by |^\([^$]*\$\w/
+const REPLACED = /<CHARTNAME>|^replaced by |^\([^$]*\$[a-z]/
 
 const isNamedLater = ({ document }: KubernetesObject): boolean => NAMED_LATER.test(document.text)
 

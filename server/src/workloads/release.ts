@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../objects/object.ts'
+import { isKustomized, type KubernetesObject } from '../objects/object.ts'
 import { hasHole } from '../yaml/hole.ts'
 import { valueBelow } from '../yaml/template/written.ts'
 
@@ -28,12 +28,11 @@ export const isFromChart = ({ uri, outer }: KubernetesObject): boolean =>
 
 const SAMPLES = /^(?:examples?|samples?|demos?|docs?|tests?|testdata|e2e|hack)$/i
 
-/** Whether a file is in a folder of examples or tests that does not contain the other file. */
-export const isSampleFor = (uri: string, other: string): boolean =>
-  uri
-    .split('/')
-    .slice(sharedFolders(uri, other), -1)
-    .some(name => SAMPLES.test(name))
+/** Whether an object is in a folder of examples or tests without the other one. A kustomization deploys "apps/docs" too. */
+export function isSampleFor(object: KubernetesObject, { uri }: KubernetesObject): boolean {
+  const folders = object.uri.split('/').slice(sharedFolders(object.uri, uri), -1)
+  return !isKustomized(object) && folders.some(name => SAMPLES.test(name))
+}
 
 /** The number of folders that contain both files. */
 export function sharedFolders(uri: string, other: string): number {
@@ -45,7 +44,7 @@ export function sharedFolders(uri: string, other: string): number {
 export function codeAt({ uri, root, document }: KubernetesObject, path: readonly string[]): string | undefined {
   const value = document.template ? valueBelow(root, path) : undefined
   if (value?.type !== 'scalar' || !hasHole(value.text)) return undefined
-  return `${releaseOf(uri)} ${document.text.slice(value.start, value.end).replace(/[\s"']/g, '')}`
+  return `${releaseOf(uri)} ${document.text.slice(value.start, value.end).replace(/[\s"']|\$(?=\.)|\| ?quote/g, '')}`
 }
 
 export const folderOf = ({ uri }: KubernetesObject): string => uri.slice(0, uri.lastIndexOf('/') + 1)

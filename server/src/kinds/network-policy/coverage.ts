@@ -40,13 +40,13 @@ export function namespacesWithoutPolicies(
   around: RelatedObjects,
   withWorkloads: readonly string[],
 ): NamespacesWithoutPolicies {
-  // "system" is the placeholder of Kubebuilder.
-  const isNamed = (name: string) => name !== 'default' && name !== 'system' && !hasHole(name)
+  const isNamed = (name: string) => name !== 'default' && !hasHole(name)
   const keys = around.keys()
   const hasMovablePolicy = once(() => around.objects.some(one => one.isMovable && isNamed(namespaceIn(one))))
   const isUncertain = ({ object }: Workload) => object.isMovable || (isKustomized(object) && hasMovablePolicy())
   return {
-    reportedIn: keys.filter(isNamed).sort()[0],
+    // "system" is the placeholder of Kubebuilder, whose policies are for the namespace of an overlay.
+    reportedIn: keys.filter(name => isNamed(name) && name !== 'system').sort()[0],
     names() {
       const others = new Set([...keys, 'kube-system'])
       return withWorkloads.filter(
@@ -68,7 +68,7 @@ export function namespaceCoverage(
   const all = around.cluster
     .workloadsIn(namespace)
     .filter(one =>
-      namespace === 'default' ? folderOf(one.object) === folderOf(object) : !isSampleFor(one.object.uri, object.uri),
+      namespace === 'default' ? folderOf(one.object) === folderOf(object) : !isSampleFor(one.object, object),
     )
   const known = all.filter(one => isFinal(one.object) && !isHook(one))
   // Generated install files repeat the workloads.

@@ -65,7 +65,10 @@ const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: Po
   rule.resourceNames.length === 0 &&
   rule.apiGroups.includes(group) &&
   rule.resources.includes(resource) &&
-  (rule.verbs.includes('*') || verbs.filter(verb => rule.verbs.includes(verb)).length >= share * verbs.length)
+  (rule.verbs.includes('*') || verbs.filter(verb => rule.verbs.includes(verb)).length >= share * verbs.length) &&
+  (hasWrites(rule.verbs) || !hasWrites(verbs))
+
+const hasWrites = (verbs: readonly string[]): boolean => verbs.some(verb => !['get', 'list', 'watch'].includes(verb))
 
 /** Without the lists of rules with mistakes, which have to be corrected first. */
 function* repeatable(review: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {

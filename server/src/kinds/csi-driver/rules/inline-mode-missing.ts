@@ -50,7 +50,7 @@ export default defineRule<DriverReviewContext>()({
     const modes = modesOf(driver)
     if (!modes || modes.includes('Ephemeral') || !surroundings) return
     const [first, ...more] = (surroundings.uses.get(driver.metadata.name) ?? []).filter(
-      use => use.by === 'inline' && !isSampleFor(use.object.uri, object.uri),
+      use => use.by === 'inline' && !isSampleFor(use.object, object),
     )
     if (!first) return
     const related = [first, ...more.slice(0, MOST)].map(({ at, object }) => ({

@@ -19,7 +19,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A rule without peers and ports, which allows all traffic in its direction.',
     why: 'A rule without "from" or "to" applies to every peer, and one without "ports" to every port. Policies are additive, so no other policy can block what this rule allows.',
     ignores:
-      'Policies with allow-all in their name, rules for a direction that the policy does not isolate, rules that netpol/sensitive-port-open reports, and rules partly written by a template.',
+      'Policies with names such as allow-all-egress, rules for a direction that the policy does not isolate, rules that netpol/sensitive-port-open reports, and rules partly written by a template.',
     fixes: 'Removes the rule if the direction has others. Not applied automatically.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:
@@ -39,7 +39,7 @@ ingress:
     all: 'A rule without peers and ports allows {what}. No other policy can block it.',
   },
   check({ policy }, { report, shared }) {
-    if (policy.partial || /\ballow-all\b/.test(policy.metadata.name)) return
+    if (policy.partial || /\ballow-all(?:-(?:ingress|egress|traffic))*$/.test(policy.metadata.name)) return
     for (const rule of allRules(policy)) {
       const { direction, index, path, peers, ports, partial } = rule
       if (partial || peers.length > 0 || ports.length > 0 || !isolates(policy, direction)) continue

@@ -21,7 +21,7 @@ export default defineRule<PolicyContext>()({
     finds: 'Egress rules that do not allow DNS: no policy lets the selected pods reach it over UDP.',
     why: 'Pods that are isolated for egress reach only what a rule allows, and the cluster DNS runs in pods too. A rule for a database is of little use if its name does not resolve.',
     ignores:
-      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, other policies allow DNS for some of the pods, or all rules are for addresses or kube-apiserver (port 6443, or 443 for pods whose service account has a binding), the severity is information.',
+      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, other policies allow DNS for most of the pods, or all rules are for addresses or kube-apiserver (port 6443, or 443 for pods whose service account has a binding), the severity is information.',
     fixes: 'Adds a rule for the DNS pods in kube-system, on port 53 over UDP and TCP.',
     bad: joinDocuments(
       networkPolicyExample(
@@ -114,10 +114,10 @@ metadata:
     if (!overTcp && isReportedElsewhere(review)) return
     const pods = selectedPods(review)
     const blocked = pods.filter(pod => !review.asksDns(pod, 'UDP'))
-    // If some pods get DNS from other policies, the rest may not need it.
+    // If most pods get DNS from other policies, the rest may not need it.
     const pod = !overTcp && blocked.length < pods.length ? blocked[0]?.workload?.name : undefined
     const isWarning =
-      pod === undefined &&
+      blocked.length * 2 >= pods.length &&
       hasAround &&
       (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(review) && !isOnlyForApi(review)))
     report(

@@ -13,7 +13,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A namespaceSelector and a podSelector in separate list items that were probably meant as one.',
     why: 'List items in "from" and "to" are combined with OR. As two items they allow every pod in the selected namespaces, plus the selected pods in the policy\'s own namespace. As one item, without the second dash, they allow only the selected pods in the selected namespaces.',
     ignores:
-      'Two items that are a plausible choice, such as "the ingress controller, or my frontend". They are reported only if all namespaces are selected anyway, if the pods are those of the cluster DNS or are named after the other namespace, or if pods with these labels exist only in the other namespaces.',
+      'Two items that are a plausible choice, such as "the ingress controller, or my frontend". They are reported only if all namespaces are selected anyway, if the pods are those of the cluster DNS, or if pods with these labels exist only in the other namespaces. If the pods are only named after the other namespace, the severity is information, and the fix is not applied automatically.',
     fixes: 'Joins the two items.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:
@@ -49,7 +49,13 @@ ingress:
       const pair = pairOf(rule)
       const message = pair && evidenceIn(pair, review)
       if (message) {
-        report(message, atEntry(pair.pods.path), { namespace }, { fixes: [{ ...joinPair(pair), preferred: true }] })
+        const isSure = message !== 'named'
+        report(
+          message,
+          atEntry(pair.pods.path),
+          { namespace },
+          { severity: isSure ? 'warning' : 'information', fixes: [{ ...joinPair(pair), preferred: isSure }] },
+        )
       }
     }
   },

@@ -22,7 +22,7 @@ const example = (selector: string): string =>
 const messages = {
   open: 'In {where}, no policy restricts {gaps}. {remedy}',
   others:
-    '{count} other namespaces have no policy ({names}), so their workloads accept connections from everywhere. Add a default deny to each.',
+    'Workloads accept connections from everywhere in {count} namespaces without policies ({names}). Add a default deny to each.',
   server: '{kind} "{name}" opens {server} to every pod: in {where}, no policy restricts {gaps}. {remedy}',
 }
 
@@ -33,7 +33,7 @@ export default defineRule<PolicyContext>()({
     finds: 'Workloads that no policy protects, in files that use policies.',
     why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open in a namespace that has ingress policies, the severity is warning. Each namespace is reported once: at one of its policies, or else at a policy of the first namespace that has any. There, namespaces without an open database share one problem.',
     ignores:
-      'Namespaces without policies if they are kube-system or "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Helm hooks without ports, the ingress of jobs without ports, and workloads in a separate folder of examples or tests. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+      'Namespaces without policies if they are kube-system or "default" or if no policy names its namespace (other than "system" of Kubebuilder), and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Helm hooks without ports, the ingress of jobs without ports, and workloads in a separate folder of examples or tests that no kustomization uses. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
     fixes:
       'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet. For a namespace without policies, there is no fix in templates and in files that a kustomization uses.',
     bad: example('\n  matchLabels:\n    role: payments'),

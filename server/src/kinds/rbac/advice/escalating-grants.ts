@@ -42,7 +42,7 @@ export function nearestBindings(role: PlacedRole, index: RbacIndex): readonly Pl
 
 const MOST_NAMESAKES = 10
 
-/** Leaves out bindings that share more folders with another complete role of that name. */
+/** Leaves out bindings that share more folders with another role of that name, where the same danger is reported. */
 function withoutThoseOfOthers(
   all: readonly PlacedBinding[],
   role: PlacedRole,
@@ -50,8 +50,12 @@ function withoutThoseOfOthers(
 ): readonly PlacedBinding[] {
   const namesakes = rolesByTitle(index).get(role.title) ?? []
   if (namesakes.length < 2 || namesakes.length > MOST_NAMESAKES || role.model.partial) return all
+  const [strongest] = escalatingIn(role.model.rules)
+  const rivals = namesakes.filter(({ model }) =>
+    escalatingIn(model.rules).some(one => one.escalation === strongest?.escalation),
+  )
   return all.filter(({ object: { uri } }) =>
-    namesakes.every(other => sharedFolders(uri, other.object.uri) <= sharedFolders(uri, role.object.uri)),
+    rivals.every(other => sharedFolders(uri, other.object.uri) <= sharedFolders(uri, role.object.uri)),
   )
 }
 

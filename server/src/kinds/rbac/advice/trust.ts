@@ -29,7 +29,8 @@ const READERS = /\b(?:view(?:ers?)?|read(?:ers?|-?only)?)\b/i
 function isAdministrator({ name }: Subject, { namespace }: PlacedBinding): boolean {
   const [local = ''] = name.split('@')
   // With a RoleBinding, "shop-admins" only run a shop. With a ClusterRoleBinding, "shop" is usually the cluster.
-  const isOfCluster = namespace === '' && /-admins?$/i.test(local) && !/tenant|namespace|project|team/i.test(local)
+  const isOfCluster =
+    namespace === '' && /-admins?$/i.test(local) && !/^system:|\bnon-|tenant|namespace|project|team/i.test(local)
   return !READERS.test(local) && (isOfCluster || ADMINISTRATORS.some(names => names.test(local)))
 }
 
@@ -38,7 +39,7 @@ const INSTALLERS =
   /(?:^|-)(?:velero(?:-server)?|gitops-agent|fleet-agent|argocd(?:-manager|-server|-application-controller)?|olm-operator(?:-serviceaccount)?|flux)$/
 const CONTROLLERS = /\b(?:operator|controller)\b/
 /** Most of them still read the kubelets' metrics through nodes/proxy. */
-const COLLECTORS = /\b(?:prometheus|vmagent|collector|alloy|promtail|grafana-agent|telegraf|metricbeat)\b/
+const COLLECTORS = /\b(?:prometheus|vmagent|otel|opentelemetry|alloy|promtail|grafana-agent|telegraf|metricbeat)\b/
 
 /** Whether a subject probably has a strong permission by design. Files do not state this, so it only lowers severities. */
 export function isTrusted({ subject, binding }: MatchedSubject, escalation: Escalation, index: RbacIndex): boolean {
@@ -59,7 +60,7 @@ export function isTrusted({ subject, binding }: MatchedSubject, escalation: Esca
   // Ordinary applications also have charts, record events and elect a leader, so none of this is enough for every permission.
   const isLikely = isReleased(binding) || /\bcsi\b/.test(name) || writes(eventWriters)
   // Kubebuilder names the binding of every operator like this.
-  const isController = CONTROLLERS.test(name) || binding.model.metadata.name.endsWith('manager-rolebinding')
+  const isController = CONTROLLERS.test(name) || binding.model.metadata.name === `${name}-manager-rolebinding`
   if (!isController) return isLikely && isTailored(binding, escalation)
   return (
     isLikely ||

@@ -79,8 +79,11 @@ function clusterWideRules({ object, context, model }: RbacContext): PolicyRule[]
   const roles = bound
     .slice(0, MOST.bindings)
     .map(({ binding }) => (binding.namespace === '' ? index.roleOf(binding).role : undefined))
-  // A chart's accounts are unknown, and its Role is often the limited alternative to its ClusterRole.
-  const ofChart = isInAnyChart(object.uri) ? (clusterRolesByRelease(index).get(releaseOf(object.uri)) ?? []) : []
+  // A chart's accounts can be unknown, and its Role is often the limited alternative to its ClusterRole.
+  const ofChart =
+    isInAnyChart(object.uri) && (account === undefined || hasHole(account))
+      ? (clusterRolesByRelease(index).get(releaseOf(object.uri)) ?? [])
+      : []
   const namesake = hasHole(model.metadata.name) ? undefined : index.role('', model.metadata.name)
   return [namesake, ...roles, ...ofChart.slice(0, MOST.bindings)].flatMap(
     role => role?.model.rules.slice(0, MOST.rules) ?? [],

@@ -8,7 +8,7 @@ import { isDangerous, nearestBindings, worstGrant } from '../advice/escalating-g
 import { escalatingIn } from '../advice/escalations.ts'
 import { resourceRules } from '../advice/resource-rules.ts'
 import { indexAround } from '../around-index.ts'
-import { type AnyRole, isRole, type PolicyRule } from '../model.ts'
+import { isRole, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { placedRbac } from '../rbac-index.ts'
 
@@ -29,10 +29,10 @@ export default defineRule<RbacContext>()({
     either:
       'Before Kubernetes {minor}, "get" on {item} is more than read access: {what}. Later versions also require "create".',
   },
-  check(review, { report, version }) {
+  check(review, { report, version, shared }) {
     const created = createdIn(review)
     const { gates, isVersionAssumed } = review.context
-    for (const { rule, role } of resourceRules(review)) {
+    for (const { rule } of resourceRules(review)) {
       if (!rule.verbs.includes('get') || !rule.apiGroups.includes('')) continue
       const [item, what] = [...CONNECTS].find(([name]) => rule.resources.includes(name) && !created.has(name)) ?? []
       if (item === undefined || what === undefined) continue
@@ -41,24 +41,24 @@ export default defineRule<RbacContext>()({
       const data = { item, what, minor: formatMinor(further?.since ?? version) }
       if (further && !isVersionAssumed) report('not-enough', at, data)
       else {
-        const isGrave = isDangerousIn(review, role, { ...rule, resources: [item], verbs: ['create'] })
+        const isGrave = shared(openDangers)({ ...rule, resources: [item], verbs: ['create'] })
         report(further ? 'either' : 'connects', at, data, { severity: isGrave ? 'warning' : 'information' })
       }
     }
   },
 })
 
-/** Whether rbac/escalating-grant would warn if the role had this rule. */
-function isDangerousIn({ object, context }: RbacContext, role: AnyRole, rule: PolicyRule): boolean {
+/** Tells whether rbac/escalating-grant would warn if the role had a rule. */
+function openDangers({ object, context, model }: RbacContext): (rule: PolicyRule) => boolean {
   const index = indexAround(object, context)
-  const grantOf = worstGrant(index)(nearestBindings(placedRbac(object, role), index))
-  return escalatingIn([rule]).some(({ escalation }) => isDangerous(grantOf(escalation)))
+  const grantOf = worstGrant(index)(isRole(model) ? nearestBindings(placedRbac(object, model), index) : [])
+  return rule => escalatingIn([rule]).some(({ escalation }) => isDangerous(grantOf(escalation)))
 }
 
 const CONNECTS: ReadonlyMap<string, string> = new Map([
-  ['pods/exec', 'its holder can run commands in every pod'],
-  ['pods/attach', 'its holder can attach to the main process of every pod'],
-  ['pods/portforward', 'its holder can connect to every port of every pod'],
+  ['pods/exec', 'its holder can run commands in pods'],
+  ['pods/attach', 'its holder can attach to the main process of pods'],
+  ['pods/portforward', 'its holder can connect to every port of pods'],
 ])
 
 /** The subresources for which some rule of the role also grants create. */

@@ -58,4 +58,5 @@ function isHarmless({ object, context }: RbacContext, { roleRef, metadata }: Any
 const isReadOfFew = ({ verbs, resources, resourceNames, nonResourceURLs }: PolicyRule): boolean =>
   !resources.some(item => item === 'secrets' || /[*/]/.test(item)) &&
   verbs.every(verb => verb === 'get' || verb === 'head' || verb === 'list' || verb === 'watch') &&
-  (resourceNames.length > 0 || (nonResourceURLs.length > 0 && !nonResourceURLs.includes('*')))
+  (resourceNames.length > 0 ||
+    (nonResourceURLs.length > 0 && !nonResourceURLs.some(url => /^\/?\*|^\/(?:logs|debug)/.test(url))))

@@ -1,4 +1,3 @@
-import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atValue } from '../../../yaml/path.ts'
@@ -20,7 +19,7 @@ export default defineRule<RbacContext>()({
       'resourceNames together with verbs whose requests have no object name: create, deletecollection, list, watch.',
     why: 'resourceNames is compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so they are denied, although "kubectl auth can-i create configmap/x" says yes. Exceptions: a list or watch with the field selector metadata.name=NAME, and "create" when a server-side apply (a patch) creates the object.',
     ignores:
-      'Subresources, whose create requests have a name (pods/exec); rules with only get and create in other groups than those of Kubernetes, which gateways check; lists that contain ""; verbs that another rule of the role allows for every name. For list and watch the severity is hint, or information if the rule has no other verbs; for "create" together with "patch" it is hint, or information next to "update", unless the other verbs show that the client does not use server-side apply.',
+      'Subresources, whose create requests have a name (pods/exec); rules with only get and create for the gateways of Loki and Tempo; lists that contain ""; verbs that another rule of the role allows for every name. For list and watch the severity is hint, or information if the rule has no other verbs; for "create" together with "patch" it is hint, or information next to "update", unless the other verbs show that the client does not use server-side apply.',
     fixes:
       'Moves the verb to a separate rule without resourceNames. This grants more, so it is not applied automatically.',
     bad: roleExample([ruleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),
@@ -62,9 +61,9 @@ export default defineRule<RbacContext>()({
   },
 })
 
-/** Gateways such as those of Loki and Tempo check "get" and "create" with a name, on resources that do not exist. */
+/** The gateways of Loki and Tempo check "get" and "create" with a name, on resources that do not exist. */
 const isForGateway = ({ apiGroups, verbs }: PolicyRule): boolean =>
-  !apiGroups.some(group => group === '*' || isBuiltInGroup(group)) &&
+  apiGroups.every(group => group === 'loki.grafana.com' || group === 'tempo.grafana.com') &&
   verbs.every(verb => verb === 'get' || verb === 'create')
 
 const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 'verbs', verbs.indexOf(verb)])

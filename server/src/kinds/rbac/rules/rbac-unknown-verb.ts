@@ -41,8 +41,7 @@ export default defineRule<RbacContext>()({
         const fault = verbMistake(verb, 'resource', isKnownVerb)
         // "connect" is an admission operation, and no authorizer checks it.
         const why = fault.why === 'permission' || fault.why === 'object-verb' ? 'unknown' : fault.why
-        const isGranted =
-          why === 'other-word' && isMeantGranted(role, rule, verb === 'describe' ? { verbs: ['get'] } : fault)
+        const isGranted = why === 'other-word' && isMeantGranted(role, rule, fault, verb)
         const severity = isGranted ? 'hint' : severityOf(why, rule)
         if (why === 'unknown' && hasOwnVerbs) return
         const meant = quotedOr(fault.verbs) + (fault.on === undefined ? '' : ` on ${fault.on}`)
@@ -58,13 +57,10 @@ export default defineRule<RbacContext>()({
 const MOST_COMPARED = 100
 
 /** Whether the role also has what a word such as "describe" or "exec" means. */
-function isMeantGranted(
-  { rules }: AnyRole,
-  rule: PolicyRule,
-  { verbs, on }: Pick<VerbMistake, 'verbs' | 'on'>,
-): boolean {
+function isMeantGranted({ rules }: AnyRole, rule: PolicyRule, { verbs, on }: VerbMistake, word: string): boolean {
   const candidates = on === undefined ? [rule] : rules.slice(0, MOST_COMPARED).filter(one => one.resources.includes(on))
-  return candidates.some(one => verbs.every(verb => one.verbs.includes(verb)))
+  const needed = word === 'describe' ? ['get'] : on === undefined ? verbs : verbs.slice(-1)
+  return candidates.some(one => needed.every(verb => one.verbs.includes(verb)))
 }
 
 const isCustom = ({ apiGroups }: PolicyRule): boolean => apiGroups.some(group => !isBuiltInGroup(group))
