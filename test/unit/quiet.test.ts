@@ -161,6 +161,34 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       'docs/pod': pod(''),
     }),
   ],
+  [
+    'warning netpol/sensitive-port-open',
+    'ALLOW_EMPTY_PASSWORD',
+    'REDIS_PASSWORD_FILE',
+    name => ({
+      'templates/a': policy(`${DENY}, ingress: [{}]`) + pod(`containers: [{image: redis, env: [{name: ${name}}]}]`),
+    }),
+  ],
+  [
+    'warning netpol/dns-peer-in-wrong-namespace',
+    'web',
+    'kube-dns',
+    app => ({
+      a: egress('podSelector: {matchLabels: {k8s-app: kube-dns}}').replace('{}', `{matchLabels: {k8s-app: ${app}}}`),
+    }),
+  ],
+  [
+    'information netpol/namespace-label-unknown',
+    'name: a',
+    'name: a, stage: prod',
+    labels => ({ a: egress(`namespaceSelector: {matchLabels: {${labels}}}`) }),
+  ],
+  [
+    'information netpol/rule-without-peer',
+    'web',
+    'allow-all-egress',
+    name => ({ a: policy(`${DENY}, egress: [{ports: [{port: 80}]}]`, name) }),
+  ],
 ]
 
 const problemsIn = (files: Record<string, string>) =>

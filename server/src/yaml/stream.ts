@@ -1,7 +1,7 @@
 import { type Cut, cutDocuments } from './cut.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from './document.ts'
 import { parseDocument } from './parse-document.ts'
-import { definitionBounds } from './template/definitions.ts'
+import { alternativeBounds, definitionBounds } from './template/definitions.ts'
 
 /** A document after "..." has to start with "---". */
 function withoutMarker(document: YamlDocument): YamlDocument {
@@ -10,9 +10,9 @@ function withoutMarker(document: YamlDocument): YamlDocument {
   return { ...document, lacksMarker: true, problems: [problem, ...document.problems] }
 }
 
-/** Definitions of Helm are also documents. */
-function cutDefinitions(text: string, cut: Cut): Cut[] {
-  const bounds = definitionBounds(text.slice(cut.start, cut.end)).map(at => cut.start + at)
+/** Definitions of Helm, and whole objects in the branches of a condition, are also documents. */
+function cutAt(findBounds: (text: string) => number[], text: string, cut: Cut): Cut[] {
+  const bounds = findBounds(text.slice(cut.start, cut.end)).map(at => cut.start + at)
   if (bounds.length === 0) return [cut]
   const starts = [cut.start, ...bounds]
   return starts.map((start, i) => ({ start, end: starts[i + 1] ?? cut.end, marked: cut.marked || i > 0 }))
@@ -33,7 +33,9 @@ function joinComments(text: string, cuts: readonly Cut[]): Cut[] {
 
 /** Parses the documents of a text, but uses the existing ones that are unchanged at the start and the end. */
 function readDocuments(text: string, before: readonly StreamDocument[]): YamlDocument[] {
-  const cuts = joinComments(text, cutDocuments(text)).flatMap(cut => cutDefinitions(text, cut))
+  const cuts = joinComments(text, cutDocuments(text))
+    .flatMap(cut => cutAt(definitionBounds, text, cut))
+    .flatMap(cut => cutAt(alternativeBounds, text, cut))
   const texts = cuts.map(({ start, end }) => text.slice(start, end))
   const shift = before.length - texts.length
   // Only the first one needs no marker.

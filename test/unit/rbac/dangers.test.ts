@@ -190,6 +190,26 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     role('services', 'list, watch]}, {apiGroups: [apps], resources: [services], verbs: [patch, list, watch'),
     'warning rbac/wrong-group',
   ],
+  ['only queries through a proxy', role('pods', 'create', '', 'metrics.k8s.io')],
+  ['a name for kube-rbac-proxy', role('namespace/metrics', 'get')],
+  [
+    'labels below an include',
+    `${ACCOUNT}  name: {{ .Values.name }}\n{{ include "labels" . | indent 2 }}\n    team: a\n`,
+  ],
+  [
+    'labels below an include and a plain name',
+    `${ACCOUNT}  name: bot\n  {{- include "labels" . | nindent 2 }}\n    team: a\n`,
+  ],
+  [
+    'objects in both branches',
+    `{{- if .Values.a }}\n${bind(BOT, 'cluster-admin')}{{- else }}\n${role('pods', 'lsit').slice(4)}{{- end }}\n`,
+    WARNING,
+    'warning rbac/unknown-verb',
+  ],
+  [
+    'headers in both branches',
+    `{{- if .Values.a }}\n${object('RoleBinding', 'name: a', '{{- else }}')}${bind(BOT, 'view').slice(4).replace('roleRef', '{{- end }}\nroleRef')}`,
+  ],
   ['Argo CD', bind(BOT.replace('bot', 'gitops-argocd-application-controller'), 'cluster-admin'), NOTE],
   ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'warning rbac/get-connects'],
   ['an expression of Chainsaw', `${ACCOUNT}  name: bot\n  namespace: ($namespace)`],

@@ -33,3 +33,7 @@ export function directionPlace(policy: NetworkPolicy, type: Direction): Place {
   const at = policy.policyTypes.indexOf(type)
   return at < 0 ? atKey(policy.podSelector.path) : atValue([...specPath(policy), 'policyTypes', at])
 }
+
+/** Whether the name of a policy already says that it allows everything. */
+export const isNamedAllowAll = ({ metadata }: NetworkPolicy): boolean =>
+  /\ballow-all(?:-(?:ingress|egress|traffic))*$/.test(metadata.name)

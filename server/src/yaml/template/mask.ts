@@ -40,6 +40,8 @@ function deeperEntryFollows(text: string, from: number, column: number): boolean
     if (line !== '' && !line.startsWith('#') && !line.startsWith('{{') && !line.startsWith('{%')) {
       return start - i > column && ENTRY.test(line)
     }
+    // The entries below belong to this output.
+    if (Number(/^\{\{.*\bn?indent (\d+)/.exec(line)?.[1]) <= column) return false
     i = lineEnd + 1
   }
   return false
@@ -79,6 +81,25 @@ function isOfLines(text: string, { parts, start, end }: PartGroup, lineStart: nu
   return newLine || deeperEntryFollows(text, next, skipBlanks(text, lineStart) - lineStart)
 }
 
+/**
+ * An include can write a key such as "labels:", to which the next lines add entries. That is certain if they are deeper
+ * than its output, and the line before it is a complete entry in the column of the output.
+ */
+function asKey(text: string, { parts: [part, other], start, end }: PartGroup, lineStart: number): string | undefined {
+  const spaces = (part?.indent ?? -1) - (start - lineStart)
+  if (!part || other || spaces < 0 || spaces + 2 > end - start || skipBlanks(text, lineStart) < start) return undefined
+  const before =
+    text
+      .slice(Math.max(0, lineStart - MAX_LINE), lineStart)
+      .split('\n')
+      .at(-2) ?? ''
+  const isKey =
+    /^( *)\w+: +[\w"'{]/.exec(before)?.[1]?.length === part.indent &&
+    !/indent\b/.test(before) &&
+    deeperEntryFollows(text, end, part.indent)
+  return isKey ? `${' '.repeat(spaces)}${HOLE.repeat(end - start - spaces - 1)}:` : undefined
+}
+
 const markOf = (part: TemplatePart, ofLines: boolean): string =>
   !ofLines ? HOLE : part.kind === 'output' ? OUTPUT_LINE : CONTROL_LINE
 
@@ -93,12 +114,13 @@ export function maskParts(text: string, parts: readonly TemplatePart[]): Masked 
     const lineBreak = Math.max(between.lastIndexOf('\n'), between.lastIndexOf('\r'))
     if (lineBreak >= 0) lineStart = reached + lineBreak + 1
     const ofLines = isOfLines(text, group, lineStart)
+    const key = ofLines ? asKey(text, group, lineStart) : undefined
     for (const part of group.parts) {
       const glued = ofLines && text[part.start - 1] === ':' ? ' ' : ''
-      const marks = glued + markOf(part, ofLines).repeat(part.end - part.start - glued.length)
+      const marks = key ?? glued + markOf(part, ofLines).repeat(part.end - part.start - glued.length)
       masked += text.slice(reached, part.start) + marks
       reached = part.end
-      if (ofLines) lines.push({ ...part, column: part.indent < 0 ? group.start - lineStart : part.indent })
+      if (ofLines && !key) lines.push({ ...part, column: part.indent < 0 ? group.start - lineStart : part.indent })
     }
   }
   return { text: masked + text.slice(reached), parts, lines }

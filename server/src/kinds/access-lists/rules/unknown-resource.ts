@@ -48,6 +48,8 @@ export default defineListRule({
   },
   check({ grants }, { report, shared, version }) {
     for (const { item, fault, list, index } of shared(faultyItems)) {
+      // kube-rbac-proxy can be told to check any name, and OpenShift uses this one.
+      if (grants && item === 'namespace/metrics') continue
       const path = [...list.path, 'resources']
       const at = atValue([...path, index])
       const meant = ('meant' in fault ? fault.meant : undefined) ?? ''
@@ -90,6 +92,6 @@ function haveGroups({ groups }: ResourceList): string {
   return `${capital(names)} ${groups.length > 1 ? 'have' : 'has'}`
 }
 
-/** For "namespace/metrics" the plural has no such subresource either. */
+/** For "namespace/healthz" the plural has no such subresource either. */
 const isServed = ({ groups }: ResourceList, meant: string, version: Minor): boolean =>
   groups.some(group => !resourceFault(group, meant, version))

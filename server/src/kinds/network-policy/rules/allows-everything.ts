@@ -4,7 +4,7 @@ import { isolates } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { exposuresOf } from '../exposure.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
-import { allRules, SECTIONS } from '../parts.ts'
+import { allRules, isNamedAllowAll, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 const MEANING: Readonly<Record<Direction, string>> = {
@@ -39,7 +39,7 @@ ingress:
     all: 'A rule without peers and ports allows {what}. No other policy can block it.',
   },
   check({ policy }, { report, shared }) {
-    if (policy.partial || /\ballow-all(?:-(?:ingress|egress|traffic))*$/.test(policy.metadata.name)) return
+    if (policy.partial || isNamedAllowAll(policy)) return
     for (const rule of allRules(policy)) {
       const { direction, index, path, peers, ports, partial } = rule
       if (partial || peers.length > 0 || ports.length > 0 || !isolates(policy, direction)) continue

@@ -46,6 +46,8 @@ egress:
   check({ policy, cluster }, { report }) {
     const namespace = namespaceOf(policy)
     if (policy.metadata.namespace === '' || policy.metadata.partial || namespace === 'kube-system') return
+    // A policy for the DNS pods is in their namespace.
+    if (isDnsSelector(policy.podSelector)) return
     for (const { peers, partial } of policy.egress) {
       // netpol/peers-or-not-and reports two items that were meant as one.
       if (partial || peers.some(({ namespaceSelector, podSelector }) => namespaceSelector && !podSelector)) continue

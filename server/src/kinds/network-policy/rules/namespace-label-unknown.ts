@@ -19,7 +19,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A namespaceSelector for the label "name", which namespaces do not have by default.',
     why: 'Namespaces are selected by label. Every namespace has the label kubernetes.io/metadata.name, but "name" exists only if it was added. Without it, the peer selects nothing.',
     ignores:
-      'Values that a namespace in the checked files has in this label, and the namespaces of OpenShift, some of which have it. For namespaces that Kubernetes creates, and those in the files without the label, the severity is warning; otherwise information.',
+      'Values that a namespace in the checked files has in this label, and the namespaces of OpenShift, some of which have it. For namespaces that Kubernetes creates, and those in the files without the label, the severity is warning; otherwise information, unless the selector has further labels.',
     fixes: 'Selects by kubernetes.io/metadata.name.',
     bad: networkPolicyExample(
       `podSelector: {}
@@ -49,10 +49,12 @@ ingress:
   },
   check({ policy, cluster }, { report }) {
     const selectors = allRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
-    for (const { value, at, change } of selectors.flatMap(nameConditions)) {
+    for (const { value, at, change, hasOthers } of selectors.flatMap(nameConditions)) {
       if (hasHole(value) || value.startsWith('openshift-') || isCarried(value, cluster)) continue
       const isKnown = cluster.namespaces.has(value)
       const isSure = isKnown || BUILT_IN.has(value)
+      // Next to other labels, "name" is part of a platform's own scheme.
+      if (!isSure && hasOthers) continue
       const fix = { title: `Select by ${NAMESPACE_NAME_LABEL}`, preferred: isSure, changes: [change] }
       const severity = isSure ? {} : { severity: 'information' as const }
       report(isKnown ? 'known' : 'none', at, { value }, { ...severity, fixes: [fix] })
@@ -64,6 +66,7 @@ interface UnknownLabelValue {
   value: string
   at: Place
   change: Change
+  hasOthers?: boolean
 }
 
 function nameConditions({ path, matchLabels, matchExpressions, partial }: LabelSelector): UnknownLabelValue[] {
@@ -73,7 +76,14 @@ function nameConditions({ path, matchLabels, matchExpressions, partial }: LabelS
   const labels: UnknownLabelValue[] =
     label === undefined
       ? []
-      : [{ value: label, at: atKey(own), change: { op: 'rename', path: own, to: NAMESPACE_NAME_LABEL } }]
+      : [
+          {
+            value: label,
+            hasOthers: matchLabels.size > 1,
+            at: atKey(own),
+            change: { op: 'rename', path: own, to: NAMESPACE_NAME_LABEL },
+          },
+        ]
   const expressions = matchExpressions.flatMap((one): UnknownLabelValue[] => {
     const [value] = one.values
     if (one.key !== 'name' || one.operator !== 'In' || value === undefined) return []

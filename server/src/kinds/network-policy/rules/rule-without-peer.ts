@@ -3,6 +3,7 @@ import { defineRule } from '../../rule.ts'
 import { isolates } from '../defaults.ts'
 import { isDnsPort } from '../dns.ts'
 import { networkPolicyExample } from '../example.ts'
+import { isNamedAllowAll } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({
@@ -12,7 +13,7 @@ export default defineRule<PolicyContext>()({
     finds: 'An egress rule with ports but no destination.',
     why: 'Without "to", the rule allows these ports to every pod and every address on the internet. Rules for the API server or a database are often written like this, and let data out to any host that listens on the port.',
     ignores:
-      'Rules that repeat the ports of an earlier rule, policies that allow all egress, rules for DNS, and ingress rules, where a port that is open to everyone is normal (see netpol/sensitive-port-open).',
+      'Rules that repeat the ports of an earlier rule, policies that allow all egress or are named so, rules for DNS, and ingress rules, where a port that is open to everyone is normal (see netpol/sensitive-port-open).',
     bad: networkPolicyExample(
       `podSelector:
   matchLabels:
@@ -51,7 +52,7 @@ egress:
     anywhere: 'Without "to", this rule allows these ports to every destination, inside and outside the cluster.',
   },
   check({ policy }, { report }) {
-    if (policy.partial || !isolates(policy, 'Egress')) return
+    if (policy.partial || isNamedAllowAll(policy) || !isolates(policy, 'Egress')) return
     if (policy.egress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
     const reported = new Set<string>()
     for (const { path, peers, ports, partial } of policy.egress) {

@@ -9,9 +9,9 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'Metadata that the cluster or a tool added, copied into a file.',
     why: 'The output of kubectl get -o yaml contains data that others wrote: the last applied configuration, the marker of the default roles, the tracking ID of Argo CD. In a file they are out of date or wrong.',
-    ignores: 'The default roles themselves.',
+    ignores: 'The default roles themselves. In other roles their label is harmless, and a hint.',
     fixes: 'Removes it.',
-    bad: clusterRoleExample('labels:', '  kubernetes.io/bootstrapping: rbac-defaults'),
+    bad: clusterRoleExample('annotations:', '  kubectl.kubernetes.io/last-applied-configuration: "{}"'),
     good: clusterRoleExample(),
   },
   messages: {
@@ -29,7 +29,7 @@ export default defineRule<RbacContext>()({
     for (const { type, at, key } of leftOvers(model, version)) {
       const changes = [{ op: 'remove' as const, path: at.path }]
       const fixes = type === 'deprecated' ? [] : [{ title: `Remove ${key}`, preferred: true, changes }]
-      report(type, at, { key }, { fixes })
+      report(type, at, { key }, { fixes, severity: type === 'bootstrapping' ? 'hint' : 'information' })
     }
   },
 })

@@ -22,7 +22,7 @@ export default defineRule<RbacContext>()({
       'A verb that no resource in the rule supports, or a resource that supports none of the verbs: create on pods/log, get on pods/eviction.',
     why: 'Some resources and most subresources support few verbs: pods/log only get, pods/eviction and serviceaccounts/token only create, pods/exec get and create, a status get, update and patch. No request has the other verbs, so the rule grants less than it seems to.',
     ignores:
-      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; create next to get or list in metrics.k8s.io, which proxies check; "*". If the rule grants nothing at all, the severity is warning; if only get, list or watch are unnecessary, the rule also has all supported verbs or one that writes, or a status has the verbs of its object, it is hint.',
+      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; rules with create in metrics.k8s.io, which proxies check; "*". If the rule grants nothing at all, the severity is warning; if only get, list or watch are unnecessary, the rule also has all supported verbs or one that writes, or a status has the verbs of its object, it is hint.',
     fixes: 'Removes the verbs.',
     bad: roleExample([ruleExample('[""]', '[pods/eviction, pods]', '[delete]')]),
     good: roleExample([ruleExample('[""]', '[pods/eviction]', '[create]')]),
@@ -47,6 +47,8 @@ export default defineRule<RbacContext>()({
       if (!first?.verbs) continue
       // The pods and nodes of the metrics API are easily taken for those of the core group.
       const group = rule.apiGroups.join() === 'metrics.k8s.io' ? ' in metrics.k8s.io' : ''
+      // Proxies in front of Prometheus authorize a query that is sent with POST as "create" in the metrics API.
+      if (group !== '' && rule.verbs.includes('create')) continue
       const dead = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
       for (const { item, index, verbs } of dead) {
         const isWhole = dead.length === items.length
@@ -59,9 +61,7 @@ export default defineRule<RbacContext>()({
         )
       }
       if (dead.length === items.length || items.some(({ verbs }) => !verbs)) continue
-      // Proxies in front of Prometheus authorize a query that is sent with POST as "create" in the metrics API.
-      const checked = rule.verbs.filter(verb => group === '' || verb !== 'create')
-      const idle = checked.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))
+      const idle = rule.verbs.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))
       const [verb] = idle
       if (verb === undefined) continue
       const isHabit = idle.every(one => READS.has(one)) || items.every(({ item }) => isCopiedToStatus(rule, item))
