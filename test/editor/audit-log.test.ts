@@ -16,7 +16,8 @@ test(`in VS Code ${newestVersion} a user reads an audit log from the coverage pa
     await code.screenshot('audit-coverage')
     await page.getByText('Show what fills an audit log').click()
     const path = code.page.locator('.quick-input-box input')
-    await path.waitFor()
+    // The dialog replaces what was typed when it has read its first folder.
+    await code.page.locator('.quick-input-list').getByText('audit.log', { exact: true }).waitFor()
     await code.screenshot('audit-log-dialog')
     await path.fill(`${folder}/audit.log`)
     await eventually(async () => {

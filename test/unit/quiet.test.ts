@@ -189,6 +189,12 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     'allow-all-egress',
     name => ({ a: policy(`${DENY}, egress: [{ports: [{port: 80}]}]`, name) }),
   ],
+  [
+    'information netpol/denies-all-egress',
+    'web',
+    'deny-web',
+    name => ({ a: policy('podSelector: {matchLabels: {a: b}}, policyTypes: [Egress]', name) }),
+  ],
 ]
 
 const problemsIn = (files: Record<string, string>) =>

@@ -8,7 +8,7 @@ export interface CheckReport {
   problems: Problem[]
   /** The problems that are left out because of their severity. */
   minor?: readonly Problem[]
-  /** Repeated warnings are only counted. Without errors, several warnings take one line each. */
+  /** Repeated problems are only counted. Without errors, several warnings take one line each. */
   isBrief?: boolean
   /** The current content of each file, by the problems' `uri`; includes configuration files with problems. */
   texts: ReadonlyMap<string, string>

@@ -5,6 +5,7 @@ import { remembering } from '../objects/object.ts'
 import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
 import { type Embedding, embeddedDocuments, embeddedRange } from '../yaml/embedded.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
+import { HOLE } from '../yaml/hole.ts'
 import { keyName } from '../yaml/key.ts'
 import { rangeOf } from '../yaml/lines.ts'
 import { locatorOf, type NodeLocator, nodeAt, pathAt } from '../yaml/locate.ts'
@@ -84,8 +85,15 @@ function itemType({ apiVersion, kind = '' }: TypeMeta): TypeMeta | undefined {
   return kind === 'List' ? undefined : { apiVersion, kind: kind.slice(0, -'List'.length) }
 }
 
+/** If a condition chooses between Role and ClusterRole, the kind is as unknown as one that a value fills in. */
+function kindOf(root: MappingNode): string | undefined {
+  const kinds = textsAt(root, 'kind')
+  const isChosen = ['Role', 'RoleBinding'].some(kind => kinds.includes(kind) && kinds.includes(`Cluster${kind}`))
+  return isChosen ? HOLE : kinds.at(-1)
+}
+
 function objectOf({ root, path, typeMeta }: Candidate, place: DocumentInFile): KubernetesObject {
-  const kind = textsAt(root, 'kind').at(-1)
+  const kind = kindOf(root)
   const isImplied = kind === undefined && (typeMeta !== undefined || isInDefinition(root, place.document))
   const { uri, index, outer, document, outerPath, embedding, toRange } = place
   return remembering({

@@ -210,6 +210,18 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'headers in both branches',
     `{{- if .Values.a }}\n${object('RoleBinding', 'name: a', '{{- else }}')}${bind(BOT, 'view').slice(4).replace('roleRef', '{{- end }}\nroleRef')}`,
   ],
+  [
+    'a kind from a condition',
+    role('nodes', 'get, lsit').replace(
+      'kind: ClusterRole',
+      '{{- if .Values.all }}\n$&\n{{- else }}\nkind: Role\n{{- end }}',
+    ),
+    'warning rbac/unknown-verb',
+  ],
+  [
+    'a template of FreeMarker',
+    `${ACCOUNT}  name: \${app.name}\n<#if app.shared>\n  namespace: a\n<#else>\n  namespace: b\n</#if>\n<#-- a: b\n  c: d -->\n`,
+  ],
   ['Argo CD', bind(BOT.replace('bot', 'gitops-argocd-application-controller'), 'cluster-admin'), NOTE],
   ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'warning rbac/get-connects'],
   ['an expression of Chainsaw', `${ACCOUNT}  name: bot\n  namespace: ($namespace)`],

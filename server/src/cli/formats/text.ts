@@ -10,12 +10,12 @@ import { excerptOf, splitLines } from './excerpt.ts'
 export function text(report: CheckReport, { colour }: View): string {
   const paint = paintFor(colour)
   const { problems, texts, isBrief, minor = [] } = report
-  const byRule = groupBy(
-    problems.filter(({ severity }) => isBrief && severity === 'warning'),
-    ({ rule }) => rule,
+  // Each different error has to be seen, but not each copy of it.
+  const groups = groupBy(isBrief ? problems : [], ({ rule, severity, message }) =>
+    severity === 'error' ? `${rule} ${message}` : rule,
   )
-  const repeated = [...byRule].filter(([, same]) => isRepeated(same))
-  const counted = new Set(repeated.flatMap(([, same]) => same.slice(1)))
+  const repeated = [...groups.values()].filter(isRepeated)
+  const counted = new Set(repeated.flatMap(same => same.slice(1)))
   const shown = problems
     .filter(one => !counted.has(one))
     .map(one => (isBrief && one.related ? { ...one, related: one.related.slice(0, MOST_RELATED) } : one))
@@ -25,7 +25,10 @@ export function text(report: CheckReport, { colour }: View): string {
     : problemBlocks(shown, texts, paint)
   const more = [
     ...(isOverview ? ['details'] : []),
-    ...repeated.map(([rule, same]) => `${same.length - 1} more of ${rule}`),
+    ...Array.from(
+      groupBy([...counted], ({ rule }) => rule),
+      ([rule, same]) => `${same.length} more of ${rule}`,
+    ),
     ...bySeverity(minor),
   ]
   const least = SEVERITIES.findLast(one => minor.some(({ severity }) => severity === one)) ?? 'warning'
@@ -34,9 +37,9 @@ export function text(report: CheckReport, { colour }: View): string {
   return `${blocks}${blocks === '' ? '' : '\n'}${paint.bold(totals(report))}\n${rest}`
 }
 
-/** Two warnings of a rule are both shown, unless the second would only repeat the first, as in a generated copy. */
+/** Two problems are both shown, unless a warning only repeats the other one, as in a generated copy. */
 const isRepeated = ([first, second, third]: readonly Problem[]): boolean =>
-  third !== undefined || first?.message === second?.message
+  third !== undefined || (second?.severity === 'warning' && first?.message === second.message)
 
 /** This keeps the default output for one problem within ten lines. */
 const MOST_RELATED = 3

@@ -44,8 +44,8 @@ function partAt(text: string, start: number, end: number): TemplatePart {
   }
 }
 
-/** "${NAME}" and "${NAME:=value}" as Flux and envsubst replace them; "$${NAME}" stays as it is. */
-const VARIABLE = /\{[A-Za-z_][A-Za-z0-9_]*(?::?[-=?+][^{}\r\n]*)?\}/y
+/** "${NAME}" and "${NAME:=value}" as Flux and envsubst replace them, or "${a.b}"; "$${NAME}" stays as it is. */
+const VARIABLE = /\{[A-Za-z_][A-Za-z0-9_.]*(?::?[-=?+][^{}\r\n]*)?\}/y
 
 function variableAt(text: string, at: number): TemplatePart | undefined {
   if (text[at - 1] !== '$' || text[at - 2] === '$') return undefined
@@ -56,6 +56,13 @@ function variableAt(text: string, at: number): TemplatePart | undefined {
 
 /** A part that only writes text. */
 const OUTPUT = { kind: 'output', loop: false, indent: -1, newLine: false } as const
+
+/** FreeMarker writes conditions and loops as "<#if …>" and "</#if>". */
+function directiveAt(tag: string, start: number): TemplatePart {
+  const kind =
+    tag[1] === '/' ? 'close' : tag.startsWith('<#else') ? 'middle' : /^<#(?:assign|--)/.test(tag) ? 'silent' : 'open'
+  return { ...OUTPUT, start, end: start + tag.length, kind, loop: tag.startsWith('<#list') }
+}
 
 const isOpening = (text: string, at: number): boolean => {
   const next = text[at + 1]
@@ -69,10 +76,11 @@ function holesAt(text: string, start: number): TemplatePart {
   return { start, end, ...OUTPUT }
 }
 
-const MARKS = ['{{', '{%', '{#', '$', HOLE]
+const MARKS = ['{{', '{%', '{#', '$', '<#', '</#', HOLE]
 
 /** The start of a part. "$NAME" is common in scripts, so it only counts as a variable in a name or a namespace. */
-const START = /[{\ue000]|\$(?<=\bname(?:space)?: ["']?[\w.-]{0,63}\$)[A-Z][A-Z0-9_]*/g
+const START =
+  /[{\ue000]|<\/?#(?:if|list|else|elseif|assign)\b[^<>\n]{0,200}>|<#--[^<]{0,2000}?-->|\$(?<=\bname(?:space)?: ["']?[\w.-]{0,63}\$)[A-Z][A-Z0-9_]*/g
 
 /** The template parts of a text, in order. Parts that are not closed are text. */
 export function findParts(text: string): TemplatePart[] {
@@ -86,6 +94,7 @@ export function findParts(text: string): TemplatePart[] {
     const variable = variableAt(text, start)
     if (variable) parts.push(variable)
     else if (text[start] === '$') parts.push({ start, end: start + match[0].length, ...OUTPUT })
+    else if (text[start] === '<') parts.push(directiveAt(match[0], start))
     else if (match[0] === HOLE) parts.push(holesAt(text, start))
     else if (isOpening(text, start) && !unclosed.has(text[start + 1] as string)) {
       const end = endOfPart(text, start)

@@ -16,7 +16,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A policy that blocks all egress traffic, including DNS, while no other policy allows DNS.',
     why: 'Egress in policyTypes without egress rules blocks every connection. It is easy to forget that the selected pods can then not resolve names either.',
     ignores:
-      'A default deny for the whole namespace, a policy that blocks both directions completely, and pods for which another policy in the checked files allows DNS.',
+      'A default deny for the whole namespace, a policy that blocks both directions completely or has "deny" in its name, and pods for which another policy in the checked files allows DNS.',
     fixes: 'Adds a rule for DNS. Not applied automatically, because blocking everything may be intended.',
     bad: networkPolicyExample(
       `podSelector:
@@ -52,7 +52,7 @@ egress:
   check(review, { report }) {
     const { policy } = review
     const at = policy.policyTypes.indexOf('Egress')
-    if (policy.partial || at < 0 || policy.policyTypes.some(hasHole)) return
+    if (policy.partial || /\bdeny\b/.test(policy.metadata.name) || at < 0 || policy.policyTypes.some(hasHole)) return
     if ((selectsAll(policy.podSelector) || isolates(policy, 'Ingress')) && policy.ingress.length === 0) return
     if (policy.egress.length > 0 || !isolates(policy, 'Egress') || canReachDns(review, 'UDP')) return
     const path = sectionPath(policy, 'Egress')
