@@ -54,6 +54,14 @@ test('the manifests of a folder are read up to a total size, and the others are 
   assert.match(total ?? '', /in 21 files \(1 more not read\)/)
 })
 
+test('many skipped files take one line', () => {
+  const { run, write } = openWorkspace()
+  for (let i = 10; i < 45; i++) write(`${i}.yaml`, `${FIXED}# ${'x'.repeat(990_000)}\n`)
+  const { stderr, total } = outcome(run('whichrule check .'))
+  assert.match(stderr.join('\n'), /^whichrule: 30\.yaml was skipped: .* 40\.yaml and 4 more\.$/)
+  assert.match(total ?? '', /\(15 more not read\)/)
+})
+
 test('every command uses the files that it can read, and ends with status 2', () => {
   const { run, write } = openWorkspace()
   write('audit.yaml', POLICY.replace('metadata', 'Metadata'))

@@ -3,6 +3,7 @@ import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../files/decode.t
 import { LARGEST_FOUND, readFile, readStream, systemReason, TooLargeError } from '../files/read-file.ts'
 import { replaceFile } from '../files/replace-file.ts'
 import { uninterrupted } from '../files/uninterrupted.ts'
+import { groupBy } from '../objects/group-by.ts'
 import { LARGEST_TOTAL, openManifestRoom } from '../service/manifest-room.ts'
 import type { InputFile } from './files.ts'
 import type { Terminal } from './terminal.ts'
@@ -24,24 +25,36 @@ const TOO_MANY = `the manifests in the folders have more than ${LARGEST_TOTAL / 
 export async function readFiles(files: readonly InputFile[], terminal: Terminal): Promise<TextFile[]> {
   const read: TextFile[] = []
   const hasRoom = openManifestRoom()
-  const skipped = ({ uri }: InputFile, reason: string) => `${uri} was skipped: ${reason}. To read it, pass its path.`
-  const large: { file: InputFile; reason: string }[] = []
+  const skipped: { uri: string; reason: string }[] = []
   for (const file of files) {
     const isFound = file.limit === LARGEST_FOUND
     try {
       const input = await readInput(file, terminal.stdin)
       if (!isFound || hasRoom(file.uri, input.text)) read.push(input)
-      else terminal.fail(skipped(file, TOO_MANY))
+      else skipped.push({ uri: file.uri, reason: TOO_MANY })
     } catch (error) {
-      if (error instanceof TooLargeError && isFound) large.push({ file, reason: error.message })
-      else if (error instanceof OutsideError) terminal.err(`whichrule: ${skipped(file, error.message)}`)
+      if (error instanceof TooLargeError && isFound) skipped.push({ uri: file.uri, reason: error.message })
+      else if (error instanceof OutsideError) terminal.err(`whichrule: ${describeSkipped([file.uri], error.message)}`)
       else terminal.fail(`${file.uri} cannot be read: ${systemReason(error)}.`)
     }
   }
-  const [first, ...others] = large
-  const more = others.length > 0 ? ` The same applies to ${others.map(({ file }) => file.uri).join(', ')}.` : ''
-  if (first) terminal.err(`whichrule: ${skipped(first.file, first.reason)}${more}`)
+  for (const [reason, same] of groupBy(skipped, one => one.reason)) {
+    const message = describeSkipped(
+      same.map(({ uri }) => uri),
+      reason,
+    )
+    if (reason === TOO_MANY) terminal.fail(message)
+    else terminal.err(`whichrule: ${message}`)
+  }
   return read
+}
+
+const MOST_NAMED = 10
+
+function describeSkipped([first, ...others]: readonly string[], reason: string): string {
+  const rest = others.length > MOST_NAMED ? ` and ${others.length - MOST_NAMED} more` : ''
+  const more = others.length > 0 ? ` The same applies to ${others.slice(0, MOST_NAMED).join(', ')}${rest}.` : ''
+  return `${first} was skipped: ${reason}. To read it, pass its path.${more}`
 }
 
 async function readInput(file: InputFile, stdin: NodeJS.ReadableStream): Promise<TextFile> {

@@ -84,7 +84,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'all writes of a named object',
     role('configmaps', 'create, delete, patch, update').replace('verbs', 'resourceNames: [a], verbs'),
-    'information rbac/resource-names-nameless',
+    'hint rbac/resource-names-nameless',
   ],
   [
     'nodes in a Role of an account that has them',
@@ -221,6 +221,28 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'a template of FreeMarker',
     `${ACCOUNT}  name: \${app.name}\n<#if app.shared>\n  namespace: a\n<#else>\n  namespace: b\n</#if>\n<#-- a: b\n  c: d -->\n`,
+  ],
+  [
+    'a rule that starts in both branches',
+    object(
+      'ClusterRole',
+      'name: a',
+      'rules:\n{{- if .Values.a }}\n- apiGroups: [a.io]\n{{- else }}\n- apiGroups: [b.io]\n{{- end }}\n  resources: [apps]\n  verbs: [get]',
+    ),
+  ],
+  [
+    'an incomplete rule in a branch',
+    object(
+      'ClusterRole',
+      'name: a',
+      'rules:\n{{- if .Values.a }}\n- {apiGroups: [a.io], verbs: [get]}\n{{- end }}\n- {apiGroups: [b.io], resources: [apps], verbs: [get]}',
+    ),
+    'error apiserver/required',
+  ],
+  [
+    'deep subresources of another server',
+    role('vms/sev/setup', 'get', '', 'subresources.example.com'),
+    'hint rbac/dead-resource-pattern',
   ],
   ['Argo CD', bind(BOT.replace('bot', 'gitops-argocd-application-controller'), 'cluster-admin'), NOTE],
   ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'warning rbac/get-connects'],

@@ -86,7 +86,22 @@ function placesIn({ node, limit }: CollectionRange, regions: Regions): Collectio
   })
 }
 
-function markOutput({ node }: CollectionRange): void {
+/** If "if" and "else" each start an item, the entries after "end" belong to both, but the tree has them in the last one. */
+function openAlternativeItems({ node }: CollectionRange, regions: Regions): void {
+  if (node.type !== 'sequence') return
+  // A branch has a higher id than those around it.
+  let outer = Number.POSITIVE_INFINITY
+  for (const { start, value } of [...node.items].reverse()) {
+    const { id } = regions.at(start)
+    if (id <= outer) outer = Number.POSITIVE_INFINITY
+    if (value.type !== 'mapping') continue
+    if (id > outer) markOutput({ node: value })
+    const end = regions.at(value.entries.at(-1)?.start ?? start).id
+    if (end < id) outer = end
+  }
+}
+
+function markOutput({ node }: Pick<CollectionRange, 'node'>): void {
   node.open = true
   node.hasOutput = true
 }
@@ -138,6 +153,7 @@ export function openCollections(root: Node | undefined, { text, parts, lines }: 
   for (let place = waiting.pop(); place; place = waiting.pop()) {
     places.push(place)
     if (isConditional(place, regions)) place.node.open = true
+    openAlternativeItems(place, regions)
     if (holdsHoles(place, lines)) markOutput(place)
     for (const line of fillMissing(place, lines, columnAt)) filled.add(line)
     for (const line of linesOfScalars(place, lines)) scalars.add(line)

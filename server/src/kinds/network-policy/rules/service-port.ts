@@ -20,7 +20,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A port that belongs to a Service, while its pods listen on another port.',
     why: 'Before policies are applied, a connection to a Service is redirected to a pod and its targetPort. Policies never see the Service port.',
     ignores:
-      'Ports that a container has or that a Service targets, and pods that are not in the checked files. If the rule applies to all pods of a namespace, the severity is information, because the files may not contain all of them. If it also allows the port of the pods, the severity is hint.',
+      'Ports that a container has or that a Service targets, and pods that are not in the checked files. If the rule applies to all pods of a namespace, the severity is information, because the files may not contain all of them. If it also allows the port of the pods, the severity is hint, and for all pods nothing is reported.',
     fixes: 'Changes it to the port of the pods.',
     bad: example(80),
     good: example(8080),
@@ -41,7 +41,8 @@ export default defineRule<PolicyContext>()({
       const forwarded = forwardedPorts(pods, review)
       for (const port of wanted) {
         const found = mapped(port, pods, forwarded)
-        if (!found) continue
+        // Other pods of the namespace may listen on the port.
+        if (!found || (wide && opensPort(rule, protocolOf(port), found.target))) continue
         const path = [...port.path, 'port']
         const fix = {
           title: `Change to ${found.target}`,

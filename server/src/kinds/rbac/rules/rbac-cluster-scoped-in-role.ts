@@ -4,6 +4,7 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { memoizeByObject } from '../../../yaml/memoize.ts'
 import { atValue } from '../../../yaml/path.ts'
+import { plainName } from '../../access-lists/access-lists.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { joined } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
@@ -43,14 +44,14 @@ export default defineRule<RbacContext>()({
     if (review.object.kind !== 'Role') return
     for (const found of resourceRules(review)) {
       const { rule } = found
-      const hasNamespaces = rule.resources.includes('namespaces')
+      const listed = new Set(rule.resources)
       rule.resources.forEach((item, index) => {
         if (!isClusterScoped(rule, item)) return
         const at = atValue([...rule.path, 'resources', index])
         const own = ownNamespaceVerbs(rule, item)
         const verbs = own ? rule.verbs.filter(verb => verb !== '*' && !own.has(verb)) : rule.verbs
-        // The problem of "namespaces" also covers its subresources.
-        if (own && (verbs.length === 0 || (item.startsWith('namespaces/') && hasNamespaces))) return
+        // The problem of a resource also covers its subresources.
+        if (verbs.length === 0 || (item.includes('/') && listed.has(plainName(item)))) return
         const isWhole = verbs.length === rule.verbs.length
         const fixes = own ? [] : removal(found, index)
         if (shared(clusterWideRules).some(other => roleRuleCovers(other, { ...rule, verbs, resources: [item] }))) {

@@ -19,7 +19,7 @@ export default defineRule<RbacContext>()({
       'resourceNames together with verbs whose requests have no object name: create, deletecollection, list, watch.',
     why: 'resourceNames is compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so they are denied, although "kubectl auth can-i create configmap/x" says yes. Exceptions: a list or watch with the field selector metadata.name=NAME, and "create" when a server-side apply (a patch) creates the object.',
     ignores:
-      'Subresources, whose create requests have a name (pods/exec); rules with only get and create for the gateways of Loki and Tempo; lists that contain ""; verbs that another rule of the role allows for every name. For list and watch the severity is hint, or information if the rule has no other verbs; for "create" together with "patch" it is hint, or information next to "update", unless the other verbs show that the client does not use server-side apply.',
+      'Subresources, whose create requests have a name (pods/exec); rules with only get and create for the gateways of Loki and Tempo; lists that contain ""; verbs that another rule of the role allows for every name. For list and watch the severity is hint, or information if the rule has no other verbs; for "create" together with "patch" it is hint, unless the other verbs show that the client does not use server-side apply.',
     fixes:
       'Moves the verb to a separate rule without resourceNames. This grants more, so it is not applied automatically.',
     bad: roleExample([ruleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),
@@ -44,10 +44,9 @@ export default defineRule<RbacContext>()({
         const isApply = verb === 'create' && rule.verbs.includes('patch')
         // A client that updates does not use server-side apply, unless the rule just lists every verb.
         const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list') && !rule.verbs.includes('delete')
-        const ifApplied = rule.verbs.includes('update') ? ('information' as const) : ('hint' as const)
         const extra = {
           fixes: fixesFor(found, [verb]),
-          ...(isApply && !isNeeded && { severity: ifApplied }),
+          ...(isApply && !isNeeded && { severity: 'hint' as const }),
         }
         report(isApply ? 'apply' : 'never', atVerb(rule, verb), { verb }, extra)
       }
