@@ -244,6 +244,21 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     role('vms/sev/setup', 'get', '', 'subresources.example.com'),
     'hint rbac/dead-resource-pattern',
   ],
+  ['the operator of Flux', bind(BOT.replace('bot', 'flux-operator'), 'cluster-admin'), NOTE],
+  [
+    'an operator of the platform',
+    bind(BOT.replace('bot', 'ca-operator'), 'cluster-admin').replace('cluster-admin', '"system:ca"'),
+    NOTE,
+  ],
+  [
+    'verbs in a removed group',
+    role(
+      'deployments/scale',
+      'get, list]}, {apiGroups: [apps], resources: [deployments, deployments/scale], verbs: [get, list',
+      '',
+      'extensions',
+    ),
+  ],
   ['Argo CD', bind(BOT.replace('bot', 'gitops-argocd-application-controller'), 'cluster-admin'), NOTE],
   ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'warning rbac/get-connects'],
   ['an expression of Chainsaw', `${ACCOUNT}  name: bot\n  namespace: ($namespace)`],

@@ -1,3 +1,4 @@
+import { groupAbsence } from '../../../kubernetes/api-groups.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atValue } from '../../../yaml/path.ts'
@@ -32,7 +33,7 @@ export default defineRule<RbacContext>()({
     item: 'This rule grants nothing on "{item}"{group}, which supports {has}.',
     rule: 'This rule grants nothing: "{item}"{group} supports {has}.',
   },
-  check(review, { report, shared }) {
+  check(review, { report, shared, version }) {
     const lists = shared(listsOf)
     const faulty = lists.shared(faultyItems).map(({ list, index }) => ({ rule: list.rule, index }))
     const told = new Set([...faulty, ...lists.shared(absentItems)].map(({ rule, index }) => `${rule.index} ${index}`))
@@ -40,6 +41,8 @@ export default defineRule<RbacContext>()({
       const { rule } = found
       if (rule.verbs.some(verb => verb === '*' || hasHole(verb)) || !rule.verbs.some(isKnownVerb)) continue
       if (rule.verbs.length * rule.resources.length > MOST_PAIRS) continue
+      // No verb has a meaning in a group that is not served.
+      if (rule.apiGroups.every(group => groupAbsence(group, version))) continue
       const items = rule.resources.flatMap((item, index) =>
         told.has(`${rule.index} ${index}`) ? [] : [{ item, index, verbs: verbsOfResource(rule, item) }],
       )
