@@ -259,8 +259,10 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
       'extensions',
     ),
   ],
+  ['a variable in the name of a runner', bind(BOT.replace('bot', `"\${CLUSTER}-runner"`), 'cluster-admin'), WARNING],
+  ['bindings as in view', role('bindings, pods', 'get'), 'hint rbac/verb-without-meaning'],
   ['Argo CD', bind(BOT.replace('bot', 'gitops-argocd-application-controller'), 'cluster-admin'), NOTE],
-  ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'warning rbac/get-connects'],
+  ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'information rbac/get-connects'],
   ['an expression of Chainsaw', `${ACCOUNT}  name: bot\n  namespace: ($namespace)`],
   ['a check of a gateway', role('audit], resourceNames: [logs', 'create', '', 'loki.grafana.com')],
   [
@@ -369,4 +371,10 @@ it('a request to bind a ClusterRole has a namespace only if the line names one',
     .flatMap(parsed => ('requests' in parsed ? parsed.requests : []))
     .map(request => 'namespace' in request && request.namespace)
   assert.deepEqual(namespaces, ['demo', '', ''])
+})
+
+it('get on pods/exec is a danger before Kubernetes 1.35', () => {
+  const text = role('pods/exec', 'get') + bind(TEAM)
+  const severityIn = (kubernetesVersion: string) => check([{ uri: 'a.yaml', text }], { kubernetesVersion })[0]?.severity
+  assert.deepEqual(['1.34', '1.35'].map(severityIn), ['warning', 'information'])
 })

@@ -1,5 +1,5 @@
 import { isFromChart } from '../../../workloads/release.ts'
-import { hasHole } from '../../../yaml/hole.ts'
+import { HOLE, hasHole } from '../../../yaml/hole.ts'
 import { memoizeByObject } from '../../../yaml/memoize.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import type { PlacedBinding, PolicyRule, Subject } from '../model.ts'
@@ -44,7 +44,8 @@ const COLLECTORS = /\b(?:prometheus|vmagent|otel|opentelemetry|alloy|promtail|gr
 /** Whether a subject probably has a strong permission by design. Files do not state this, so it only lowers severities. */
 export function isTrusted({ subject, binding }: MatchedSubject, escalation: Escalation, index: RbacIndex): boolean {
   const { kind, name } = subject
-  if (hasHole(kind + name)) return true
+  // A chart fills in the name of its program, but "${CLUSTER}-runner" says enough.
+  if (hasHole(kind) || name === HOLE || (hasHole(name) && isFromChart(binding.object))) return true
   const writes = (accountsIn: typeof statusWriters) => accountsIn(index).has(accountKey(subject, binding))
   // The accounts of one namespace can be several instances of a controller.
   if (

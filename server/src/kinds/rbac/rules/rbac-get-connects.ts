@@ -19,7 +19,7 @@ export default defineRule<RbacContext>()({
     finds: '"get" without "create" on pods/exec, pods/attach or pods/portforward.',
     why: 'Clients connect with a POST (create) or a WebSocket (get). Before Kubernetes 1.35, "get" alone is enough to run commands in a pod, so it is not a read-only permission. In 1.35 and later (feature gate AuthorizePodWebsocketUpgradeCreatePermission) create is required as well, and get alone does not connect.',
     ignores:
-      'Further subresources in the same rule. If the cluster may be older than 1.35, the severity is warning where rbac/escalating-grant would warn about create.',
+      'Further subresources in the same rule. For versions before 1.35, the severity is warning where rbac/escalating-grant would warn about create.',
     bad: roleExample([ruleExample('[""]', '[pods, pods/exec]', '[get, list]')]),
     good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')]),
   },
@@ -41,7 +41,7 @@ export default defineRule<RbacContext>()({
       const data = { item, what, minor: formatMinor(further?.since ?? version) }
       if (further && !isVersionAssumed) report('not-enough', at, data)
       else {
-        const isGrave = shared(openDangers)({ ...rule, resources: [item], verbs: ['create'] })
+        const isGrave = !further && shared(openDangers)({ ...rule, resources: [item], verbs: ['create'] })
         report(further ? 'either' : 'connects', at, data, { severity: isGrave ? 'warning' : 'information' })
       }
     }

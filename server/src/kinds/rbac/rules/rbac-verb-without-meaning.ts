@@ -54,13 +54,21 @@ export default defineRule<RbacContext>()({
       if (group !== '' && rule.verbs.includes('create')) continue
       const dead = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
       for (const { item, index, verbs } of dead) {
+        // Many roles copy "bindings" from the role "view".
         const isWhole = dead.length === items.length
         const at = atValue([...rule.path, 'resources', index])
         report(
           isWhole ? 'rule' : 'item',
           at,
           { item, group, has: (verbs?.size ?? 0) < 4 ? supportedInWords(verbs) : `no ${quotedOr(rule.verbs)}` },
-          { severity: isCopiedToStatus(rule, item) ? 'hint' : isWhole ? 'warning' : 'information' },
+          {
+            severity:
+              isCopiedToStatus(rule, item) || (item === 'bindings' && !isWhole)
+                ? 'hint'
+                : isWhole
+                  ? 'warning'
+                  : 'information',
+          },
         )
       }
       if (dead.length === items.length || items.some(({ verbs }) => !verbs)) continue
