@@ -162,11 +162,14 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'warning netpol/sensitive-port-open',
-    'ALLOW_EMPTY_PASSWORD',
-    'REDIS_PASSWORD_FILE',
-    name => ({
-      'templates/a': policy(`${DENY}, ingress: [{}]`) + pod(`containers: [{image: redis, env: [{name: ${name}}]}]`),
+    'warning netpol/peers-or-not-and',
+    'web',
+    'other',
+    namespace => ({
+      a: egress(
+        'namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: web}}}, {podSelector: {matchLabels: {app: web}}',
+      ),
+      b: pod('', namespace) + pod('').replaceAll('web', 'client'),
     }),
   ],
   [

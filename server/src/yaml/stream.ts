@@ -10,7 +10,7 @@ function withoutMarker(document: YamlDocument): YamlDocument {
   return { ...document, lacksMarker: true, problems: [problem, ...document.problems] }
 }
 
-/** Definitions of Helm, and whole objects in the branches of a condition, are also documents. */
+/** Definitions of Helm, and a role and a binding in the branches of a condition, are also documents. */
 function cutAt(findBounds: (text: string) => number[], text: string, cut: Cut): Cut[] {
   const bounds = findBounds(text.slice(cut.start, cut.end)).map(at => cut.start + at)
   if (bounds.length === 0) return [cut]

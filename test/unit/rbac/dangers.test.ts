@@ -261,6 +261,15 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
   ['a variable in the name of a runner', bind(BOT.replace('bot', `"\${CLUSTER}-runner"`), 'cluster-admin'), WARNING],
   ['bindings as in view', role('bindings, pods', 'get'), 'hint rbac/verb-without-meaning'],
+  [
+    'a comparison in FreeMarker',
+    role('pods/exec').replace(/rules: \[(.*)\]/, 'rules:\n<#if (n > 1)>\n- $1\n</#if>') + bind(BOT),
+    WARNING,
+  ],
+  [
+    'headers before a shared include',
+    `${object('RoleBinding', 'name: a', '{{- else }}').replace('---', '{{- if .Values.a }}')}${object('RoleBinding', 'name: b', '{{- end }}\n{{ include "rest" . }}').slice(4)}`,
+  ],
   ['Argo CD', bind(BOT.replace('bot', 'gitops-argocd-application-controller'), 'cluster-admin'), NOTE],
   ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'information rbac/get-connects'],
   ['an expression of Chainsaw', `${ACCOUNT}  name: bot\n  namespace: ($namespace)`],

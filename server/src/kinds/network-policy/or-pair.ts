@@ -57,11 +57,10 @@ export function evidenceIn(
   if (lookup.hasPartial(own)) return undefined
   const hasPods = (name: string) => lookup.workloads(name, podSelector).length > 0
   if (hasPods(own)) return undefined
+  if (cluster.workloadsIn(own).length > 0 && namespacesOf(namespaceSelector, lookup, cluster).some(hasPods))
+    return 'elsewhere'
   const other = namespaceSelector.matchLabels.get(NAMESPACE_NAME_LABEL)
   const isNamedAfter =
     other && other !== own && [...podSelector.matchLabels.values()].some(one => one.startsWith(other))
-  if (isNamedAfter && policy.metadata.namespace !== '' && !hasHole(own + other)) return 'named'
-  if (cluster.workloadsIn(own).length === 0) return undefined
-  const others = namespacesOf(namespaceSelector, lookup, cluster)
-  return others.some(hasPods) ? 'elsewhere' : undefined
+  return isNamedAfter && policy.metadata.namespace !== '' && !hasHole(own + other) ? 'named' : undefined
 }

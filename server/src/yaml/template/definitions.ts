@@ -34,24 +34,13 @@ function linesOf(text: string, { start }: TemplatePart, { end }: TemplatePart): 
 
 const ELSE_OBJECT = /^\{\{-? ?else\b[^\n]{0,200}\}\}\s{1,20}^(?:apiVersion|kind):/gm
 
-/** The offsets of each "else" between two objects. They need no "---", because only one of them is written. */
+/**
+ * The offsets of each "else" between a role and a binding. They need no "---", because only one of them is written. Objects with
+ * the same fields stay one document, so that answers depend on the condition.
+ */
 export function alternativeBounds(text: string): number[] {
   if (!text.includes('{{')) return []
   const bounds = Array.from(text.matchAll(ELSE_OBJECT), ({ index }) => index)
-  const isObject = (from?: number, to?: number) =>
-    [/^apiVersion:/m, /^kind:/m, /^metadata:/m].every(key => key.test(text.slice(from, to)))
-  return bounds.filter(
-    (at, i) =>
-      isObject(bounds[i - 1], at) && isObject(at, bounds[i + 1]) && !hasSharedEnd(text.slice(at, bounds[i + 1])),
-  )
-}
-
-/** Whether YAML follows the end of the condition in which a text starts. It would belong to both objects. */
-function hasSharedEnd(text: string): boolean {
-  let depth = 1
-  for (const { kind, end } of findParts(text)) {
-    if (kind === 'open') depth++
-    if (kind === 'close' && --depth === 0) return /^ *[\w-]/m.test(text.slice(end))
-  }
-  return false
+  const bodies = [0, ...bounds].map((from, i) => /^(?:rules|roleRef):/m.exec(text.slice(from, bounds[i]))?.[0])
+  return bounds.filter((_, i) => bodies[i] && bodies[i + 1] && bodies[i] !== bodies[i + 1])
 }

@@ -80,7 +80,7 @@ const MARKS = ['{{', '{%', '{#', '$', '<#', '</#', HOLE]
 
 /** The start of a part. "$NAME" is common in scripts, so it only counts as a variable in a name or a namespace. */
 const START =
-  /[{\ue000]|<\/?#(?:if|list|else|elseif|assign)\b[^<>\n]{0,200}>|<#--[^<]{0,2000}?-->|\$(?<=\bname(?:space)?: ["']?[\w.-]{0,63}\$)[A-Z][A-Z0-9_]*/g
+  /[{\ue000]|<\/?#(?<!# .{0,200})(?:if|list|else|elseif|assign)\b[^<\n]{0,200}?>(?![^<(\n]{0,80}\))|<#--[^<]{0,2000}?-->|\$(?<=\bname(?:space)?: ["']?[\w.-]{0,63}\$)[A-Z][A-Z0-9_]*/g
 
 /** The template parts of a text, in order. Parts that are not closed are text. */
 export function findParts(text: string): TemplatePart[] {

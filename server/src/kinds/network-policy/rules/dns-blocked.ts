@@ -114,8 +114,8 @@ metadata:
     if (!overTcp && isReportedElsewhere(review)) return
     const pods = selectedPods(review)
     const blocked = pods.filter(pod => !review.asksDns(pod, 'UDP'))
-    // If most pods get DNS from other policies, the rest may not need it.
     const pod = !overTcp && blocked.length < pods.length ? blocked[0]?.workload?.name : undefined
+    // If most pods get DNS from other policies, the rest may not need it.
     const isWarning =
       blocked.length * 2 >= pods.length &&
       hasAround &&

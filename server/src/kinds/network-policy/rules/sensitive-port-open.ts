@@ -1,5 +1,3 @@
-import type { KubernetesObject } from '../../../objects/object.ts'
-import { isFromChart } from '../../../workloads/release.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
@@ -7,7 +5,6 @@ import { networkPolicyExample } from '../example.ts'
 import { exposuresOf, METRICS } from '../exposure.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { selectedWorkloads } from '../selected-pods.ts'
 
 const OPEN = `podSelector:
   matchLabels:
@@ -24,7 +21,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A database, a queue, an admin port such as SSH, or metrics that are open to every pod or to the internet.',
     why: 'A rule without "from" allows every source, an empty namespaceSelector every pod, and 0.0.0.0/0 every address. Many of these servers have no password by default, so one compromised pod is enough to read their data. They are recognized by their ports and images.',
     ignores:
-      'SSH of Git servers, SFTP servers and bastions; results that templates, patches or policies of other engines can change. Metrics are often open because the namespace of Prometheus is unknown, so they are a hint, and information for 0.0.0.0/0. In the output of a chart, a server that gets a password from a Secret is information, except for 0.0.0.0/0.',
+      'SSH of Git servers, SFTP servers and bastions; results that templates, patches or policies of other engines can change. Metrics are often open because the namespace of Prometheus is unknown, so they are a hint, and information for 0.0.0.0/0.',
     fixes: "Allows the pods of the policy's namespace instead. Not applied automatically.",
     bad: networkPolicyExample(OPEN, 'db'),
     good: networkPolicyExample(
@@ -45,24 +42,12 @@ export default defineRule<PolicyContext>()({
   },
   check(_, { report, shared }) {
     for (const [rule, { audience, server, port, peer }] of shared(exposuresOf)) {
-      const ifServer = audience !== 'internet' && shared(isChartWithPassword) ? 'information' : 'warning'
-      const severity = server !== METRICS ? ifServer : audience === 'internet' ? 'information' : 'hint'
+      const severity = server !== METRICS ? 'warning' : audience === 'internet' ? 'information' : 'hint'
       const fixes = server === METRICS ? [] : onlyOwnNamespace(rule)
       report(audience, atEntry((peer ?? rule).path), { server, port }, { severity, fixes })
     }
   },
 })
-
-/** A variable such as REDIS_PASSWORD from a Secret, or REDIS_PASSWORD_FILE. */
-const PASSWORD = /PASSWORDS?(?:_FILE|"?\s+valueFrom:)/
-
-const hasPassword = ({ document }: KubernetesObject): boolean => PASSWORD.test(document.text)
-
-/** A chart for a database cannot know its clients, and relies on a password instead. */
-function isChartWithPassword(review: PolicyContext): boolean {
-  const pods = isFromChart(review.object) ? selectedWorkloads(review) : []
-  return pods.length > 0 && pods.every(({ object }) => object.shared(hasPassword))
-}
 
 /** The peers of a rule apply to all of its ports, and the other ports may be public on purpose. */
 function onlyOwnNamespace({ path, ports, peers, peersGiven }: NetworkPolicyRule): FixPlan[] {

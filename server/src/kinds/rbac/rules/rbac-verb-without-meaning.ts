@@ -54,20 +54,16 @@ export default defineRule<RbacContext>()({
       if (group !== '' && rule.verbs.includes('create')) continue
       const dead = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
       for (const { item, index, verbs } of dead) {
-        // Many roles copy "bindings" from the role "view".
         const isWhole = dead.length === items.length
+        // Many roles copy "bindings" from the role "view".
+        const isCopied = isCopiedToStatus(rule, item) || (item === 'bindings' && !isWhole)
         const at = atValue([...rule.path, 'resources', index])
         report(
           isWhole ? 'rule' : 'item',
           at,
           { item, group, has: (verbs?.size ?? 0) < 4 ? supportedInWords(verbs) : `no ${quotedOr(rule.verbs)}` },
           {
-            severity:
-              isCopiedToStatus(rule, item) || (item === 'bindings' && !isWhole)
-                ? 'hint'
-                : isWhole
-                  ? 'warning'
-                  : 'information',
+            severity: isCopied ? 'hint' : isWhole ? 'warning' : 'information',
           },
         )
       }
