@@ -1,6 +1,7 @@
 import { commands, type ExtensionContext } from 'vscode'
 import { sendBaselines } from './baseline/last-commit.ts'
 import { changeVersion } from './change-version.ts'
+import { codeLenses } from './code-lenses.ts'
 import { coexistence } from './coexist/coexist.ts'
 import { correctTyping } from './correct-typing.ts'
 import { openAuditLogs } from './coverage/audit-log.ts'
@@ -26,7 +27,7 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   const server = openServer(context, door, {
     documentSelector: selector,
     diagnosticCollectionProvider,
-    middleware: suggestions(document => document === policies.active?.document),
+    middleware: { ...suggestions(document => document === policies.active?.document), ...codeLenses(context) },
     markdown: { isTrusted: { enabledCommands: ['whichrule.openRule', 'whichrule.explain'] } },
   })
   const policies: Policies = watchPolicies(context, server)

@@ -24,6 +24,7 @@ for (const version of allVersions)
       await askFromTitle(code)
       await keepAnswer(code)
       await seeWhatDecides(code)
+      await askFromOldLens(code)
     })
   })
 
@@ -176,4 +177,17 @@ async function seeWhatDecides(code: VsCode): Promise<void> {
   await code.page.locator('.part.panel').waitFor()
   await eventually(async () => assert.ok((await notes(code)).includes('29 ✓ Metadata · this request')))
   await code.screenshot('decides')
+}
+
+/** A lens that comes back into view still has the command from before the last edit. */
+async function askFromOldLens(code: VsCode): Promise<void> {
+  await code.goTo(1, 1)
+  await eventually(async () => assert.match((await code.lenses()).join(), /^Records/))
+  await code.page.keyboard.press('Control+End')
+  await code.type('#')
+  // Nothing on the screen shows when VS Code releases the old lenses.
+  await code.page.waitForTimeout(2_000)
+  await code.page.keyboard.press('Control+Home')
+  await code.clickLens('Records')
+  await eventually(async () => assert.notDeepEqual((await code.input.read()).rows, []))
 }
