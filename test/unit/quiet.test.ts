@@ -33,6 +33,25 @@ const NODES = 'rules: [{apiGroups: [""], resources: [nodes], verbs: [get]}]'
 /** The files have the problem with the first word, and not with the second. */
 const PAIRS: [problem: string, reported: string, quiet: string, files: (word: string) => Record<string, string>][] = [
   ['warning audit/credentials-logged', 'audit', 'metrics-server-audit', name => ({ a: auditPolicy(name, 'Request') })],
+  [
+    'warning rbac/escalating-grant',
+    'apps/other',
+    'apps/bot',
+    path => ({
+      'repo/flux/bot': object(
+        'kustomize.toolkit.fluxcd.io/v1',
+        'Kustomization',
+        'name: bot',
+        `spec: {path: ./${path}, targetNamespace: shop}`,
+      ),
+      'repo/apps/bot/kustomization': 'resources: [binding.yaml]',
+      'repo/apps/bot/binding': rbac(
+        'RoleBinding',
+        'name: bot, namespace: kube-system',
+        'roleRef: {kind: ClusterRole, name: edit}\nsubjects: [{kind: Group, name: team}]',
+      ),
+    }),
+  ],
   ['warning audit/blind-spot', 'audit', 'prometheus-adapter', name => ({ a: auditPolicy(name, 'None') })],
   [
     'error csi/inline-mode-missing',

@@ -72,6 +72,12 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     NOTE,
   ],
   ['a program that writes a status', role('pods/status', 'patch') + bind(BOT) + bind(BOT, 'cluster-admin'), NOTE],
+  ['all that a wildcard covers is one problem', role('services', 'get, "*", list, watch'), 'hint rbac/repeated-entry'],
+  [
+    'an account that repeats its name',
+    `${ACCOUNT}  name: a\n  annotations: {kubernetes.io/service-account.name: a}`,
+    'hint rbac/annotation-wrong-kind',
+  ],
   ['an installer', bind(BOT.replace('bot', 'velero'), 'cluster-admin'), NOTE],
   ['a leftover next to real resources', role('pods, external', 'get'), 'hint rbac/unknown-resource'],
   ['a kind next to its plural', role('pods, Pod', 'get'), 'hint rbac/unknown-resource'],

@@ -36,6 +36,9 @@ function pathIn(source: StructReader): string {
   return (end < 0 ? steps : steps.slice(0, end)).join('/')
 }
 
+/** The namespace that replaces that of the folder's kustomization; "" if there is none. */
+export const targetIn = (changes: StructReader): string => changes.text('targetNamespace') || changes.text('namespace')
+
 const OF_ALL_OBJECTS = ['namePrefix', 'nameSuffix', 'commonLabels', 'components']
 
 /** Marks what deployers change. The files do not show whether a path means this repository, so the result is not known. */
@@ -67,7 +70,7 @@ export function withDeployers<T extends Build & { path: string }>(units: readonl
 /** Answers about objects without a namespace already depend on it. */
 function isMovedOrLabeled({ object }: Resource, changes: StructReader): boolean {
   if (changes.given('commonMetadata') && ['Namespace', 'Pod', 'ClusterRole'].includes(object.kind ?? '')) return true
-  const target = changes.text('targetNamespace') || changes.text('namespace')
+  const target = targetIn(changes)
   const subjects = readerOf(object.root, [])
     .items('subjects')
     .map(({ node }) => readerOf(node, []).text('namespace'))

@@ -5,9 +5,10 @@ import type { AddedLabels } from '../../objects/object.ts'
 import { memoize } from '../../yaml/memoize.ts'
 import type { PlacedDocument } from '../placed-documents.ts'
 import { openBuilder } from './build.ts'
-import { isKustomization, pathOf } from './kustomization.ts'
+import { mayHaveDeployer, targetIn } from './deployers.ts'
+import { isKustomization, type Kustomization, pathOf, withFolders } from './kustomization.ts'
 import { findOverwritten, keyInFile, type Overwritten } from './overwritten.ts'
-import { readProject } from './project.ts'
+import { type Project, readProject } from './project.ts'
 import { nameOf } from './resource.ts'
 
 /** What the problems of a file depend on, if a kustomization takes it in. */
@@ -34,7 +35,7 @@ export type FindKustomizeUse = (uri: string) => KustomizeUse | undefined
 export function* readKustomizations(documents: readonly PlacedDocument[]): Steps<FindKustomizeUse> {
   if (!documents.some(({ uri }) => isKustomization(uri))) return () => undefined
   const project = readProject(documents)
-  const builds = yield* mapInSteps(project.overlays, openBuilder(project, 'problems'))
+  const builds = yield* mapInSteps(deployedOverlays(project), openBuilder(project, 'problems'))
   const ways = yield* flatMapInSteps(builds, ({ resources }) => {
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
@@ -84,6 +85,21 @@ export function* readKustomizations(documents: readonly PlacedDocument[]): Steps
   })
 }
 
+/** The overlays, each once for every namespace that Flux or Argo CD moves it to. */
+function deployedOverlays({ overlays, deployers, kustomizationAt }: Project): Kustomization[] {
+  // A path starts at the root of the repository, which is one of the folders around the deployer.
+  // One such as "./deploy" often means another repository.
+  const deployersOf = groupBy(
+    deployers.filter(({ path }) => path.includes('/')),
+    ({ object, path }) =>
+      ['.', ...withFolders(pathOf(object.uri, '..'))].map(root => kustomizationAt(pathOf(root, path))).find(Boolean),
+  )
+  return overlays.flatMap(overlay => {
+    const targets = deployersOf.get(overlay)?.map(({ changes }) => targetIn(changes)) ?? ['']
+    return Array.from(new Set(targets), namespace => (namespace === '' ? overlay : { ...overlay, namespace }))
+  })
+}
+
 /** Distinguishes texts that are too long to keep. */
 function hashOf(text: string): number {
   let hash = 0
@@ -91,9 +107,9 @@ function hashOf(text: string): number {
   return hash
 }
 
-/** What other files depend on if they are built together: kustomizations, patches, the names of objects, and vars. */
+/** What other files depend on if they are built together: kustomizations, deployers, patches, the names of objects, and vars. */
 export const kustomizeInput = ({ uri, document }: PlacedDocument, isPatch: boolean): string =>
-  isPatch || isKustomization(uri)
+  isPatch || isKustomization(uri) || mayHaveDeployer(document.document.text)
     ? document.document.text
     : JSON.stringify(
         objectsOf(uri, document).map(object => [object.kind, nameOf(object), object.document.text.includes('$(')]),

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../objects/group-by.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { removeItem } from '../../lists.ts'
@@ -31,23 +32,29 @@ export default defineListRule({
   messages: {
     text: '"{item}" is already in this list and has no effect here.',
     covered: '"{item}" has no effect: "{by}" in the same list covers it.',
+    several: '{what} have no effect: "{by}" in the same list covers them.',
     mapping: 'This {of} repeats {of} {first} and has no effect.',
   },
   check({ repeatable }, { report }) {
     for (const list of repeatable()) {
       const { path, items, of } = list
-      for (const { index, first, by } of repetitions(list)) {
+      // All items that one pattern covers are one problem.
+      const causes = groupBy(repetitions(list), ({ index, by }) => by ?? index)
+      for (const all of causes.values()) {
+        const { index, first, by } = all[0] as Repetition
         const item = items[index] ?? ''
-        const what = of ? `the ${of}` : `"${item}"`
+        const what = of ? `the ${of}` : `"${item}"${all.length > 1 ? ` and ${all.length - 1} more` : ''}`
         const title = `Remove ${what} (${by === undefined ? 'duplicate' : 'no effect'})`
         const at = of ? atEntry([...path, index]) : atValue([...path, index])
-        const message = by !== undefined ? 'covered' : of ? 'mapping' : 'text'
-        const data = { item, by: by ?? '', of: of ?? '', first: first + 1 }
+        const message = all.length > 1 ? 'several' : by !== undefined ? 'covered' : of ? 'mapping' : 'text'
+        const data = { item, what, by: by ?? '', of: of ?? '', first: first + 1 }
         report(message, at, data, {
           related: [
             { at: atEntry([...path, first]), message: by === undefined ? 'First occurrence.' : 'This one counts.' },
           ],
-          fixes: [{ title, preferred: by === undefined, changes: removeItem({ path, items }, index) }],
+          fixes: [
+            { title, preferred: by === undefined, changes: all.flatMap(one => removeItem({ path, items }, one.index)) },
+          ],
         })
       }
     }

@@ -11,6 +11,7 @@ export default defineRule<RbacContext>()({
   docs: {
     finds: 'A well-known annotation on a kind of object where it has no effect.',
     why: 'Each annotation is read on one kind of object. A ServiceAccount annotation has no effect on a role, nor a Pod annotation on its ServiceAccount.',
+    ignores: 'For kubernetes.io/service-account.name on a ServiceAccount, the severity is hint.',
     bad: clusterRoleExample('annotations:', '  eks.amazonaws.com/role-arn: arn:aws:iam::123456789012:role/uploads'),
     good: accountExample('eks.amazonaws.com/role-arn: arn:aws:iam::123456789012:role/uploads'),
   },
@@ -22,7 +23,14 @@ export default defineRule<RbacContext>()({
     for (const { key, path, holder } of annotationsOf(model)) {
       const known = knownAnnotation(key)
       if (!known || known.label || known.on.includes(holder)) continue
-      report('found', atKey(path), { key, belongs: known.belongs, kind: holder })
+      // On the account itself, it only repeats the name.
+      const isHarmless = key === 'kubernetes.io/service-account.name' && holder === 'ServiceAccount'
+      report(
+        'found',
+        atKey(path),
+        { key, belongs: known.belongs, kind: holder },
+        { severity: isHarmless ? 'hint' : 'warning' },
+      )
     }
     if (model.kind !== 'ServiceAccount' || !model.metadata.labels.has(USE)) return
     report('use', atKey([...model.metadata.path, 'labels', USE]), {}, { severity: 'hint' })
