@@ -52,6 +52,27 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       ),
     }),
   ],
+  [
+    'warning rbac/unknown-group',
+    'delete',
+    'get',
+    verb => ({
+      a: rbac(
+        'ClusterRole',
+        'name: a',
+        NODES.replace('}]', `}, {apiGroups: [core], resources: [nodes], verbs: [${verb}]}]`),
+      ),
+    }),
+  ],
+  [
+    'information csi/fsgroup-default-network-fs',
+    'Pod',
+    'CSIDriver',
+    kind => ({
+      a: driver('name: filestore.csi.storage.gke.io'),
+      kustomization: `resources: [a.yaml]\npatches: [{target: {kind: ${kind}}, patch: "- {op: add, path: /spec/fsGroupPolicy, value: File}"}]`,
+    }),
+  ],
   ['warning audit/blind-spot', 'audit', 'prometheus-adapter', name => ({ a: auditPolicy(name, 'None') })],
   [
     'error csi/inline-mode-missing',

@@ -121,11 +121,17 @@ const DEFINITION = /\{\{-?\s*define\s/
 const isInDefinition = ({ start }: MappingNode, { template, text }: YamlDocument): boolean =>
   template && DEFINITION.test(text.slice(0, start))
 
-/** A chart can name several versions, for different clusters. Only old ones need a beta version. */
+/** A chart can name several versions, for different clusters. Only old ones need a beta version, or one without a group. */
 function apiVersionOf(root: MappingNode): string | undefined {
   const versions = textsAt(root, 'apiVersion')
-  return versions.findLast(version => !/(?:alpha|beta)\d+$/.test(version)) ?? versions.at(-1)
+  const stable = versions.filter(version => !/(?:alpha|beta)\d+$/.test(version))
+  const isOneKind = stable.length > 1 && new Set(textsAt(root, 'kind')).size === 1
+  return stable.findLast(version => isOneKind && version.includes('.k8s.io/')) ?? stable.at(-1) ?? versions.at(-1)
 }
+
+/** Whether a condition can make it an object of another project, such as OpenShift or Cilium. */
+export const mayBeForeign = ({ root }: KubernetesObject): boolean =>
+  textsAt(root, 'apiVersion').some(version => version.includes('.') && !version.includes('.k8s.io/'))
 
 /** More than one if the key is in several branches of a template. */
 function textsAt(root: MappingNode, key: string): string[] {

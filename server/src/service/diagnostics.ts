@@ -15,12 +15,12 @@ import { atValue } from '../yaml/path.ts'
 import { openStream } from '../yaml/stream.ts'
 import { type FindAround, openAround } from './around.ts'
 import { type FindOld, openBaseline } from './baseline.ts'
+import { isDecidedLater } from './decided-later.ts'
 import { editedDocument, firstAccepted } from './first-accepted.ts'
 import { firstOfEachRule } from './first-of-each-rule.ts'
 import { openJudge } from './judge-fixes.ts'
 import { readKustomizations } from './kustomize/kustomize-use.ts'
 import { unlessOverwritten } from './kustomize/overwritten.ts'
-import { isFilledInLater } from './named-later.ts'
 import { keepValidOptions, optionProblems } from './option-problems.ts'
 import { formatMinors, minorsOf, versionsOf } from './options.ts'
 import type { PlacedDocument } from './placed-documents.ts'
@@ -200,7 +200,7 @@ function acrossVersions(
 ): LocatedFinding[] {
   const minors = minorsOf(range)
   const findingsIn = (version: Minor) =>
-    kind.check(object, { version, ...context }).filter(one => !isFilledInLater(one, object))
+    kind.check(object, { version, ...context }).filter(one => !isDecidedLater(one, object))
   const [only] = minors
   if (minors.length === 1 && only !== undefined) {
     return foundIn(object, kind.id, findingsIn(only))

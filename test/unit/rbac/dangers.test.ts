@@ -53,6 +53,10 @@ const ACCOUNTS = 'kind: Group, name: "system:serviceaccounts:edge"'
 const TO_EDIT = 'rbac.authorization.k8s.io/aggregate-to-edit: "true"'
 const COLLECTOR = object('ClusterRole', 'name: all', 'aggregationRule: {clusterRoleSelectors: [{matchLabels: {a: b}}]}')
 const ACCOUNT = 'apiVersion: v1\nkind: ServiceAccount\nmetadata:\n'
+const DEFAULT = 'kind: ServiceAccount, name: default, namespace: "{{ .Release.Namespace }}"'
+const either = (a: string, b: string): string => `{{ if .Values.a }}\n${a}\n{{ else }}\n${b}\n{{ end }}\n`
+const orVersion = (other: string): string =>
+  bind(TEAM, 'view').replace(/apiVersion.*/, own => either(own, `apiVersion: ${other}`))
 const WARNING = 'warning rbac/escalating-grant'
 const NOTE = 'information rbac/escalating-grant'
 
@@ -77,6 +81,39 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'an account that repeats its name',
     `${ACCOUNT}  name: a\n  annotations: {kubernetes.io/service-account.name: a}`,
     'hint rbac/annotation-wrong-kind',
+  ],
+  ['the default account of a chart', bind(DEFAULT, 'cluster-admin'), 'warning rbac/default-service-account'],
+  [
+    'the default account as a fallback',
+    bind('', 'edit').replace(
+      '[{}]',
+      `\n- kind: ServiceAccount\n  namespace: a\n${either('  name: bot', '  name: default')}`,
+    ),
+    NOTE,
+  ],
+  [
+    'two weak roles of one default account',
+    role('services', 'get') + bind(DEFAULT) + bind(DEFAULT, 'view'),
+    'information rbac/default-service-account',
+  ],
+  [
+    'everybody, with a value next to the name',
+    bind(`${USERS}, apiGroup: "{{ .Values.a }}"`, 'edit'),
+    'warning rbac/granted-to-everybody',
+  ],
+  ['a branch for clusters without API groups', orVersion('v1')],
+  ['a field in a branch for OpenShift', orVersion('authorization.openshift.io/v1') + either('userNames: []', '')],
+  ['the same field without OpenShift', orVersion('v1') + either('userNames: []', ''), 'error apiserver/unknown-field'],
+  [
+    'resources of OpenShift',
+    role('netnamespaces, templates'),
+    'hint rbac/unknown-resource',
+    'hint rbac/unknown-resource',
+  ],
+  [
+    'a binding that may be cluster-wide',
+    role('secrets', 'get') + bind(BOT).replace('kind: ClusterRoleBinding', own => either(own, 'kind: RoleBinding')),
+    NOTE,
   ],
   ['an installer', bind(BOT.replace('bot', 'velero'), 'cluster-admin'), NOTE],
   ['a leftover next to real resources', role('pods, external', 'get'), 'hint rbac/unknown-resource'],
@@ -393,3 +430,9 @@ it('get on pods/exec is a danger before Kubernetes 1.35', () => {
   const severityIn = (kubernetesVersion: string) => check([{ uri: 'a.yaml', text }], { kubernetesVersion })[0]?.severity
   assert.deepEqual(['1.34', '1.35'].map(severityIn), ['warning', 'information'])
 })
+
+it('a name that a removed group never had is not called removed', () =>
+  assert.match(
+    problemsIn(role('widgets', 'get', '', 'extensions'))[0]?.message ?? '',
+    /group "extensions" was removed/,
+  ))

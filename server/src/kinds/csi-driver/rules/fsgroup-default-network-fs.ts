@@ -31,10 +31,11 @@ export default defineRule<DriverReviewContext>()({
     unset:
       "The kubelet ignores the pod's fsGroup for most network volumes: they have no fsType, or several nodes write to them. Set fsGroupPolicy to File or None.",
   },
-  check({ driver }, { report }) {
+  check({ driver, object }, { report }) {
     const { name, path } = driver.metadata
     if (
       networkFileSystem(name) === undefined ||
+      object.isPatched ||
       WITH_MOUNT_GROUP.includes(name) ||
       !isUnset(driver, 'fsGroupPolicy') ||
       !modesOf(driver)?.includes('Persistent')

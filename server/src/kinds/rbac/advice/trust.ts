@@ -36,7 +36,7 @@ function isAdministrator({ name }: Subject, { namespace }: PlacedBinding): boole
 
 /** Programs that apply or restore objects of every kind. */
 const INSTALLERS =
-  /(?:^|-)(?:velero(?:-server)?|gitops-agent|fleet-agent|argocd(?:-manager|-server|-application-controller)?|olm-operator(?:-serviceaccount)?|flux(?:-operator)?)$/
+  /(?:^|-)(?:velero(?:-server)?|gitops-agent|fleet-agent|argo-?cd(?:-manager|-server|-application-controller)?|olm-operator(?:-serviceaccount)?|flux(?:-operator)?)$/
 const CONTROLLERS = /\b(?:operator|controller)\b/
 /** Most of them still read the kubelets' metrics through nodes/proxy. */
 const COLLECTORS = /\b(?:prometheus|vmagent|otel|opentelemetry|alloy|promtail|grafana-agent|telegraf|metricbeat)\b/

@@ -1,13 +1,13 @@
+import { memoizeByObject } from '../../../yaml/memoize.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { escalatingThrough } from '../advice/escalating-grants.ts'
-import { isCertainSubject } from '../advice/set-subject.ts'
 import { isDefaultAccount, isTrusted } from '../advice/trust.ts'
 import { indexAround } from '../around-index.ts'
 import { isBinding } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { placedRbac } from '../rbac-index.ts'
+import { type MatchedSubject, placedRbac, type RbacIndex } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/default-service-account',
@@ -16,7 +16,7 @@ export default defineRule<RbacContext>()({
     finds: 'A binding for the "default" service account.',
     why: 'Every pod that does not set a service account runs as "default" of its namespace, and so gets these permissions. A separate service account limits them to the pods that need them.',
     ignores:
-      'For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning, unless the account is strong by design, as that rule describes.',
+      'For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning, unless the account is strong by design, as that rule describes. Of the other bindings for one account in a file, only one is reported.',
     bad: bindingExample('{kind: ServiceAccount, name: default, namespace: shop}'),
     good: bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}'),
   },
@@ -26,14 +26,29 @@ export default defineRule<RbacContext>()({
   },
   check({ model, object, context }, { report }) {
     if (!isBinding(model)) return
-    for (const subject of model.subjects.filter(isCertainSubject).filter(isDefaultAccount)) {
+    for (const subject of model.subjects.filter(isDefaultAccount)) {
       const index = indexAround(object, context)
       const binding = placedRbac(object, model)
       const isGrave = escalatingThrough(binding, index).some(
         one => !isTrusted({ subject, binding }, one.escalation, index),
       )
+      const first = firstBindings(index).get(keyOf({ subject, binding })) ?? binding.title
+      if (!isGrave && first !== binding.title) continue
       const role = model.roleRef.name === '' ? 'this role' : `the role ${model.roleRef.name}`
       report('found', atValue([...subject.path, 'name']), { role }, isGrave ? { severity: 'warning' } : {})
     }
   },
+})
+
+const keyOf = ({ subject, binding }: MatchedSubject): string =>
+  `${binding.object.uri} ${subject.namespace || binding.namespace}`
+
+/** The first title among the bindings for each default account in a file. */
+const firstBindings = memoizeByObject(({ bindings }: RbacIndex): ReadonlyMap<string, string> => {
+  const grants = bindings.flatMap(binding =>
+    binding.model.subjects
+      .filter(isDefaultAccount)
+      .map(subject => [keyOf({ subject, binding }), binding.title] as const),
+  )
+  return new Map(grants.sort(([, a], [, b]) => (a < b ? 1 : -1)))
 })

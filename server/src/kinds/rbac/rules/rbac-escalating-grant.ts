@@ -79,7 +79,8 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
       ({ escalation }) => !isLimited || !(hasTrait(escalation, 'routine') || hasTrait(escalation, 'cluster')),
     )
   if (!found || found.grant?.danger === 'shared') return
-  const { grant } = found
+  // If a template chooses the kind of the binding, the model only has the weaker one.
+  const grant = isDangerous(found.grant) || found.grant?.binding.object.kind !== HOLE ? found.grant : undefined
   const related = grant && [
     { at: atValue([...grant.subject.path, 'name']), message: grant.binding.title, object: grant.binding.object },
   ]

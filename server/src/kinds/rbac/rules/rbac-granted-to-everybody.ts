@@ -2,7 +2,6 @@ import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { escalatingThrough } from '../advice/escalating-grants.ts'
-import { isCertainSubject } from '../advice/set-subject.ts'
 import { EVERYBODY } from '../advice/trust.ts'
 import { indexAround } from '../around-index.ts'
 import { type AnyBinding, isBinding, type PolicyRule } from '../model.ts'
@@ -32,7 +31,7 @@ export default defineRule<RbacContext>()({
   check(review, { report }) {
     const { model, object, context } = review
     if (!isBinding(model) || isPublic(model.roleRef.name)) return
-    for (const { kind, name, path } of model.subjects.filter(isCertainSubject)) {
+    for (const { kind, name, path } of model.subjects) {
       const who = EVERYBODY.get(`${kind} ${name}`)
       if (!who) continue
       const [strongest] = escalatingThrough(placedRbac(object, model), indexAround(object, context))

@@ -29,18 +29,19 @@ export default defineRule<RbacContext>()({
   },
   messages: {
     gone: '"{item}" grants nothing: it was removed{from} in Kubernetes {minor}.{instead}',
+    group: '"{item}" grants nothing: group "{group}" was removed in Kubernetes {minor}.',
     comes: 'Before Kubernetes {minor} "{item}" grants nothing: it does not exist yet.',
   },
   check(_, { report, shared }) {
     for (const found of shared(listsOf).shared(unservedItems)) {
-      const { rule, index, item, when, minor } = found
+      const { rule, index, item, when, minor, group = '' } = found
       const instead = found.instead === '' ? '' : ` Replacement: ${found.instead}.`
       const at = atValue([...rule.path, 'resources', index])
       const extra = when === 'comes' ? {} : { fixes: removal(found) }
       report(
-        when,
+        when === 'gone' && group && !resourceIn(group, plainName(item)) ? 'group' : when,
         at,
-        { item, from: found.group ? ` from group "${found.group}"` : '', minor: formatMinor(minor), instead },
+        { item, group, from: group ? ` from group "${group}"` : '', minor: formatMinor(minor), instead },
         extra,
       )
     }

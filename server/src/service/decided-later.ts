@@ -1,4 +1,5 @@
 import type { Finding } from '../kinds/finding.ts'
+import { mayBeForeign } from '../kinds/objects.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { nodeAt } from '../yaml/locate.ts'
 
@@ -12,10 +13,14 @@ const REPLACED = /<CHARTNAME>|^replaced by |^\([^$]*\$[a-z]/
 
 const isNamedLater = ({ document }: KubernetesObject): boolean => NAMED_LATER.test(document.text)
 
-/** Whether a finding is about a name that a program fills in. */
-export function isFilledInLater({ rule, apiServer, at }: Finding, object: KubernetesObject): boolean {
+/** Whether a finding is about a name that a program fills in, or a field that a template may write for another kind. */
+export function isDecidedLater({ rule, apiServer, at }: Finding, object: KubernetesObject): boolean {
   if (rule === 'apiserver/required')
     return /\.name(?:space)?$/.test(apiServer?.path ?? '') && object.shared(isNamedLater)
+  if (rule === 'apiserver/unknown-field' && object.shared(mayBeForeign)) {
+    const owner = nodeAt(object.root, at.path.slice(object.path.length, -1))
+    return owner?.type === 'mapping' && owner.open
+  }
   const value = rule === 'apiserver/invalid' ? nodeAt(object.root, at.path.slice(object.path.length)) : undefined
   return value?.type === 'scalar' && REPLACED.test(value.text)
 }
