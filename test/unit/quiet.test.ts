@@ -53,24 +53,26 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'warning rbac/unknown-group',
-    'delete',
-    'get',
-    verb => ({
-      a: rbac(
-        'ClusterRole',
+    'warning rbac/escalating-grant',
+    'prod',
+    'shop',
+    second => ({
+      argo: ['shop', second]
+        .map((target, i) =>
+          object(
+            'argoproj.io/v1alpha1',
+            'Application',
+            `name: a${i}`,
+            `spec: {source: {path: apps/bot, kustomize: {namespace: ${target}}}}`,
+          ),
+        )
+        .join(''),
+      'apps/bot/kustomization': 'namespace: kube-system\nresources: [binding.yaml]',
+      'apps/bot/binding': rbac(
+        'RoleBinding',
         'name: a',
-        NODES.replace('}]', `}, {apiGroups: [core], resources: [nodes], verbs: [${verb}]}]`),
+        'roleRef: {kind: ClusterRole, name: admin}\nsubjects: [{kind: User, name: jun}]',
       ),
-    }),
-  ],
-  [
-    'information csi/fsgroup-default-network-fs',
-    'Pod',
-    'CSIDriver',
-    kind => ({
-      a: driver('name: filestore.csi.storage.gke.io'),
-      kustomization: `resources: [a.yaml]\npatches: [{target: {kind: ${kind}}, patch: "- {op: add, path: /spec/fsGroupPolicy, value: File}"}]`,
     }),
   ],
   ['warning audit/blind-spot', 'audit', 'prometheus-adapter', name => ({ a: auditPolicy(name, 'None') })],

@@ -126,7 +126,7 @@ function apiVersionOf(root: MappingNode): string | undefined {
   const versions = textsAt(root, 'apiVersion')
   const stable = versions.filter(version => !/(?:alpha|beta)\d+$/.test(version))
   const isOneKind = stable.length > 1 && new Set(textsAt(root, 'kind')).size === 1
-  return stable.findLast(version => isOneKind && version.includes('.k8s.io/')) ?? stable.at(-1) ?? versions.at(-1)
+  return stable.findLast(version => isOneKind && version !== 'v1') ?? stable.at(-1) ?? versions.at(-1)
 }
 
 /** Whether a condition can make it an object of another project, such as OpenShift or Cilium. */

@@ -85,7 +85,7 @@ function faultOfUnknown(group: string, name: string, pattern: string, minor: Min
     return { fault: 'not-served', served: home, resource: home }
   }
   const meant = resourceMeant(name, group, minor)
-  if (!meant || isOtherWord(name, meant.resource)) return { fault: 'unknown', meant: undefined, sure: true }
+  if (!meant || OF_OPENSHIFT.includes(name)) return { fault: 'unknown', meant: undefined, sure: true }
   const whole = renamed(pattern, name, meant)
   if (meant.group !== group) return { fault: 'wrong-group', group: meant.group, meant: whole }
   return wordFor(name).some(({ resource }) => resource === meant.resource)
@@ -93,8 +93,8 @@ function faultOfUnknown(group: string, name: string, pattern: string, minor: Min
     : { fault: 'unknown', meant: whole, sure: true }
 }
 
-/** OpenShift's "netnamespaces" and "templates" are three letters away from namespaces and podtemplates, but no typos. */
-const isOtherWord = (a: string, b: string): boolean => /^[a-z]+$/.test(a) && (a.slice(3) === b || b.slice(3) === a)
+/** OpenShift had these in the core group. They only resemble namespaces and podtemplates. */
+const OF_OPENSHIFT = ['netnamespaces', 'templates']
 
 /** The pattern with its resource replaced, unless that would result in two subresources. */
 const renamed = (pattern: string, name: string, meant: GroupResource): string =>

@@ -2,6 +2,8 @@ import type { Finding } from '../kinds/finding.ts'
 import { mayBeForeign } from '../kinds/objects.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { nodeAt } from '../yaml/locate.ts'
+import type { Path } from '../yaml/path.ts'
+import { regionsIn } from './template-cases.ts'
 
 /**
  * "name: ##NAME##" for sed, which YAML reads as a comment, or "# name is set at runtime" in the files of an operator.
@@ -18,8 +20,8 @@ export function isDecidedLater({ rule, apiServer, at }: Finding, object: Kuberne
   if (rule === 'apiserver/required')
     return /\.name(?:space)?$/.test(apiServer?.path ?? '') && object.shared(isNamedLater)
   if (rule === 'apiserver/unknown-field' && object.shared(mayBeForeign)) {
-    const owner = nodeAt(object.root, at.path.slice(object.path.length, -1))
-    return owner?.type === 'mapping' && owner.open
+    const branchAt = (path: Path) => object.shared(regionsIn).at(nodeAt(object.root, path)?.start ?? 0).id
+    return branchAt(at.path.slice(object.path.length)) !== branchAt(['metadata'])
   }
   const value = rule === 'apiserver/invalid' ? nodeAt(object.root, at.path.slice(object.path.length)) : undefined
   return value?.type === 'scalar' && REPLACED.test(value.text)

@@ -61,7 +61,7 @@ const branchesBefore = memoizeByObject((documents: readonly PlacedDocument[]) =>
 
 const branchesAfter = ({ document }: KubernetesObject) =>
   memoize((before: string) => branchesIn(document.text, JSON.parse(before)))
-const regionsIn = ({ document }: KubernetesObject) => regionsOf(findParts(document.text))
+export const regionsIn = ({ document }: KubernetesObject) => regionsOf(findParts(document.text))
 const UNSEEN: Branch = ['a condition in a document that was not read']
 
 /** Returns the same object if nothing is omitted. */

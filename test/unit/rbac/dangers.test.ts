@@ -57,6 +57,9 @@ const DEFAULT = 'kind: ServiceAccount, name: default, namespace: "{{ .Release.Na
 const either = (a: string, b: string): string => `{{ if .Values.a }}\n${a}\n{{ else }}\n${b}\n{{ end }}\n`
 const orVersion = (other: string): string =>
   bind(TEAM, 'view').replace(/apiVersion.*/, own => either(own, `apiVersion: ${other}`))
+const OR_OPENSHIFT = bind(TEAM, 'view').replace(/apiVersion.*/, own =>
+  either('apiVersion: authorization.openshift.io/v1', own),
+)
 const WARNING = 'warning rbac/escalating-grant'
 const NOTE = 'information rbac/escalating-grant'
 
@@ -95,6 +98,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'two weak roles of one default account',
     role('services', 'get') + bind(DEFAULT) + bind(DEFAULT, 'view'),
     'information rbac/default-service-account',
+    'information rbac/default-service-account',
   ],
   [
     'everybody, with a value next to the name',
@@ -102,7 +106,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'warning rbac/granted-to-everybody',
   ],
   ['a branch for clusters without API groups', orVersion('v1')],
-  ['a field in a branch for OpenShift', orVersion('authorization.openshift.io/v1') + either('userNames: []', '')],
+  ['a field in a branch for OpenShift', OR_OPENSHIFT + either('userNames: []', '')],
   ['the same field without OpenShift', orVersion('v1') + either('userNames: []', ''), 'error apiserver/unknown-field'],
   [
     'resources of OpenShift',
@@ -114,6 +118,12 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'a binding that may be cluster-wide',
     role('secrets', 'get') + bind(BOT).replace('kind: ClusterRoleBinding', own => either(own, 'kind: RoleBinding')),
     NOTE,
+  ],
+  ['a field outside of the branch for OpenShift', `${OR_OPENSHIFT}userNames: []`, 'error apiserver/unknown-field'],
+  [
+    'a name without its prefix',
+    role('csinodes, storagecapacities', 'get', '', 'storage.k8s.io'),
+    'warning rbac/unknown-resource',
   ],
   ['an installer', bind(BOT.replace('bot', 'velero'), 'cluster-admin'), NOTE],
   ['a leftover next to real resources', role('pods, external', 'get'), 'hint rbac/unknown-resource'],

@@ -70,16 +70,3 @@ export function groupFixes({ list, index, group, meant, isListed }: DeadGroup): 
   if (meant === undefined) return []
   return [{ title: `Change to "${meant}"`, preferred: true, changes: [{ op: 'set', path, value: meant }] }]
 }
-
-/** If the role also grants everything in the intended group, only the text is wrong. */
-export function severityOfGroup({ isListed, list, meant }: DeadGroup): 'hint' | 'warning' {
-  const { resources } = list
-  const isCovered =
-    meant !== undefined &&
-    resources.length > 0 &&
-    resources.length <= MOST_COMPARED &&
-    resources.every(one => list.isCovered?.(meant, one))
-  return isListed || isCovered ? 'hint' : 'warning'
-}
-
-const MOST_COMPARED = 20

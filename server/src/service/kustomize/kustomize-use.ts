@@ -1,5 +1,6 @@
 import { objectsOf } from '../../kinds/objects.ts'
 import { flatMapInSteps, mapInSteps, type Steps } from '../../kinds/steps.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
 import { groupBy } from '../../objects/group-by.ts'
 import type { AddedLabels } from '../../objects/object.ts'
 import { memoize } from '../../yaml/memoize.ts'
@@ -85,7 +86,7 @@ export function* readKustomizations(documents: readonly PlacedDocument[]): Steps
   })
 }
 
-/** The overlays, each once for every namespace that Flux or Argo CD moves it to. */
+/** The overlays, each in the namespace that Flux or Argo CD moves it to, if that is certain. */
 function deployedOverlays({ overlays, deployers, kustomizationAt }: Project): Kustomization[] {
   // A path starts at the root of the repository, which is one of the folders around the deployer.
   // One such as "./deploy" often means another repository.
@@ -94,9 +95,9 @@ function deployedOverlays({ overlays, deployers, kustomizationAt }: Project): Ku
     ({ object, path }) =>
       ['.', ...withFolders(pathOf(object.uri, '..'))].map(root => kustomizationAt(pathOf(root, path))).find(Boolean),
   )
-  return overlays.flatMap(overlay => {
-    const targets = deployersOf.get(overlay)?.map(({ changes }) => targetIn(changes)) ?? ['']
-    return Array.from(new Set(targets), namespace => (namespace === '' ? overlay : { ...overlay, namespace }))
+  return overlays.map(overlay => {
+    const [namespace, ...others] = new Set(deployersOf.get(overlay)?.map(({ changes }) => targetIn(changes)))
+    return namespace && others.length === 0 && isDns1123Label(namespace) ? { ...overlay, namespace } : overlay
   })
 }
 

@@ -1,7 +1,7 @@
 import { groupWithoutResources } from '../../../kubernetes/well-known.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineListRule } from '../access-lists.ts'
-import { deadGroups, groupFixes, severityOfGroup } from '../dead-groups.ts'
+import { deadGroups, groupFixes } from '../dead-groups.ts'
 import { entryExample, roleExample, ruleExample } from '../examples.ts'
 
 export default defineListRule({
@@ -22,7 +22,7 @@ export default defineListRule({
         'An API group that does not exist, such as "core", "rbac" or "*.example.com", or that only files use, such as kubelet.config.k8s.io.',
       why: 'A group is compared literally with the API group of the request. The core group is "", most other groups contain a domain, and "*" works only alone, as every group. Kubernetes accepts any name, but one that is not an API group grants nothing.',
       ignores:
-        'Groups with a dot that do not resemble a Kubernetes group: custom resources can have any such group. If the role also grants the same in the right group, the severity is hint.',
+        'Groups with a dot that do not resemble a Kubernetes group: custom resources can have any such group. If the rule also names the right group, the severity is hint.',
       fixes: 'Changes it to the intended group.',
       bad: roleExample([ruleExample('[core]', '[pods]', '[get]')]),
       good: roleExample([ruleExample('[""]', '[pods]', '[get]')]),
@@ -46,7 +46,7 @@ export default defineListRule({
       else if (why === 'without-resources') report(why, at, { group, what: groupWithoutResources(group) ?? '' })
       else if (meant === undefined) report('unclear', at, { group })
       else if (found.isListed) report('listed', at, { group, meant }, { fixes, severity: 'hint' })
-      else report(meant === '' ? 'core' : 'meant', at, { group, meant }, { fixes, severity: severityOfGroup(found) })
+      else report(meant === '' ? 'core' : 'meant', at, { group, meant }, { fixes })
     }
   },
 })

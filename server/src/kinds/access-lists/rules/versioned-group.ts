@@ -1,7 +1,7 @@
 import { valueOfGroup } from '../../../kubernetes/api-groups.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineListRule } from '../access-lists.ts'
-import { deadGroups, groupFixes, severityOfGroup } from '../dead-groups.ts'
+import { deadGroups, groupFixes } from '../dead-groups.ts'
 import { entryExample, roleExample, ruleExample } from '../examples.ts'
 
 export default defineListRule({
@@ -18,7 +18,7 @@ export default defineListRule({
     rbac: {
       finds: 'An API group that is or contains a version: "apps/v1", "v1", "apps.v1".',
       why: 'Groups are compared literally with the group of the request, which has no version. Kubernetes silently accepts such a group, but it grants nothing.',
-      ignores: 'If the role also grants the same in the group without the version, the severity is hint.',
+      ignores: 'If the rule also names the group without the version, the severity is hint.',
       fixes: 'Removes the version, or changes the group to the one that contains the resources.',
       bad: roleExample([ruleExample('[apps/v1]', '[deployments]', '[get]')]),
       good: roleExample([ruleExample('[apps]', '[deployments]', '[get]')]),
@@ -36,7 +36,7 @@ export default defineListRule({
       if (why !== 'versioned') continue
       const data = { group, meant: meant === undefined ? '' : valueOfGroup(meant) }
       const message = found.isListed ? 'listed' : meant === undefined ? 'unclear' : 'meant'
-      const severity = severityOfGroup(found)
+      const severity = found.isListed ? 'hint' : 'warning'
       report(message, atValue(list.groupPath(index)), data, { severity, fixes: groupFixes(found) })
     }
   },

@@ -31,11 +31,10 @@ export default defineRule<DriverReviewContext>()({
     unset:
       "The kubelet ignores the pod's fsGroup for most network volumes: they have no fsType, or several nodes write to them. Set fsGroupPolicy to File or None.",
   },
-  check({ driver, object }, { report }) {
+  check({ driver }, { report }) {
     const { name, path } = driver.metadata
     if (
       networkFileSystem(name) === undefined ||
-      object.isPatched ||
       WITH_MOUNT_GROUP.includes(name) ||
       !isUnset(driver, 'fsGroupPolicy') ||
       !modesOf(driver)?.includes('Persistent')

@@ -1,4 +1,3 @@
-import { memoizeByObject } from '../../../yaml/memoize.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
@@ -7,7 +6,7 @@ import { isDefaultAccount, isTrusted } from '../advice/trust.ts'
 import { indexAround } from '../around-index.ts'
 import { isBinding } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { type MatchedSubject, placedRbac, type RbacIndex } from '../rbac-index.ts'
+import { placedRbac } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/default-service-account',
@@ -16,7 +15,7 @@ export default defineRule<RbacContext>()({
     finds: 'A binding for the "default" service account.',
     why: 'Every pod that does not set a service account runs as "default" of its namespace, and so gets these permissions. A separate service account limits them to the pods that need them.',
     ignores:
-      'For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning, unless the account is strong by design, as that rule describes. Of the other bindings for one account in a file, only one is reported.',
+      'For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning, unless the account is strong by design, as that rule describes.',
     bad: bindingExample('{kind: ServiceAccount, name: default, namespace: shop}'),
     good: bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}'),
   },
@@ -32,23 +31,8 @@ export default defineRule<RbacContext>()({
       const isGrave = escalatingThrough(binding, index).some(
         one => !isTrusted({ subject, binding }, one.escalation, index),
       )
-      const first = firstBindings(index).get(keyOf({ subject, binding })) ?? binding.title
-      if (!isGrave && first !== binding.title) continue
       const role = model.roleRef.name === '' ? 'this role' : `the role ${model.roleRef.name}`
       report('found', atValue([...subject.path, 'name']), { role }, isGrave ? { severity: 'warning' } : {})
     }
   },
-})
-
-const keyOf = ({ subject, binding }: MatchedSubject): string =>
-  `${binding.object.uri} ${subject.namespace || binding.namespace}`
-
-/** The first title among the bindings for each default account in a file. */
-const firstBindings = memoizeByObject(({ bindings }: RbacIndex): ReadonlyMap<string, string> => {
-  const grants = bindings.flatMap(binding =>
-    binding.model.subjects
-      .filter(isDefaultAccount)
-      .map(subject => [keyOf({ subject, binding }), binding.title] as const),
-  )
-  return new Map(grants.sort(([, a], [, b]) => (a < b ? 1 : -1)))
 })
