@@ -48,7 +48,9 @@ async function openInBrowser(): Promise<void> {
     // The examples are inside the clone, which Git would ask about first.
     'git.openRepositoryInParentFolders': 'always',
   }
-  const { authority } = await startServer(server, { data, log: `${data}/server.log`, settings, signalStatus: 0 })
+  const { authority } = await startServer(server, { data, log: `${data}/server.log`, settings })
+  // Ctrl-C is the usual end, not a failure.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(0))
   const payload = JSON.stringify([['openFile', `vscode-remote://${authority}${folder}/${file}`]])
   const address = `http://${authority}/?${new URLSearchParams({ folder, payload })}`
   console.log(`\nVS Code with Whichrule: ${address}\nPress Ctrl-C to stop.`)

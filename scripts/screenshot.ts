@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { eventually, type VsCode, withVsCode } from '../test/editor/vscode/index.ts'
+import { eventually, startVsCode, type VsCode, withWindow } from '../test/editor/vscode/index.ts'
 import { findPrograms } from '../test/install/programs.ts'
 import { command } from './install/command.ts'
 import { root } from './paths.ts'
@@ -83,8 +83,6 @@ const settings = {
 
 const { imagemagick } = await findPrograms(['imagemagick'])
 const temporary = mkdtempSync(join(tmpdir(), 'whichrule-pictures-'))
-const vsix = join(temporary, 'whichrule.vsix')
-await command(process.execPath, ['scripts/package.mjs', vsix], { cwd: root })
 try {
   for (const picture of PICTURES.filter(({ name }) => name === (process.argv[2] ?? name))) {
     const { name, file, height, others } = picture
@@ -93,8 +91,8 @@ try {
       cpSync(join(root, 'examples', picture.folder, path), join(folder, path), { recursive: true })
     const size = { width: WIDTH, height, scale: SCALE }
     const own = { ...settings, 'window.title': file }
-    const options = { version: '1.139', vsix, folder, file, settings: own, size } as const
-    await withVsCode(options, code => take(code, picture))
+    const { address, stop } = await startVsCode({ version: '1.139', settings: own })
+    await withWindow(address, { folder, file, size }, code => take(code, picture)).finally(stop)
   }
 } finally {
   rmSync(temporary, { recursive: true })

@@ -1,20 +1,14 @@
 /**
- * Sets everything up, then checks types and style and runs all tests. The last line is "N passed, N failed". With --quick or
- * --watch, only runs tests that need no build. test/run.ts describes the arguments.
+ * Sets everything up and runs vitest with the given arguments. The last line is "N passed, N failed". With --check as the
+ * first argument, it checks types and style before.
  */
-import { spawnSync } from 'node:child_process'
-import { install, root, run } from './setup.mjs'
+import { install, run } from './setup.mjs'
 
 const args = process.argv.slice(2)
 install()
-if (!args.includes('--quick') && !args.includes('--watch')) {
-  run(process.execPath, ['esbuild.mjs'])
-  run(process.execPath, ['node_modules/typescript/bin/tsc', '--noEmit'])
-  run(process.execPath, ['node_modules/typescript/bin/tsc', '-p', 'site'])
-  run(process.execPath, ['node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'])
+if (args[0] === '--check') {
+  args.shift()
+  run(process.execPath, ['--import', 'tsx', 'scripts/compile-schemas.ts'])
+  run('npm', ['run', '--silent', 'check'])
 }
-const { status } = spawnSync(process.execPath, ['--import', 'tsx', 'test/run.ts', ...args], {
-  cwd: root,
-  stdio: 'inherit',
-})
-process.exit(status ?? 1)
+run(process.execPath, ['node_modules/vitest/vitest.mjs', ...args])

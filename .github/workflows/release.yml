@@ -5,15 +5,18 @@ on:
 permissions:
   contents: read
 jobs:
+  test:
+    uses: ./.github/workflows/test-all.yml
   build:
+    needs: test
     runs-on: ubuntu-latest
-    # As root on Debian, the tests install their browser and editors.
     container: node:20-bookworm
     steps:
       - uses: actions/checkout@v5
       - name: The tag is the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
-      - run: npm test
+      - run: npm ci
+      - run: npm run build
       - run: npm run package
         env:
           WHICHRULE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}

@@ -18,7 +18,7 @@ export type Version = keyof typeof versions
 
 export const allVersions = Object.keys(versions) as Version[]
 
-/** For tests that do not depend on the version. */
+export const oldestVersion: Version = '1.100'
 export const newestVersion: Version = '1.139'
 
 /** If the running Node does not match: the npm packages `node-PLATFORM-ARCH` of these versions. */

@@ -4,11 +4,11 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { afterAll, test } from 'vitest'
 import { CLI } from './run-scenario.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-git-'))
-after(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 function program(name: string, script: string): string {
   const path = join(folder, name)

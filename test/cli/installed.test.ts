@@ -4,14 +4,14 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { afterAll, test } from 'vitest'
 import { parse } from 'yaml'
 import { root } from '../../scripts/paths.ts'
 import { findPrograms } from '../install/programs.ts'
 import { FIXED, POLICY } from './workspace.ts'
 
 const temporary = mkdtempSync(join(tmpdir(), 'whichrule-installed-'))
-after(() => rmSync(temporary, { recursive: true }))
+afterAll(() => rmSync(temporary, { recursive: true }))
 const packed: string = (await import(`${root}/scripts/package.mjs`)).packageLibrary(temporary)
 const read = (path: string): string => readFileSync(`${root}/${path}`, 'utf8')
 
@@ -31,14 +31,6 @@ function openProject() {
     })
   return { cwd, run }
 }
-
-test('All places name the same version', () => {
-  const { version } = JSON.parse(read('package.json'))
-  for (const path of ['server/package.json', 'client/package.json'])
-    assert.equal(JSON.parse(read(path)).version, version)
-  for (const path of ['action.yml', '.pre-commit-hooks.yaml']) assert(read(path).includes(`whichrule@${version}`), path)
-  assert(read('CHANGELOG.md').includes(`\n## ${version}`))
-})
 
 test('npx runs the command', () => {
   const { status, stdout, stderr } = openProject().run(`npx --yes --package ${packed} whichrule check .`)

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { openWorkspace, POLICY } from './workspace.ts'
 
 /** Sets the title of a terminal, begins a sequence in one character, reorders what follows, and forges lines. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { FIXED, openWorkspace, POLICY } from './workspace.ts'
 
 /** The messages on standard error, sorted, and the last line of standard output. */

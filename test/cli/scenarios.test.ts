@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { runScenario } from './run-scenario.ts'
 import { formatScenario, parseScenario } from './scenario.ts'
 

@@ -14,11 +14,11 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { after, test } from 'node:test'
+import { afterAll, test } from 'vitest'
 import { CLI } from './run-scenario.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-start-'))
-after(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 /** A package whose program prints "a". */
 function install() {

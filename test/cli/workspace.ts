@@ -2,7 +2,7 @@ import { type SpawnSyncReturns, spawnSync } from 'node:child_process'
 import { chmodSync, chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after } from 'node:test'
+import { onTestFinished } from 'vitest'
 import { CLI } from './run-scenario.ts'
 
 /** Root ignores file permissions, so if root runs the tests, their commands run as another user. */
@@ -20,11 +20,11 @@ export interface Workspace {
   run(script: string): SpawnSyncReturns<string>
 }
 
-/** A folder that belongs to the user of the commands, and is deleted after the tests. */
+/** A folder that belongs to the user of the commands, and is deleted after the test. */
 export function openWorkspace(): Workspace {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
   if (USER !== undefined) chownSync(folder, USER, USER)
-  after(() => rmSync(folder, { recursive: true }))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
   const path = (name: string) => join(folder, name)
   return {
     path,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { linkSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { FIXED, openWorkspace, POLICY } from './workspace.ts'
 
 const read = (path: string): string => readFileSync(path, 'utf8')

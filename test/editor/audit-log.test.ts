@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { eventually, newestVersion, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('audit-logs', import.meta.url))
-const vsix = await packedExtension()
 
-test(`in VS Code ${newestVersion} a user reads an audit log from the coverage page`, async () => {
-  await withVsCode({ version: newestVersion, vsix, folder, file: 'policy.yaml' }, async code => {
+test('a user reads an audit log from the coverage page', async () => {
+  await inWindow({ folder, file: 'policy.yaml' }, async code => {
     const page = code.page.frameLocator('iframe.webview.ready').frameLocator('#active-frame')
     await code.run('Whichrule: Show Audit Coverage')
     await page.locator('summary').first().click()

@@ -1,37 +1,33 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { eventually, newestVersion, type VsCode, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('connections', import.meta.url))
-const vsix = await packedExtension()
 const view = 'Whichrule'
 const TALL = { width: 1280, height: 1000, scale: 1 }
 const gateway = 'policies/gateway.yaml'
 
-test(`in VS Code ${newestVersion} a person asks which policies a connection meets, and follows the answer into another file`, async () => {
-  await withVsCode(
-    { version: newestVersion, vsix, folder, file: 'policies/web-egress.yaml', size: TALL },
-    async code => {
-      await askFromLens(code)
-      await readTree(code)
-      await followIntoAnotherFile(code)
-      await mendWhatNearlyMatches(code)
-    },
-  )
+test('a person asks which policies a connection meets, and follows the answer into another file', async () => {
+  await inWindow({ folder, file: 'policies/web-egress.yaml', size: TALL }, async code => {
+    await askFromLens(code)
+    await readTree(code)
+    await followIntoAnotherFile(code)
+    await mendWhatNearlyMatches(code)
+  })
 })
 
-test(`in VS Code ${newestVersion} a person joins two peers that were meant as one, and reads which addresses a block contains`, async () => {
-  await withVsCode({ version: newestVersion, vsix, folder, file: gateway }, async code => {
+test('a person joins two peers that were meant as one, and reads which addresses a block contains', async () => {
+  await inWindow({ folder, file: gateway }, async code => {
     await joinPeers(code)
     await readBlock(code)
   })
 })
 
-test(`in VS Code ${newestVersion} a person asks from a workload what it reaches, and is offered the names`, async () => {
-  await withVsCode({ version: newestVersion, vsix, folder, file: 'workloads.yaml' }, async code => {
+test('a person asks from a workload what it reaches, and is offered the names', async () => {
+  await inWindow({ folder, file: 'workloads.yaml' }, async code => {
     await code.goTo(35, 1)
     await code.input.openBy(() => code.clickTitleAction('Explain...'))
     await code.screenshot('workload-questions')

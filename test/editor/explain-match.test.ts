@@ -1,32 +1,28 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { allVersions, eventually, type VsCode, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
-const vsix = await packedExtension()
 const view = 'Whichrule'
 const command = 'Whichrule: Explain...'
 
-for (const version of allVersions)
-  test(`in VS Code ${version} a person asks which rule matches, and sees why the others do not`, async () => {
-    await withVsCode({ version, vsix, folder, file: 'policy.yaml' }, async code => {
-      await eventually(async () =>
-        assert.match((await code.lenses()).join('|'), /^Records \d+ of \d+ operations[^|]*$/),
-      )
-      await answerInComment(code)
-      await askFromPalette(code)
-      await readTree(code)
-      await followEdits(code)
-      await dismiss(code)
-      await askFromLens(code)
-      await askFromTitle(code)
-      await keepAnswer(code)
-      await seeWhatDecides(code)
-      await askFromOldLens(code)
-    })
+test('a person asks which rule matches, and sees why the others do not', async () => {
+  await inWindow({ folder, file: 'policy.yaml' }, async code => {
+    await eventually(async () => assert.match((await code.lenses()).join('|'), /^Records \d+ of \d+ operations[^|]*$/))
+    await answerInComment(code)
+    await askFromPalette(code)
+    await readTree(code)
+    await followEdits(code)
+    await dismiss(code)
+    await askFromLens(code)
+    await askFromTitle(code)
+    await keepAnswer(code)
+    await seeWhatDecides(code)
+    await askFromOldLens(code)
   })
+})
 
 /** Texts at line ends, each after the number of its line. */
 const notes = async (code: VsCode): Promise<string[]> =>

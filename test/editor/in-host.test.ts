@@ -1,21 +1,13 @@
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { allVersions, newestVersion, runInHost } from './vscode/index.ts'
+import { inject, test } from 'vitest'
+import { runInHost } from './vscode/index.ts'
 import { root } from './vscode/paths.ts'
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
+const common = { version: inject('vscodeVersion'), extension: root }
 
-for (const version of allVersions)
-  test(`the extension does its work in VS Code ${version}`, async () => {
-    await runInHost({ version, extension: root, suite: here('suites/features.ts'), folder: here('workspace') })
-  })
+test('the extension does its work', () =>
+  runInHost({ ...common, suite: here('suites/features.ts'), folder: here('workspace') }))
 
-test(`in VS Code ${newestVersion} folders have their own settings, together with another YAML extension`, async () => {
-  const [suite, folder] = [here('suites/two-folders.ts'), here('two-folders/two-folders.code-workspace')]
-  await runInHost({ version: newestVersion, extension: root, others: [here('other-yaml')], suite, folder })
-})
-
-for (const version of allVersions)
-  test(`in VS Code ${version} a text is compared with the last commit`, async () => {
-    await runInHost({ version, extension: root, suite: here('suites/last-commit.ts'), folder: here('last-commit') })
-  })
+test('a text is compared with the last commit', () =>
+  runInHost({ ...common, suite: here('suites/last-commit.ts'), folder: here('last-commit') }))

@@ -1,19 +1,18 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { eventually, newestVersion, type VsCode, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('label-permission', import.meta.url))
 const role = 'roles/app-intent.yaml'
 const request = 'create mwan3rules.batch.sdewan.akraino.org video -n edge --as ines'
-const vsix = await packedExtension()
 const view = 'Whichrule'
 const TALL = { width: 1280, height: 1500, scale: 1 }
 
-test(`in VS Code ${newestVersion} a user fixes a label permission, and sees that the webhook now allows what it denied`, async () => {
-  await withVsCode({ version: newestVersion, vsix, folder, file: role, size: TALL }, async code => {
+test('a user fixes a label permission, and sees that the webhook now allows what it denied', async () => {
+  await inWindow({ folder, file: role, size: TALL }, async code => {
     await seeWhatIsBroken(code)
     await askWhy(code)
     await fix(code)

@@ -1,17 +1,16 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { eventually, newestVersion, type VsCode, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('mounts', import.meta.url))
-const vsix = await packedExtension()
 const view = 'Whichrule'
 const size = { width: 1280, height: 1100, scale: 1 }
 
-test(`in VS Code ${newestVersion} a user is warned about two steps at once, fixes a typo and previews a mount`, async () => {
-  await withVsCode({ version: newestVersion, vsix, folder, file: 'driver.yaml', size }, async code => {
+test('a user is warned about two steps at once, fixes a typo and previews a mount', async () => {
+  await inWindow({ folder, file: 'driver.yaml', size }, async code => {
     await seeWarning(code)
     await fix(code)
     await preview(code)

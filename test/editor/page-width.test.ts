@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { onTestFinished, test } from 'vitest'
 import { coveragePage } from '../../client/src/coverage/page.ts'
 import { holdersPage, permissionsPage } from '../../client/src/permissions/page.ts'
 import { pageOf } from '../../client/src/reach/page.ts'
@@ -39,7 +39,7 @@ const THEME = `<style nonce="${nonce}">body { margin: 0; padding: 0 20px; --vsco
 
 const CUT_OFF = `[...document.querySelectorAll('html, .picture')].some(one => one.scrollWidth > one.clientWidth)`
 
-test('pages fit an editor of half the width, and the picture can be enlarged', async context => {
+test('pages fit an editor of half the width, and the picture can be enlarged', async () => {
   const pages = {
     permissions: permissionsPage(user, await ask('permissions', ROLES, { user }), nonce),
     holders: holdersPage('list pods', await ask('holders', ROLES, { request: 'list pods' }), nonce),
@@ -47,7 +47,7 @@ test('pages fit an editor of half the width, and the picture can be enlarged', a
     reach: pageOf(await ask('reach', example('network-policies/mistakes'), { nonce }), nonce),
   }
   const browser = await launchBrowser(await findPrograms(['chromium']))
-  context.after(() => browser.close())
+  onTestFinished(() => browser.close())
   const page = await browser.newPage()
   for (const [name, html] of Object.entries(pages)) {
     await page.setContent(html + THEME)

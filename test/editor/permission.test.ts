@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { eventually, newestVersion, type VsCode, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('permissions', import.meta.url))
-const vsix = await packedExtension()
 
-test(`in VS Code ${newestVersion} a person asks above a role who may do something, and above an account what it may do`, async () => {
-  await withVsCode({ version: newestVersion, vsix, folder, file: 'role.yaml' }, async code => {
+test('a person asks above a role who may do something, and above an account what it may do', async () => {
+  await inWindow({ folder, file: 'role.yaml' }, async code => {
     await seeColours(code)
     await seeWhoMay(code)
     await seeWhatAccountMay(code)

@@ -1,24 +1,22 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { allVersions, eventually, type VsCode, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('workspace', import.meta.url))
 const original = readFileSync(`${folder}/mistakes.yaml`, 'utf8')
-const vsix = await packedExtension()
 
-for (const version of allVersions)
-  test(`in VS Code ${version} a user sees what is wrong, reads about it and fixes it`, async () => {
-    await withVsCode({ version, vsix, folder, file: 'mistakes.yaml' }, async code => {
-      await eventually(async () => assert.deepEqual(await squiggles(code), squigglesAtFirst))
-      await listed(code)
-      await readAbout(code)
-      await fix(code)
-      await openPage(code)
-    })
+test('a user sees what is wrong, reads about it and fixes it', async () => {
+  await inWindow({ folder, file: 'mistakes.yaml' }, async code => {
+    await eventually(async () => assert.deepEqual(await squiggles(code), squigglesAtFirst))
+    await listed(code)
+    await readAbout(code)
+    await fix(code)
+    await openPage(code)
   })
+})
 
 /** The rules that are never reached fade; only the rule that hides them has a problem. */
 const squigglesAtFirst = ['8 error', '12 error', '15 warning', '17 warning', '20 unnecessary', '21 unnecessary']

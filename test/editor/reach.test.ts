@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { eventually, newestVersion, type VsCode, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
 
 const folder = fileURLToPath(new URL('connections', import.meta.url))
-const vsix = await packedExtension()
 
-test(`in VS Code ${newestVersion} a user looks at the allowed connections, and goes from a line of the picture to its rule`, async () => {
-  await withVsCode({ version: newestVersion, vsix, folder, file: 'policies/default-deny.yaml' }, async code => {
+test('a user looks at the allowed connections, and goes from a line of the picture to its rule', async () => {
+  await inWindow({ folder, file: 'policies/default-deny.yaml' }, async code => {
     await chooseEverything(code)
     await seePicture(code)
     await followLine(code)

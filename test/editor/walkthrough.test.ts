@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
-import { eventually, newestVersion, type VsCode, withVsCode } from './vscode/index.ts'
-import { packedExtension } from './vsix.ts'
+import { test } from 'vitest'
+import { inWindow } from './in-window.ts'
+import { eventually, type VsCode } from './vscode/index.ts'
 
-const vsix = await packedExtension()
-const settings = { 'workbench.colorTheme': 'Default Light Modern' }
 const size = { width: 1600, height: 1000, scale: 1 }
 
 const QUESTIONS = [
@@ -13,8 +11,8 @@ const QUESTIONS = [
   { step: 'version', offer: 'A range', answer: '1.30' },
 ]
 
-test(`in VS Code ${newestVersion} without a folder each step of the walkthrough works, and is done after its answer`, async () => {
-  await withVsCode({ version: newestVersion, vsix, settings, size }, async code => {
+test('without a folder each step of the walkthrough works, and is done after its answer', async () => {
+  await inWindow({ size }, async code => {
     await code.run('Whichrule: Open Walkthrough')
     for (const { step, offer, answer } of QUESTIONS) {
       await press(code, step)

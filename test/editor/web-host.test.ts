@@ -1,11 +1,11 @@
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { allVersions, runInWebHost } from './vscode/index.ts'
+import { inject, test } from 'vitest'
+import { runInWebHost } from './vscode/index.ts'
 import { root } from './vscode/paths.ts'
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-for (const version of allVersions)
-  test(`the extension does the same work in a browser, without a server, in VS Code ${version} for the Web`, async () => {
-    await runInWebHost({ version, extension: root, suite: here('suites/features.ts'), folder: here('workspace') })
-  })
+test('the extension does the same work in VS Code for the Web, without a server', async () => {
+  const version = inject('vscodeVersion')
+  await runInWebHost({ version, extension: root, suite: here('suites/features.ts'), folder: here('workspace') })
+})

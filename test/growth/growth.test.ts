@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { after, describe, it } from 'node:test'
+import { afterAll, describe, it } from 'vitest'
 import { rulePages } from '../../server/src/rules/index.ts'
 import { closeEditor } from '../fuzz/editor.ts'
 import { inEditor } from './editor.ts'
@@ -18,7 +18,7 @@ async function growsWell(growths: readonly Growth[], use: (text: string) => unkn
  * each rule grows in every way that its text allows, so a new rule is covered as soon as it has its documentation.
  */
 describe('the work does not grow much faster than the text', () => {
-  after(closeEditor)
+  afterAll(closeEditor)
 
   for (const { id, docs } of rulePages) {
     const { bad } = docs

@@ -1,6 +1,4 @@
-import { readFileSync } from 'node:fs'
 import { Session } from 'node:inspector'
-import { fileURLToPath } from 'node:url'
 import type { Growth } from './grow.ts'
 
 /** Characters of the larger texts. */
@@ -77,17 +75,24 @@ const countIn = (counts: Counts, piece: string): number => counts.get(piece) ?? 
 function takeCounts(): Counts {
   const counts = new Map<string, number>()
   session.post('Profiler.takePreciseCoverage', (_, { result }) => {
-    for (const { url, functions } of result) {
+    for (const { scriptId, url, functions } of result) {
       if (!url.startsWith('file:')) continue
       for (const { ranges } of functions)
         for (const { startOffset, endOffset, count } of ranges)
-          if (count > FLOOR / 100) counts.set(`${startOffset} ${endOffset} ${url}`, count)
+          if (count > FLOOR / 100) counts.set(`${startOffset} ${endOffset} ${scriptId} ${url}`, count)
     }
   })
   return counts
 }
 
+/** The offsets are those of the compiled code, which only the debugger has. */
 function sourceOf(piece: string): string {
-  const [start, end, url = ''] = piece.split(' ')
-  return readFileSync(fileURLToPath(url), 'utf8').slice(Number(start), Number(end)).slice(0, 200)
+  const [start, end, scriptId = '', url] = piece.split(' ')
+  let source = ''
+  session.post('Debugger.enable')
+  session.post('Debugger.getScriptSource', { scriptId }, (_, { scriptSource }) => {
+    source = scriptSource
+  })
+  session.post('Debugger.disable')
+  return `${url}: ${source.slice(Number(start), Number(end)).slice(0, 200)}`
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { after, describe, it } from 'node:test'
+import { afterAll, describe, it } from 'vitest'
 import { rulePages } from '../../server/src/rules/index.ts'
 import { closeEditor } from '../fuzz/editor.ts'
 import { inEditor } from './editor.ts'
@@ -25,7 +25,7 @@ async function growsWell(growths: readonly Growth[], measure: Measure): Promise<
  * function of the language runs only once.
  */
 describe('the CPU time does not grow much faster than the text', () => {
-  after(closeEditor)
+  afterAll(closeEditor)
 
   for (const { id, docs } of rulePages) {
     const { bad } = docs

@@ -14,8 +14,8 @@ const programs = {
   imagemagick: { names: ['magick', 'convert'], debian: ['imagemagick'] },
   'pre-commit': { names: ['pre-commit'], debian: ['pre-commit'] },
   neovim: { names: ['nvim'], debian: ['neovim'] },
+  ps: { names: ['ps'], debian: ['procps'] },
   ripgrep: { names: ['rg'], debian: ['ripgrep'] },
-  unzip: { names: ['unzip'], debian: ['unzip'] },
 } as const
 
 export type Program = keyof typeof programs
@@ -57,12 +57,13 @@ function lock(): string {
   return join(folder, 'installing')
 }
 
-function onPath(program: Program): string | undefined {
-  const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean)
-  return programs[program].names
-    .flatMap(name => folders.map(folder => join(folder, name)))
-    .find(file => isExecutable(file))
-}
+const onPath = (program: Program): string | undefined => executablesNamed(programs[program].names, pathFolders())[0]
+
+export const pathFolders = (): string[] => (process.env.PATH ?? '').split(delimiter).filter(Boolean)
+
+/** The paths of all executable files with one of the names, in the order of the names and then of the folders. */
+export const executablesNamed = (names: readonly string[], folders: readonly string[]): string[] =>
+  names.flatMap(name => folders.map(folder => join(folder, name))).filter(isExecutable)
 
 function isExecutable(file: string): boolean {
   try {

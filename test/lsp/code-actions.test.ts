@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { ClientCapabilities, CodeAction } from 'vscode-languageserver'
 import { applyEdit } from './apply.ts'
 import { cursor, startClient, type TestClient, URI } from './client.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { CoverageResult } from '../../server/src/lsp/protocol.ts'
 import { startClient, URI } from './client.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { Hover, MarkupContent } from 'vscode-languageserver'
 import type { ExplainResult } from '../../server/src/lsp/protocol.ts'
 import { startClient, type TestClient, URI } from './client.ts'

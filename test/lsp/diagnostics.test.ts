@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { CancellationTokenSource, type ClientCapabilities, type Diagnostic } from 'vscode-languageserver'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import { converterFor, type PositionEncoding } from '../../server/src/lsp/convert.ts'
 import { editText, type TextChange } from '../../server/src/lsp/edited-text.ts'
 import type { YamlStream } from '../../server/src/yaml/document.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { Answers, DocumentInfo, ExplainResult } from '../../server/src/lsp/protocol.ts'
 import { parseRequest } from '../../server/src/request/parse-request.ts'
 import { withEdits } from '../unit/ranges.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { openChecker } from '../../server/src/lsp/checker.ts'
 import { readClient } from '../../server/src/lsp/client.ts'
 import { converterFor } from '../../server/src/lsp/convert.ts'

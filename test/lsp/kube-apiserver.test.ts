@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { DefinitionRequest, ReferencesRequest } from 'vscode-languageserver'
 import { check } from '../../server/src/index.ts'
 import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../../server/src/kinds/kube-apiserver/examples.ts'

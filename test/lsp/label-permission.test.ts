@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { CodeAction, CompletionList, Hover } from 'vscode-languageserver'
 import type { Answers } from '../../server/src/lsp/protocol.ts'
 import { applyEdit } from './apply.ts'

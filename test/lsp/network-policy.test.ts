@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { Hover, InlayHint, MarkupContent } from 'vscode-languageserver'
 import { startClient, type TestClient, URI } from './client.ts'
 

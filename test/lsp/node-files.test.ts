@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { afterAll, test } from 'vitest'
 import { nodeFiles } from '../../server/src/lsp/node-files.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-files-'))
-after(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 const FILES = ['a.yaml', "odd @(1)+[x],'!/b;c&d=e.yml", 'node_modules/no.json', '.git/no.yaml', 'README.md']
 for (const file of FILES) {

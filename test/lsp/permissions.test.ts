@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { Holders, Permissions } from '../../server/src/api/permissions.ts'
 import type { RequestProblem } from '../../server/src/api/request.ts'
 import { startClient, type TestClient, URI } from './client.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { ClientCapabilities, CodeAction, Diagnostic, Position } from 'vscode-languageserver'
 import { startClient, URI, VSCODE } from './client.ts'
 

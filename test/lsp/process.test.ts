@@ -4,8 +4,8 @@ import { once } from 'node:events'
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { onTestFinished, test } from 'vitest'
 import {
   createProtocolConnection,
   IPCMessageReader,
@@ -82,7 +82,7 @@ for (const [words, args] of Object.entries(STDIO)) {
 
 test('whichrule lsp --stdio starts without the program of the command line', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-server-'))
-  after(() => rmSync(folder, { recursive: true }))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
   for (const file of ['bin/whichrule.mjs', 'bin/start.cjs', 'dist/lsp/server.js'])
     cpSync(built(file), join(folder, file))
   const { server, connection } = start([join(folder, 'bin/whichrule.mjs'), 'lsp', '--stdio'])
@@ -111,7 +111,7 @@ test('The server answers over the IPC channel of the process that forked it', as
 
 test('The server reads audit logs, and says which of them it cannot read', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-server-'))
-  after(() => rmSync(folder, { recursive: true }))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
   const log = join(folder, 'audit.log')
   const event = { kind: 'Event', apiVersion: 'audit.k8s.io/v1', level: 'Metadata', stage: 'ResponseComplete' }
   writeFileSync(
@@ -167,7 +167,7 @@ test('The server prints its version', async () => {
 
 test('a configuration file that cannot be read is named in the log, and a message says so', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-configuration-'))
-  after(() => rmSync(folder, { recursive: true }))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
   mkdirSync(join(folder, '.whichrule.yaml'))
   const { server, connection } = start([SERVER, '--stdio'])
   const said: string[] = []

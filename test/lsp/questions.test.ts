@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { explained } from '../../client/src/explain/explained.ts'
 import { headlineOf } from '../../client/src/explain/headline.ts'
 import { treeRowsOf } from '../../client/src/explain/nodes.ts'

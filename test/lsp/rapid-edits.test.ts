@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { CodeLens, Diagnostic, DocumentSymbol, FoldingRange, Position, Range } from 'vscode-languageserver'
 import type { Problem } from '../../server/src/api/problem.ts'
 import { lensRangesOf } from '../../server/src/service/code-lens.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { ReachParams, ReachResult, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
 import { cursor, startClient, type TestClient, URI, VSCODE } from './client.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { Diagnostic, Range } from 'vscode-languageserver'
 import { kinds } from '../../server/src/kinds/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { afterAll, test } from 'vitest'
 import { nodeHost } from '../../server/src/lsp/node-host.ts'
 import { overlay, readSettings } from '../../server/src/lsp/settings.ts'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
@@ -23,7 +23,7 @@ async function severityIn(client: TestClient, uri = URI): Promise<number | undef
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
-after(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 test('Invalid values are treated as not set', () => {
   const sensible = { enable: false, kubernetesVersion: '1.33', rules: { [RULE]: 'off' }, featureGates: { A: true } }

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { onTestFinished, test } from 'vitest'
 import type { LogMessageParams, ShowMessageParams } from 'vscode-languageserver'
 import type { Environment } from '../../server/src/lsp/environment.ts'
 import { nodeHost } from '../../server/src/lsp/node-host.ts'
@@ -31,7 +31,7 @@ test('pipes, devices and large files next to a manifest are not read, and the lo
   timeout: 30_000,
 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-unread-'))
-  after(() => rmSync(folder, { recursive: true }))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
   const root = pathToFileURL(folder).href
   writeFileSync(join(folder, 'a.yaml'), pod('a'))
   execFileSync('mkfifo', [join(folder, 'b.yaml')])

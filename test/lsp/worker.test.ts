@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { createContext, runInContext } from 'node:vm'
+import { test } from 'vitest'
 
 const BUNDLE = new URL('../../server/dist/lsp/server.js', import.meta.url)
 

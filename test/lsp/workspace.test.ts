@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { afterAll, test } from 'vitest'
 import type { Diagnostic } from 'vscode-languageserver'
 import type { FileSource } from '../../server/src/lsp/file-source.ts'
 import { nodeHost } from '../../server/src/lsp/node-host.ts'
@@ -252,7 +252,7 @@ test('A client that requests diagnostics is asked to refresh when a file is clos
 })
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-workspace-'))
-after(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 test('Folders with their own configuration are separate, and ignored files are not read', async () => {
   const write = (path: string, text: string) => {

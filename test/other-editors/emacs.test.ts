@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { test } from 'vitest'
 import { command } from '../../scripts/install/command.ts'
 import { findPrograms, installPackages } from '../install/programs.ts'
 import { documented, fixed, printed, setUp } from './set-up.ts'
@@ -21,12 +21,11 @@ async function emacsWithLibraries(): Promise<string> {
   return emacs
 }
 
-test('Emacs with eglot, set up as documented, shows the problem at its place, describes a key, and fixes the problem', async t => {
+test('Emacs with eglot, set up as documented, shows the problem at its place, describes a key, and fixes the problem', async () => {
   const emacs = await emacsWithLibraries()
   const place = setUp(documented('elisp'), 'init.el')
   const args = [...batch, '--load', place.init, '--load', script, place.policy]
   const { lines, text } = printed(await command(emacs, args, { env: place.env }))
-  for (const line of lines) t.diagnostic(line)
   assert.deepEqual(lines, [
     'eglot-error 6 verb: whichrule [apiserver/unknown-field]: kube-apiserver ignores "verb", so this rule matches every verb. Did you mean "verbs"?',
     'hover: **Rule 1 · None**',

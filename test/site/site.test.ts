@@ -1,8 +1,8 @@
 /** The built site in a browser that can only reach this machine, below a path as on GitHub Pages. */
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
-import { after, test } from 'node:test'
 import type { BrowserContextOptions } from 'playwright-core'
+import { afterAll, test } from 'vitest'
 import { command } from '../../scripts/install/command.ts'
 import { root } from '../../scripts/paths.ts'
 import { launchBrowser } from '../editor/vscode/browser.ts'
@@ -12,7 +12,7 @@ const SITE = 'http://localhost/whichrule/'
 
 await command(process.execPath, ['--import', 'tsx', 'scripts/site.ts', '--base', '/whichrule/'], { cwd: root })
 const browser = await launchBrowser(await findPrograms(['chromium']))
-after(() => browser.close())
+afterAll(() => browser.close())
 
 async function open(address: string, options: BrowserContextOptions = {}) {
   const page = await browser.newPage(options)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check, explain } from '../../server/src/index.ts'
 
 /** Other people's files: they stay outside of the project, and without them there is nothing to run here. */
@@ -16,7 +16,7 @@ const REQUESTS = [
   'mount default/web volume data',
 ]
 
-if (!existsSync(corpus)) it('public files', { skip: 'There is no folder ../shared/corpus.' })
+if (!existsSync(corpus)) it.skip('public files: there is no folder ../shared/corpus')
 else {
   describe('public files', () => {
     for (const folder of readdirSync(corpus, { withFileTypes: true }).filter(entry => entry.isDirectory())) {

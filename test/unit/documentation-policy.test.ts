@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { explanationFormats } from '../../server/src/cli/formats/explanation.ts'
 import { explain, parseRequest } from '../../server/src/index.ts'
 

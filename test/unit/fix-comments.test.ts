@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { check } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
 import { applyFixes } from '../../server/src/service/apply-fixes.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import type { Problem } from '../../server/src/index.ts'
 import { withoutDrawings } from '../fixture.ts'
 import { assertFixes, problemsOf } from '../fuzz/fixes.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check } from '../../server/src/index.ts'
 import { kinds } from '../../server/src/kinds/index.ts'
 import { applyFixes, drawingOf, drawn, drawnProblems, withExpectedLabel, withoutDrawings } from '../fixture.ts'

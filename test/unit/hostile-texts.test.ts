@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check, explain, loadAuditPolicy, parseRequest, yamlToJson } from '../../server/src/index.ts'
 
 /** Everything the library does with a text. Throwing fails the test; so does hanging, by the runner's own limit. */

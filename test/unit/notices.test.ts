@@ -4,11 +4,11 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, test } from 'node:test'
+import { afterAll, test } from 'vitest'
 import { root } from '../../scripts/paths.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-notices-'))
-after(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 function bundledPackages(bundles: readonly string[]): string[] {
   const sources = bundles.flatMap(file => JSON.parse(readFileSync(`${file}.map`, 'utf8')).sources as string[])

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
 import fc from 'fast-check'
+import { describe, it } from 'vitest'
 import type { Range } from '../../server/src/api/text.ts'
 import { check } from '../../server/src/index.ts'
 import { objectsOf } from '../../server/src/kinds/objects.ts'

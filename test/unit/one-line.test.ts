@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { check } from '../../server/src/index.ts'
 
 const fixtures = new URL('../fixtures/', import.meta.url)

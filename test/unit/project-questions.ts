@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
+import { readArguments } from '../../server/src/cli/arguments.ts'
+import { DEPLOYMENT_OPTIONS, deploymentSources } from '../../server/src/cli/deployment.ts'
+import { NAMESPACE_OPTION } from '../../server/src/cli/options.ts'
+import type { Deployment } from '../../server/src/config/deployments.ts'
 import { check, explain, type Reach, reach, type SourceText } from '../../server/src/index.ts'
 import { mainRequest, parseRequest } from '../../server/src/request/parse-request.ts'
 import { allowedPortsInWords } from '../../server/src/service/reach/words.ts'
@@ -44,8 +48,14 @@ export const projects: readonly Project[] = readdirSync(folder)
     questions: JSON.parse(readFileSync(new URL(`${name}/questions.json`, folder), 'utf8')).questions,
   }))
 
-/** These need kustomize or Helm. */
-export const isRendered = ({ args }: Question): boolean => args.some(arg => arg === '--kustomize' || arg === '--helm')
+/** What kustomize or Helm renders for a question, each with the name of its recording. */
+export function renderedDeployments(project: Project, { args }: Question): { name: string; deployment: Deployment }[] {
+  const { values } = readArguments(args, { ...NAMESPACE_OPTION, ...DEPLOYMENT_OPTIONS })
+  return deploymentSources(values).map(({ deployment }) => ({
+    name: [project.name, ...Object.values(deployment).flat()].filter(Boolean).join(' '),
+    deployment,
+  }))
+}
 
 /** Asks about these texts, and compares the answer. */
 export function ask(question: Question, texts: SourceText[], options: { namespace?: string | undefined }): void {

@@ -1,16 +1,22 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
+import { readArguments } from '../../server/src/cli/arguments.ts'
+import { DEPLOYMENT_OPTIONS } from '../../server/src/cli/deployment.ts'
+import { NAMESPACE_OPTION } from '../../server/src/cli/options.ts'
 import type { SourceText } from '../../server/src/index.ts'
-import { ask, isRendered, projects } from './project-questions.ts'
+import { readRecording } from '../recordings.ts'
+import { ask, projects, renderedDeployments } from './project-questions.ts'
 
-for (const { name, files, questions } of projects) {
-  describe(`the project ${name}`, () => {
-    for (const question of questions.filter(one => !isRendered(one))) {
+for (const project of projects) {
+  describe(`the project ${project.name}`, () => {
+    for (const question of project.questions) {
       it(`${question.id}: ${question.because}`, () => {
-        const hasNamespace = question.args[0] === '--namespace'
-        const options = hasNamespace ? { namespace: question.args[1] ?? '' } : {}
-        const texts = question.args.slice(hasNamespace ? 2 : 0).flatMap(path => textsIn(path, files))
-        ask(question, texts, options)
+        const { values, positionals } = readArguments(question.args, { ...NAMESPACE_OPTION, ...DEPLOYMENT_OPTIONS })
+        const texts = [
+          ...positionals.flatMap(path => textsIn(path, project.files)),
+          ...renderedDeployments(project, question).map(({ name }) => readRecording(name)),
+        ]
+        ask(question, texts, { namespace: values.namespace })
       })
     }
   })

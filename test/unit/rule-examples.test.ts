@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { exampleProblems } from '../../scripts/generate/examples.ts'
 import type { Problem } from '../../server/src/api/problem.ts'
 import { kinds } from '../../server/src/kinds/index.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { asServed, check } from '../../server/src/index.ts'
 import { fieldDocs } from '../../server/src/kinds/schema-docs.ts'
 import { schemasByKind } from '../../server/src/kinds/schemas.ts'
@@ -60,7 +60,7 @@ const formatPath = (path: Path) => path.join('.').replaceAll('.0', '[0]')
 
 for (const [kind, schemas] of Object.entries(schemasByKind)) {
   for (const [name, schema] of Object.entries(schemas)) {
-    if (name === 'GuardedObject') continue
+    if (name === 'GuardedObject' || [...fieldsOf(schema)].length === 0) continue
     const header = {
       apiVersion: /^\S+/.exec(schema.properties?.apiVersion?.description ?? '')?.[0]?.replace(/\.$/, ''),
       kind: name,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { applySuppressions } from '../../server/src/suppression/suppress.ts'
 
 /** Every `!RULE` in the text is a problem of that rule on that line; the marks are taken out before. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { type ApiServerVerdict, asServed, type CheckOptions, check } from '../../server/src/index.ts'
 
 /** A row of what the real API server said to an object. */

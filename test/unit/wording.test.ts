@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { exampleProblems } from '../../scripts/generate/examples.ts'
 import { check } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { mayContainSupportedObject } from '../../client/src/own-text.ts'
 import { check } from '../../server/src/index.ts'
 import { kinds } from '../../server/src/kinds/index.ts'

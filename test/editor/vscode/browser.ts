@@ -1,19 +1,20 @@
 import { createWriteStream } from 'node:fs'
 import { format } from 'node:util'
-import { type Browser, chromium, type Page } from 'playwright-core'
+import { type Browser, chromium, type LaunchOptions, type Page } from 'playwright-core'
 import type { Installation } from './install/vscode.ts'
 import { isSuiteLine } from './suite/lines.ts'
 
 /** Headless Chromium that reaches nothing but this machine; a sandbox within a container is not to be had. */
-export async function launchBrowser(installation: Pick<Installation, 'chromium'>): Promise<Browser> {
-  return await chromium.launch({
-    executablePath: installation.chromium,
-    args: [
-      ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-sync'],
-      '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost',
-    ],
-  })
-}
+export const launchOptions = (installation: Pick<Installation, 'chromium'>): LaunchOptions => ({
+  executablePath: installation.chromium,
+  args: [
+    ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-sync'],
+    '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost',
+  ],
+})
+
+export const launchBrowser = (installation: Pick<Installation, 'chromium'>): Promise<Browser> =>
+  chromium.launch(launchOptions(installation))
 
 /** Size of a page in pixels as CSS counts them, and how many of the picture's there are to one of those. */
 export interface PageSize {

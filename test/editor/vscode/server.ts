@@ -14,7 +14,7 @@ export interface ServerOptions {
   readonly suites?: boolean
 }
 
-/** Starts a server for a test: quiet, and ending automatically when its parent was killed. */
+/** Starts a server for a test: nothing pops up or uses the network. */
 export const startServer = (
   installation: VsCodeServer,
   { data, log, settings, suites = false }: ServerOptions,
@@ -23,6 +23,5 @@ export const startServer = (
     data,
     log,
     settings: { ...quietSettings, ...settings },
-    flags: ['--enable-remote-auto-shutdown', ...(suites ? ['--enable-smoke-test-driver'] : [])],
-    signalStatus: 1,
+    flags: suites ? ['--enable-smoke-test-driver'] : [],
   })

@@ -8,11 +8,15 @@ export interface WorkbenchPlace {
 }
 
 /** Address of the workbench's page. */
-export function workbenchUrl({ authority }: Server, { folder, payload = [] }: WorkbenchPlace): string {
+export function workbenchUrl(
+  { authority }: Pick<Server, 'authority'>,
+  { folder, payload = [] }: WorkbenchPlace,
+): string {
   const what = !folder ? 'ew' : folder.endsWith('.code-workspace') ? 'workspace' : 'folder'
   const query = new URLSearchParams({ [what]: folder ?? 'true', payload: JSON.stringify(payload) })
   return `http://${authority}/?${query}`
 }
 
 /** The URI by which the page names a file on the server's disk. */
-export const remoteUri = ({ authority }: Server, path: string): string => `vscode-remote://${authority}${path}`
+export const remoteUri = ({ authority }: Pick<Server, 'authority'>, path: string): string =>
+  `vscode-remote://${authority}${path}`

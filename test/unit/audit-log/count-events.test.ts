@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
 import fc from 'fast-check'
+import { describe, it } from 'vitest'
 import { countEvents, type LoggedEvent } from '../../../server/src/audit-log/count-events.ts'
 import { auditedRequest } from '../../../server/src/request/document/audit-event.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'

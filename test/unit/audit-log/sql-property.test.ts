@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, before, describe, it } from 'node:test'
 import fc from 'fast-check'
+import { afterAll, beforeAll, describe, it } from 'vitest'
 import { countEvents } from '../../../server/src/audit-log/count-events.ts'
 import { auditLogQuery, ENGINES } from '../../../server/src/audit-log/sql.ts'
 import { openTally } from '../../../server/src/audit-log/tally.ts'
@@ -15,7 +15,7 @@ import { policyOf } from '../audit-policy/policy-of.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-sql-'))
 const file = join(folder, 'audit.log')
-after(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 /** The event of a request. Their sizes differ, so that sums show which events a rule got. */
 function lineOf(request: RequestAttributes, number: number): string {
@@ -56,7 +56,7 @@ const sorted = (rows: readonly Row[]) => rows.map(row => JSON.stringify(row)).so
 for (const engine of ENGINES) {
   describe(`The query for ${engine} has the same result as the command`, () => {
     let ask: Query
-    before(async () => {
+    beforeAll(async () => {
       writeFileSync(file, TEXT)
       ask = await openEngine[engine](file)
     })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import type { AuditLevel, AuditStage } from '../../../server/src/api/explanation.ts'
 import { openTally } from '../../../server/src/audit-log/tally.ts'
 import { coverage } from '../../../server/src/index.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import { auditRuleCovers } from '../../../server/src/kinds/audit-policy/cover/covers.ts'
 import { ruleAnswer } from '../../../server/src/kinds/audit-policy/match/answer.ts'
 import { ruleMatches } from '../../../server/src/kinds/audit-policy/match/conditions.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import { ruleMatches } from '../../../server/src/kinds/audit-policy/match/conditions.ts'
 import { compile } from '../../../server/src/kinds/audit-policy/match/evaluate.ts'
 import { anyPolicy, anyRequest, apiRequestOf, RUNS } from './arbitraries.ts'

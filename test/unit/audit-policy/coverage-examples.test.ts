@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { check, coverage } from '../../../server/src/index.ts'
 import { changesInWords, coverageGroups } from '../../../server/src/service/coverage-rows.ts'
 import { withEdits } from '../ranges.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
 import fc from 'fast-check'
+import { describe, it } from 'vitest'
 import type { AuditOutcome } from '../../../server/src/api/explanation.ts'
 import { check, coverage, type Problem } from '../../../server/src/index.ts'
 import { outcomeChanges } from '../../../server/src/kinds/audit-policy/compare/changes.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { deadPattern } from '../../../server/src/kinds/access-lists/dead-pattern.ts'
 import { LIVE_PATTERN } from '../../../server/src/kinds/audit-policy/match/conditions.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { rules } from '../../../server/src/kinds/audit-policy/rules/index.ts'
 import { HOLE } from '../../../server/src/yaml/hole.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
+import { test } from 'vitest'
 import type { ApiRequest, AuditOutcome } from '../../../server/src/index.ts'
 import { explain, loadAuditPolicy } from '../../../server/src/index.ts'
 

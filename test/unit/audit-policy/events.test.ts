@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { AuditLevel } from '../../../server/src/api/explanation.ts'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
 import { eventsOf } from '../../../server/src/kinds/audit-policy/match/evaluate.ts'

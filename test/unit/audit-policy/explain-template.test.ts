@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { explainPolicy } from '../../../server/src/kinds/audit-policy/explain.ts'
 import { remembering } from '../../../server/src/objects/object.ts'
 import { HOLE } from '../../../server/src/yaml/hole.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { type ApiRequest, explain, type TraceStep } from '../../../server/src/index.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1

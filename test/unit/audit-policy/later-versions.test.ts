@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import resourceNotServed from '../../../server/src/kinds/audit-policy/rules/resource-not-served.ts'
 import { policyOf } from './policy-of.ts'
 

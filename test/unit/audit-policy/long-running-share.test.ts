@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { longRunningShare } from '../../../server/src/kinds/audit-policy/advice/stages/long-running-share.ts'
 import { type RuleLiteral, ruleOf } from './policy-of.ts'
 

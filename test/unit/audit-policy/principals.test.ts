@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { groupOfPattern, identityMistake } from '../../../server/src/kinds/access-lists/identities.ts'
 
 const mistakes: [list: 'users' | 'userGroups', entry: string, why: string, name?: string][] = [

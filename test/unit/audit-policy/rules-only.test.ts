@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import { textIn, withEdits } from '../ranges.ts'
 

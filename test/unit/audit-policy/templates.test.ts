@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 
 /** Rules of a policy; what a template puts in the place of its words is not known. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { urlReach } from '../../../server/src/kinds/access-lists/url-patterns.ts'
 import { urlSurprises } from '../../../server/src/kinds/audit-policy/advice/urls/url-surprises.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import type { RequestKind } from '../../../server/src/kinds/access-lists/access-lists.ts'
 import { isSent, verbMistake } from '../../../server/src/kinds/access-lists/verb-mistakes.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { github } from '../../../server/src/cli/formats/github.ts'
 import { json } from '../../../server/src/cli/formats/index.ts'
 import { junit } from '../../../server/src/cli/formats/junit.ts'

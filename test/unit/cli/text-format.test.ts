@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { excerptOf } from '../../../server/src/cli/formats/excerpt.ts'
 import { text } from '../../../server/src/cli/formats/text.ts'
 import { HOSTILE, range, reportOn } from './report.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { beforeChoice } from '../../../client/src/before-choice.ts'
 
 const rows: readonly [string, string | undefined][] = [

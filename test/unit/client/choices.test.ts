@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { type RequestSuggestion, requestChoices } from '../../../client/src/explain/choices.ts'
 import { withRequest } from '../../../client/src/explain/history.ts'
 import { historiesOf, textsFor } from '../../../client/src/explain/kind-texts.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { holdsOnlyPolicies } from '../../../client/src/coexist/only-policies.ts'
 import { type DiagnosticKey, withoutRepeats } from '../../../client/src/coexist/repeats.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { auditLogPage, coveragePage } from '../../../client/src/coverage/page.ts'
 
 test('The page about an audit log escapes texts, and shows the suggested rules', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { check, parseRequest } from '../../../server/src/index.ts'
 import { TEMPLATES } from '../../../server/src/kinds/csi-driver/editing/templates.ts'
 import { textsOf } from './snippet-texts.ts'

@@ -1,7 +1,7 @@
 /** The files in .vscode/ start what exists. */
 import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { root } from '../../../scripts/paths.ts'
 
 const read = (file: string) => JSON.parse(readFileSync(`${root}/${file}`, 'utf8'))

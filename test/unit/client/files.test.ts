@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { type FileAccess, LARGEST_FILE, MOST_FILES, openFiles } from '../../../client/src/files.ts'
 
 /** Files by their path in the only folder of the workspace, "a:/". */

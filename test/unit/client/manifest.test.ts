@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { test } from 'vitest'
 import { kinds } from '../../../server/src/kinds/index.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { NEW_LINES } from '../../../client/src/typing.ts'
 
 /** "·" shows the spaces that Enter adds to the indentation of the line. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { type Explained, explained } from '../../../client/src/explain/explained.ts'
 import { fileName, fileNames } from '../../../client/src/explain/file-names.ts'
 import { rowIds, type TreeRow, treeRowsOf } from '../../../client/src/explain/nodes.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { Buffer } from 'node:buffer'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { mayContainSupportedObject } from '../../../client/src/own-text.ts'
 import { kinds } from '../../../server/src/kinds/index.ts'
 

@@ -1,22 +1,22 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { after, before, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { unzipSync } from 'fflate'
+import { afterAll, beforeAll, test } from 'vitest'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-package-'))
 const vsix = join(folder, 'whichrule.vsix')
 
-/** What is packed; files of a kind in one folder count as one. */
+/** What is packed; files of a kind in one folder count as one. vsce renames the license, the README and the changelog. */
 const CONTENTS = [
-  'CHANGELOG.md',
-  'LICENSE',
-  'README.md',
+  'LICENSE.txt',
   'SECURITY.md',
   'THIRD_PARTY_NOTICES.txt',
+  'changelog.md',
   'client/dist/language-client.js',
   'client/dist/main.js',
   'client/dist/main.web.js',
@@ -28,6 +28,7 @@ const CONTENTS = [
   'media/walkthrough/*.svg',
   'package.json',
   'package.nls.json',
+  'readme.md',
   'server/dist/lsp/audit-log-worker.js',
   'server/dist/lsp/server.js',
   'snippets/*.json',
@@ -37,17 +38,12 @@ const CONTENTS = [
 const ONE_OF_MANY =
   /^(docs|docs\/rules\/[a-z-]+|examples\/[a-z-]+|media\/walkthrough|snippets|syntaxes)\/(?!README\.md)[^/]+(\.[a-z]+)$/
 
-before(() => execFileSync(process.execPath, ['scripts/package.mjs', vsix], { cwd: root }))
-after(() => rmSync(folder, { recursive: true }))
+beforeAll(() => void execFileSync(process.execPath, ['scripts/package.mjs', vsix], { cwd: root }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 test('the package contains what the extension needs to run, its documentation, and nothing else', () => {
-  const listed = execFileSync(process.execPath, ['node_modules/@vscode/vsce/vsce', 'ls', '--no-dependencies'], {
-    cwd: root,
-    encoding: 'utf8',
-  })
-  const kinds = listed
-    .trim()
-    .split(/\r?\n/)
+  const kinds = Object.keys(unzipSync(readFileSync(vsix)))
+    .flatMap(path => /^extension\/(.*)/.exec(path)?.[1] ?? [])
     .filter(path => !path.startsWith('docs/images/'))
     .map(path => path.replace(ONE_OF_MANY, '$1/*$2').replace(/^(docs\/rules|examples)\/[a-z-]+\//, '$1/*/'))
   assert.deepEqual([...new Set(kinds)].sort(), CONTENTS)

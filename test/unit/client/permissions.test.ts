@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { holdersPage, permissionsPage } from '../../../client/src/permissions/page.ts'
 import { readWho } from '../../../client/src/permissions/who.ts'
 import { permissions, whoMay } from '../../../server/src/index.ts'

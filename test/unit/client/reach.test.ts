@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { pageOf } from '../../../client/src/reach/page.ts'
 import { scopeGroups, scopeTitle } from '../../../client/src/reach/scopes.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { pinComment } from '../../../client/src/explain/pin.ts'
 import { serially } from '../../../client/src/serially.ts'
 import { problemCount, statusText } from '../../../client/src/status-text.ts'

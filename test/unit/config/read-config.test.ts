@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import { Ajv } from 'ajv'
+import { test } from 'vitest'
 import type { Config } from '../../../server/src/config/config.ts'
 import { configSchema } from '../../../server/src/config/json-schema.ts'
 import { readConfig } from '../../../server/src/config/read-config.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { type Explanation, explain, type TraceStep } from '../../../server/src/index.ts'
 import { formatMinor, NEWEST } from '../../../server/src/kubernetes/version.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { explain, type Mount } from '../../../server/src/index.ts'
 import table from '../../cases/csi-driver/preview.json' with { type: 'json' }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { type CheckOptions, check, explain, type Problem } from '../../../server/src/index.ts'
 
 const folder = new URL('../../../examples/csi-driver/', import.meta.url)

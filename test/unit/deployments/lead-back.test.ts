@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { after, test } from 'node:test'
+import { afterAll, test } from 'vitest'
 import type { Range } from '../../../server/src/api/text.ts'
 import { openLeadBack } from '../../../server/src/deployments/lead-back.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
-after(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(folder, { recursive: true }))
 
 const FILES = {
   'base.yaml': `# Two policies.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { lensRangesOf } from '../../../server/src/service/code-lens.ts'
 import { recognised } from '../../../server/src/service/diagnostics.ts'
 import { requestExamplesOf } from '../../../server/src/service/request-examples.ts'

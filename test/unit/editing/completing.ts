@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import type { Completion } from '../../../server/src/service/completion/completion.ts'
 import { completionsAt } from '../../../server/src/service/completion.ts'
 import type { FeatureOptions } from '../../../server/src/service/feature-options.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/service/feature-options.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { completionsAt } from '../../../server/src/service/completion.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import type { Node, ScalarNode } from '../../../server/src/yaml/tree.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check, type TextEdit } from '../../../server/src/index.ts'
 import { openAround } from '../../../server/src/service/around.ts'
 import { refactoringsAt } from '../../../server/src/service/refactorings.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { openAround } from '../../../server/src/service/around.ts'
 import type { Completion } from '../../../server/src/service/completion/completion.ts'
 import { completionsAt } from '../../../server/src/service/completion.ts'

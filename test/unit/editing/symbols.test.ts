@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { type DocumentSymbolData, symbolsOf } from '../../../server/src/service/symbols.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import { textIn } from '../ranges.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { AUDIT_FLAGS } from '../../../server/src/kinds/kube-apiserver/flags.ts'
 import { readFlags } from '../../../server/src/kinds/kube-apiserver/read-flags.ts'
 import { validateFlags } from '../../../server/src/kinds/kube-apiserver/validate.ts'

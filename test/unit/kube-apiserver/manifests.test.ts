@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check, type Problem } from '../../../server/src/index.ts'
 import { applyFixes } from '../../../server/src/service/apply-fixes.ts'
 import table from '../../cases/audit-policy/apiserver-manifests.json' with { type: 'json' }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../../../server/src/kinds/kube-apiserver/examples.ts'
 

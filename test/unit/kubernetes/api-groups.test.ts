@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { groupFault, nearestGroup } from '../../../server/src/kubernetes/api-groups.ts'
 
 describe('the intended group for one that the server rejects', () => {

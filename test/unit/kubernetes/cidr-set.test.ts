@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
 import fc from 'fast-check'
+import { it } from 'vitest'
 import { type Cidr, parseCidr } from '../../../server/src/kubernetes/cidr.ts'
 import { cidrSet, contains } from '../../../server/src/kubernetes/cidr-set.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
 import fc from 'fast-check'
+import { describe, it } from 'vitest'
 import { containsIp, hasHostBits, isStrictSubset, networkText, parseCidr } from '../../../server/src/kubernetes/cidr.ts'
 import { formatIp, parseIp } from '../../../server/src/kubernetes/ip.ts'
 import { countAddresses, formatRange, rangesOfCidr } from '../../../server/src/kubernetes/ip-ranges.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { type ApiRequest, explain, whoMay } from '../../../server/src/index.ts'
 
 const [SHOP, EDIT] = [{ namespace: 'shop' }, 'edit']

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { meetsConstraint } from '../../../server/src/kubernetes/helm-constraint.ts'
 
 const cases: [constraint: string, minor: number, meets: boolean | undefined][] = [

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { withPrereleases } from '../../../server/src/kubernetes/helm-prerelease.ts'
 
 const same: [constraint: string, meant: string][] = [

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { type FeatureGate, isEnabled } from '../../../server/src/kubernetes/feature-gates.ts'
 import { pathSegmentName, subdomainName } from '../../../server/src/kubernetes/name-rules.ts'
 import { portNameProblem } from '../../../server/src/kubernetes/names.ts'

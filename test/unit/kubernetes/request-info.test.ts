@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { longRunning } from '../../../server/src/kubernetes/long-running.ts'
 import { type RequestInfo, requestInfo } from '../../../server/src/kubernetes/request-info.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'

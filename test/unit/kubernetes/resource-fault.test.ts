@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { resourceFault } from '../../../server/src/kubernetes/resource-fault.ts'
 
 /** Group, string, kind of fault, what was meant ("group/resource" for another group). */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { parseFieldSelector } from '../../../server/src/kubernetes/field-selector.ts'
 import { isInt64 } from '../../../server/src/kubernetes/int64.ts'
 import { parseLabelSelector } from '../../../server/src/kubernetes/label-selector.ts'

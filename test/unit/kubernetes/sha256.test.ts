@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { sha256 } from '../../../server/src/kubernetes/sha256.ts'
 
 const lengths = [0, 1, 3, 54, 55, 56, 63, 64, 65, 119, 120, 1000]

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { parseRequestUrl } from '../../../server/src/kubernetes/url.ts'
 
 const rows: [url: string, path: string | undefined, query: Record<string, string[]>][] = [

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { impliedGroups, serviceAccountOf } from '../../../server/src/kubernetes/identities.ts'
 import { isBuiltInGroup, isExtraGroup, resourceIn } from '../../../server/src/kubernetes/resources.ts'
 import {

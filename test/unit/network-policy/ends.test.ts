@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { endpointsOf } from '../../../server/src/kinds/network-policy/explain/endpoint.ts'
 import { meantConnections } from '../../../server/src/kinds/network-policy/explain/meant-ends.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'

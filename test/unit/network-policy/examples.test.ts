@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check, parseRequest } from '../../../server/src/index.ts'
 import { openExplainer } from '../../../server/src/service/explain.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { explanationFormats } from '../../../server/src/cli/formats/explanation.ts'
 import { explain, type TraceStep } from '../../../server/src/index.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { type ApiServerVerdict, asServed, type CheckOptions, check } from '../../../server/src/index.ts'
 
 const POLICY = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\n'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import { groupBy } from '../../../server/src/objects/group-by.ts'
 
@@ -16,7 +16,7 @@ const WARNINGS = {
 /** "OWNER__REPOSITORY__FOLDER__FILE": those of one folder are in the same cluster. */
 const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('__'))
 
-if (!existsSync(corpus)) it('advice on public network policies', { skip: 'There is no folder ../shared/corpus.' })
+if (!existsSync(corpus)) it.skip('advice on public network policies: there is no folder ../shared/corpus')
 else {
   describe('advice on public network policies', () => {
     it('warns of nothing that is right', () => {

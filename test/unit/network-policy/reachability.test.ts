@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { answererOf, assertOutcome, type CaseSet } from './connection-cases.ts'
 
 /** Restated from the tests of others, or written for this project; the public manifests stay outside of the project. */

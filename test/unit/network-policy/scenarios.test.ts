@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { answererOf, assertOutcome, type CaseSet, type ConnectionCase } from './connection-cases.ts'
 
 /** What the pages about NetworkPolicy say, one idea a scenario. */

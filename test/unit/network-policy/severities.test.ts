@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 
 /** A policy that a careful expert would approve gets no warning, with these pods of "shop" in the same files. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import { type ApiRequest, check } from '../../../server/src/index.ts'
 import { ruleAllows } from '../../../server/src/kinds/rbac/match.ts'
 import type { PolicyRule } from '../../../server/src/kinds/rbac/model.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import { type ApiRequest, explain } from '../../../server/src/index.ts'
 
 /** A second opinion: the same rules, written down once more over plain objects, without an index. */

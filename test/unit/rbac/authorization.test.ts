@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { type ApiRequest, explain, type RbacOutcome } from '../../../server/src/index.ts'
 import table from '../../cases/rbac/authorization.json' with { type: 'json' }
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { isNode, parseAllDocuments } from 'yaml'
 import { check, parseRequest } from '../../../server/src/index.ts'
 import table from '../../cases/dangers.json' with { type: 'json' }

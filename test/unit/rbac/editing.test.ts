@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { requestLine } from '../../../server/src/request/request-line.ts'
 import { openAround } from '../../../server/src/service/around.ts'
 import { completionsAt } from '../../../server/src/service/completion.ts'

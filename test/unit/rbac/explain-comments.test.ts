@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { finish } from '../../../server/src/kinds/steps.ts'
 import { openAround } from '../../../server/src/service/around.ts'
 import { inlayHintsOf } from '../../../server/src/service/inlay-hints.ts'

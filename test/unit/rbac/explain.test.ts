@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { type ApiRequest, type Explanation, explain, type TraceStep } from '../../../server/src/index.ts'
 
 const role = (kind: string, name: string, rules: string, more = ''): string =>

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { check, explain, whoMay } from '../../../server/src/index.ts'
 import rule from '../../../server/src/kinds/rbac/rules/rbac-get-connects.ts'
 

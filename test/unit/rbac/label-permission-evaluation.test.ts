@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { ApiRequest, RbacOutcome } from '../../../server/src/index.ts'
 import { explain } from '../../../server/src/index.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { SourceText } from '../../../server/src/index.ts'
 import { explain, permissions } from '../../../server/src/index.ts'
 

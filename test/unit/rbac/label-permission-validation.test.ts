@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { Fix, Problem } from '../../../server/src/index.ts'
 import { check } from '../../../server/src/index.ts'
 import { editText } from '../../../server/src/service/apply-fixes.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { permissions, whoMay } from '../../../server/src/index.ts'
 import { questionsAt } from '../../../server/src/service/questions/at-position.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'

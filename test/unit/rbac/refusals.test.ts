@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check, type Problem, type SourceText } from '../../../server/src/index.ts'
 import { fixTexts } from '../../../server/src/service/fix-texts.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { brief } from './brief.ts'
 
 const GET = 'User "alice" cannot get resource "pods" in API group "" in the namespace "shop"'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { DEFAULT_USER, isDefaultUser, type User } from '../../../server/src/request/user.ts'

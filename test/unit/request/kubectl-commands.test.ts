@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { ApiRequest, Request } from '../../../server/src/api/request.ts'
 import { resourceIn } from '../../../server/src/kubernetes/resources.ts'
 import { resourceVerbs } from '../../../server/src/kubernetes/well-known.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { brief } from './brief.ts'
 

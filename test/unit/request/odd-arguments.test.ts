@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { explain, loadAuditPolicy, type Request } from '../../../server/src/index.ts'
 
 const AUDIT = `apiVersion: audit.k8s.io/v1

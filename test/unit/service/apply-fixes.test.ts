@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { Fix, Problem } from '../../../server/src/api/problem.ts'
 import type { SourceText } from '../../../server/src/api/text.ts'
 import { check } from '../../../server/src/index.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { explain } from '../../../server/src/index.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'

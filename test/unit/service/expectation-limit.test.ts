@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { finish } from '../../../server/src/kinds/steps.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { placedExplainerOf } from '../../../server/src/service/answers.ts'

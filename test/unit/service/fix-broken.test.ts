@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import type { Problem } from '../../../server/src/api/problem.ts'
 import { findWorsenedFiles } from '../../../server/src/service/worsened-files.ts'
 import { reportOn } from '../cli/report.ts'

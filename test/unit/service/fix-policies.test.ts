@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { check, type SourceText } from '../../../server/src/index.ts'
 import { finish } from '../../../server/src/kinds/steps.ts'
 import { applyFixes, editText } from '../../../server/src/service/apply-fixes.ts'

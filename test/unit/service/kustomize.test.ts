@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { check, explain, permissions, reach, whoMay } from '../../../server/src/index.ts'
 
 /** The errors and warnings of the files, with the file and rule of each. */

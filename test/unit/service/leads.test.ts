@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { leadsAt } from '../../../server/src/service/completion/leads.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 

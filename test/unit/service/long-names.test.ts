@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 
 const NAME = 'x'.repeat(100_000)

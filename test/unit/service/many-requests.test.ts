@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { placedExplainerOf } from '../../../server/src/service/answers.ts'
 import { readAllContents } from '../../../server/src/service/document-contents.ts'
 

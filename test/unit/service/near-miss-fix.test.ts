@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { explain, type TraceStep } from '../../../server/src/index.ts'
 import { editText } from '../../../server/src/service/apply-fixes.ts'
 

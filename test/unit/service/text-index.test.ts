@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import { checkDocument } from '../../../server/src/service/diagnostics.ts'
 import { openTextIndex, type TextIndex } from '../../../server/src/service/text-index.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { type CheckOptions, check } from '../../../server/src/index.ts'
 
 test('the first object that is not checked after 1,000 errors has a problem that says so', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import type { Problem } from '../../../server/src/api/problem.ts'
 import { check } from '../../../server/src/index.ts'
 import { finish, flatMapInSteps } from '../../../server/src/kinds/steps.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { clusterPartIn } from '../../../server/src/service/document-contents.ts'
 import { clusterOf } from '../../../server/src/workloads/cluster.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'

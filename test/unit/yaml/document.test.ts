@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import type { Node } from '../../../server/src/yaml/tree.ts'
 

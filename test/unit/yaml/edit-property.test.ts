@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
 import fc from 'fast-check'
+import { describe, it } from 'vitest'
 import type { Change, Json } from '../../../server/src/yaml/change.ts'
 import { applyEdits, editsFor } from '../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { applyEdits, editsFor } from '../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { append, insert } from './edit/cases/add.ts'

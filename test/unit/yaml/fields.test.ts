@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { fieldsOf } from '../../../server/src/yaml/fields.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import type { MappingNode } from '../../../server/src/yaml/tree.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { nodeAt, pathAt, spanOf } from '../../../server/src/yaml/locate.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { atEntry, atKey, atValue, type Path, type Place } from '../../../server/src/yaml/path.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { yamlToJson } from '../../../server/src/index.ts'
 

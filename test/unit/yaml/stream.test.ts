@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import { rangeOf } from '../../../server/src/yaml/lines.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import { editStream, streamText } from '../../stream.ts'

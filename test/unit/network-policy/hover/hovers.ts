@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { openAround } from '../../../../server/src/service/around.ts'
 import { hoverAt } from '../../../../server/src/service/hover.ts'
 import type { YamlStream } from '../../../../server/src/yaml/document.ts'

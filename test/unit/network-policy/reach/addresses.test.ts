@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { addressesInWords } from '../../../../server/src/kinds/network-policy/reach/address-words.ts'
 import { parseCidr } from '../../../../server/src/kubernetes/cidr.ts'
 import { formatRange, rangesOfCidr } from '../../../../server/src/kubernetes/ip-ranges.ts'

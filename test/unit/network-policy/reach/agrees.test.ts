@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
 import fc from 'fast-check'
+import { describe, it } from 'vitest'
 import type { Connection, End, Reach, ReachWorkload, SourceText } from '../../../../server/src/index.ts'
 import { openExplainer } from '../../../../server/src/service/explain.ts'
 import { reach } from '../../../../server/src/service/reach/reach.ts'

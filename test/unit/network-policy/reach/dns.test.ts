@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 
 const file = new URL('../../../fixtures/network-policy/cluster-dns.yaml', import.meta.url)

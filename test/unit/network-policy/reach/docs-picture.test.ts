@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { formatReach } from '../../../../server/src/service/reach/formats.ts'
 

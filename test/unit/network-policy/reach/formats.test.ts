@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { formatReach, REACH_FORMATS } from '../../../../server/src/service/reach/formats.ts'
 import { svgOf } from '../../../../server/src/service/reach/svg/svg.ts'

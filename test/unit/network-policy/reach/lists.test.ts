@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
 import { reachingOf } from '../../../../server/src/service/reach/lists.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import type { Reach } from '../../../../server/src/api/reach.ts'
 import { formatReach } from '../../../../server/src/service/reach/formats.ts'
 import { openReach, READABLE } from '../../../../server/src/service/reach/reach.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/service/reach/reach.ts'
 import type { CaseSet, ConnectionCase } from '../connection-cases.ts'
 import { allows, policiesOn, rulesOn, verdictOn } from './lookup.ts'

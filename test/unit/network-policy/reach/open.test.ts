@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import { pictureOf } from '../../../../server/src/service/reach/picture/picture.ts'
 import { reach } from '../../../../server/src/service/reach/reach.ts'
 import { reasonInWords } from '../../../../server/src/service/reach/words.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { describe, it } from 'vitest'
 import type { Reach } from '../../../../server/src/index.ts'
 import { type Picture, type PictureLimits, pictureOf } from '../../../../server/src/service/reach/picture/picture.ts'
 import { reach } from '../../../../server/src/service/reach/reach.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { it } from 'vitest'
 import { readAllContents } from '../../../../server/src/service/document-contents.ts'
 import { READABLE, reachOf } from '../../../../server/src/service/reach/reach.ts'
 

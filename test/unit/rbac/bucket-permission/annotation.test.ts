@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { objectsOf } from '../../../../server/src/kinds/objects.ts'
 import { annotationOf } from '../../../../server/src/kinds/rbac/bucket-permission/annotation.ts'
 import { openStream } from '../../../../server/src/yaml/stream.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, test } from 'node:test'
+import { describe, test } from 'vitest'
 import { openAround } from '../../../../server/src/service/around.ts'
 import { completionsAt } from '../../../../server/src/service/completion.ts'
 import { hoverAt } from '../../../../server/src/service/hover.ts'

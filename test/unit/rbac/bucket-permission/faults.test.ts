@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import { findFaults } from '../../../../server/src/kinds/rbac/bucket-permission/faults/find-faults.ts'
 import { applyEdits } from '../../../../server/src/yaml/edit.ts'
 import { parseDocument } from '../../../../server/src/yaml/parse-document.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import type { Problem } from '../../../../server/src/index.ts'
 import { check } from '../../../../server/src/index.ts'
 import { objectsOf } from '../../../../server/src/kinds/objects.ts'

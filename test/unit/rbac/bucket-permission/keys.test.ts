@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test } from 'vitest'
 import { meantBy } from '../../../../server/src/kinds/rbac/bucket-permission/keys.ts'
 import { SDEWAN } from '../../../../server/src/kinds/rbac/bucket-permission/names.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
 import fc from 'fast-check'
+import { test } from 'vitest'
 import { matches } from '../../../../server/src/kinds/rbac/bucket-permission/pattern.ts'
 
 const CASES: [pattern: string, text: string, fits: boolean][] = [

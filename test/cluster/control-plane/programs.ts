@@ -1,0 +1,73 @@
+/** Finds the real programs: in KUBEBUILDER_ASSETS, on PATH, or in .cache, where micromamba installs them. */
+import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
+import { command } from '../../../scripts/install/command.ts'
+import { exclusively } from '../../../scripts/install/exclusive.ts'
+import { cache } from '../../../scripts/paths.ts'
+import { formatMinor, type Minor } from '../../../server/src/kubernetes/version.ts'
+import { executablesNamed, pathFolders } from '../../install/programs.ts'
+import { chosenMinor, DEFAULT_MINOR, releaseToInstall } from '../settings.ts'
+
+/** The package of conda-forge with each program. Those with `versionArgs` have to be of the Kubernetes version under test. */
+const PROGRAMS = {
+  etcd: { conda: 'etcd=3.4' },
+  helm: { conda: 'kubernetes-helm=4.2' },
+  'kube-apiserver': { conda: 'kubernetes-server', versionArgs: ['--version'] },
+  'kube-controller-manager': { conda: 'kubernetes-server', versionArgs: ['--version'] },
+  kubectl: { conda: 'kubernetes-client', versionArgs: ['version', '--client', '--output=json'] },
+} satisfies Record<string, Source>
+
+interface Source {
+  readonly conda: string
+  readonly versionArgs?: readonly string[]
+}
+
+export type Program = keyof typeof PROGRAMS
+
+const assets = process.env.KUBEBUILDER_ASSETS
+const folders = [...(assets ? [assets] : []), ...pathFolders()]
+
+/** The Kubernetes version under test: the chosen one, or that of the first kube-apiserver that is found, or the default. */
+export const minor: Minor = chosenMinor ?? (await foundMinor()) ?? DEFAULT_MINOR
+
+/** The same as Whichrule's option, such as "1.34". */
+export const kubernetesVersion = formatMinor(minor)
+
+/** The path of a program. Rejects with what to install if it is missing and micromamba is also missing. */
+export async function findProgram(program: Program, version: Minor = minor): Promise<string> {
+  const { conda, versionArgs }: Source = PROGRAMS[program]
+  for (const path of executablesNamed([program], folders))
+    if (!versionArgs || (await readMinor(path, versionArgs)) === version) return path
+  const spec = versionArgs ? `${conda}=${releaseToInstall(version)}` : conda
+  const folder = `${cache}/${spec.replace('=', '-')}`
+  const wanted = versionArgs ? `${program} ${formatMinor(version)}` : program
+  if (!existsSync(folder)) await install(spec, folder, wanted)
+  return `${folder}/bin/${program}`
+}
+
+async function foundMinor(): Promise<Minor | undefined> {
+  const [path] = executablesNamed(['kube-apiserver'], folders)
+  return path === undefined ? undefined : await readMinor(path, PROGRAMS['kube-apiserver'].versionArgs)
+}
+
+async function readMinor(path: string, args: readonly string[]): Promise<Minor> {
+  return Number(/\bv1\.(\d+)\./.exec(await command(path, args))?.[1])
+}
+
+async function install(spec: string, folder: string, wanted: string): Promise<void> {
+  const [micromamba] = executablesNamed(['micromamba'], folders)
+  if (micromamba === undefined)
+    throw new Error(
+      `These tests need ${wanted}. Put it on PATH or into the folder that KUBEBUILDER_ASSETS names. ` +
+        `Or install micromamba (https://mamba.readthedocs.io), and the tests install ${spec} from conda-forge into .cache.`,
+    )
+  mkdirSync(cache, { recursive: true })
+  await exclusively(`${cache}/installing-conda-packages`, async () => {
+    if (existsSync(folder)) return
+    const unfinished = `${folder}.unfinished`
+    rmSync(unfinished, { recursive: true, force: true })
+    const channel = ['--override-channels', '--channel', 'conda-forge']
+    await command(micromamba, ['create', '--yes', '--quiet', '--prefix', unfinished, ...channel, spec])
+    // Programs written in Go do not know their folder, so it can be renamed.
+    renameSync(unfinished, folder)
+  })
+}

@@ -1,0 +1,71 @@
+/** Reads the table of command lines, and asks Whichrule which requests they send. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { parse } from 'yaml'
+import { type ApiRequest, parseRequest } from '../../../server/src/index.ts'
+import type { Minor } from '../../../server/src/kubernetes/version.ts'
+import { findObject, type KubernetesObject, readApiGroup } from './objects.ts'
+
+export interface Command {
+  /** What follows "kubectl". No argument contains a space. "-f pod.yaml" is the object "pod" of objects.yaml. */
+  readonly line: string
+  /** Tells rows with the same line apart. */
+  readonly when?: string
+  /** The first version of kubectl that accepts the line. */
+  readonly since?: Minor
+  /** The objects of objects.yaml that exist before. */
+  readonly objects?: readonly string[]
+  /** What the command waits for. The test sends this merge patch when the command has started to watch. */
+  readonly change?: { readonly path: string; readonly patch: unknown }
+  /** For a command that does not end: the output that shows that it works. */
+  readonly until?: string
+  /** It fails for every user, because its object is missing. */
+  readonly isNotFound?: boolean
+  /** The verb of a request that kubectl leaves out here, because the one before it gets a 404. */
+  readonly skips?: string
+  /** It sends too many requests to run it without each permission. */
+  readonly isLong?: boolean
+}
+
+/** The namespace in the tables. Each run replaces this word with its own name. */
+export const NAMESPACE = 'shop'
+
+export const commands: readonly Command[] = parse(readFileSync(new URL('commands.yaml', import.meta.url), 'utf8'))
+
+export const formatCommand = ({ line, when }: Command): string => (when ? `${line} (${when})` : line)
+
+/** The file that the line names. Its object has a further label, so that applying it changes something. */
+export function findFile({ line }: Command): { name: string; object: KubernetesObject } | undefined {
+  const key = / -f (\S+)\.yaml/.exec(line)?.[1]
+  if (key === undefined) return undefined
+  const object = findObject(key)
+  const metadata = { ...object.metadata, labels: { ...object.metadata.labels, revision: 'next' } }
+  return { name: `${key}.yaml`, object: { ...object, metadata } }
+}
+
+export interface Prediction {
+  readonly requests: readonly ApiRequest[]
+  /** The index of the request that the command is for. */
+  readonly main?: number
+}
+
+export function predictRequests(command: Command): Prediction {
+  const object = findFile(command)?.object
+  const objects = object && [
+    { apiGroup: readApiGroup(object), kind: object.kind, labels: {}, namespace: '', ...object.metadata },
+  ]
+  const files = { objectsAt: () => objects, resource: () => undefined }
+  const parsed = parseRequest(`kubectl ${command.line}`, files, NAMESPACE)
+  if ('requests' in parsed) return { ...parsed, requests: parsed.requests.filter(request => 'verb' in request) }
+  assert.match(parsed.problem.message, /sends no requests/, `${command.line}: ${parsed.problem.message}`)
+  return { requests: [] }
+}
+
+type Attributes = Pick<ApiRequest, 'verb' | 'apiGroup' | 'resource' | 'subresource' | 'name' | 'namespace' | 'path'>
+
+/** For example "patch deployments.apps/scale web in shop" or "get /livez". */
+export function formatRequest({ verb, apiGroup, resource, subresource, name, namespace, path }: Attributes): string {
+  if (!resource) return `${verb} ${path}`
+  const type = `${resource}${apiGroup ? `.${apiGroup}` : ''}${subresource ? `/${subresource}` : ''}`
+  return [verb, type, name, namespace && `in ${namespace}`].filter(Boolean).join(' ')
+}

@@ -1,0 +1,101 @@
+/** Does `explain` give the answer of a SubjectAccessReview? */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { afterEach, beforeEach, onTestFinished } from 'vitest'
+import { parse } from 'yaml'
+import { explain } from '../../server/src/index.ts'
+import { type Random, randomFrom } from '../random.ts'
+import { type Comparison, compare } from './comparison.ts'
+import { type Cluster, startCluster } from './control-plane/cluster.ts'
+import { kubernetesVersion } from './control-plane/programs.ts'
+import type { Difference } from './differences.ts'
+import { startAggregationController } from './rbac/aggregation.ts'
+import { applyObjects, deleteObjects, type Review, reviewAccess, send, waitForAuthorizer } from './rbac/authorizer.ts'
+import { generateAggregatedScenario, generatePlainScenario } from './rbac/generate.ts'
+import {
+  type AccessRequest,
+  CUSTOM_GROUP,
+  formatObjects,
+  formatRequest,
+  MISSING_ROLE,
+  NAMESPACES,
+  type Scenario,
+} from './rbac/scenario.ts'
+import { seed } from './settings.ts'
+
+const written: Record<'plain' | 'aggregated', Scenario[]> = parse(
+  readFileSync(new URL('rbac/scenarios.yaml', import.meta.url), 'utf8'),
+)
+
+let cluster: Cluster
+
+// Each comparison has its own cluster, because the controller and one scenario change the default roles.
+beforeEach(async () => {
+  cluster = await startCluster()
+  for (const name of NAMESPACES)
+    await send(cluster, { method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name } } })
+})
+
+afterEach(() => cluster?.stop())
+
+compare('access reviews', () => compareScenarios([...generateScenarios(10, generatePlainScenario), ...written.plain]))
+
+compare('access reviews with aggregated roles', async () => {
+  const controller = await startAggregationController(cluster)
+  onTestFinished(controller.stop)
+  const scenarios = [...generateScenarios(5, generateAggregatedScenario), ...written.plain, ...written.aggregated]
+  return compareScenarios(scenarios, controller.waitForRules)
+})
+
+function generateScenarios(count: number, generate: (random: Random) => Scenario): Scenario[] {
+  const random = randomFrom(seed)
+  return Array.from({ length: count }, () => generate(random))
+}
+
+async function compareScenarios(
+  scenarios: readonly Scenario[],
+  waitForRules?: () => Promise<void>,
+): Promise<Comparison> {
+  const differences: Difference[] = []
+  let [cases, allowed] = [0, 0]
+  for (const { objects, requests } of scenarios) {
+    await applyObjects(cluster, objects)
+    await waitForRules?.()
+    await waitForAuthorizer(cluster)
+    const input = formatObjects(objects)
+    const reviewed = requests.map(async request => ({ request, review: await reviewAccess(cluster, request) }))
+    for (const { request, review } of await Promise.all(reviewed)) {
+      cases++
+      if (review.allowed) allowed++
+      const whichrule = predictAnswer(input, request)
+      if (whichrule === (review.allowed ? 'allowed' : 'denied')) continue
+      differences.push({ case: formatRequest(request), whichrule, real: await describeReview(request, review), input })
+    }
+    await deleteObjects(cluster, objects)
+  }
+  assert(Math.min(allowed, cases - allowed) > cases / 10, `${allowed} of ${cases} requests are allowed.`)
+  return { cases, differences }
+}
+
+function predictAnswer(text: string, request: AccessRequest): string {
+  const explanations = explain([{ uri: 'file:///rbac.yaml', text }], request, { kubernetesVersion })
+  const outcome = explanations.find(explanation => explanation.kind === 'rbac')?.outcome
+  if (!outcome) return 'no answer'
+  if (outcome.allowed !== 'depends') return outcome.allowed ? 'allowed' : 'denied'
+  const { dependsOn = [] } = outcome
+  const isDenied = dependsOn.length > 0 && dependsOn.every(text => isAbsentFromCluster(text, request))
+  return isDenied ? 'denied' : `depends on ${dependsOn.join(', ')}`
+}
+
+/** No file can know that the cluster also lacks the missing role, and has no operator for the custom resources. */
+const isAbsentFromCluster = (dependency: string, { apiGroup }: AccessRequest): boolean =>
+  dependency.includes(`Role ${MISSING_ROLE}`) || (apiGroup === CUSTOM_GROUP && dependency.includes('operators'))
+
+/** Adds what decides the answer, so that a known difference can be limited to its cause. */
+async function describeReview(request: AccessRequest, review: Review): Promise<string> {
+  const nameless = await reviewAccess(cluster, { ...request, name: '' })
+  return nameless.allowed === review.allowed ? formatReview(nameless) : `${formatReview(review)} because of the name`
+}
+
+const formatReview = ({ allowed, reason = '' }: Review): string =>
+  allowed ? `allowed by ${/ of (\w+ "[^"]+")/.exec(reason)?.[1] ?? 'no role'}` : 'denied'

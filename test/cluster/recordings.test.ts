@@ -1,0 +1,54 @@
+/** The files in test/cases/rendered are what the real kubectl and Helm print. UPDATE_RECORDINGS=1 writes them again. */
+import assert from 'node:assert/strict'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { onTestFinished, test, vi } from 'vitest'
+import { parseAllDocuments } from 'yaml'
+import { RECORDINGS, readRecording, recordingFile } from '../recordings.ts'
+import { projects, renderedDeployments } from '../unit/project-questions.ts'
+import { ALL_OVERLAY_PROJECTS, type OverlayProject, recordingName } from '../unit/service/overlays.ts'
+import { pathWithRenderers } from './control-plane/renderers.ts'
+import { renderText } from './render-text.ts'
+
+const PATH = await pathWithRenderers()
+
+const renderers = new Map([
+  ...projects.flatMap(project =>
+    project.questions
+      .flatMap(question => renderedDeployments(project, question))
+      .map(({ name, deployment }) => [name, () => renderText(deployment, fileURLToPath(project.files))] as const),
+  ),
+  ...ALL_OVERLAY_PROJECTS.flatMap(project =>
+    project.overlays.map(
+      kustomize => [recordingName(project, kustomize), () => renderText({ kustomize }, write(project))] as const,
+    ),
+  ),
+])
+
+for (const [name, render] of renderers) {
+  test(`the recording of ${name} is current`, async () => {
+    vi.stubEnv('PATH', PATH)
+    const { text } = await render()
+    if (process.env.UPDATE_RECORDINGS === '1') writeFileSync(`${RECORDINGS}/${recordingFile(name)}`, text)
+    assert.deepEqual(parseObjects(text), parseObjects(readRecording(name).text))
+  })
+}
+
+test('each recording belongs to one deployment', () => {
+  assert.deepEqual(readdirSync(RECORDINGS).sort(), [...renderers.keys()].map(recordingFile).sort())
+})
+
+/** Versions of the programs differ in empty lines and empty documents. */
+const parseObjects = (text: string): unknown[] => parseAllDocuments(text).flatMap(document => document.toJS() ?? [])
+
+function write({ texts }: OverlayProject): string {
+  const folder = mkdtempSync(join(tmpdir(), 'whichrule-overlays-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  for (const { uri, text } of texts) {
+    mkdirSync(dirname(join(folder, uri)), { recursive: true })
+    writeFileSync(join(folder, uri), text)
+  }
+  return folder
+}

@@ -1,0 +1,34 @@
+/** What can be chosen for `npm run test:cluster`, through the environment. */
+import { formatMinor, type Minor, minorOf } from '../../server/src/kubernetes/version.ts'
+
+/** The releases of Kubernetes that conda-forge has, from the oldest that Whichrule supports. */
+const RELEASES = ['1.24.3', '1.25.3', '1.29.4', '1.30.3', '1.31.4', '1.32.3', '1.33.4', '1.34.3']
+
+/** It is installed if no version is chosen and no kube-apiserver is found. */
+export const DEFAULT_MINOR: Minor = 34
+
+const minorOfRelease = (release: string): Minor => minorOf(release.split('.', 2).join('.'))
+
+/** The release to install, such as "1.30.3" for 30. Throws if there is none. */
+export function releaseToInstall(minor: Minor): string {
+  const release = RELEASES.find(one => minorOfRelease(one) === minor)
+  if (release !== undefined) return release
+  const available = RELEASES.map(minorOfRelease).map(formatMinor).join(', ')
+  throw new Error(
+    `Kubernetes ${formatMinor(minor)} cannot be installed. Use KUBEBUILDER_ASSETS, or one of ${available}.`,
+  )
+}
+
+function readSetting(name: string, form: RegExp, example: string): string | undefined {
+  const value = process.env[name]
+  if (!value) return undefined
+  if (!form.test(value)) throw new Error(`${name} is "${value}". Use a value such as ${example}.`)
+  return value
+}
+
+const version = readSetting('WHICHRULE_TEST_KUBERNETES', /^v?1\.\d+(\.\d+)?$/, '1.30')
+
+export const chosenMinor: Minor | undefined = version === undefined ? undefined : minorOfRelease(version)
+
+/** The seed of all random inputs. */
+export const seed = Number(readSetting('WHICHRULE_TEST_SEED', /^\d{1,9}$/, '7') ?? 1)

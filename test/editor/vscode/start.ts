@@ -1,0 +1,51 @@
+import { join } from 'node:path'
+import { chromium } from 'playwright-core'
+import { command } from '../../../scripts/install/command.ts'
+import { root } from '../../../scripts/paths.ts'
+import type { Version } from '../../../scripts/vscode/versions.ts'
+import { launchOptions } from './browser.ts'
+import { installVsCode } from './install/vscode.ts'
+import { installExtension, startServer } from './server.ts'
+import type { Settings } from './settings.ts'
+import { copyWorkspace } from './workspace-copy.ts'
+
+/** Where a running VS Code is. These are plain values, so that other processes can open windows in it. */
+export interface VsCodeAddress {
+  readonly version: Version
+  /** `127.0.0.1:PORT` of its server. */
+  readonly authority: string
+  /** The WebSocket of the browser that shows its windows. */
+  readonly browser: string
+  /** The file with the server's output. */
+  readonly log: string
+}
+
+export interface StartOptions {
+  readonly version: Version
+  readonly settings?: Settings
+}
+
+/** Starts a VS Code without a window, with the built extension installed as a user would install it. */
+export async function startVsCode({
+  version,
+  settings,
+}: StartOptions): Promise<{ address: VsCodeAddress; stop(): Promise<void> }> {
+  const { folder, data, logs, remove } = copyWorkspace(undefined)
+  const vsix = join(folder, 'whichrule.vsix')
+  const [installation] = await Promise.all([
+    installVsCode(version),
+    command(process.execPath, ['scripts/package.mjs', vsix], { cwd: root }),
+  ])
+  await installExtension(installation, vsix, data)
+  const log = join(logs, 'server.log')
+  const browser = await chromium.launchServer({ ...launchOptions(installation), host: '127.0.0.1' })
+  const server = await startServer(installation, { data, log, settings })
+  return {
+    address: { version, authority: server.authority, browser: browser.wsEndpoint(), log },
+    async stop() {
+      await browser.close()
+      await server.stop()
+      remove()
+    },
+  }
+}

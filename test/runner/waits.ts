@@ -1,3 +1,0 @@
-import { test } from 'node:test'
-
-test('waits for nothing', () => new Promise(() => undefined))

@@ -1,0 +1,12 @@
+import type { Reporter, TestModule, TestRunEndReason } from 'vitest/node'
+
+/** Prints "N passed, N failed" as the last line. A file or hook that fails, and an error outside of a test, count as failed. */
+export default class Summary implements Reporter {
+  onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[], reason: TestRunEndReason): void {
+    const count = (state: 'passed' | 'failed') =>
+      modules.flatMap(({ children }) => [...children.allTests(state)]).length
+    const suites = modules.flatMap(module => [module, ...module.children.allSuites()])
+    const failed = count('failed') + suites.filter(suite => suite.errors().length > 0).length + errors.length
+    process.stdout.write(`${count('passed')} passed, ${Math.max(failed, reason === 'passed' ? 0 : 1)} failed\n`)
+  }
+}

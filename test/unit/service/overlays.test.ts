@@ -1,0 +1,82 @@
+/** Answers about files that kustomizations take in are those about what the real kustomize builds from them. */
+import assert from 'node:assert/strict'
+import { describe, it } from 'vitest'
+import { explain, type SourceText } from '../../../server/src/index.ts'
+import { readRecording } from '../../recordings.ts'
+import {
+  OPEN,
+  type OverlayProject,
+  recordingName,
+  SAME_NAMES,
+  SHARED_WITH_ANOTHER,
+  SUPPORTED,
+  TWO_NAMESPACES,
+} from './overlays.ts'
+
+const REQUESTS = ['system', 'prod'].flatMap(namespace =>
+  ['manager', 'my-manager', 'my-manager-x'].flatMap(name => [
+    `list pods -n ${namespace} --as system:serviceaccount:${namespace}:${name}`,
+    `list pods -n ${namespace} --as system:serviceaccount:ci:other`,
+    `list nodes --as system:serviceaccount:${namespace}:${name}`,
+    `get configmaps my-settings -n ${namespace} --as system:serviceaccount:${namespace}:${name}`,
+    `${namespace}/${name} -> kube-system/kube-dns UDP 53`,
+    `${namespace}/${name} -> ${namespace}/${name} 8443`,
+    `${namespace}/(app=manager) -> ${namespace}/${name} 8443`,
+    `${namespace}/(app=manager,env=prod) -> ${namespace}/(app=manager) 8443`,
+  ]),
+)
+
+/** kustomize sorts labels, so their order can differ. */
+const answers = (texts: SourceText[], request: string) =>
+  explain(texts, request).map(({ outcome, verdict }) => [
+    'allowed' in outcome && outcome.allowed,
+    verdict.replace(/[\w./-]+=[\w.-]+(?:, ?[\w./-]+=[\w.-]+)+/g, labels => labels.split(/, ?/).sort().join()),
+  ])
+
+const allowedIn = (texts: SourceText[], request: string) => answers(texts, request)[0]?.[0]
+
+const readBuilt = (project: OverlayProject, overlay: string) => [readRecording(recordingName(project, overlay))]
+
+function assertSameAnswers(project: OverlayProject, requests: readonly string[]): void {
+  const built = readBuilt(project, 'prod')
+  for (const request of requests) assert.deepEqual(answers(project.texts, request), answers(built, request), request)
+}
+
+describe('Answers about the files are those about what kustomize builds with', () => {
+  for (const project of SUPPORTED) it(project.title, () => assertSameAnswers(project, REQUESTS))
+})
+
+it('Objects of the same name in different folders keep their own references', () => {
+  const names = ['jobs', 'nodes']
+  const requests = names.flatMap(name =>
+    names.map(resource => `list ${resource}. -n ${name} --as system:serviceaccount:${name}:${name}-manager`),
+  )
+  assertSameAnswers(SAME_NAMES, requests)
+})
+
+it('An answer does not depend on an overlay that also has the service account or the pods', () => {
+  const requests = ['list pods -n ops --as system:serviceaccount:ops:manager', 'ops/manager -> ops/manager 8443']
+  assertSameAnswers(SHARED_WITH_ANOTHER, requests)
+})
+
+it('A question about the namespace of an overlay gets the answer of that overlay', () => {
+  for (const request of REQUESTS) {
+    const built = readBuilt(TWO_NAMESPACES, /\bprod[/: ]/.test(request) ? 'prod' : 'system')
+    assert.equal(allowedIn(TWO_NAMESPACES.texts, request), allowedIn(built, request), request)
+  }
+})
+
+describe('An answer about the files depends if the one about what kustomize builds differs because of', () => {
+  for (const project of OPEN) {
+    it(project.title, () => {
+      const built = project.overlays.map(overlay => readBuilt(project, overlay))
+      let open = 0
+      for (const request of REQUESTS) {
+        const answer = allowedIn(project.texts, request) ?? true
+        if (answer === 'depends') open++
+        else for (const texts of built) assert.equal(allowedIn(texts, request) ?? true, answer, request)
+      }
+      assert.notEqual(open, 0)
+    })
+  }
+})

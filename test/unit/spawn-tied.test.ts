@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { connect } from 'node:net'
+import { test, vi } from 'vitest'
+import { root } from '../../scripts/paths.ts'
+import { findFreePort, LOOPBACK } from '../free-port.ts'
+
+test('a server ends when the process that started it is killed', async () => {
+  const port = await findFreePort()
+  const server = JSON.stringify(`net.createServer().listen(${port}, '${LOOPBACK}'); process.on('SIGTERM', () => {})`)
+  const script = `import { spawnTied } from './scripts/spawn-tied.ts'
+    spawnTied(process.execPath, ['--eval', ${server}], { log: '/dev/null' })`
+  const parent = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', script], { cwd: root })
+  const reach = async () => {
+    const socket = connect(port, LOOPBACK)
+    await once(socket, 'connect')
+    socket.destroy()
+  }
+  await vi.waitFor(reach, 60_000).finally(() => parent.kill('SIGKILL'))
+  await vi.waitFor(() => assert.rejects(reach), 60_000)
+})

@@ -1,0 +1,58 @@
+/** The groups of tests. CONTRIBUTING.md says which command runs which of them. */
+import { availableParallelism } from 'node:os'
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
+
+/** They take long and rarely fail. */
+const SLOW = [
+  'test/{growth,other-editors,site}/*.test.ts',
+  'test/fuzz/random.test.ts',
+  'test/cli/installed.test.ts',
+  'test/unit/**/{hostile*,sql-property}.test.ts',
+]
+
+/** They run the built command line, language server or package. */
+const BUILT = [
+  'test/cli/*.test.ts',
+  'test/lsp/{long-answers,process,worker}.test.ts',
+  'test/unit/{client/package,notices}.test.ts',
+]
+
+const BUILD = 'test/setup/build.ts'
+
+/** A busy machine loses a click or a key now and then, so a test in a window can run once more. */
+const IN_VSCODE = { globalSetup: [BUILD, 'test/setup/vscode.ts'], retry: 1 }
+
+/** The files of a project share their processes, so that each process loads the engine only once. */
+const project = (name: string, options: TestProjectInlineConfiguration['test']): TestProjectInlineConfiguration => ({
+  test: { name, isolate: false, unstubEnvs: true, testTimeout: 600_000, hookTimeout: 600_000, ...options },
+})
+
+export default defineConfig({
+  test: {
+    globalSetup: 'test/setup/validators.ts',
+    maxWorkers: availableParallelism(),
+    reporters: ['default', './test/setup/summary.ts'],
+    slowTestThreshold: 5_000,
+    projects: [
+      project('quick', {
+        include: ['test/{unit,lsp,fuzz}/**/*.test.ts'],
+        exclude: [...SLOW, ...BUILT],
+      }),
+      project('built', { include: BUILT, exclude: SLOW, globalSetup: BUILD }),
+      project('editor', {
+        ...IN_VSCODE,
+        include: ['test/editor/*.test.ts'],
+        provide: { vscodeVersion: newestVersion },
+      }),
+      project('oldest-editor', {
+        ...IN_VSCODE,
+        include: ['test/editor/{explain-match,problems,in-host,web-host}.test.ts'],
+        provide: { vscodeVersion: oldestVersion },
+      }),
+      // The tests of growth change built-in functions, and count what runs in their process.
+      project('slow', { include: SLOW, globalSetup: BUILD, isolate: true, testTimeout: 1_200_000 }),
+      project('cluster', { include: ['test/cluster/**/*.test.ts'], globalSetup: BUILD }),
+    ],
+  },
+})
