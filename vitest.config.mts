@@ -8,6 +8,7 @@ const SLOW = [
   'test/{growth,other-editors,site}/*.test.ts',
   'test/fuzz/random.test.ts',
   'test/cli/installed.test.ts',
+  'test/editor/{two-folders,web-host}.test.ts',
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
 
@@ -43,6 +44,7 @@ export default defineConfig({
       project('editor', {
         ...IN_VSCODE,
         include: ['test/editor/*.test.ts'],
+        exclude: SLOW,
         provide: { vscodeVersion: newestVersion },
       }),
       project('oldest-editor', {
@@ -51,7 +53,13 @@ export default defineConfig({
         provide: { vscodeVersion: oldestVersion },
       }),
       // The tests of growth change built-in functions, and count what runs in their process.
-      project('slow', { include: SLOW, globalSetup: BUILD, isolate: true, testTimeout: 1_200_000 }),
+      project('slow', {
+        include: SLOW,
+        globalSetup: BUILD,
+        isolate: true,
+        testTimeout: 1_200_000,
+        provide: { vscodeVersion: newestVersion },
+      }),
       project('cluster', { include: ['test/cluster/**/*.test.ts'], globalSetup: BUILD }),
     ],
   },

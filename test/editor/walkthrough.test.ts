@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
-import { test } from 'vitest'
-import { inWindow } from './in-window.ts'
-import { eventually, type VsCode } from './vscode/index.ts'
+import { inject, onTestFinished, test } from 'vitest'
+import { eventually, startVsCode, type VsCode, withWindow } from './vscode/index.ts'
 
 const size = { width: 1600, height: 1000, scale: 1 }
 
@@ -12,7 +11,10 @@ const QUESTIONS = [
 ]
 
 test('without a folder each step of the walkthrough works, and is done after its answer', async () => {
-  await inWindow({ size }, async code => {
+  // Without a folder, the chosen version is a user setting, which would reach the windows of other tests.
+  const { address, stop } = await startVsCode({ version: inject('vscodeVersion') })
+  onTestFinished(stop)
+  await withWindow(address, { size }, async code => {
     await code.run('Whichrule: Open Walkthrough')
     for (const { step, offer, answer } of QUESTIONS) {
       await press(code, step)

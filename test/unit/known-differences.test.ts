@@ -12,7 +12,7 @@ const GONE = 'This no longer differs'
 const surprises = (...args: Parameters<typeof findSurprises>) =>
   findSurprises(...args).map(message => message.split(/[:.]/)[0])
 
-test('a difference with a row is no surprise', () => assert.deepEqual(surprises([difference], [row], 34), []))
+test('a difference with a row is not a surprise', () => assert.deepEqual(surprises([difference], [row], 34), []))
 
 test('a difference without a row is new', () => assert.deepEqual(surprises([difference], [], 34), [NEW]))
 
@@ -20,7 +20,7 @@ test('each case of a row has to differ', () => {
   assert.deepEqual(surprises([difference], [{ ...row, cases: [...row.cases, 'Binding'] }], 34), [GONE])
 })
 
-test('a row does not cover another answer, and a star is no wildcard', () => {
+test('a row does not cover another answer, and a star is not a wildcard', () => {
   for (const change of [{ real: 'rejected twice' }, { whichrule: 'unknown' }, { case: 'Role rules[0] = get' }])
     assert.deepEqual(surprises([{ ...difference, ...change }], [row], 34), [NEW, GONE])
 })

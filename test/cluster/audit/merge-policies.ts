@@ -17,7 +17,7 @@ export interface Policy {
 export const formatPolicy = (policy: Policy): string =>
   JSON.stringify({ apiVersion: 'audit.k8s.io/v1', kind: 'Policy', ...policy })
 
-/** The user who stands for `name` in the policy with this index. */
+/** The user who represents `name` in the policy with this index. */
 export const scopeUser = (index: number, name: string): string => `policy-${index}:${name}`
 
 /** The rules of all policies, each limited to its own copies of the users. What they do not match is not logged. */

@@ -48,7 +48,7 @@ export async function patchObject(cluster: Cluster, path: string, body: unknown)
   assert.equal(status, 200, text)
 }
 
-/** Custom resources that stand in for metrics-server, which kubectl top needs. */
+/** Custom resources that replace metrics-server, which kubectl top needs. */
 export const METRICS_DEFINITIONS: readonly KubernetesObject[] = [
   { kind: 'PodMetrics', plural: 'pods', scope: 'Namespaced' },
   { kind: 'NodeMetrics', plural: 'nodes', scope: 'Cluster' },

@@ -28,7 +28,8 @@ export type VsCode = ReturnType<typeof vsCode>
 
 /**
  * Opens a window in a running VS Code, gives it to the test, and closes it whatever happens. Each window has its own copy of
- * the folder, extension host, user settings and history. If the test fails, a picture is taken and the logs are kept.
+ * the folder, extension host and history. User settings are shared, so a test that changes them needs its own VS Code.
+ * If the test fails, a picture is taken and the logs are kept.
  *
  * Readings say what is there now: put them into `eventually(async () => assert…)`.
  *
