@@ -37,7 +37,7 @@ export type Category =
 
 /** A text that is not valid YAML has none. Kubernetes reads YAML 1.1. */
 function parseManifests(text: string): Manifest[] {
-  const documents = parseAllDocuments(text, { version: '1.1' })
+  const documents = parseAllDocuments(text, { version: '1.1', logLevel: 'error' })
   return documents.some(({ errors }) => errors.length > 0) ? [] : documents.map(document => document.toJS() ?? {})
 }
 
