@@ -1,6 +1,6 @@
 /**
- * Sets everything up and runs vitest with the given arguments. The last line is "N passed, N failed". With --check as the
- * first argument, it checks types and style before.
+ * Sets everything up and runs vitest with the given arguments, which ends with the line "N passed, N failed". With --check as
+ * the first argument, it checks types and style before, and stops if they are wrong.
  */
 import { install, run } from './setup.mjs'
 

@@ -7,6 +7,8 @@ export default class Summary implements Reporter {
       modules.flatMap(({ children }) => [...children.allTests(state)]).length
     const suites = modules.flatMap(module => [module, ...module.children.allSuites()])
     const failed = count('failed') + suites.filter(suite => suite.errors().length > 0).length + errors.length
+    // A misspelled name after -t skips all tests, which must not look like success.
+    if (count('passed') === 0) process.exitCode = 1
     process.stdout.write(`${count('passed')} passed, ${Math.max(failed, reason === 'passed' ? 0 : 1)} failed\n`)
   }
 }

@@ -49,8 +49,10 @@ async function foundMinor(): Promise<Minor | undefined> {
   return path === undefined ? undefined : await readMinor(path, PROGRAMS['kube-apiserver'].versionArgs)
 }
 
-async function readMinor(path: string, args: readonly string[]): Promise<Minor> {
-  return Number(/\bv1\.(\d+)\./.exec(await command(path, args))?.[1])
+/** Undefined for a program that does not run, such as the shim of a version manager without a selected version. */
+async function readMinor(path: string, args: readonly string[]): Promise<Minor | undefined> {
+  const [, found] = /\bv1\.(\d+)\./.exec(await command(path, args).catch(() => '')) ?? []
+  return found === undefined ? undefined : Number(found)
 }
 
 async function install(spec: string, folder: string, wanted: string): Promise<void> {

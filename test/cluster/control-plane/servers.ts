@@ -30,7 +30,8 @@ export async function spawnEtcd(folder: string): Promise<Server> {
     `--listen-peer-urls=http://${LOOPBACK}:0`,
     '--unsafe-no-fsync',
   ]
-  return { ...spawnTied(program, flags, { log }), url, log }
+  // Its data take 120 MB, which an interrupted run would leave behind.
+  return { ...spawnTied(program, flags, { log, scratch: `${folder}/etcd` }), url, log }
 }
 
 export interface ApiServerOptions {
