@@ -21,6 +21,7 @@ import {
   NAMESPACES,
   type Scenario,
 } from './rbac/scenario.ts'
+import { VERB_PAIRS } from './rbac/verb-pairs.ts'
 import { seed } from './settings.ts'
 
 const written: Record<'plain' | 'aggregated', Scenario[]> = parse(
@@ -38,7 +39,9 @@ beforeEach(async () => {
 
 afterEach(() => cluster?.stop())
 
-compare('access reviews', () => compareScenarios([...generateScenarios(10, generatePlainScenario), ...written.plain]))
+compare('access reviews', () =>
+  compareScenarios([...generateScenarios(10, generatePlainScenario), ...written.plain, VERB_PAIRS]),
+)
 
 compare('access reviews with aggregated roles', async () => {
   const controller = await startAggregationController(cluster)
