@@ -19,12 +19,30 @@ test('a person asks which policies a connection meets, and follows the answer in
   })
 })
 
-test('a person joins two peers, reads which addresses a block contains, and asks from a workload what it reaches', async () => {
+test('a person joins two peers that were meant as one, and reads which addresses a block contains', async () => {
   await inWindow({ folder, file: gateway }, async code => {
     await joinPeers(code)
     await readBlock(code)
+  })
+})
+
+test('a person asks from a workload what it reaches, and is offered the names', async () => {
+  await inWindow({ folder, file: 'workloads.yaml' }, async code => {
+    await code.goTo(35, 1)
+    await code.input.openBy(() => code.clickTitleAction('Explain...'))
+    await code.screenshot('workload-questions')
+    await code.input.pick('Can web reach...')
+    await eventually(async () => assert.equal((await code.input.read()).value, 'shop/web -> '))
+    await code.page.keyboard.type('post')
+    await eventually(async () => assert.equal((await code.input.read()).rows.length, 1))
+    await code.screenshot('workload-names')
+    await code.input.pick('shop/web -> db/postgres TCP 5432')
+    await eventually(async () => assert.match((await rows(code))[1] ?? '', /Denied/))
+    await code.screenshot('workload-answer')
     await code.open('workloads.yaml')
-    await askFromWorkload(code)
+    await code.input.openBy(() => code.clickTitleAction('Explain...'))
+    await code.input.pick('Who reaches web')
+    await code.page.locator('.tab', { hasText: 'Allowed connections: shop/web' }).waitFor()
   })
 })
 
@@ -109,24 +127,4 @@ const warned = async (code: VsCode): Promise<number[]> =>
 async function readBlock(code: VsCode): Promise<void> {
   assert.match(await code.hover('ipBlock'), /172\.17\.0\.0-172\.17\.0\.255, 172\.17\.2\.0-172\.17\.255\.255/)
   await code.screenshot('block')
-}
-
-/** The names of workloads are offered. */
-async function askFromWorkload(code: VsCode): Promise<void> {
-  await code.page.locator('.tab.active', { hasText: 'workloads' }).waitFor()
-  await code.goTo(35, 1)
-  await code.input.openBy(() => code.clickTitleAction('Explain...'))
-  await code.screenshot('workload-questions')
-  await code.input.pick('Can web reach...')
-  await eventually(async () => assert.equal((await code.input.read()).value, 'shop/web -> '))
-  await code.page.keyboard.type('post')
-  await eventually(async () => assert.equal((await code.input.read()).rows.length, 1))
-  await code.screenshot('workload-names')
-  await code.input.pick('shop/web -> db/postgres TCP 5432')
-  await eventually(async () => assert.match((await rows(code))[1] ?? '', /Denied/))
-  await code.screenshot('workload-answer')
-  await code.open('workloads.yaml')
-  await code.input.openBy(() => code.clickTitleAction('Explain...'))
-  await code.input.pick('Who reaches web')
-  await code.page.locator('.tab', { hasText: 'Allowed connections: shop/web' }).waitFor()
 }
