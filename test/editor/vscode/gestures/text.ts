@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
+import { eventually } from './eventually.ts'
 import { insist } from './insist.ts'
 import { type DrawnLine, drawnLines, placeOf, underlinedTexts } from './screen.ts'
 
@@ -24,8 +25,11 @@ export const textEditor = (page: Page, folder: string) => {
     const input = page.locator('.quick-input-widget:visible input[type="text"]')
     await insist(() => page.keyboard.press('Control+G'), input)
     await input.fill(`:${line}:${column}`)
-    await page.keyboard.press('Enter')
-    await input.waitFor({ state: 'hidden' })
+    // The box ignores Enter until it has read the place.
+    await eventually(async () => {
+      if (await input.isVisible()) await input.press('Enter', { timeout: 5_000 })
+      await input.waitFor({ state: 'hidden', timeout: 5_000 })
+    })
   }
 
   /** Types at the cursor, key by key, as a person does: brackets close and suggestions appear automatically. */
