@@ -12,6 +12,9 @@ const SLOW = [
   'test/unit/**/{hostile*,sql-property}.test.ts',
 ]
 
+/** One window for each kind of policy and each page. What they show is also tested over the protocol, and a window takes long. */
+const TOURS = 'test/editor/{audit-log,connection,label-permission,mount,permission,reach,status,walkthrough}.test.ts'
+
 /** They run the built command line, language server or package. */
 const BUILT = [
   'test/cli/*.test.ts',
@@ -44,9 +47,10 @@ export default defineConfig({
       project('editor', {
         ...IN_VSCODE,
         include: ['test/editor/*.test.ts'],
-        exclude: SLOW,
+        exclude: [...SLOW, TOURS],
         provide: { vscodeVersion: newestVersion },
       }),
+      project('editor-tours', { ...IN_VSCODE, include: [TOURS], provide: { vscodeVersion: newestVersion } }),
       project('oldest-editor', {
         ...IN_VSCODE,
         include: ['test/editor/{explain-match,problems,in-host,web-host}.test.ts'],

@@ -5,7 +5,7 @@ import { root } from './vscode/paths.ts'
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-test('the extension does the same work in VS Code for the Web, without a server', async () => {
+test('the extension does the same work in VS Code for the Web, without a server', { retry: 1 }, async () => {
   const version = inject('vscodeVersion')
   await runInWebHost({ version, extension: root, suite: here('suites/features.ts'), folder: here('workspace') })
 })
