@@ -2,6 +2,7 @@ import type { Problem } from '../../server/src/api/problem.ts'
 import { CONFIG_FILE } from '../../server/src/config/config.ts'
 import { readConfig } from '../../server/src/config/read-config.ts'
 import { ruleIds } from '../../server/src/rules/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 import type { RulePage } from '../../server/src/rules/rule-page.ts'
 import { check } from '../../server/src/service/diagnostics.ts'
 
@@ -13,6 +14,7 @@ export function exampleProblems(rule: RulePage, text: string): Problem[] {
   if (source.uri === CONFIG_FILE) return readConfig(source, ruleIds).problems
   const { version, before } = rule.docs
   return check([source], {
+    presets: PRESETS,
     ...(version !== undefined && { kubernetesVersion: version }),
     ...(before !== undefined && { baseline: [{ uri: source.uri, text: before }] }),
   })

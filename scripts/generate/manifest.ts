@@ -1,4 +1,4 @@
-import { RULE_SETTINGS } from '../../server/src/config/config.ts'
+import { ruleSchemas } from '../../server/src/config/json-schema.ts'
 import type { RulePage } from '../../server/src/rules/rule-page.ts'
 
 interface Manifest {
@@ -8,19 +8,10 @@ interface Manifest {
 /** package.json with every rule in the setting `whichrule.rules`, so that VS Code completes and checks the ids. */
 export function manifestWithRules(text: string, rules: readonly RulePage[]): string {
   const manifest = JSON.parse(text) as Manifest
+  const schemas = ruleSchemas(rules.filter(({ exampleFile }) => exampleFile === undefined))
   for (const { properties } of manifest.contributes.configuration) {
     const setting = properties['whichrule.rules']
-    if (setting) properties['whichrule.rules'] = { ...setting, properties: ruleSchemas(rules) }
+    if (setting) properties['whichrule.rules'] = { ...setting, properties: schemas }
   }
   return `${JSON.stringify(manifest, null, 2)}\n`
 }
-
-const ruleSchemas = (rules: readonly RulePage[]): object =>
-  Object.fromEntries(
-    rules
-      .filter(({ exampleFile }) => exampleFile === undefined)
-      .map(({ id, severity, docs }) => [
-        id,
-        { description: `${docs.finds} (default: ${severity})`, enum: RULE_SETTINGS },
-      ]),
-  )

@@ -7,10 +7,10 @@ import { exampleProblems, exampleUri } from './examples.ts'
 
 /** The page of a rule: its documentation, its examples with the reported problems, and how to disable it. */
 export function rulePage(rule: RulePage): string {
-  const { id, severity } = rule
+  const { id, preset, severity } = rule
   const parts = [
     `# ${id}`,
-    `Severity: ${severity}`,
+    `Severity: ${severity} · Preset: ${preset ? `${preset}, which is [off by default](../README.md#presets)` : 'recommended'}`,
     ruleMarkdown(rule),
     ...badExample(rule),
     ...goodExample(rule),

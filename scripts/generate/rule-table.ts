@@ -1,20 +1,34 @@
 import { escapeMarkdown } from '../../server/src/kinds/markdown.ts'
-import type { RulePage } from '../../server/src/rules/rule-page.ts'
+import { PRESET_DESCRIPTIONS, PRESETS } from '../../server/src/rules/presets.ts'
+import { presetOf, type RulePage } from '../../server/src/rules/rule-page.ts'
 
-/** docs/rules/README.md: every rule with its severity. */
+/** docs/rules/README.md: the presets, and every rule with its preset and severity. */
 export function rulesIndex(rules: readonly RulePage[]): string {
+  const presets = PRESETS.map(preset => [preset, PRESET_DESCRIPTIONS[preset]])
+  const rows = rules.map(rule => [
+    `[${rule.id}](${rule.id}.md)`,
+    presetOf(rule),
+    rule.severity,
+    escapeMarkdown(rule.docs.finds),
+  ])
   return `# Rules
 
-Everything that Whichrule reports, with the usual severity. \`whichrule rules ID\` shows the text of a rule's page. To change the severity of a rule
+Everything that Whichrule reports. \`whichrule rules ID\` shows the text of a rule's page. To change the severity of a rule
 or disable it, see [configuration and comments](../cli.md#configuration).
 
-${table(rules, id => `${id}.md`)}
+## Presets
+
+${table(['preset', 'finds'], presets)}
+
+The preset recommended is always on, and editors fade what tidy finds. To turn on more, use \`--preset security\`, the setting
+\`whichrule.presets\`, or \`presets: [security]\` in \`.whichrule.yaml\`. Files do not say which risks are intended, so mark those
+with a comment, which the light bulb writes.
+
+## All rules
+
+${table(['rule', 'preset', 'usual severity', 'what is reported'], rows)}
 `
 }
 
-function table(rules: readonly RulePage[], pageOf: (id: string) => string): string {
-  const rows = rules.map(
-    ({ id, severity, docs }) => `| [${id}](${pageOf(id)}) | ${severity} | ${escapeMarkdown(docs.finds)} |`,
-  )
-  return ['| rule | severity | what is reported |', '| --- | --- | --- |', ...rows].join('\n')
-}
+const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [head, head.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import type { CodeAction, CompletionList, TextEdit } from 'vscode-languageserver'
 import * as library from '../../server/src/index.ts'
 import { FIX_ALL } from '../../server/src/lsp/capabilities.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 import { openStream } from '../../server/src/yaml/stream.ts'
 import { applyEdit, editsOf } from '../lsp/apply.ts'
 import { PASTED } from '../lsp/client.ts'
@@ -67,7 +68,7 @@ export const CHECKS: Record<string, Check> = {
     assertLegible(text, shown)
   },
   'check for several versions': asks(texts =>
-    library.check(texts, { kubernetesVersion: '1.30-1.34', baseline: texts }),
+    library.check(texts, { kubernetesVersion: '1.30-1.34', baseline: texts, presets: PRESETS }),
   ),
   'check as an audit policy': asks(texts => library.check(texts, { as: 'audit-policy' })),
   explain: asks((texts, { request }) => library.explain(texts, request)),

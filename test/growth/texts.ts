@@ -5,14 +5,15 @@ import { check, loadAuditPolicy, parseRequest, yamlToJson } from '../../server/s
 import type { KindId } from '../../server/src/kinds/explanation.ts'
 import { EXAMPLES } from '../../server/src/request/problem.ts'
 import { ruleIds } from '../../server/src/rules/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 import { filesOf } from '../../server/src/service/request-files.ts'
 
 type Use = (text: string) => unknown
 
-export const checkText: Use = text => check([{ uri: 'file:///grown.yaml', text }])
+export const checkText: Use = text => check([{ uri: 'file:///grown.yaml', text }], { presets: PRESETS })
 
 export const rulesFound = (text: string): string =>
-  check([{ uri: 'file:///grown.yaml', text }])
+  check([{ uri: 'file:///grown.yaml', text }], { presets: PRESETS })
     .map(({ rule }) => rule)
     .join()
 

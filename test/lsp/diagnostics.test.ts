@@ -141,7 +141,7 @@ test('A configuration file that is open is checked as one', async () => {
   const uri = 'file:///work/.whichrule.yaml'
   client.open('kubernetesVersions: 1.33\n', uri)
   const report = await client.pull(undefined, uri)
-  assert.deepEqual(report.kind === 'full' && report.items.map(({ code }) => code), ['config/unknown-key'])
+  assert.deepEqual(report.kind === 'full' && report.items.map(({ code }) => code), ['config/invalid-value'])
 })
 
 test('The check of a long file stops when no one waits for it', async () => {

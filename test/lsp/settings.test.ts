@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, test } from 'vitest'
 import { nodeHost } from '../../server/src/lsp/node-host.ts'
-import { overlay, readSettings } from '../../server/src/lsp/settings.ts'
+import { combineSettings, readSettings } from '../../server/src/lsp/settings.ts'
 import { PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1
@@ -37,9 +37,18 @@ test('Invalid values are treated as not set', () => {
 
 test('The first of two settings applies, for each rule', () => {
   assert.deepEqual(
-    overlay({ rules: { a: 'off' }, enable: true }, { rules: { a: 'error', b: 'hint' }, kubernetesVersion: '1.33' }),
-    { rules: { a: 'off', b: 'hint' }, enable: true, kubernetesVersion: '1.33', featureGates: {} },
+    combineSettings(
+      { rules: { a: 'off' }, enable: true },
+      { rules: { a: 'error', b: 'hint' }, kubernetesVersion: '1.33' },
+    ),
+    { rules: { a: 'off', b: 'hint' }, enable: true, kubernetesVersion: '1.33', featureGates: {}, presets: ['tidy'] },
   )
+})
+
+test("The presets of the project are on in addition to the editor's", () => {
+  const config = { presets: ['security'] } as const
+  assert.deepEqual(combineSettings({}, {}, config).presets, ['tidy', 'security'])
+  assert.deepEqual(combineSettings(readSettings({ presets: ['strict'] }), {}, config).presets, ['security'])
 })
 
 test('The client is asked once for the settings of each file', async () => {

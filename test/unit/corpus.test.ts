@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { check, explain } from '../../server/src/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 
 /** Other people's files: they stay outside of the project, and without them there is nothing to run here. */
 const corpus = new URL('../../../shared/corpus/', import.meta.url)
@@ -25,7 +26,10 @@ else {
           const uri = new URL(`${folder.name}/${file}`, corpus).href
           const text = readFileSync(new URL(uri), 'utf8')
           const lines = text.split('\n').length
-          for (const { range, message } of check([{ uri, text }], { kubernetesVersion: '1.24-1.37' })) {
+          for (const { range, message } of check([{ uri, text }], {
+            kubernetesVersion: '1.24-1.37',
+            presets: PRESETS,
+          })) {
             assert.ok(range.end.line < lines && range.start.line <= range.end.line, message)
           }
           for (const request of REQUESTS) for (const { trace } of explain([{ uri, text }], request)) assert.ok(trace)

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { check } from '../../server/src/index.ts'
 import { kinds } from '../../server/src/kinds/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 import { applyFixes, drawingOf, drawn, drawnProblems, withExpectedLabel, withoutDrawings } from '../fixture.ts'
 
 const root = new URL('../fixtures/', import.meta.url)
@@ -19,7 +20,10 @@ for (const folder of readdirSync(root)) {
       const url = new URL(`${folder}/${file}`, root)
       const text = readFileSync(url, 'utf8')
       const kubernetesVersion = /^# on Kubernetes (\S+)$/m.exec(text)?.[1]
-      const problems = check([{ uri: url.href, text }], { ...(kubernetesVersion && { kubernetesVersion }) })
+      const problems = check([{ uri: url.href, text }], {
+        presets: PRESETS,
+        ...(kubernetesVersion && { kubernetesVersion }),
+      })
 
       it(`${file} shows exactly the problems drawn in it`, () => {
         const expected = drawnProblems(text)

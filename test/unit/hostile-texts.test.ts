@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, explain, loadAuditPolicy, parseRequest, yamlToJson } from '../../server/src/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 
 /** Everything the library does with a text. Throwing fails the test; so does hanging, by the runner's own limit. */
 function use(text: string): void {
   const uri = 'file:///policy.yaml'
-  for (const { message, fixes } of check([{ uri, text }])) {
+  for (const { message, fixes } of check([{ uri, text }], { presets: PRESETS })) {
     assert.doesNotMatch(message, /^$|native code|\[object/)
     for (const { title } of fixes) assert.notEqual(title, '')
   }

@@ -16,7 +16,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   request: 'api yaml kubernetes',
   kinds: 'api yaml kubernetes objects workloads request ajv',
   'kinds/*': 'api yaml kubernetes objects workloads request kinds kinds/access-lists generated',
-  rules: 'api kinds',
+  rules: 'api kubernetes kinds',
   suppression: 'api yaml kubernetes kinds',
   config: 'api yaml kubernetes request rules',
   service: 'api yaml kubernetes objects workloads request kinds rules suppression config',

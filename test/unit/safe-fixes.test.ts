@@ -11,6 +11,7 @@ import {
   type SourceText,
 } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 import { openExplainer } from '../../server/src/service/explain.ts'
 import { fixTexts } from '../../server/src/service/fix-texts.ts'
 import { withoutDrawings } from '../fixture.ts'
@@ -126,7 +127,7 @@ if (existsSync(corpus)) {
 let changed = 0
 for (const { name, text } of texts) {
   const uri = 'file:///policy.yaml'
-  const problems = check([{ uri, text }])
+  const problems = check([{ uri, text }], { presets: PRESETS })
   if (!problems.some(({ fixes }) => fixes.some(fix => fix.safe))) continue
   const isAccepted = !problems.some(({ apiServer }) => apiServer?.fatal)
   if (!isAccepted) continue

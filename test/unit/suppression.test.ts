@@ -85,7 +85,7 @@ const table: { name: string; text: string; kept?: string[]; remarks?: string[] }
     name: 'a comment that is none of ours but begins like it is said',
     text: 'a: # whichrule-disable-line audit/one !audit/one',
     kept: ['0 audit/one'],
-    remarks: ['unknown-comment: whichrule-disable-line'],
+    remarks: ['unknown-rule: whichrule-disable-line'],
   },
   {
     name: 'syntax errors cannot be switched off, and then nothing is said about unused comments',

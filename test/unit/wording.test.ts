@@ -4,6 +4,7 @@ import { test } from 'vitest'
 import { exampleProblems } from '../../scripts/generate/examples.ts'
 import { check } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 
 /** Words with a plainer one, which the failure names. CONTRIBUTING.md lists the words to use. */
 const REPLACED: readonly (readonly [RegExp, string])[] = [
@@ -81,7 +82,7 @@ const fixtures = filesIn('test/fixtures')
   .flatMap(uri => {
     const text = readFileSync(new URL(uri, root), 'utf8')
     const kubernetesVersion = /^# on Kubernetes (\S+)$/m.exec(text)?.[1]
-    return check([{ uri, text }], { ...(kubernetesVersion !== undefined && { kubernetesVersion }) })
+    return check([{ uri, text }], { presets: PRESETS, ...(kubernetesVersion !== undefined && { kubernetesVersion }) })
   })
 const examples = rulePages.flatMap(rule => (rule.docs.bad === undefined ? [] : exampleProblems(rule, rule.docs.bad)))
 

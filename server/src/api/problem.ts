@@ -3,11 +3,20 @@ import type { Range, SourceText, TextEdit } from './text.ts'
 
 export type Severity = 'error' | 'warning' | 'information' | 'hint'
 
+/**
+ * A set of rules. "recommended" is always on. "security" finds what works as written but is risky, and "tidy" finds text
+ * without effect.
+ */
+export type Preset = 'recommended' | 'security' | 'tidy'
+
 export interface CheckOptions {
   /** "1.37" (default: the newest) or a range "1.33-1.37", which reports problems in any of its versions. */
   kubernetesVersion?: string
   /** Feature gates that differ from the defaults of the version. */
   featureGates?: Record<string, boolean>
+  /** The presets to turn on in addition to "recommended". */
+  presets?: readonly Preset[]
+  /** The severity of single rules by id. It also turns on a rule whose preset is off. */
   rules?: Record<string, Severity | 'off'>
   /**
    * The files before the change, to check immutable fields, ratcheting validation and two-step rollouts. Objects are

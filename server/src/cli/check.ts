@@ -5,6 +5,7 @@ import { decodeText } from '../files/decode.ts'
 import { LARGEST_FOUND, readFile } from '../files/read-file.ts'
 import { listOr } from '../kinds/wording.ts'
 import { formatMinor, NEWEST } from '../kubernetes/version.ts'
+import { PRESETS } from '../rules/presets.ts'
 import { check as checkTexts } from '../service/diagnostics.ts'
 import { isCause } from '../service/fix-rounds.ts'
 import { fixTexts } from '../service/fix-texts.ts'
@@ -44,8 +45,10 @@ ${PATHS_HELP} Subfolders such as tests, testdata, hack and
 
 Options:
   --format FORMAT            ${CHECK_FORMATS.join(', ')}. Default: text.
+  --preset NAME              More rules: security (what works but is risky) or tidy (text without effect).
+                             Can be repeated.
   --severity SEVERITY        List every problem down to this severity: error, warning, information or hint.
-                             Default: errors and warnings, with repeated warnings counted. For json: all.
+                             Default: errors and warnings, with repeated warnings counted. For json and the preset tidy: all.
 ${NAMESPACE_HELP}
 ${DEPLOYMENT_HELP}
 ${VERSION_HELP} A range such as 1.33-1.36
@@ -77,6 +80,7 @@ const OPTIONS = {
   ...BUCKET_OPTIONS,
   ...DEPLOYMENT_OPTIONS,
   format: { type: 'string' },
+  preset: { type: 'string', multiple: true },
   severity: { type: 'string' },
   baseline: { type: 'string' },
   as: { type: 'string' },
@@ -91,12 +95,14 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const values = withDeployment(typed, terminal)
   const format = choiceOption('format', values.format, CHECK_FORMATS) ?? 'text'
   const severity = choiceOption('severity', values.severity, SEVERITIES)
-  const least = severity ?? (format === 'json' ? 'hint' : 'warning')
   const given = {
     kubernetesVersion: versionOption(values['kubernetes-version']),
     featureGates: gatesOption(values['feature-gates']),
     bucketPermission: bucketOption(values['bucket-permission']),
     namespace: namespaceOption(values.namespace),
+    presets: values.preset
+      ?.flatMap(names => names.split(','))
+      .flatMap(name => choiceOption('preset', name, PRESETS) ?? []),
     as: choiceOption('as', values.as, ['audit-policy'] as const),
   }
   requireInput('check', positionals, values)
@@ -105,6 +111,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     throw new CommandError('--fix and --baseline git:REV cannot be used with rendered manifests.')
   if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
   const workload = await readFilesToCheck(positionals, terminal, values, given, withoutTestFolders)
+  const isTidy = workload.groups.some(group => optionsOf(group, given).presets?.includes('tidy'))
+  const least = severity ?? (format === 'json' || isTidy ? 'hint' : 'warning')
   const files = workload.groups.flatMap(group => group.files)
   const baseline = values.baseline === undefined ? undefined : await readBaseline(values.baseline, files, terminal)
   if (values.fix) failIncomplete(workload.groups, terminal)

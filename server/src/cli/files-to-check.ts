@@ -78,14 +78,15 @@ export async function readFilesToCheck(
 /** Everything that answers about the files are based on. */
 export const allTexts = ({ files, around }: FileGroup): SourceText[] => [...files, ...around]
 
-/** Command-line options override the configuration; feature gates are merged one by one. */
+/** Command-line options override the configuration; presets and feature gates are merged one by one. */
 export function optionsOf({ config }: Pick<FileGroup, 'config'>, given: CheckOptions): CheckOptions {
-  const { kubernetesVersion, featureGates, namespace, rules, bucketPermission } = config?.config ?? {}
+  const { kubernetesVersion, featureGates, namespace, presets = [], rules, bucketPermission } = config?.config ?? {}
   return {
     ...given,
     kubernetesVersion: given.kubernetesVersion ?? kubernetesVersion,
     featureGates: { ...featureGates, ...given.featureGates },
     namespace: given.namespace ?? namespace,
+    presets: [...presets, ...(given.presets ?? [])],
     ...(rules && { rules }),
     ...((bucketPermission || given.bucketPermission) && {
       bucketPermission: { ...bucketPermission, ...given.bucketPermission },

@@ -1,6 +1,6 @@
 import { nearest } from '../kubernetes/nearest.ts'
 import { ruleById, ruleIds, rulePages } from '../rules/index.ts'
-import { docsPage, type RulePage } from '../rules/rule-page.ts'
+import { docsPage, presetOf, type RulePage } from '../rules/rule-page.ts'
 import { readArguments } from './arguments.ts'
 import { type Paint, paintFor } from './colour.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
@@ -8,8 +8,8 @@ import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule rules: list the rules, or show one in detail.
 
-Usage: whichrule rules            lists all rules with their severity
-       whichrule rules GROUP…     lists the rules of a group, such as audit
+Usage: whichrule rules            lists all rules with their preset and severity
+       whichrule rules GROUP…     lists the rules of a group or preset, such as audit or security
        whichrule rules ID…        shows one rule, such as audit/unreachable-rule
 
 Exit status: 0 success, 2 unknown rule.
@@ -33,7 +33,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
 function named(word: string, paint: Paint): string {
   const page = ruleById(word)
   if (page) return describe(page, paint)
-  const group = rulePages.filter(({ id }) => id.startsWith(`${word}/`))
+  const group = rulePages.filter(rule => rule.id.startsWith(`${word}/`) || presetOf(rule) === word)
   if (group.length > 0) return list(group, paint)
   const guess = nearest(word, ruleIds)
   const hint = guess === undefined ? 'To list all rules, run whichrule rules.' : `Did you mean ${guess}?`
@@ -43,17 +43,19 @@ function named(word: string, paint: Paint): string {
 function list(some: readonly RulePage[], paint: Paint): string {
   const width = Math.max(...some.map(({ id }) => id.length))
   return some
-    .map(({ id, severity, docs }) => {
+    .map(rule => {
+      const { id, severity, docs } = rule
       const word = paint.severity(severity, severity.padEnd(11))
-      return `${id.padEnd(width)}  ${word}  ${docs.finds}\n`
+      return `${id.padEnd(width)}  ${presetOf(rule).padEnd(11)}  ${word}  ${docs.finds}\n`
     })
     .join('')
 }
 
-function describe({ id, severity, docs }: RulePage, paint: Paint): string {
+function describe(rule: RulePage, paint: Paint): string {
+  const { id, severity, docs } = rule
   const { finds, why, ignores, fixes, bad, good } = docs
   const parts = [
-    `${paint.bold(id)} (${paint.severity(severity, severity)})`,
+    `${paint.bold(id)} (${paint.severity(severity, severity)}, preset ${presetOf(rule)})`,
     wrapped(finds),
     ...why.split('\n\n').map(wrapped),
     ...(ignores === undefined ? [] : [wrapped(`Exceptions: ${ignores}`)]),

@@ -1,5 +1,5 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
-import type { Severity } from '../api/problem.ts'
+import type { Preset, Severity } from '../api/problem.ts'
 import type { Deployment } from './deployments.ts'
 
 /** The name of the configuration file. Only the nearest one applies to a file. */
@@ -11,6 +11,8 @@ export interface Config {
   featureGates?: Record<string, boolean>
   /** The namespace that the files are applied to. */
   namespace?: string
+  /** In addition to "recommended". */
+  presets?: readonly Preset[]
   rules?: Record<string, RuleSetting>
   /** The names that the label-permission webhook uses, if they are not those of SD-EWAN. */
   bucketPermission?: Partial<BucketPermission>

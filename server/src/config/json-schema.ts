@@ -1,4 +1,5 @@
 import { formatMinor, NEWEST, OLDEST } from '../kubernetes/version.ts'
+import { PRESETS } from '../rules/presets.ts'
 import type { RulePage } from '../rules/rule-page.ts'
 import { CONFIG_FILE, type Config, RULE_SETTINGS } from './config.ts'
 import { DEPLOYMENT_EXAMPLES } from './deployments.ts'
@@ -20,6 +21,13 @@ export function configSchema(rules: readonly RulePage[]): object {
   }
 }
 
+/** The schema of each key of "rules". */
+export const ruleSchemas = (rules: readonly RulePage[]): object =>
+  Object.fromEntries(rules.map(rule => [rule.id, { description: describeRuleKey(rule), enum: RULE_SETTINGS }]))
+
+const describeRuleKey = ({ docs, preset, severity }: RulePage): string =>
+  `${docs.finds} (default: ${severity}${preset ? ` with the preset ${preset}` : ''})`
+
 const VERSION = 'v?1\\.[0-9]{1,3}(\\.[0-9]{1,4})?'
 
 const DEPLOYMENT_KEYS = Object.fromEntries(
@@ -40,15 +48,11 @@ function valueSchemas(rules: readonly RulePage[]): { [K in keyof Config]-?: obje
     },
     featureGates: { type: ['object', 'null'], additionalProperties: { type: 'boolean' } },
     namespace: { type: ['string', 'null'], pattern: '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$', examples: ['shop'] },
+    presets: { anyOf: [{ type: ['array', 'null'], items: { enum: PRESETS } }, { enum: PRESETS }] },
     rules: {
       type: ['object', 'null'],
       additionalProperties: false,
-      properties: Object.fromEntries(
-        rules.map(({ id, severity, docs }) => [
-          id,
-          { description: `${docs.finds} (default: ${severity})`, enum: RULE_SETTINGS },
-        ]),
-      ),
+      properties: ruleSchemas(rules),
     },
     bucketPermission: {
       type: ['object', 'null'],

@@ -26,7 +26,7 @@ export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { 
   }))
   // After a syntax error, parts of the file are guessed, so nothing else is reported.
   const problems = (syntax.length > 0 ? syntax : findings).map(finding => toProblem(source.uri, first, finding))
-  return { config, problems: problems.flatMap(problem => withSeverity(problem, config.rules)) }
+  return { config, problems: problems.flatMap(problem => withSeverity(problem, config)) }
 }
 
 function readSettings({ document }: StreamDocument, reading: SettingContext): Config {
@@ -53,9 +53,7 @@ function readSettings({ document }: StreamDocument, reading: SettingContext): Co
 function readSetting(field: Field, reading: SettingContext): unknown {
   const path = [field.key]
   if (!isSetting(field.key)) {
-    reading.report(
-      unknown('config/unknown-key', { text: field.key, path, span: field.entry.key }, Object.keys(settings)),
-    )
+    reading.report(unknown({ text: field.key, path, span: field.entry.key }, Object.keys(settings)))
     return undefined
   }
   const node = deref(field.value)

@@ -27,7 +27,7 @@ function readText(
   const own = [...path, key]
   const example = Object.hasOwn(examples, key) ? examples[key] : undefined
   if (example === undefined) {
-    reading.report(unknown('config/unknown-key', { text: key, path: own, span: entry.key }, Object.keys(examples)))
+    reading.report(unknown({ text: key, path: own, span: entry.key }, Object.keys(examples)))
     return undefined
   }
   const node = deref(value)

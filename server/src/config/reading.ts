@@ -4,7 +4,7 @@ import type { MappingNode, ScalarNode, SequenceNode, Span } from '../yaml/tree.t
 
 /** A problem in a configuration. The fix replaces `span`. */
 export interface ConfigFinding {
-  rule: 'config/unknown-key' | 'config/unknown-rule' | 'config/invalid-value' | 'yaml/duplicate-key'
+  rule: 'config/invalid-value' | 'yaml/duplicate-key'
   message: string
   path: Path
   span: Span
@@ -30,15 +30,14 @@ export function invalidSetting({ node, path }: Located, message: string, better?
 
 /** The problem for an unknown key, with the nearest known one. */
 export function unknown(
-  rule: 'config/unknown-key' | 'config/unknown-rule',
   key: { text: string; path: Path; span: Span },
   known: Iterable<string>,
-  what: 'rule' | 'setting' | 'feature gate' = rule === 'config/unknown-rule' ? 'rule' : 'setting',
+  what: 'rule' | 'setting' | 'feature gate' = 'setting',
 ): ConfigFinding {
   const guess = nearest(key.text, known)
   const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
   return {
-    rule,
+    rule: 'config/invalid-value',
     message: `This has no effect: there is no ${what} "${key.text}".${hint}`,
     path: key.path,
     span: key.span,

@@ -1,8 +1,10 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
+import type { Preset } from '../api/problem.ts'
 import { gateMeant } from '../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { KNOWN_VERSIONS, parseVersionRange, versionProblem } from '../kubernetes/version.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
+import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { type Config, RULE_SETTINGS, type RuleSetting } from './config.ts'
 import { readDeployment } from './deployments.ts'
@@ -29,8 +31,13 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
       'The namespace that these files are applied to, as with "kubectl apply -n". It is that of objects without one. Default: unknown.',
     read: readNamespace,
   },
+  presets: {
+    description:
+      'The sets of rules to turn on in addition to "recommended": "security" finds what works but is risky, and "tidy" finds text without effect.',
+    read: readPresets,
+  },
   rules: {
-    description: 'The severity for a rule id, or "off".',
+    description: 'The severity for a rule id, or "off". A severity also turns on a rule whose preset is off.',
     read: (value, reading) => readMap(value, reading, readRule),
   },
   bucketPermission: {
@@ -98,7 +105,7 @@ function readGate(field: Field, value: Located, { report }: SettingContext): boo
   const meant = gateMeant(field.key)
   if (meant !== undefined) {
     const key = { text: field.key, path: value.path, span: field.entry.key }
-    report(unknown('config/unknown-key', key, [meant], 'feature gate'))
+    report(unknown(key, [meant], 'feature gate'))
     return undefined
   }
   if (value.node.type === 'scalar' && typeof value.node.value === 'boolean') return value.node.value
@@ -108,7 +115,7 @@ function readGate(field: Field, value: Located, { report }: SettingContext): boo
 
 function readRule(field: Field, value: Located, { report, ruleIds }: SettingContext): RuleSetting | undefined {
   if (!ruleIds.has(field.key)) {
-    report(unknown('config/unknown-rule', { text: field.key, path: value.path, span: field.entry.key }, ruleIds))
+    report(unknown({ text: field.key, path: value.path, span: field.entry.key }, ruleIds, 'rule'))
     return undefined
   }
   // An unquoted `off` is a boolean in YAML 1.1, but means the word here.
@@ -132,13 +139,25 @@ const OTHER_WORDS: ReadonlyMap<string, RuleSetting> = new Map([
 
 const meant = (word: string | undefined): RuleSetting | undefined => OTHER_WORDS.get(word?.toLowerCase() ?? '')
 
+/** The items of a list, or the value itself. */
+const listItems = ({ node, path }: Located): Located[] =>
+  node.type === 'sequence'
+    ? node.items.map((item, i) => ({ node: deref(item.value) ?? node, path: [...path, i] }))
+    : [{ node, path }]
+
+function readPresets(value: Located, { report }: SettingContext): Preset[] {
+  return listItems(value).flatMap(place => {
+    const text = place.node.type === 'scalar' ? place.node.text : undefined
+    if (isPreset(text)) return [text]
+    const { message, suggestion } = describeUnknownPreset(text)
+    report(invalidSetting(place, message, suggestion))
+    return []
+  })
+}
+
 /** A request or a list of requests. Those that cannot be read are left out. */
-function readRequests({ node, path }: Located, { report }: SettingContext): string[] {
-  const places =
-    node.type === 'sequence'
-      ? node.items.map((item, i): Located => ({ node: deref(item.value) ?? node, path: [...path, i] }))
-      : [{ node, path }]
-  return places.flatMap(place => {
+function readRequests(value: Located, { report }: SettingContext): string[] {
+  return listItems(value).flatMap(place => {
     const text = place.node.type === 'scalar' ? place.node.text : ''
     const parsed = parseRequest(text)
     if (mainRequest(parsed)) return [text]

@@ -3,7 +3,7 @@ import type { Minor } from '../kubernetes/version.ts'
 import type { FixPlan } from '../yaml/change.ts'
 import { sharing } from '../yaml/memoize.ts'
 import type { Place } from '../yaml/path.ts'
-import { type Finding, MOST_FINDINGS, type RelatedPath } from './finding.ts'
+import { type Finding, MOST_FINDINGS, type OptionalPreset, type RelatedPath } from './finding.ts'
 
 /** The content of the rule's page. `bad` and `good` are complete files that the tests check. */
 export interface RuleDocs {
@@ -25,6 +25,9 @@ export interface RuleDocs {
 
 export interface RuleInfo {
   id: string
+  /** Absent for a recommended rule. */
+  preset?: OptionalPreset
+  /** The usual severity. */
   severity: Severity
   docs: RuleDocs
 }
@@ -41,6 +44,8 @@ export interface RuleContext<Model, MessageId extends string> {
 
 export interface ReportExtra {
   severity?: Severity
+  /** For a recommended rule: this case is only reported with that preset. */
+  preset?: OptionalPreset
   tags?: readonly ProblemTag[]
   related?: RelatedPath[]
   fixes?: FixPlan[]
@@ -56,11 +61,21 @@ export interface Rule<Model> extends RuleInfo {
 /** Sorts rules alphabetically. */
 export const byId = (a: RuleInfo, b: RuleInfo): number => (a.id < b.id ? -1 : 1)
 
-export interface RuleDefinition<Model, MessageId extends string> extends RuleInfo {
+/** One way in which a rule finds problems. */
+export interface CheckDefinition<Model, MessageId extends string> {
+  /** Default: that of the rule. */
+  severity?: Severity
   tags?: readonly ProblemTag[]
   messages: Record<MessageId, string>
   check(model: Model, context: RuleContext<Model, MessageId>): void
 }
+
+/** A check without its message types. It reports under the id of the rule that lists it. */
+export type Check<Model> = (rule: RuleInfo, model: Model, version: Minor, shared: Shared<Model>) => Finding[]
+
+/** A rule is its own check, or a list of checks that a user would switch off together. */
+export type RuleDefinition<Model, MessageId extends string> = RuleInfo &
+  (CheckDefinition<Model, MessageId> | { checks: readonly Check<Model>[] })
 
 /** The cache for the rules that run on one model. */
 export const sharedFor = <Model>(model: Model, version: Minor): Shared<Model> => sharing(model, version)
@@ -68,31 +83,41 @@ export const sharedFor = <Model>(model: Model, version: Minor): Shared<Model> =>
 export const defineRule =
   <Model>() =>
   <MessageId extends string>(definition: RuleDefinition<Model, MessageId>): Rule<Model> => {
-    const { id, severity, docs, tags } = definition
-    const writers = messageWriters(definition.messages)
+    const { id, preset, severity, docs } = definition
+    const checks = 'checks' in definition ? definition.checks : [defineCheck<Model>()(definition)]
     return {
       id,
+      ...(preset && { preset }),
       severity,
       docs,
-      run(model, version, shared = sharedFor(model, version)) {
-        const findings: Finding[] = []
-        const context: RuleContext<Model, MessageId> = {
-          version,
-          shared,
-          report(message, at, data = {}, extra = {}) {
-            const finding: Finding = { rule: id, severity, message: writers[message](data), at }
-            if (tags) finding.tags = tags
-            findings.push(Object.assign(finding, extra))
-            if (findings.length === MOST_FINDINGS) throw ENOUGH
-          },
-        }
-        try {
-          definition.check(model, context)
-        } catch (error) {
-          if (error !== ENOUGH) throw error
-        }
-        return findings
-      },
+      run: (model, version, shared = sharedFor(model, version)) =>
+        checks.flatMap(check => check(definition, model, version, shared)),
+    }
+  }
+
+export const defineCheck =
+  <Model>() =>
+  <MessageId extends string>(definition: CheckDefinition<Model, MessageId>): Check<Model> => {
+    const writers = messageWriters(definition.messages)
+    return (rule, model, version, shared) => {
+      const { severity = rule.severity, tags } = definition
+      const findings: Finding[] = []
+      const context: RuleContext<Model, MessageId> = {
+        version,
+        shared,
+        report(message, at, data = {}, extra = {}) {
+          const finding: Finding = { rule: rule.id, severity, message: writers[message](data), at }
+          if (tags) finding.tags = tags
+          findings.push(Object.assign(finding, extra))
+          if (findings.length === MOST_FINDINGS) throw ENOUGH
+        },
+      }
+      try {
+        definition.check(model, context)
+      } catch (error) {
+        if (error !== ENOUGH) throw error
+      }
+      return findings
     }
   }
 

@@ -1,6 +1,6 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Environment } from './environment.ts'
-import { checkOptions, type EditorSettings, overlay, readSettings } from './settings.ts'
+import { checkOptions, combineSettings, type EditorSettings, readSettings } from './settings.ts'
 
 /** The settings for one file: the editor's settings override those of the configuration file above it. */
 export interface FileSettings {
@@ -35,7 +35,7 @@ export function openScopes({ host, initial, ask }: SettingsSource): Scopes {
   const read = async (uri: string): Promise<FileSettings> => {
     const own = ask ? readSettings(await ask(uri).catch(() => undefined)) : pushed
     const file = host.configurationFor(uri)
-    const settings = overlay(own, overlay(base, file?.config ?? {}))
+    const settings = combineSettings(own, base, file?.config)
     const silent = settings.enable === false || file?.ignores(uri) === true
     return { settings, options: checkOptions(settings), silent }
   }

@@ -2,13 +2,14 @@ import type { BucketPermission } from '../api/bucket-permission.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import { type Config, RULE_SETTINGS, type RuleSetting } from '../config/config.ts'
 import { parseVersionRange } from '../kubernetes/version.ts'
+import { isPreset } from '../rules/presets.ts'
 import { isObject } from './params.ts'
 
 /** The valid part of the editor's settings in the section `whichrule`. Absent values are not set. */
 export interface EditorSettings
   extends Pick<
     Config,
-    'kubernetesVersion' | 'featureGates' | 'namespace' | 'rules' | 'bucketPermission' | 'operations'
+    'kubernetesVersion' | 'featureGates' | 'namespace' | 'presets' | 'rules' | 'bucketPermission' | 'operations'
   > {
   enable?: boolean
   codeLens?: boolean
@@ -28,6 +29,7 @@ export function readSettings(value: unknown): EditorSettings {
     otherYamlServer: otherServer(value.otherYamlServer),
     kubernetesVersion: version !== undefined && parseVersionRange(version) ? version : undefined,
     featureGates: mapOf(value.featureGates, flag),
+    presets: Array.isArray(value.presets) ? value.presets.filter(isPreset) : undefined,
     rules: mapOf(value.rules, ruleSetting),
     bucketPermission: readBucketPermission(value.bucketPermission),
   }
@@ -35,7 +37,7 @@ export function readSettings(value: unknown): EditorSettings {
 }
 
 /** The first settings, with missing values from the second. Rules and feature gates are merged one by one. */
-export const overlay = (first: EditorSettings, second: EditorSettings): EditorSettings => ({
+const overlay = (first: EditorSettings, second: EditorSettings): EditorSettings => ({
   ...second,
   ...first,
   featureGates: { ...second.featureGates, ...first.featureGates },
@@ -45,14 +47,24 @@ export const overlay = (first: EditorSettings, second: EditorSettings): EditorSe
   }),
 })
 
+/**
+ * The editor's settings override the project's configuration, but the presets of both are on. Text without effect only
+ * fades in an editor, so that preset is the editor's default.
+ */
+export function combineSettings(own: EditorSettings, initial: EditorSettings, config: Config = {}): EditorSettings {
+  const editor = overlay(own, initial)
+  return { ...overlay(editor, config), presets: [...(editor.presets ?? ['tidy']), ...(config.presets ?? [])] }
+}
+
 /** The options for the engine. If there is another YAML server, it reports the syntax errors. */
 export function checkOptions(settings: EditorSettings): CheckOptions {
-  const { kubernetesVersion, featureGates, namespace, rules, bucketPermission, otherYamlServer } = settings
+  const { kubernetesVersion, featureGates, namespace, presets, rules, bucketPermission, otherYamlServer } = settings
   const syntax: Record<string, RuleSetting> = otherYamlServer ? { 'yaml/syntax': 'off' } : {}
   return {
     kubernetesVersion,
     featureGates,
     namespace,
+    presets,
     rules: { ...syntax, ...rules },
     ...(bucketPermission && { bucketPermission }),
   }

@@ -16,6 +16,8 @@ export const rulePages: readonly RulePage[] = [
   ...suppressionRules,
 ]
 
-export const ruleIds: ReadonlySet<string> = new Set(rulePages.map(rule => rule.id))
+const pagesById = new Map(rulePages.map(rule => [rule.id, rule]))
 
-export const ruleById = (id: string): RulePage | undefined => rulePages.find(rule => rule.id === id)
+export const ruleIds: ReadonlySet<string> = new Set(pagesById.keys())
+
+export const ruleById = (id: string): RulePage | undefined => pagesById.get(id)

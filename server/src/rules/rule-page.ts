@@ -1,17 +1,17 @@
-import type { Severity } from '../api/problem.ts'
-import type { RuleDocs } from '../kinds/rule.ts'
+import type { Preset } from '../api/problem.ts'
+import type { RuleDocs, RuleInfo } from '../kinds/rule.ts'
 
 /**
  * The part of a rule that its page, the configuration's schema and the SARIF rule list need. Rules of all kinds have
  * it.
  */
-export interface RulePage {
-  id: string
-  severity: Severity
+export interface RulePage extends Omit<RuleInfo, 'docs'> {
   docs: Omit<RuleDocs, 'bad' | 'good'> & Partial<Pick<RuleDocs, 'bad' | 'good'>>
   /** The file that contains the examples; absent for an ordinary manifest. */
   exampleFile?: '.whichrule.yaml'
 }
+
+export const presetOf = ({ preset }: RulePage): Preset => preset ?? 'recommended'
 
 /** `Problem.docs` of a rule: 'docs/rules/audit/unreachable-rule.md', relative to the package. */
 export const docsPage = (id: string): string => `docs/rules/${id}.md`

@@ -1,14 +1,24 @@
-import type { ProblemTag, Severity } from '../api/problem.ts'
+import type { CheckOptions, Preset, ProblemTag, Severity } from '../api/problem.ts'
+import { ruleById } from './index.ts'
+
+interface Configurable {
+  rule: string
+  severity: Severity
+  tags?: readonly ProblemTag[]
+  /** Set if it is not that of its rule. */
+  preset?: Preset
+}
 
 /**
- * The problem or finding with the configured severity of its rule; [] if the rule is off. A consequence only fades its
- * text.
+ * The problem or finding with the configured severity of its rule; [] if it is off. A severity turns a rule on without
+ * its preset. A consequence only fades its text.
  */
-export function withSeverity<P extends { rule: string; severity: Severity; tags?: readonly ProblemTag[] }>(
+export function withSeverity<P extends Configurable>(
   problem: P,
-  rules: Record<string, Severity | 'off'> = {},
+  { rules = {}, presets = [] }: Pick<CheckOptions, 'rules' | 'presets'>,
 ): P[] {
   const severity = Object.hasOwn(rules, problem.rule) ? rules[problem.rule] : undefined
-  if (severity === 'off') return []
+  const preset = problem.preset ?? (severity ? undefined : ruleById(problem.rule)?.preset)
+  if (severity === 'off' || (preset && !presets.includes(preset))) return []
   return [severity && !problem.tags?.includes('consequence') ? { ...problem, severity } : problem]
 }

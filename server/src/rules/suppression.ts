@@ -29,8 +29,9 @@ rules:
     id: 'suppression/unknown-rule',
     severity: 'warning',
     docs: {
-      finds: 'A whichrule-disable comment that names an unknown rule, or no rule.',
-      why: 'The comment has no effect. Use the rule id that is shown with each problem. After " -- ", you can write the reason.',
+      finds:
+        'A whichrule comment that names an unknown rule or no rule, or has an unknown form such as whichrule-disable-line.',
+      why: 'The comment has no effect. Use "# whichrule-disable-next-line RULE -- why" for the line below, or "# whichrule-disable RULE -- why" for the whole document, with the rule id that is shown with each problem.',
       fixes: 'Renames it to the most similar rule id.',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -38,26 +39,6 @@ omitStages: [RequestReceived]
 rules:
   # whichrule-disable-next-line apiserver/require -- the level is filled in later
   - level: Metadata
-`,
-      good: `apiVersion: audit.k8s.io/v1
-kind: Policy
-omitStages: [RequestReceived]
-rules:
-  - level: Metadata
-`,
-    },
-  },
-  {
-    id: 'suppression/unknown-comment',
-    severity: 'warning',
-    docs: {
-      finds: 'An unknown whichrule comment, such as whichrule-disable-line.',
-      why: 'The comment has no effect. Use "# whichrule-disable-next-line RULE -- why" for the line below, or "# whichrule-disable RULE -- why" for the whole document.',
-      bad: `apiVersion: audit.k8s.io/v1
-kind: Policy
-omitStages: [RequestReceived]
-rules:
-  - level: Metadata # whichrule-disable-line apiserver/required
 `,
       good: `apiVersion: audit.k8s.io/v1
 kind: Policy

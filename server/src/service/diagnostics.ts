@@ -49,7 +49,7 @@ export function check(texts: readonly SourceText[], given: CheckOptions = {}): P
   const all = once(() => documents.flatMap(read))
   const ours = (one: PlacedDocument) => read(one).map(found => withServerVersion(found, all))
   return [
-    ...(first ? optionProblems(first.uri, given).flatMap(problem => withSeverity(problem, options.rules)) : []),
+    ...(first ? optionProblems(first.uri, given).flatMap(problem => withSeverity(problem, options)) : []),
     ...documents.flatMap(one => checkDocument(one.uri, one.document, settings, findOld, findAround, ours(one))),
   ]
 }
@@ -85,7 +85,7 @@ export function* checkInSteps(
     ...expectations.flatMap(({ host, findings }) => foundIn(host, 'comment', findings)),
   ]
   const found = [...kept, ...inComments].flatMap(one =>
-    withSeverity(one.finding, options.rules).map(finding => (finding === one.finding ? one : { ...one, finding })),
+    withSeverity(one.finding, options).map(finding => (finding === one.finding ? one : { ...one, finding })),
   )
   const judge = openJudge(document, options, () => problems)
   const accepted: ChooseFixes = fixes =>
@@ -141,7 +141,7 @@ function* findIn(
     }).map(one => (overwritten?.size ? { ...one, finding: unlessOverwritten(one.finding, object, overwritten) } : one))
     all.push(...held, ...(object.document.problems.length > 0 ? endingBefore([...broken, ...held], found) : found))
     // A rule can be switched off, or not be an error in this project.
-    errors += found.flatMap(({ finding }) => withSeverity(finding, options.rules)).filter(isError).length
+    errors += found.flatMap(({ finding }) => withSeverity(finding, options)).filter(isError).length
     yield
   }
   return findAround ? [...all, ...(yield* workloadFindings(uri, document, options, findAround))] : all

@@ -4,16 +4,18 @@ import { kinds } from '../kinds/index.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { parseVersionRange, versionProblem } from '../kubernetes/version.ts'
 import { ruleIds } from '../rules/index.ts'
+import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
 import { docsPage } from '../rules/rule-page.ts'
 
 const SETTINGS: ReadonlySet<unknown> = new Set(RULE_SETTINGS)
 
 /** Removes invalid options, which callers without types or with user input can pass. */
 export function keepValidOptions(options: CheckOptions): CheckOptions {
-  const { as, rules, ...rest } = options
+  const { as, rules, presets, ...rest } = options
   const sound = Object.entries(rules ?? {}).filter(([, setting]) => SETTINGS.has(setting))
   return {
     ...rest,
+    ...(presets !== undefined && { presets: [presets].flat().filter(isPreset) }),
     ...(rules && { rules: Object.fromEntries(sound) }),
     ...(as !== undefined && isKind(as) && { as }),
   }
@@ -26,17 +28,14 @@ export function optionProblems(uri: string, options: CheckOptions): Problem[] {
   const { kubernetesVersion, as } = options
   const version = kubernetesVersion === undefined || parseVersionRange(String(kubernetesVersion))
   return [
-    ...(version ? [] : [toProblem(uri, 'config/invalid-value', versionProblem(String(kubernetesVersion)))]),
+    ...(version ? [] : [toProblem(uri, versionProblem(String(kubernetesVersion)))]),
+    ...[options.presets ?? []]
+      .flat()
+      .flatMap(name => (isPreset(name) ? [] : toProblem(uri, describeUnknownPreset(name).message))),
     ...Object.entries(options.rules ?? {}).flatMap(([id, setting]) => ruleProblem(uri, id, setting)),
     ...(as === undefined || isKind(as)
       ? []
-      : [
-          toProblem(
-            uri,
-            'config/invalid-value',
-            `Unknown value "${as}" of the option "as". Use "audit-policy", or omit the option.`,
-          ),
-        ]),
+      : [toProblem(uri, `Unknown value "${as}" of the option "as". Use "audit-policy", or omit the option.`)]),
   ]
 }
 
@@ -44,17 +43,19 @@ function ruleProblem(uri: string, id: string, setting: string): Problem[] {
   if (!ruleIds.has(id)) {
     const guess = nearest(id, ruleIds)
     const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
-    return [toProblem(uri, 'config/unknown-rule', `This has no effect: there is no rule "${id}".${hint}`)]
+    return [toProblem(uri, `This has no effect: there is no rule "${id}".${hint}`)]
   }
   if (SETTINGS.has(setting)) return []
   const known = [...SETTINGS].join(', ')
-  return [toProblem(uri, 'config/invalid-value', `"${setting}" is not a severity for ${id}. Use ${known}.`)]
+  return [toProblem(uri, `"${setting}" is not a severity for ${id}. Use ${known}.`)]
 }
+
+const RULE = 'config/invalid-value'
 
 const START = { line: 0, character: 0 }
 
-const toProblem = (uri: string, rule: string, message: string): Problem => ({
-  rule,
+const toProblem = (uri: string, message: string): Problem => ({
+  rule: RULE,
   severity: 'error',
   message,
   uri,
@@ -63,5 +64,5 @@ const toProblem = (uri: string, rule: string, message: string): Problem => ({
   path: '',
   range: { start: START, end: START },
   fixes: [],
-  docs: docsPage(rule),
+  docs: docsPage(RULE),
 })

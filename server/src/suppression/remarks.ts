@@ -19,7 +19,7 @@ export interface SuppressionEntry extends NamedRule {
 
 /** A problem with a suppression comment. The fix replaces one span of the document. */
 export interface SuppressionRemark {
-  rule: 'suppression/unused' | 'suppression/unknown-rule' | 'suppression/unknown-comment'
+  rule: 'suppression/unused' | 'suppression/unknown-rule'
   severity: Severity
   message: string
   span: Span
@@ -31,7 +31,7 @@ export interface SuppressionRemark {
 export function remarksOnComment(item: SuppressionComment | UnknownComment): SuppressionRemark[] {
   if (item.scope === 'unknown') {
     const message = `"${item.word.id}" has no effect. Use whichrule-disable-next-line (for one line) or whichrule-disable (for the document).`
-    return [{ rule: 'suppression/unknown-comment', severity: 'warning', message, span: item.word.span }]
+    return [{ rule: 'suppression/unknown-rule', severity: 'warning', message, span: item.word.span }]
   }
   if (item.rules.length > 0) return []
   const message = 'This comment has no effect, because it names no rule.'

@@ -69,7 +69,7 @@ describe('what is reported', () => {
     const document = await open('.whichrule.yaml', STRICT)
     const editor = await window.showTextDocument(document)
     await editor.edit(edit => edit.insert(document.positionAt(0), 'rule: {}\n'))
-    await eventually(() => assert.ok(problems(document).some(problem => problem.includes('config/unknown-key'))))
+    await eventually(() => assert.ok(problems(document).some(problem => problem.includes('config/invalid-value'))))
   })
 })
 

@@ -7,7 +7,7 @@ import { readConfig } from '../../../server/src/config/read-config.ts'
 import { KNOWN_VERSIONS } from '../../../server/src/kubernetes/version.ts'
 import { yamlToJson } from '../../../server/src/yaml/to-json.ts'
 
-const RULES = ['audit/unreachable-rule', 'audit/no-catch-all', 'config/unknown-key', 'apiserver/warning']
+const RULES = ['audit/unreachable-rule', 'audit/no-catch-all', 'config/invalid-value', 'apiserver/warning']
 
 const read = (text: string) => readConfig({ uri: '.whichrule.yaml', text }, new Set(RULES))
 
@@ -69,11 +69,11 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'a misspelt key',
     'kubernetesVerson: 1.33\nignore: [a]\n',
     [
-      '1:1-17 config/unknown-key: This has no effect: there is no setting "kubernetesVerson". Did you mean "kubernetesVersion"?',
+      '1:1-17 config/invalid-value: This has no effect: there is no setting "kubernetesVerson". Did you mean "kubernetesVersion"?',
     ],
     { ignore: ['a'] },
   ],
-  ['an odd key', 'a: 1\n', ['1:1-2 config/unknown-key: This has no effect: there is no setting "a".']],
+  ['an odd key', 'a: 1\n', ['1:1-2 config/invalid-value: This has no effect: there is no setting "a".']],
   [
     'an unknown version',
     'kubernetesVersion: "2.0"\n',
@@ -97,7 +97,7 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'a misspelt gate',
     'featureGates:\n  StrictIPCIDRValidaton: true\n  AnotherOne: true\n',
     [
-      '2:3-24 config/unknown-key: This has no effect: there is no feature gate "StrictIPCIDRValidaton". Did you mean "StrictIPCIDRValidation"?',
+      '2:3-24 config/invalid-value: This has no effect: there is no feature gate "StrictIPCIDRValidaton". Did you mean "StrictIPCIDRValidation"?',
     ],
     { featureGates: { AnotherOne: true } },
   ],
@@ -116,7 +116,7 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'names of a webhook that are none',
     'bucketPermission:\n  anotation: a\n  label: 1\n  resources: widgets\n',
     [
-      '2:3-12 config/unknown-key: This has no effect: there is no setting "anotation". Did you mean "annotation"?',
+      '2:3-12 config/invalid-value: This has no effect: there is no setting "anotation". Did you mean "annotation"?',
       '3:10-11 config/invalid-value: This must be a string, such as sdewan-bucket-type.',
       '4:14-21 config/invalid-value: This must be a list, such as [mwan3rules, mwan3policies].',
     ],
@@ -131,7 +131,7 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'deployments that cannot be rendered',
     'deployments:\n  a: {kustomise: overlays/a}\n  b: {kustomize: b, context: b}\n  c: {context: c, values: [c.yaml]}\n  d: {helm: d, namespace: D_D}\n',
     [
-      '2:7-16 config/unknown-key: This has no effect: there is no setting "kustomise". Did you mean "kustomize"?',
+      '2:7-16 config/invalid-value: This has no effect: there is no setting "kustomise". Did you mean "kustomize"?',
       '2:6-29 config/invalid-value: A deployment has one of these keys: kustomize, helm, context.',
       '3:6-32 config/invalid-value: A deployment has one of these keys: kustomize, helm, context.',
       '4:6-36 config/invalid-value: "values" needs "helm".',
@@ -153,7 +153,7 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'an unknown rule',
     'rules:\n  audit/unreachable-rul: off\n',
     [
-      '2:3-24 config/unknown-rule: This has no effect: there is no rule "audit/unreachable-rul". Did you mean "audit/unreachable-rule"?',
+      '2:3-24 config/invalid-value: This has no effect: there is no rule "audit/unreachable-rul". Did you mean "audit/unreachable-rule"?',
     ],
     { rules: {} },
   ],
@@ -220,10 +220,10 @@ test('invalid YAML in a configuration is reported, and its readable part applies
 })
 
 test('a configuration may change the severity of what is said about itself', () => {
-  const { problems } = read('a: 1\nrules:\n  config/unknown-key: hint\n')
+  const { problems } = read('a: 1\nrules:\n  config/invalid-value: hint\n')
   assert.deepEqual(
     problems.map(({ rule, severity }) => [rule, severity]),
-    [['config/unknown-key', 'hint']],
+    [['config/invalid-value', 'hint']],
   )
 })
 
@@ -233,7 +233,7 @@ test('keys that every JavaScript object has are unknown like any other', () => {
   )
   assert.deepEqual(
     problems.map(({ rule }) => rule),
-    ['config/unknown-key', 'config/unknown-key', 'config/unknown-rule', 'config/unknown-rule'],
+    ['config/invalid-value', 'config/invalid-value', 'config/invalid-value', 'config/invalid-value'],
   )
   assert.equal(Object.getPrototypeOf(config), Object.prototype)
 })

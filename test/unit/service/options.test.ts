@@ -25,7 +25,7 @@ const rows: [name: string, options: unknown, said: [rule: string, start: string]
   [
     'an unknown rule',
     { rules: { 'audit/no-catchall': 'off' } },
-    [['config/unknown-rule', 'This has no effect: there is no rule']],
+    [['config/invalid-value', 'This has no effect: there is no rule']],
   ],
   [
     'an unknown severity',

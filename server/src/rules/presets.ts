@@ -1,0 +1,20 @@
+import type { Preset } from '../api/problem.ts'
+import { nearest } from '../kubernetes/nearest.ts'
+
+/** What each preset finds, for help texts, pages and settings. */
+export const PRESET_DESCRIPTIONS: Readonly<Record<Preset, string>> = {
+  recommended: 'What the cluster rejects or drops, text that matches nothing, and files that contradict each other.',
+  security: 'What works as written but is risky, such as permissions that lead to others, or ports open to everyone.',
+  tidy: 'Text without effect.',
+}
+
+export const PRESETS = Object.keys(PRESET_DESCRIPTIONS) as readonly Preset[]
+
+export const isPreset = (value: unknown): value is Preset => PRESETS.some(preset => preset === value)
+
+/** The message for an unknown preset, and the one that it resembles. */
+export function describeUnknownPreset(name: unknown): { message: string; suggestion?: string | undefined } {
+  const choices = `is not a preset. Use one of: ${PRESETS.join(', ')}.`
+  if (typeof name !== 'string') return { message: `This ${choices}` }
+  return { message: `"${name}" ${choices}`, suggestion: nearest(name, PRESETS) }
+}
