@@ -84,8 +84,7 @@ spec:
             backend:
               service: { name: counter, port: { name: web } }
 ---
-# Intended: Prometheus reads the metrics. But namespaces have no label "name" by default. And because the counter is now
-# isolated, the controller of the Ingress above can no longer connect to it.
+# Intended: Prometheus reads the metrics. But namespaces have no label "name" by default.
 # explain: monitoring/prometheus-0 -> stall/counter 9090
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

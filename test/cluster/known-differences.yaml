@@ -546,10 +546,6 @@ kubectl applies the objects of the rule pages:
     real: 'rejected: ...missing required field "apiGroup"...'
     versions: 1.24
     reason: kubectl 1.24 validates objects itself, and requires roleRef.apiGroup. kube-apiserver has a default for it.
-  - cases: ["...: netpol/dns-blocked", "...: netpol/ingress-controller-blocked"]
-    whichrule: accepted
-    real: 'rejected: ...Pod "..." is invalid: spec.containers: Required value'
-    reason: The pods of these examples have only labels and no containers, and Whichrule does not validate pods.
 
 kube-apiserver starts with the policies and flags of the rule pages:
   - cases: ["Reported: apiserver-flags/log-not-kept"]

@@ -285,7 +285,7 @@ export const FOUND: (Input & { why: string })[] = [
     request: '',
   },
   {
-    why: 'each fix: netpol/peer-matches-no-pods, Select these pods in "…": the API server rejects the fixed text',
+    why: 'each fix: netpol/selects-no-pods, Select these pods in "…": the API server rejects the fixed text',
     text: 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: b,namespace: bookstore}\nspec:\n ingress:\n - from:\n   - podSelector:\n      matchLabels: {app: web}\n---\nkind: Pod\nmetadata: {namespace: t\to,labels: {app: web\n---\nkind: Pod\nmetadata: {namespace: bookstore',
     at: 270,
     request: '',

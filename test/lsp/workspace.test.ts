@@ -66,8 +66,16 @@ const filesOf = (files: Record<string, string>): FileSource => ({
   read: async uri => files[uri],
 })
 
+const SECURITY = { presets: ['security'] }
+
 const withFiles = (files: Record<string, string>, more: Partial<Setup> = {}): Promise<TestClient> =>
-  startClient({ host: { files: filesOf(files) }, workspaceFolders: [ROOT], ...more })
+  startClient({
+    host: { files: filesOf(files) },
+    workspaceFolders: [ROOT],
+    initializationOptions: { settings: SECURITY },
+    configuration: () => SECURITY,
+    ...more,
+  })
 
 async function items(client: TestClient, uri = POLICY): Promise<Diagnostic[]> {
   const report = await client.pull(undefined, uri)
@@ -172,10 +180,6 @@ test('A namespace without policies is reported once, while policies of other nam
     assert.deepEqual(await codes(client, pods), expected, name)
   }
   await close(client, open)
-  const severities = async () => (await items(client, pods)).map(({ severity }) => severity)
-  const before = await severities()
-  client.open(policy('web', 80), POLICY)
-  assert.notDeepEqual(await severities(), before)
   await close(client, POLICY)
   assert.deepEqual(await codes(client, pods), [])
 })
@@ -259,7 +263,7 @@ test('Folders with their own configuration are separate, and ignored files are n
     mkdirSync(join(folder, path, '..'), { recursive: true })
     writeFileSync(join(folder, path), text)
   }
-  write('one/.whichrule.yaml', 'ignore: [old]\n')
+  write('one/.whichrule.yaml', 'ignore: [old]\npresets: [security]\n')
   write('one/pods.yaml', `${deployment('web')}---\n${deployment('apis')}`)
   write('one/old/pods.yaml', deployment('api'))
   write('two/pods.yaml', `${deployment('api')}---\n${deployment('webs')}`)
@@ -268,7 +272,7 @@ test('Folders with their own configuration are separate, and ignored files are n
   const client = await startClient({ host: nodeHost(undefined), workspaceFolders: [pathToFileURL(folder).href] })
   client.open(policy('web', 80), uri)
   await ask(client, REQUEST, uri)
-  assert.deepEqual(await codes(client, uri), ['netpol/unprotected-workloads', 'netpol/peer-matches-no-pods'])
+  assert.deepEqual(await codes(client, uri), ['netpol/unprotected-workloads', 'netpol/selects-no-pods'])
   const second = pathToFileURL(join(folder, 'two/policy.yaml')).href
   client.open(policy('web', 80), second)
   assert.deepEqual(await codes(client, second), ['netpol/selects-no-pods'])

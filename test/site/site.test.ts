@@ -35,9 +35,9 @@ async function open(address: string, options: BrowserContextOptions = {}) {
 test('The search finds a rule without another server, and the pages lead to the playground', async () => {
   const { page, failures, verdict } = await open('')
   await page.getByRole('button', { name: 'Search' }).click()
-  await page.locator('#localsearch-input').fill('dns-udp-only')
-  await page.locator('a.result[href*="netpol/dns-udp-only"]').first().click()
-  await page.getByRole('heading', { level: 1, name: 'netpol/dns-udp-only' }).waitFor()
+  await page.locator('#localsearch-input').fill('dns-blocked')
+  await page.locator('a.result[href*="netpol/dns-blocked"]').first().click()
+  await page.getByRole('heading', { level: 1, name: 'netpol/dns-blocked' }).waitFor()
   await page.getByRole('link', { name: 'Playground' }).click()
   await verdict('Metadata by rule 2')
   assert.deepEqual(failures, [])

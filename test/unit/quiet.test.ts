@@ -93,27 +93,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'information netpol/unprotected-workloads',
-    '',
-    'matchLabels: {a: b}',
-    selector => ({ a: policy(`podSelector: {${selector}}`) + pod('', 'other') }),
-  ],
-  [
-    'information netpol/unprotected-workloads',
-    'a',
-    'b',
-    folder => ({
-      'examples/a/policy': policy('podSelector: {matchLabels: {a: b}}'),
-      [`examples/${folder}/pod`]: pod(''),
-    }),
-  ],
-  [
-    'information netpol/unprotected-workloads',
-    'shop',
-    'openshift-monitoring',
-    name => ({ a: policy('podSelector: {matchLabels: {a: b}}', 'a', name) + pod('', name) }),
-  ],
-  [
     'hint rbac/resource-not-served',
     'plain',
     'templates',
@@ -130,12 +109,11 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'hint netpol/metadata-reachable',
+    'information netpol/metadata-reachable',
     '443',
     '80',
     port => ({ a: policy(`${DENY}, egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0}}]}, {ports: [{port: ${port}}]}]`) }),
   ],
-  ['hint netpol/allows-everything', 'web', 'allow-egress', name => ({ a: policy(`${DENY}, egress: [{}]`, name) })],
   [
     'hint netpol/redundant-rule',
     '[a.yaml]',
@@ -156,13 +134,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       a: object('v1', 'ServiceAccount', 'name: a, labels: {app: <name>}'),
     }),
   ],
-  [
-    'information netpol/selects-no-pods',
-    'app.kubernetes.io/name',
-    'app.kubernetes.io/instance',
-    key => ({ a: policy(`podSelector: {matchLabels: {${key}: web}}`) + pod('') }),
-  ],
-  ['information netpol/ipblock-on-pods', '7', '1', last => ({ a: egress(`ipBlock: {cidr: 10.42.3.${last}/32}`) })],
   [
     'warning rbac/service-account-not-found',
     'other',
@@ -189,7 +160,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'information netpol/api-server-blocked',
+    'information netpol/caller-blocked',
     '8000',
     '80',
     port => ({
@@ -197,27 +168,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   ['warning audit/blind-spot', 'audit', 'prometheus-adapter', name => ({ a: auditPolicy(name, 'None') })],
-  [
-    'error csi/inline-mode-missing',
-    'apps',
-    'examples',
-    folder => ({
-      'demo/driver': driver('name: a.example.com'),
-      [`demo/${folder}/pod`]: pod('volumes: [{name: a, csi: {driver: a.example.com}}]'),
-    }),
-  ],
-  [
-    'information netpol/unprotected-workloads',
-    'apps',
-    'docs',
-    folder => ({ deny: policy(DENY), [`${folder}/pod`]: pod('', 'other') }),
-  ],
-  [
-    'hint netpol/allows-everything',
-    'web',
-    'allow-all-ingress',
-    name => ({ a: policy(`${DENY}, ingress: [{}]`, name) }),
-  ],
   [
     'information netpol/deny-expected',
     '.Values.own',
@@ -257,20 +207,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       [`${folder}/binding`]: bind('b'),
     }),
   ],
-  [
-    'information netpol/selects-no-pods',
-    'k8s-app',
-    'cnpg.io/cluster',
-    key => ({ a: policy(`podSelector: {matchLabels: {${key}: web}}`) + pod('') }),
-  ],
-  [
-    'information netpol/namespace-label-unknown',
-    'ingress',
-    'openshift-ingress',
-    name => ({ a: egress(`namespaceSelector: {matchLabels: {name: ${name}}}`) }),
-  ],
-  ['hint netpol/ipblock-on-nodes', '10.0.0.7', '10.43.0.1', ip => ({ a: egress(`ipBlock: {cidr: ${ip}/32}`) })],
-  ['information netpol/ipblock-on-pods', '24', '16', bits => ({ a: egress(`ipBlock: {cidr: 10.42.0.0/${bits}}`) })],
   ['warning netpol/dns-blocked', '5432', '6443', port => ({ a: egress(DENY, port) + pod('') })],
   [
     'warning netpol/dns-blocked',
@@ -294,34 +230,13 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'information netpol/peers-or-not-and',
-    'proxy-private',
-    'frontend',
-    app => ({
-      a: egress(
-        `namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: proxy}}}, {podSelector: {matchLabels: {app: ${app}}}`,
-      ),
-    }),
-  ],
-  [
     'warning netpol/sensitive-port-open',
     'base/db',
     'db',
     folder => ({
       kustomization: `resources: [base/open.yaml, ${folder}/pod.yaml]`,
       'base/open': policy(`${DENY}, ingress: [{}]`, 'open', '""'),
-      [`${folder}/pod`]: pod('containers: [{image: postgres}]', '""'),
-    }),
-  ],
-  [
-    'information netpol/unprotected-workloads',
-    'docs/pod.yaml',
-    'other.yaml',
-    file => ({
-      kustomization: `resources: [deny.yaml, ${file}]`,
-      other: '',
-      deny: policy('podSelector: {matchLabels: {a: b}}'),
-      'docs/pod': pod(''),
+      [`${folder}/pod`]: pod('containers: [{ports: [{containerPort: 5432}]}]', '""'),
     }),
   ],
   [
@@ -336,7 +251,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'warning netpol/dns-peer-in-wrong-namespace',
+    'warning netpol/wrong-dns-peer',
     'web',
     'kube-dns',
     app => ({
@@ -344,22 +259,10 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'information netpol/namespace-label-unknown',
+    'hint netpol/namespace-label-unknown',
     'name: a',
     'name: a, stage: prod',
     labels => ({ a: egress(`namespaceSelector: {matchLabels: {${labels}}}`) }),
-  ],
-  [
-    'information netpol/rule-without-peer',
-    'web',
-    'allow-all-egress',
-    name => ({ a: policy(`${DENY}, egress: [{ports: [{port: 80}]}]`, name) }),
-  ],
-  [
-    'information netpol/denies-all-egress',
-    'web',
-    'deny-web',
-    name => ({ a: policy('podSelector: {matchLabels: {a: b}}, policyTypes: [Egress]', name) }),
   ],
 ]
 
@@ -371,7 +274,10 @@ it('a role and its binding can write their name with "template" and "include"', 
 })
 
 const problemsIn = (files: Record<string, string>) =>
-  check(Object.entries(files).map(([name, text]) => ({ uri: `file:///${name}.yaml`, text })))
+  check(
+    Object.entries(files).map(([name, text]) => ({ uri: `file:///${name}.yaml`, text })),
+    { presets: ['security', 'tidy'] },
+  )
 
 it('a binding is for the nearest role with its name, unless that hides a danger', () => {
   const strong = rbac('ClusterRole', 'name: bot', NODES.replace('nodes', 'nodes/proxy'))

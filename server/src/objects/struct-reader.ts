@@ -175,5 +175,6 @@ const isEmptyStruct = (mapping: MappingNode): boolean =>
   mapping.entries.length === 0 ||
   (mapping.entries.every(({ key }) => isMergeKey(key)) && fieldsOf(mapping).all.length === 0)
 
-const isNothing = (node: ValueNode): boolean =>
+/** Missing or null, and not filled in by a template. */
+export const isNothing = (node: ValueNode): boolean =>
   node === undefined || (node.type === 'scalar' && node.value === null && !hasHole(node.text))

@@ -199,6 +199,24 @@ rules:
     },
   },
   {
+    id: 'apiserver/label-without-value',
+    severity: 'warning',
+    docs: {
+      finds: 'A label without a value in a podSelector, a namespaceSelector or an aggregationRule.',
+      why: 'YAML reads a missing value as null, which is also what an unset template value produces. kubectl apply drops such a label, so the selector selects more, or everything if it has no other condition. kubectl create, server-side apply and older versions of kubectl store "", which usually selects nothing.',
+      ignores: 'Values that a template fills in, and kustomize patches, where null removes a label.',
+      fixes: 'Changes the value to "", for labels whose value is really empty. Not applied automatically.',
+      bad: `${PEERS}        - podSelector:
+            matchLabels:
+              app:
+`,
+      good: `${PEERS}        - podSelector:
+            matchLabels:
+              app: gate
+`,
+    },
+  },
+  {
     id: 'apiserver/warning',
     severity: 'warning',
     docs: {

@@ -27,19 +27,6 @@ export const isFromChart = ({ uri, outer }: KubernetesObject): boolean =>
   isInAnyChart(uri) || /^# Source: \S+\/templates\//m.test(outer.text.slice(0, 300))
 
 const EXAMPLES = /^(?:examples|samples)$/
-const SAMPLES = /^(?:examples?|samples?|demos?|docs?|tests?|testdata|e2e|hack)$/i
-
-/** Whether an object is in a folder of examples or tests without the other one. A kustomization deploys "apps/docs" too. */
-export function isSampleFor(object: KubernetesObject, { uri }: KubernetesObject): boolean {
-  const steps = object.uri.split('/')
-  const shared = sharedFolders(object.uri, uri)
-  const folders = steps.slice(shared, -1)
-  // Each folder in "examples" is an example of its own.
-  const isOther = folders.length > 0 && shared < uri.split('/').length - 1 && EXAMPLES.test(steps[shared - 1] ?? '')
-  // Kubebuilder writes a kustomization for its samples.
-  const isDeployed = isKustomized(object) && !`/${object.uri}`.includes('/config/samples/')
-  return isOther || (!isDeployed && folders.some(name => SAMPLES.test(name)))
-}
 
 /** Whether an object is in a folder of examples. The project itself can be in such a folder, so only the nearest ones count. */
 export const isInExamples = (object: KubernetesObject): boolean =>

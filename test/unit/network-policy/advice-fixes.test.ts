@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { withEdits } from '../ranges.ts'
+
+const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })
 
 const policy = (spec: string, metadata = '{name: p, namespace: shop}'): string =>
   `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: ${metadata}\nspec:\n${spec.replaceAll(/^(?=.)/gm, '  ')}\n`
@@ -44,19 +47,7 @@ const cases: Case[] = [
     after: policy(BLOCK.replace('10.0.0.0/12}', '10.0.0.0/12, except: [10.1.0.0/16]}')),
   },
   {
-    rule: 'netpol/ipblock-on-pods',
-    it: 'becomes a selector of the pod',
-    texts: [
-      policy('podSelector: {}\npolicyTypes: [Ingress]\ningress:\n- from:\n  - ipBlock: {cidr: 10.244.1.7/32}'),
-      pod('web', 'shop', 'status: {podIP: 10.244.1.7}\n'),
-    ],
-    title: 'Select the pods by label app=web',
-    after: policy(
-      'podSelector: {}\npolicyTypes: [Ingress]\ningress:\n- from:\n  - podSelector:\n      matchLabels:\n        app: web',
-    ),
-  },
-  {
-    rule: 'netpol/ipblock-on-service',
+    rule: 'netpol/service-port',
     it: "becomes the Service's selector, on the pods' port",
     texts: [policy(toService('port: 80')), service('{port: 80, targetPort: 5432}')],
     title: 'Select the pods of Service db',
@@ -81,13 +72,6 @@ const cases: Case[] = [
     title: 'Allow only pods from this namespace',
     after: policy(fromAll('')),
   },
-  {
-    rule: 'netpol/namespace-missing',
-    it: 'is that of the pods',
-    texts: [policy('podSelector: {matchLabels: {app: web}}', '{name: p}'), pod('web', 'shop'), pod('db', 'data')],
-    title: 'Add namespace: shop (where its pods are)',
-    after: policy('podSelector: {matchLabels: {app: web}}'),
-  },
 ]
 
 const none: Omit<Case, 'title' | 'after'>[] = [
@@ -102,7 +86,7 @@ const none: Omit<Case, 'title' | 'after'>[] = [
     texts: [policy(BLOCK.replace('- from:\n  - ipBlock: {cidr: 10.0.0.0/12}', '- ports: []'))],
   },
   {
-    rule: 'netpol/ipblock-on-service',
+    rule: 'netpol/service-port',
     it: 'stays where another peer needs the port',
     texts: [
       policy(toService('port: 80').replace('  ports', '  - podSelector: {}\n  ports')),
@@ -114,16 +98,11 @@ const none: Omit<Case, 'title' | 'after'>[] = [
     it: 'stays where such pods are in several namespaces',
     texts: [policy(fromAll('namespaceSelector: {}\n    ')), pod('agent', 'ops'), pod('agent', 'shop')],
   },
-  {
-    rule: 'netpol/namespace-missing',
-    it: 'stays where several namespaces have such pods',
-    texts: [policy('podSelector: {}', '{name: p}'), pod('web', 'shop'), pod('db', 'data')],
-  },
 ]
 
 /** What is offered for the first text by a rule. */
 function offered({ rule, texts }: Pick<Case, 'rule' | 'texts'>) {
-  const problems = check(texts.map((text, i) => ({ uri: `file:///${i}.yaml`, text })))
+  const problems = checkAll(texts.map((text, i) => ({ uri: `file:///${i}.yaml`, text })))
   const found = problems.filter(problem => problem.rule === rule && problem.uri === 'file:///0.yaml')
   assert.ok(found.length > 0, problems.map(problem => problem.rule).join())
   return found.flatMap(({ fixes }) => fixes)
@@ -138,7 +117,7 @@ describe('what advice on a policy offers', () => {
       const after = withEdits(one.texts[0], fix.edits)
       assert.equal(after, one.after)
       const [, ...others] = one.texts
-      const left = check([after, ...others].map((text, i) => ({ uri: `file:///${i}.yaml`, text })))
+      const left = checkAll([after, ...others].map((text, i) => ({ uri: `file:///${i}.yaml`, text })))
       assert.ok(!left.some(({ rule }) => rule === one.rule), 'the problem is gone')
     })
   }

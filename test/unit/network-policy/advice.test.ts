@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { checkDocument } from '../../../server/src/service/diagnostics.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
+
+const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })
 
 const policy = (name: string, app: string, egress: string) => `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -24,7 +27,7 @@ metadata: { name: ${app}, namespace: ${namespace}, labels: { app: ${app} } }
 
 /** Every text is a file of its own. */
 const told = (...texts: string[]): string[] =>
-  check(texts.map((text, i) => ({ uri: `file:///${i}.yaml`, text }))).map(({ uri, severity, rule }) =>
+  checkAll(texts.map((text, i) => ({ uri: `file:///${i}.yaml`, text }))).map(({ uri, severity, rule }) =>
     [uri.slice('file:///'.length), severity, rule].join(' '),
   )
 
@@ -56,7 +59,9 @@ describe('advice on a policy looks at the other files', () => {
   })
 
   it('pods of other namespaces say nothing about this one', () => {
-    assert.deepEqual(told(policy('names', 'web', DNS), pod('queue', 'mail')), [])
+    assert.deepEqual(told(policy('names', 'web', DNS), pod('queue', 'mail')), [
+      '1.yaml information netpol/unprotected-workloads',
+    ])
   })
 
   it('a document that is looked at alone is not blamed for what others may allow', () => {

@@ -67,7 +67,6 @@ describe('the examples of network policies', () => {
     assert.deepEqual(
       found.map(({ severity, rule }) => `${severity} ${rule}`),
       [
-        'warning netpol/ingress-controller-blocked',
         'warning netpol/namespace-label-unknown',
         'warning netpol/service-port',
         'warning netpol/peers-or-not-and',

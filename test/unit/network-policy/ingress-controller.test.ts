@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 
-const RULE = 'netpol/ingress-controller-blocked'
+const RULE = 'netpol/caller-blocked'
 
 const policy = (ingress: string) => `
 apiVersion: networking.k8s.io/v1
@@ -28,9 +28,12 @@ const object = (apiVersion: string, kind: string, spec: string, namespace = 'sho
 const ingress = (spec: string, apiVersion = 'networking.k8s.io/v1') => object(apiVersion, 'Ingress', spec)
 const TO_WEB = '{ defaultBackend: { service: { name: web, port: { number: 80 } } } }'
 const OWN = '[{ from: [{ podSelector: {} }] }]'
+const OTHER_PORT = '[{ ports: [{ port: 9090 }] }]'
 
 const told = (...texts: string[]): string[] =>
-  check(texts.map((text, i) => ({ uri: `${i}.yaml`, text }))).flatMap(({ rule, uri }) => (rule === RULE ? [uri] : []))
+  check(texts.map((text, i) => ({ uri: `${i}.yaml`, text }))).flatMap(({ rule, uri, severity }) =>
+    rule === RULE && severity === 'warning' ? [uri] : [],
+  )
 
 /** Routes of each form to Service "web". */
 const ROUTES: Record<string, string> = {
@@ -67,11 +70,11 @@ const ROUTES: Record<string, string> = {
 /** Rules of the policy, and whether a controller may be among those that they let in. */
 const RULES: { name: string; rules: string; blocked: boolean }[] = [
   { name: 'no rule', rules: '[]', blocked: true },
-  { name: 'pods of the own namespace', rules: OWN, blocked: true },
+  { name: 'pods of the own namespace', rules: OWN, blocked: false },
   {
     name: 'pods of the own namespace, by its name',
     rules: '[{ from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: shop } } }] }]',
-    blocked: true,
+    blocked: false,
   },
   {
     name: 'another namespace on another port',
@@ -101,8 +104,8 @@ const RULES: { name: string; rules: string; blocked: boolean }[] = [
   },
   { name: 'addresses', rules: '[{ from: [{ ipBlock: { cidr: 192.0.2.0/24 } }] }]', blocked: false },
   {
-    name: 'pods of the own namespace that are called after a controller',
-    rules: '[{ from: [{ podSelector: { matchLabels: { app: traefik } } }] }]',
+    name: 'pods of the own namespace with any label',
+    rules: '[{ from: [{ podSelector: { matchLabels: { app: ledger } } }] }]',
     blocked: false,
   },
   { name: 'what a template fills in', rules: '[{{ .Values.rules }}]', blocked: false },
@@ -110,7 +113,7 @@ const RULES: { name: string; rules: string; blocked: boolean }[] = [
 
 describe('a policy that keeps the controller out', () => {
   for (const [name, route] of Object.entries(ROUTES)) {
-    it(`is found by ${name}`, () => assert.deepEqual(told(policy(OWN), POD, SERVICE, route), ['0.yaml']))
+    it(`is found by ${name}`, () => assert.deepEqual(told(policy(OTHER_PORT), POD, SERVICE, route), ['0.yaml']))
   }
 
   for (const { name, rules, blocked } of RULES) {
@@ -120,46 +123,47 @@ describe('a policy that keeps the controller out', () => {
 
   it('is none where another policy lets the controller in', () => {
     const other = policy('[{ ports: [{ port: 8080 }] }]').replace('name: web', 'name: from-outside')
-    assert.deepEqual(told(policy(OWN), other, POD, SERVICE, ingress(TO_WEB)), [])
+    assert.deepEqual(told(policy(OTHER_PORT), other, POD, SERVICE, ingress(TO_WEB)), [])
   })
 
   it('is said of the policy with rules, not of the one that denies all', () => {
     const deny = policy('[]').replace('name: web', 'name: deny')
-    assert.deepEqual(told(deny, policy(OWN), POD, SERVICE, ingress(TO_WEB)), ['1.yaml'])
+    assert.deepEqual(told(deny, policy(OTHER_PORT), POD, SERVICE, ingress(TO_WEB)), ['1.yaml'])
   })
 
   it('is none where the Service, its port or its pods are not shown', () => {
     const route = ingress(TO_WEB)
-    assert.deepEqual(told(policy(OWN), POD, route), [])
-    assert.deepEqual(told(policy(OWN), SERVICE, route), [])
-    assert.deepEqual(told(policy(OWN), POD, SERVICE.replace('port: 80,', 'port: 81,'), route), [])
+    assert.deepEqual(told(policy(OTHER_PORT), POD, route), [])
+    assert.deepEqual(told(policy(OTHER_PORT), SERVICE, route), [])
+    assert.deepEqual(told(policy(OTHER_PORT), POD, SERVICE.replace('port: 80,', 'port: 81,'), route), [])
   })
 
   it('is none where the pods are in the network of their node, or not selected', () => {
     const host = POD.replace('spec: {', 'spec: { hostNetwork: true,')
-    assert.deepEqual(told(policy(OWN), host, SERVICE, ingress(TO_WEB)), [])
-    assert.deepEqual(told(policy(OWN).replace('app: web', 'app: api'), POD, SERVICE, ingress(TO_WEB)), [])
+    assert.deepEqual(told(policy(OTHER_PORT), host, SERVICE, ingress(TO_WEB)), [])
+    assert.deepEqual(told(policy(OTHER_PORT).replace('app: web', 'app: api'), POD, SERVICE, ingress(TO_WEB)), [])
   })
 
-  it('is none where the controller or the Gateway is in the namespace of the pods', () => {
-    const controller = POD.replaceAll('web', 'haproxy')
-    assert.deepEqual(told(policy(OWN), POD, controller, SERVICE, ingress(TO_WEB)), [])
+  it('is information if the controller has to run in the namespace of the pods, unless the Gateway is there', () => {
+    const severities = (...texts: string[]) =>
+      check([...texts, POD, SERVICE].map((text, i) => ({ uri: `${i}.yaml`, text }))).map(({ severity }) => severity)
+    assert.deepEqual(severities(policy(OWN), ingress(TO_WEB)), ['information'])
     const spec = '{ parentRefs: [{ name: edge }], rules: [{ backendRefs: [{ name: web, port: 80 }] }] }'
     const route = object('gateway.networking.k8s.io/v1', 'HTTPRoute', spec)
-    assert.deepEqual(told(policy(OWN), POD, SERVICE, route), [])
-    assert.deepEqual(told(policy('[]'), POD, SERVICE, route), ['0.yaml'])
+    assert.deepEqual(severities(policy(OWN), route), [])
+    assert.deepEqual(severities(policy('[]'), route), ['warning'])
   })
 
   it('is none for a route of a mesh, or one that hangs on nothing', () => {
     for (const parents of ['[{ kind: Service, group: "", name: web }]', '[]']) {
       const spec = `{ parentRefs: ${parents}, rules: [{ backendRefs: [{ name: web, port: 80 }] }] }`
       const route = object('gateway.networking.k8s.io/v1', 'HTTPRoute', spec)
-      assert.deepEqual(told(policy(OWN), POD, SERVICE, route), [])
+      assert.deepEqual(told(policy(OTHER_PORT), POD, SERVICE, route), [])
     }
   })
 
   it('names the route and the place in it', () => {
-    const texts = [policy(OWN), POD, SERVICE, ingress(TO_WEB)].map((text, i) => ({ uri: `${i}.yaml`, text }))
+    const texts = [policy(OTHER_PORT), POD, SERVICE, ingress(TO_WEB)].map((text, i) => ({ uri: `${i}.yaml`, text }))
     const problem = check(texts).find(({ rule }) => rule === RULE)
     assert.match(problem?.message ?? '', /^Ingress "route" fails for Service "web": .* on TCP 8080\.$/)
     assert.deepEqual(
@@ -168,21 +172,12 @@ describe('a policy that keeps the controller out', () => {
     )
   })
 
-  const DEPLOYMENTS: { name: string; offered: string[] }[] = [
-    { name: 'ingress-nginx-controller', offered: ['Allow namespace edge on port 8080'] },
-    { name: 'traefik', offered: ['Allow namespace edge on port 8080'] },
-    { name: 'ledger', offered: [] },
-    { name: 'payment-gateway', offered: [] },
-  ]
-  for (const { name, offered } of DEPLOYMENTS) {
-    it(`is fixed by allowing a controller, which ${name} of another namespace is${offered.length > 0 ? '' : ' not'}`, () => {
-      const other = POD.replaceAll('web', name).replace('namespace: shop', 'namespace: edge')
-      const texts = [policy(OWN), POD, SERVICE, ingress(TO_WEB), other].map((text, i) => ({ uri: `${i}.yaml`, text }))
-      const problem = check(texts).find(({ rule }) => rule === RULE)
-      assert.deepEqual(
-        problem?.fixes.map(({ title }) => title),
-        offered,
-      )
-    })
-  }
+  it('is fixed by opening the port, whatever other workloads are named', () => {
+    const other = POD.replaceAll('web', 'traefik').replace('namespace: shop', 'namespace: edge')
+    const texts = [policy(OWN), POD, SERVICE, ingress(TO_WEB), other].map((text, i) => ({ uri: `${i}.yaml`, text }))
+    assert.deepEqual(
+      check(texts).flatMap(({ fixes }) => fixes.map(({ title }) => title)),
+      ['Allow every source on port 8080'],
+    )
+  })
 })

@@ -10,6 +10,7 @@ const corpus = new URL('../../../../shared/corpus/netpol/', import.meta.url)
 /** Every warning about them was looked at, and is right. What is less grave may become more or fewer. */
 const WARNINGS = {
   'netpol/dns-blocked': 2,
+  'netpol/empty-list': 1,
   'netpol/implied-ingress-isolation': 1,
 }
 

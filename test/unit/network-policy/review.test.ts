@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, reach } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { formatReach } from '../../../server/src/service/reach/formats.ts'
 import { withEdits } from '../ranges.ts'
+
+const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })
 
 const object = (apiVersion: string, kind: string, spec: string, name = 'web') =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: ${name}\n  namespace: shop\n  labels: {app: ${name}}\nspec: {${spec}}\n`
@@ -16,7 +19,8 @@ const service = (type: string) =>
   object('v1', 'Service', `type: ${type}, selector: {app: web}, ports: [{port: 80}, {port: 443}]`)
 
 const WEB = pod('ports: [{name: metrics, containerPort: 9102}]')
-const DB = pod('image: postgres', 'db')
+const DB = pod('ports: [{containerPort: 5432}]', 'db')
+const REDIS = pod('ports: [{containerPort: 6379}]')
 const job = (container: string) => object('batch/v1', 'Job', `template: {spec: {containers: [{${container}}]}}`, 'job')
 const HTTPS = egress('{ports: [{port: 443}]}')
 const CLIENT = object('v1', 'Pod', 'serviceAccountName: web')
@@ -31,7 +35,7 @@ const API = object('apiregistration.k8s.io/v1', 'APIService', 'service: {name: w
 const CLUSTER_IP = '{to: [{ipBlock: {cidr: 10.96.0.1/32}}]}'
 const NOT_TEST = '{from: [{podSelector: {matchExpressions: [{key: env, operator: NotIn, values: [test]}]}}]}'
 const EXCEPT = '{from: [{ipBlock: {cidr: 8.0.0.0/8, except: [8.1.0.0/16, 8.2.0.0/16]}}]}'
-const OPT_OUT = policy('podSelector: {matchExpressions: [{key: skip-policy, operator: DoesNotExist}]}')
+const OPT_OUT = policy('podSelector: {matchExpressions: [{key: team, operator: DoesNotExist}]}')
 const DENY = policy('podSelector: {}', 'deny')
 const inOther = (text: string, name = 'other') => text.replace('namespace: shop', `namespace: ${name}`)
 const NAMED = '{namespaceSelector: {matchExpressions: [{key: kubernetes.io/metadata.name, operator: Exists}]}}'
@@ -44,7 +48,7 @@ const definition = (versions: string) =>
 
 /** The only problem of each row is a warning in its first file. */
 const WARNINGS: [name: string, rule: string, ...texts: string[]][] = [
-  ['all ports of a known image', 'sensitive-port-open', ingress('{}'), pod('image: library/redis:8')],
+  ['all ports of a database', 'sensitive-port-open', ingress('{}'), REDIS],
   [
     'a named port',
     'sensitive-port-open',
@@ -52,15 +56,15 @@ const WARNINGS: [name: string, rule: string, ...texts: string[]][] = [
     pod('ports: [{name: sql, containerPort: 3306}]'),
   ],
   ['a NodePort with two ports', 'caller-blocked', ingress(INSIDE), WEB, service('NodePort')],
-  ['a PodMonitor', 'caller-blocked', ingress(INSIDE), WEB, MONITOR],
+  ['a PodMonitor', 'caller-blocked', ingress(''), WEB, MONITOR],
   ['an APIService', 'caller-blocked', ingress(INSIDE), WEB, service('ClusterIP'), API],
-  ['the cluster IP of kube-apiserver', 'api-server-blocked', egress(`${DNS}, ${CLUSTER_IP}`)],
-  ['a label that switches isolation off', 'opt-out-label', OPT_OUT],
+  ['the cluster IP of kube-apiserver', 'caller-blocked', egress(`${DNS}, ${CLUSTER_IP}`)],
+  ['a label that avoids the isolation', 'opt-out-label', OPT_OUT],
   ['a database without a policy', 'unprotected-workloads', ingress(INSIDE), WEB, DB],
   [
     'a monitor for all namespaces',
     'caller-blocked',
-    ingress(INSIDE),
+    ingress(''),
     WEB,
     inOther(MONITOR).replace('selector', 'namespaceSelector: {any: true}, selector'),
   ],
@@ -72,7 +76,7 @@ const WARNINGS: [name: string, rule: string, ...texts: string[]][] = [
     service('ClusterIP'),
     definition('{name: v1}, {name: v2}'),
   ],
-  ['every namespace with a name', 'sensitive-port-open', ingress(`{from: [${NAMED}]}`), pod('image: redis')],
+  ['every namespace with a name', 'sensitive-port-open', ingress(`{from: [${NAMED}]}`), REDIS],
 ]
 
 const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
@@ -109,25 +113,31 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
   ],
   [
     'a namespace without policies',
-    ['information unprotected-workloads'],
+    ['warning unprotected-workloads'],
     DENY,
     inOther(DENY, 'third'),
     inOther(WEB),
     inOther(DB),
   ],
-  [
-    'kube-system and "default"',
-    [],
-    DENY,
-    inOther(WEB, 'kube-system'),
-    inOther(WEB, 'openshift-dns'),
-    inOther(WEB, 'default'),
-  ],
+  ['"default" without policies', [], DENY, inOther(WEB, 'default')],
   ['a default deny for any namespace', [], DENY, inOther(DENY, '{{ .Release.Namespace }}'), inOther(DB)],
-  ['a database client', ['hint allows-everything'], ingress('{}'), pod('image: postgres, command: [pg_dump]')],
+  ['an image without ports', ['information allows-everything'], ingress('{}'), pod('image: postgres')],
   ['a port that other programs also use', [], ingress('{ports: [{port: 9200}]}'), WEB],
-  ['SSH of a Git server', [], policy('podSelector: {}, ingress: [{ports: [{port: 22}]}]', 'gitea')],
-  ['open metrics', ['hint sensitive-port-open'], ingress('{ports: [{port: 9102}]}'), WEB],
+  [
+    'SSH, whatever the name',
+    ['warning sensitive-port-open'],
+    policy('podSelector: {}, ingress: [{ports: [{port: 22}]}]', 'gitea'),
+  ],
+  ['Prometheus may run in the namespace', ['information caller-blocked'], ingress(INSIDE), WEB, MONITOR],
+  ['any pod may be Prometheus', [], ingress('{from: [{podSelector: {matchLabels: {a: b}}}]}'), WEB, MONITOR],
+  [
+    'a pod that no file shows may be kube-apiserver',
+    [],
+    ingress('{from: [{podSelector: {matchLabels: {a: b}}}]}'),
+    WEB,
+    service('ClusterIP'),
+    API,
+  ],
   ['one of two ports', ['information caller-blocked'], ingress('{ports: [{port: 443}]}'), WEB, service('LoadBalancer')],
   [
     'Prometheus in the namespace',
@@ -148,14 +158,14 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
   ['a default deny in a template', [], ingress(INSIDE), WEB, DB, DENY.replace('shop', '{{ .Release.Namespace }}')],
   [
     'no DNS for kube-apiserver',
-    ['information dns-blocked', 'information rule-without-peer'],
+    ['information dns-blocked', 'information allows-everything'],
     egress('{ports: [{port: 6443}]}'),
     WEB,
   ],
-  ['HTTPS without DNS', ['warning dns-blocked', 'information rule-without-peer'], HTTPS, CLIENT],
+  ['HTTPS without DNS', ['warning dns-blocked', 'information allows-everything'], HTTPS, CLIENT],
   [
     'HTTPS without DNS for a controller',
-    ['information dns-blocked', 'information rule-without-peer'],
+    ['information dns-blocked', 'information allows-everything'],
     HTTPS,
     CLIENT,
     BINDING,
@@ -168,19 +178,19 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
   ],
   [
     'two ports to anywhere',
-    ['information rule-without-peer', 'information rule-without-peer'],
+    ['information allows-everything', 'information allows-everything'],
     egress('{ports: [{port: 6443}]}, {ports: [{port: 5432}]}, {ports: [{port: 53}, {port: 53, protocol: UDP}]}'),
   ],
   [
     'one port to anywhere over TCP and UDP',
-    ['information rule-without-peer'],
+    ['information allows-everything'],
     egress(
       '{ports: [{port: 6443}]}, {ports: [{port: 6443, protocol: UDP}]}, {ports: [{port: 53}, {port: 53, protocol: UDP}]}',
     ),
   ],
   [
     'a port to anywhere next to everything',
-    ['hint allows-everything', 'hint redundant-rule'],
+    ['information allows-everything', 'hint redundant-rule'],
     egress('{}, {ports: [{port: 443}]}'),
   ],
   ['a complete isolation', [], policy('podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress, Egress]')],
@@ -204,20 +214,23 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
     inOther(WEB),
     inOther(WEB, 'third'),
   ],
-  ['the placeholder of Kubebuilder', [], inOther(DENY, 'system'), WEB],
   [
     'a label for tenants next to everything',
-    ['hint allows-everything', 'hint redundant-rule'],
+    ['information allows-everything', 'hint redundant-rule'],
     ingress('{}, {from: [{namespaceSelector: {}, podSelector: {matchLabels: {a: b}}}]}'),
   ],
-  ['only the policies of Flux', [], inOther(DENY, 'flux-system'), WEB],
   [
     'a workload that is exempt in another checker',
     [],
     DENY,
     inOther(WEB).replace('labels:', 'annotations: {kube-score/ignore: pod-networkpolicy}\n  labels:'),
   ],
-  ['a project that only protects single programs', ['hint unprotected-workloads'], ingress(INSIDE), inOther(WEB)],
+  [
+    'a project that only protects single programs',
+    ['information unprotected-workloads'],
+    ingress(INSIDE),
+    inOther(WEB),
+  ],
   [
     'a placeholder in a comment',
     ['warning unprotected-workloads'],
@@ -239,14 +252,14 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
     job('ports: [{containerPort: 80}]'),
   ],
   ['two policies without DNS', ['warning dns-blocked'], egress(OUT), egress(OUT, 'b')],
-  ['a database with only egress policies', ['information unprotected-workloads'], egress(DNS), DB],
+  ['a database with only egress policies', ['warning unprotected-workloads'], egress(DNS), DB],
   ['files without a namespace', [], ...[DENY, WEB].map(text => text.replace('  namespace: shop\n', ''))],
 ]
 
 const filesOf = (texts: string[]) =>
   texts.map((text, i) => ({ uri: `file:///${text.startsWith('resources') ? 'kustomization' : i}.yaml`, text }))
 const problemsIn = (...texts: string[]) =>
-  check(filesOf(texts)).map(({ severity, rule }) => `${severity} ${rule.replace('netpol/', '')}`)
+  checkAll(filesOf(texts)).map(({ severity, rule }) => `${severity} ${rule.replace('netpol/', '')}`)
 
 const PATCH = `resources: [0.yaml]
 patches:
@@ -259,7 +272,7 @@ describe('connections that should be open or closed', () => {
     const warning = `warning ${rule}`
     it(`${name} is reported and fixed`, () => {
       assert.deepEqual(problemsIn(first, ...others), [warning])
-      const fixed = withEdits(first, check(filesOf([first, ...others]))[0]?.fixes[0]?.edits ?? [])
+      const fixed = withEdits(first, checkAll(filesOf([first, ...others]))[0]?.fixes[0]?.edits ?? [])
       assert.deepEqual(
         problemsIn(fixed, ...others).filter(one => /^(?:warning|error)/.test(one)),
         [],
@@ -274,14 +287,14 @@ describe('connections that should be open or closed', () => {
   for (const [name, expected, ...texts] of OTHERS) it(name, () => assert.deepEqual(problemsIn(...texts), expected))
 
   it('a namespace without policies is reported at its server, which gets a default deny', () => {
-    const [problem, ...others] = check(filesOf([DENY, inOther(WEB), inOther(DB)]))
+    const [problem, ...others] = checkAll(filesOf([DENY, inOther(WEB), inOther(DB)]))
     assert.deepEqual([problem?.uri, problem?.path, others], ['file:///2.yaml', 'metadata.name', []])
     assert.deepEqual(problemsIn(DENY, inOther(WEB), withEdits(inOther(DB), problem?.fixes[0]?.edits ?? [])), [])
   })
 
   it('the default deny works with the namespace and the labels that kustomize sets', () => {
     const checkWith = (db: string) =>
-      check([
+      checkAll([
         ...filesOf([db, 'resources: [0.yaml]\nnamespace: moved\ncommonLabels: {team: a}']),
         { uri: 'file:///shop/deny.yaml', text: DENY },
       ])
@@ -296,12 +309,12 @@ describe('connections that should be open or closed', () => {
       [`${name}/db`, DB],
     ])
     const files = [['base/kustomization', 'resources: [deny.yaml]'], ['base/deny', DENY], ...overlays]
-    assert.deepEqual(check(files.map(([name, text = '']) => ({ uri: `file:///${name}.yaml`, text }))), [])
+    assert.deepEqual(checkAll(files.map(([name, text = '']) => ({ uri: `file:///${name}.yaml`, text }))), [])
   })
 
   it('copies of a workload count once', () =>
     assert.match(
-      check(filesOf([ingress(INSIDE), WEB, WEB, DB, DB]))[0]?.message ?? '',
+      checkAll(filesOf([ingress(INSIDE), WEB, WEB, DB, DB]))[0]?.message ?? '',
       /1 of 2 workloads in these files \(db\)/,
     ))
 

@@ -253,7 +253,7 @@ spec:
         'prod/kustomization.yaml': `resources: [../base]\n${labels}\n`,
         'test/kustomization.yaml': 'resources: [../base]\n',
       }),
-    ).flatMap(({ rule, message }) => (rule === 'netpol/dns-peer-with-own-labels' ? message.split('. ')[0] : []))
+    ).flatMap(({ rule, message }) => (rule === 'netpol/wrong-dns-peer' ? message.split('. ')[0] : []))
   assert.deepEqual(found('commonLabels: { env: prod }'), [
     'In prod, kustomize adds "env: prod" to this peer, which then matches no DNS pods',
   ])

@@ -1,4 +1,4 @@
-import type { LabelSelector } from '../../objects/selectors.ts'
+import { type LabelSelector, selectsAll } from '../../objects/selectors.ts'
 import type { ManifestCluster } from '../../workloads/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../workloads/read-namespace.ts'
 import type { Caller, Route, Workload } from '../../workloads/workload.ts'
@@ -19,7 +19,7 @@ export interface CallerContext {
   port: CalledPort
   /** The port of the Service. */
   servicePort?: number
-  /** The caller's pods may be in the pod's namespace. */
+  /** Whether to assume that the caller's pods are in the pod's namespace. */
   inOwnNamespace: boolean
   lookup: PodLookup
 }
@@ -44,68 +44,33 @@ const opensTo = (rule: NetworkPolicyRule, { pod, port: { protocol, number }, ser
 function mayMeanCaller(peer: Peer, { caller, pod, inOwnNamespace, lookup }: CallerContext): boolean {
   const { ipBlock, namespaceSelector, podSelector, partial } = peer
   if (partial || ipBlock) return true
-  // OpenShift lets a namespaceSelector match traffic that comes through the nodes.
-  if (caller === 'outside')
-    return [...(namespaceSelector?.matchLabels ?? [])].flat().some(word => word.includes('openshift'))
-  if (namespaceSelector && !isOnly(namespaceSelector, pod.namespace)) return true
-  return inOwnNamespace || (podSelector !== undefined && meansCaller(LOOKS_LIKE[caller], podSelector, pod, lookup))
+  if (caller === 'outside') return namespaceSelector !== undefined && selectsOpenShiftNodes(namespaceSelector)
+  if (inOwnNamespace || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace))) return true
+  if (!podSelector || selectsAll(podSelector)) return false
+  // Any pod can be a controller or Prometheus. Some control planes run in pods, which are then not among the workloads.
+  return caller !== 'apiServer' || lookup.workloads(pod.namespace, podSelector).length === 0
 }
 
 const isOnly = ({ matchLabels }: LabelSelector, namespace: string): boolean =>
   matchLabels.get(NAMESPACE_NAME_LABEL) === namespace
 
-/** Words in the names and labels of ingress controllers. */
-const CONTROLLERS =
-  /ingress|traefik|haproxy|contour|envoy|istio|ambassador|emissary|apisix|(?:^|[^a-z])(?:kong|cloudflared)(?:$|[^a-z])/i
-/** Words that many other workloads have too. */
-const LIKE_CONTROLLERS = /gateway|(?:^|[^a-z])(?:nginx|router|proxy|edge|tunnel|lb|loadbalancer)(?:$|[^a-z])/i
+/** OpenShift defines labels with which a namespaceSelector matches traffic that comes through the nodes. */
+const selectsOpenShiftNodes = (selector: LabelSelector): boolean =>
+  isOnly(selector, 'openshift-host-network') || OPENSHIFT_LABELS.some(key => selector.matchLabels.has(key))
 
-const SCRAPERS = /prom|monitor|observab|telemetry|otel|vmagent|victoria|alloy|grafana-agent|scrap/i
+const OPENSHIFT_LABELS = [
+  'network.openshift.io/policy-group',
+  'policy-group.network.openshift.io/ingress',
+  'policy-group.network.openshift.io/host-network',
+]
 
-/** Some control planes run in pods, or connect through an agent's pod. */
-const LOOKS_LIKE = {
-  controller: (word: string) => CONTROLLERS.test(word) || LIKE_CONTROLLERS.test(word),
-  prometheus: (word: string) => SCRAPERS.test(word),
-  apiServer: (word: string) => /apiserver|konnectivity|tunnel/i.test(word),
-}
+/** The namespaces of the Prometheus objects, where the operator starts their pods. */
+export const prometheusNamespaces = ({ routes }: ManifestCluster): ReadonlySet<string> =>
+  new Set(routes.filter(({ kind }) => kind.startsWith('Prometheus')).map(({ namespace }) => namespace))
 
-/** At most this many workloads are checked. */
-const ENOUGH = 200
-
-/** A caller can run in the pods' namespace: the selector names one, or matches a workload that looks like one. */
-function meansCaller(
-  isLike: (word: string) => boolean,
-  selector: LabelSelector,
-  pod: Workload,
-  lookup: PodLookup,
-): boolean {
-  const values = [...selector.matchLabels.values(), ...selector.matchExpressions.flatMap(one => one.values)]
-  if (values.some(isLike)) return true
-  return lookup
-    .workloads(pod.namespace, selector)
-    .slice(0, ENOUGH)
-    .some(one => one !== pod && wordsOf(one).some(isLike))
-}
-
-export const wordsOf = ({ labels, name }: Workload): string[] => [name, ...labels.values()]
-
-/** The namespaces in which the files have the callers' pods, judged by their names and labels. */
-export function callerNamespaces({ workloads, routes }: ManifestCluster) {
-  const namespacesOf = (all: readonly { namespace: string }[]) => new Set(all.map(({ namespace }) => namespace))
-  const named = (words: RegExp) =>
-    workloads.filter(one => !one.hostNetwork && wordsOf(one).some(word => words.test(word)))
-  const operated = routes.filter(({ kind }) => kind.startsWith('Prometheus'))
-  return {
-    controller: namespacesOf(named(CONTROLLERS)),
-    prometheus: namespacesOf([...operated, ...named(/^prometheus(?:-server)?$/)]),
-  }
-}
-
-/** Files without a namespace may be applied to that of Prometheus. */
+/** Whether the files place the caller in this namespace. Files without a namespace may be applied to that of Prometheus. */
 export function isCallerInNamespace({ caller, gateways }: Route, namespace: string, cluster: ManifestCluster): boolean {
   if (caller === 'apiServer') return namespace === 'kube-system'
   if (caller !== 'prometheus') return gateways?.includes(namespace) ?? false
-  return (
-    namespace === 'default' || SCRAPERS.test(namespace) || cluster.shared(callerNamespaces).prometheus.has(namespace)
-  )
+  return namespace === 'default' || cluster.shared(prometheusNamespaces).has(namespace)
 }

@@ -3,7 +3,7 @@ import { NAMESPACE_NAME_LABEL } from '../../workloads/read-namespace.ts'
 import type { Change, FixPlan, Json } from '../../yaml/change.ts'
 import { atKey, type Place } from '../../yaml/path.ts'
 import { listAnd } from '../wording.ts'
-import { callerNamespaces } from './admits-caller.ts'
+import { prometheusNamespaces } from './admits-caller.ts'
 import type { BlockedRoute } from './blocked-routes.ts'
 import { directionPlace, isSectionGiven, sectionPath, specPath } from './parts.ts'
 import type { PolicyContext } from './policy-context.ts'
@@ -24,16 +24,14 @@ export function allowCaller(
 ): FixPlan[] {
   const ports = blocked.map(({ protocol, number }) => ({ protocol, port: number }))
   const onPorts = `on port ${listAnd(ports.map(({ port }) => `${port}`))}`
-  if (caller === 'outside' || caller === 'apiServer') {
+  const [namespace] = caller === 'prometheus' ? review.cluster.shared(prometheusNamespaces) : []
+  if (namespace === undefined || !isDns1123Label(namespace)) {
     const isWide = review.lookup.workloads(pod.namespace, review.policy.podSelector).length > 1
     const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
     return [{ title, changes: [addIngressRule(review, { ports })] }]
   }
-  const [first, second] = review.cluster.shared(callerNamespaces)[caller]
-  const namespace = caller === 'prometheus' ? (first ?? 'monitoring') : first === pod.namespace ? second : first
-  if (namespace === undefined || !isDns1123Label(namespace)) return []
   const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
-  const title = `Allow namespace ${namespace} ${onPorts}${first === undefined ? ' (if Prometheus runs there)' : ''}`
+  const title = `Allow namespace ${namespace} ${onPorts}`
   return [{ title, changes: [addIngressRule(review, { from, ports })] }]
 }
 

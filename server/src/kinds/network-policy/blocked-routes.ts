@@ -15,6 +15,8 @@ export interface BlockedRoute extends RouteTarget {
   ports: RouteTarget['port'][]
   /** Other ports or pods of the route are open. */
   isPartlyOpen: boolean
+  /** The port is open to the pods' own namespace, where the caller may run although no file shows it. */
+  isOpenInside: boolean
 }
 
 /** The blocked routes that are reported at this policy. */
@@ -38,18 +40,21 @@ function blockedIn(namespace: string, around: Surroundings): BlockedRoute[] {
     const all = policiesOf(pod)
     const own = all.filter(one => one.namespace === namespace && isWrittenFor(one, pod))
     const by = own.find(({ policy }) => policy.ingress.length > 0) ?? own[0]
-    const context = { ...target, caller: route.caller, inOwnNamespace: isInside(route), lookup: around.lookup }
-    if (!by || all.some(({ policy }) => policy.ingress.some(rule => admitsCaller(rule, context)))) {
+    const context = { ...target, caller: route.caller, lookup: around.lookup }
+    const admits = (inOwnNamespace: boolean) =>
+      all.some(({ policy }) => policy.ingress.some(rule => admitsCaller(rule, { ...context, inOwnNamespace })))
+    if (!by || admits(isInside(route))) {
       open.add(route)
       return []
     }
-    const key = [by.number, route.caller, port.protocol, port.number].join()
+    const isOpenInside = route.caller !== 'apiServer' && admits(true)
+    const key = [by.number, isOpenInside, route.caller, port.protocol, port.number].join()
     if (seen.has(key)) return []
     seen.add(key)
-    return [{ ...target, by }]
+    return [{ ...target, by, isOpenInside }]
   })
-  const groups = groupBy(blocked, ({ by, route, backend }) =>
-    [by.number, route.kind, route.name, backend.service].join(),
+  const groups = groupBy(blocked, ({ by, route, backend, isOpenInside }) =>
+    [by.number, isOpenInside, route.kind, route.name, backend.service].join(),
   )
   return [...groups.values()].flatMap(group =>
     group

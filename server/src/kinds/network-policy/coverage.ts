@@ -1,8 +1,8 @@
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { groupBy } from '../../objects/group-by.ts'
-import { isKustomized } from '../../objects/object.ts'
-import { type SelectorRequirement, selectsAll } from '../../objects/selectors.ts'
-import { folderOf, isSampleFor } from '../../workloads/release.ts'
+import { isKustomized, type KubernetesObject } from '../../objects/object.ts'
+import type { SelectorRequirement } from '../../objects/selectors.ts'
+import { folderOf } from '../../workloads/release.ts'
 import type { Workload } from '../../workloads/workload.ts'
 import { hasHole } from '../../yaml/hole.ts'
 import type { RelatedObjects } from '../related-objects.ts'
@@ -11,7 +11,6 @@ import { isolates } from './defaults.ts'
 import { namespaceIn, type PlacedPolicy } from './explain/policies.ts'
 import type { Direction, NetworkPolicy } from './model.ts'
 import { isFinal, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
-import { readWhole } from './read.ts'
 import { serversOf } from './sensitive-ports.ts'
 
 /** The workloads of a namespace that certainly no policy isolates, by direction. */
@@ -25,18 +24,7 @@ export const leadingPolicy = (policies: readonly PlacedPolicy[]): PlacedPolicy |
 
 const isNamed = (namespace: string): boolean => namespace !== 'default' && !hasHole(namespace)
 
-/** Kubebuilder and Flux generate the policies of these namespaces, so they do not show that a project uses any. */
-const GENERATED: readonly string[] = ['system', 'flux-system']
-
-const usesPolicies = (around: RelatedObjects): boolean =>
-  around.keys().some(name => isNamed(name) && !GENERATED.includes(name))
-
-/** The platform adds its own pods and policies to these namespaces. "system" is the placeholder of Kubebuilder. */
-export const isOfPlatform = (namespace: string): boolean => /^(?:(?:kube-)?system$|openshift-)/.test(namespace)
-
-/** Whether the project isolates whole namespaces, and not only single programs. */
-const isolatesNamespaces = ({ objects }: RelatedObjects): boolean =>
-  objects.some(one => !GENERATED.includes(namespaceIn(one)) && selectsAll(one.shared(readWhole).podSelector))
+const usesPolicies = (around: RelatedObjects): boolean => around.keys().some(isNamed)
 
 const hasMovablePolicy = ({ objects }: RelatedObjects): boolean =>
   objects.some(one => one.isMovable && isNamed(namespaceIn(one)))
@@ -45,8 +33,6 @@ export interface NamespaceWithoutPolicies {
   coverage: NamespaceCoverage
   /** The workload at which it is reported: a server, or else the first one with a port. */
   leading: Workload
-  /** The project isolates other namespaces as a whole, so this one was probably forgotten. */
-  isException: boolean
 }
 
 /** undefined if the namespace has policies or may get some, or if the project uses none at all. */
@@ -56,36 +42,30 @@ export function namespaceWithoutPolicies(
   known: Surroundings,
 ): NamespaceWithoutPolicies | undefined {
   // Files without a namespace can be applied to any.
-  if (!isNamed(name) || isOfPlatform(name) || !isDns1123Label(name)) return undefined
+  if (!isNamed(name) || !isDns1123Label(name)) return undefined
   if (around.neighbours(name).length > 0 || !around.shared(usesPolicies)) return undefined
   const isUncertain = ({ object }: Workload) =>
     object.isMovable || (isKustomized(object) && around.shared(hasMovablePolicy))
-  const policy = around.shared(firstPolicy)
-  if (!policy || known.cluster.workloadsIn(name).some(isUncertain)) return undefined
-  const coverage = namespaceCoverage({ namespace: name, object: policy }, known)
+  if (known.cluster.workloadsIn(name).some(isUncertain)) return undefined
+  const coverage = namespaceCoverage({ namespace: name }, known)
   const leading = firstBy(
     coverage.Ingress.filter(one => needsPolicy(one, 'Ingress')),
     one => `${serversOf(one).length > 0 ? 0 : canListen(one) ? 1 : 2} ${one.object.uri} ${one.name}`,
   )
-  return leading && { coverage, leading, isException: around.shared(isolatesNamespaces) }
+  return leading && { coverage, leading }
 }
-
-/** Workloads in a folder of examples only count if this policy is in the same folder. */
-const firstPolicy = ({ objects }: RelatedObjects) => firstBy(objects, ({ uri }) => uri)
 
 const firstBy = <T>(all: readonly T[], rank: (one: T) => string): T | undefined =>
   all.reduce<T | undefined>((first, one) => (first && rank(first) <= rank(one) ? first : one), undefined)
 
 /** Unrelated files without a namespace all count as "default", so there only the folder of the policy counts. */
 export function namespaceCoverage(
-  { namespace, object }: Pick<PlacedPolicy, 'namespace' | 'object'>,
+  { namespace, object }: { namespace: string; object?: KubernetesObject },
   around: Surroundings,
 ): NamespaceCoverage {
   const all = around.cluster
     .workloadsIn(namespace)
-    .filter(one =>
-      namespace === 'default' ? folderOf(one.object) === folderOf(object) : !isSampleFor(one.object, object),
-    )
+    .filter(one => namespace !== 'default' || !object || folderOf(one.object) === folderOf(object))
   const known = all.filter(one => isFinal(one.object) && !isHook(one))
   // Generated install files repeat the workloads.
   const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]
@@ -96,7 +76,7 @@ export function namespaceCoverage(
   return { total: copies.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
 }
 
-const canListen = (pod: Workload): boolean => pod.ports.length > 0 || serversOf(pod).length > 0
+const canListen = (pod: Workload): boolean => pod.ports.length > 0
 
 /** Helm's hooks and tests only run for a moment. */
 const isHook = (pod: Workload): boolean => pod.metadata.annotations.has('helm.sh/hook') && !canListen(pod)

@@ -83,10 +83,9 @@ export const isForDns = (rule: NetworkPolicyRule, protocol: DnsProtocol): boolea
 const isForDnsPods = ({ peers, ports }: NetworkPolicyRule): boolean =>
   ports.length === 0 && peers.some(({ podSelector }) => podSelector && isDnsSelector(podSelector))
 
-/** Whether a port is for DNS, by its number or by a name such as "dns" or "dns-tcp". */
+/** Whether a port is for DNS, by its number or by its name in the pods of the cluster DNS. */
 export const isDnsPort = (one: PolicyPort, protocol: DnsProtocol): boolean =>
-  protocolOf(one) === protocol &&
-  (one.port === 53 || one.port === 5353 || (typeof one.port === 'string' && one.port.includes('dns')))
+  protocolOf(one) === protocol && (one.port === 53 || one.port === 5353 || one.port === 'dns' || one.port === 'dns-tcp')
 
 /** Allows the cluster DNS. */
 const DNS_RULE = {

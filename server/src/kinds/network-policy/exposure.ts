@@ -8,15 +8,13 @@ import { evidenceIn, pairOf } from './or-pair.ts'
 import { isElsewhereDecided, isFinal, isWrittenFor } from './pod-policies.ts'
 import type { PolicyContext } from './policy-context.ts'
 import { selectedPods } from './selected-pods.ts'
-import { isPublicSsh, type SensitivePort, sensitivePort, serversOf } from './sensitive-ports.ts'
+import { type SensitivePort, sensitivePort, serversOf } from './sensitive-ports.ts'
 
 export interface Exposure extends SensitivePort {
   audience: 'everyone' | 'internet' | 'cluster'
   /** The peer that is too wide; undefined if the rule has none. */
   peer: Peer | undefined
 }
-
-export const METRICS = 'the metrics endpoint'
 
 /** The ingress rules that open a sensitive port to everyone, each with the first such port. */
 export function exposuresOf(review: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
@@ -27,20 +25,17 @@ export function exposuresOf(review: PolicyContext): ReadonlyMap<NetworkPolicyRul
   const pods = selectedPods(review).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', cluster))
   if (pods.length === 0) return found
   const workloads = pods.flatMap(({ workload }) => (workload && isWrittenFor(review, workload) ? [workload] : []))
-  const words = [policy.metadata.name, ...pods.flatMap(({ labels }) => [...labels.values()])]
   const declared = workloads.flatMap(({ ports }) => ports)
   const named = new Map(declared.map(({ name, port }) => [name, port]))
-  const metrics = new Set(declared.flatMap(({ name, port }) => (/^(?:http-)?metrics$/.test(name) ? [port] : [])))
   const servers = new Map(workloads.flatMap(serversOf).map(one => [one.port, one]))
   for (const rule of wide) {
     const listed = rule.ports
       .filter(one => protocolOf(one) === 'TCP')
       .flatMap(({ port }) => (typeof port === 'string' ? named.get(port) : port) ?? [])
-    const exposed = [
-      ...listed.flatMap(port => servers.get(port) ?? sensitivePort(port) ?? []),
+    const [exposed] = [
+      ...listed.flatMap(port => sensitivePort(port) ?? []),
       ...[...servers.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
-      ...listed.flatMap(port => (metrics.has(port) ? [{ server: METRICS, port }] : [])),
-    ].find(one => !isPublicSsh(one, words))
+    ]
     const peer = rule.peers.find(isInternet) ?? rule.peers.find(isEveryPod)
     if (exposed)
       found.set(rule, { ...exposed, peer, audience: peer ? (peer.ipBlock ? 'internet' : 'cluster') : 'everyone' })

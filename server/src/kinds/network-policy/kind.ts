@@ -1,11 +1,16 @@
+import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
+import type { Finding } from '../finding.ts'
 import { defineKind } from '../kind.ts'
+import { labelsWithoutValue } from '../label-without-value.ts'
 import { schemaOf } from '../schemas.ts'
 import { editing } from './editing/editing.ts'
 import { examine } from './examine.ts'
 import { connectionExplainer } from './explain/explain.ts'
 import { indexPolicies, namespaceIn, neighborKey, policiesByNamespace } from './explain/policies.ts'
+import type { NetworkPolicy } from './model.ts'
+import { allRules } from './parts.ts'
 import { type PolicyContext, policyContextOf, surroundingsOf } from './policy-context.ts'
 import { policyOf } from './policy-of.ts'
 import { reachIn } from './reach/reach.ts'
@@ -26,7 +31,7 @@ export default defineKind<PolicyContext>({
   looksLike,
   read(object, context) {
     const { model, findings } = examine(object, context)
-    return { model: policyContextOf(object, model, context), findings }
+    return { model: policyContextOf(object, model, context), findings: [...findings, ...nullLabels(object, model)] }
   },
   checkWorkload: (workload, around, version) =>
     withoutPolicies.run({ workload, ...around.shared(surroundingsOf) }, version),
@@ -46,6 +51,16 @@ export default defineKind<PolicyContext>({
     return reachIn(context.cluster, index, scope)
   },
 })
+
+const nullLabels = (object: KubernetesObject, policy: NetworkPolicy): Finding[] => [
+  ...labelsWithoutValue(object, policy.podSelector, 'pods'),
+  ...allRules(policy)
+    .flatMap(({ peers }) => peers)
+    .flatMap(({ podSelector, namespaceSelector }) => [
+      ...(podSelector ? labelsWithoutValue(object, podSelector, 'pods') : []),
+      ...(namespaceSelector ? labelsWithoutValue(object, namespaceSelector, 'namespaces') : []),
+    ]),
+]
 
 /** No other built-in kind has `spec.podSelector` or `spec.policyTypes`. */
 function looksLike(root: MappingNode): boolean {

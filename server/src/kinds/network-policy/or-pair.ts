@@ -1,7 +1,6 @@
 import { selectsAll } from '../../objects/selectors.ts'
-import { NAMESPACE_NAME_LABEL, selectsAllNamespaces } from '../../workloads/read-namespace.ts'
+import { selectsAllNamespaces } from '../../workloads/read-namespace.ts'
 import type { FixPlan } from '../../yaml/change.ts'
-import { hasHole } from '../../yaml/hole.ts'
 import { namespaceOf } from './defaults.ts'
 import { isDnsSelector } from './dns.ts'
 import { namespacesOf } from './lookup.ts'
@@ -41,13 +40,13 @@ const isPods = ({ namespaceSelector, podSelector, ipBlock }: Peer): boolean =>
   podSelector !== undefined && !selectsAll(podSelector) && !namespaceSelector && !ipBlock
 
 /**
- * The evidence that one item was meant: all namespaces are selected, or the pods exist only elsewhere, or are named after
- * the other namespace. undefined: there is no evidence.
+ * The evidence that one item was meant: all namespaces are selected, or the pods exist only elsewhere.
+ * undefined: there is no evidence.
  */
 export function evidenceIn(
   { namespaces, pods }: OrPair,
   { policy, cluster, lookup }: PolicyContext,
-): 'all' | 'elsewhere' | 'named' | undefined {
+): 'all' | 'elsewhere' | undefined {
   const { namespaceSelector } = namespaces
   const { podSelector } = pods
   if (!namespaceSelector || !podSelector) return undefined
@@ -57,10 +56,7 @@ export function evidenceIn(
   if (lookup.hasPartial(own)) return undefined
   const hasPods = (name: string) => lookup.workloads(name, podSelector).length > 0
   if (hasPods(own)) return undefined
-  if (cluster.workloadsIn(own).length > 0 && namespacesOf(namespaceSelector, lookup, cluster).some(hasPods))
-    return 'elsewhere'
-  const other = namespaceSelector.matchLabels.get(NAMESPACE_NAME_LABEL)
-  const isNamedAfter =
-    other && other !== own && [...podSelector.matchLabels.values()].some(one => one.startsWith(other))
-  return isNamedAfter && policy.metadata.namespace !== '' && !hasHole(own + other) ? 'named' : undefined
+  const isElsewhere =
+    cluster.workloadsIn(own).length > 0 && namespacesOf(namespaceSelector, lookup, cluster).some(hasPods)
+  return isElsewhere ? 'elsewhere' : undefined
 }

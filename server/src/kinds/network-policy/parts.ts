@@ -33,8 +33,3 @@ export function directionPlace(policy: NetworkPolicy, type: Direction): Place {
   const at = policy.policyTypes.indexOf(type)
   return at < 0 ? atKey(policy.podSelector.path) : atValue([...specPath(policy), 'policyTypes', at])
 }
-
-/** Whether the name of a policy already says that it allows everything. */
-export const isNamedAllowAll = ({ metadata, ingress }: NetworkPolicy): boolean =>
-  (metadata.name === 'allow-egress' && ingress.every(({ peers }) => peers.length > 0)) ||
-  /\ballow-(?:ingress-|egress-)?all(?:-(?:ingress|egress|traffic))*$/.test(metadata.name)

@@ -1,4 +1,3 @@
-import type { Labels } from '../../objects/selectors.ts'
 import { NAMESPACE_NAME_LABEL } from '../../workloads/read-namespace.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import type { IPBlock } from './model.ts'
@@ -14,15 +13,6 @@ export const peerFor = (labels: Iterable<readonly [string, string]>, namespace: 
   ...(namespace !== own && { namespaceSelector: selectorOf([[NAMESPACE_NAME_LABEL, namespace]]) }),
   podSelector: selectorOf(labels),
 })
-
-const USUAL = ['app.kubernetes.io/name', 'app', 'k8s-app', 'name']
-
-/** The label that most likely identifies the pod. */
-export function tellingLabel(labels: Labels): [key: string, value: string] | undefined {
-  const key = USUAL.find(one => labels.has(one)) ?? [...labels.keys()][0]
-  const value = key === undefined ? undefined : labels.get(key)
-  return key === undefined || value === undefined ? undefined : [key, value]
-}
 
 /** Adds a range to "except". */
 export const exceptFrom = ({ path, except }: IPBlock, ranges: string[]): Change[] =>

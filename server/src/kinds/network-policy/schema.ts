@@ -18,7 +18,7 @@ import {
 import { POLICY_TYPE_WORDS, PROTOCOL_WORDS } from './words.ts'
 
 const ipBlock = struct(
-  'A range of IP addresses, meant for peers outside the cluster. Cannot be combined with selectors.',
+  'A range of IP addresses, meant for peers outside the cluster. Cannot be combined with selectors. Pod addresses change, and some network plugins never match pods or nodes by address (Cilium: policyCIDRMatchMode).',
   {
     cidr: text('Address and prefix length: "192.0.2.0/24", "2001:db8::/32".'),
     except: texts(

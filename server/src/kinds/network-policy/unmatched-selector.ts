@@ -67,7 +67,7 @@ function slipIn(path: Path, key: string, value: string, labels: Labels): NearLab
     return { at, meant: `${key}: ${had}`, change: { op: 'set', path: at, value: had } }
   }
   const keys = [...labels].filter(([other, its]) => its === value && isLabelKey(other)).map(([other]) => other)
-  const meant = nearest(key, keys) ?? (isTelling(value) && NAMES_OF_APPS.test(key) ? keys[0] : undefined)
+  const meant = nearest(key, keys)
   return meant === undefined
     ? undefined
     : { at, meant: `${meant}: ${value}`, change: { op: 'rename', path: at, to: meant } }
@@ -82,16 +82,6 @@ function isVariant(one: string, other: string): boolean {
 }
 
 const SHORT = 3
-
-/**
- * People mix these keys up. Others, such as cnpg.io/cluster and app.kubernetes.io/instance, select the pods of an operator or
- * a chart, which no file shows.
- */
-const NAMES_OF_APPS = /^(?:app\.kubernetes\.io\/(?!instance)\w+|k8s-app|app|name|run|role|component|tier|service)$/
-
-/** Many different labels have the value "true", so it does not identify one. */
-const isTelling = (value: string): boolean =>
-  value.length > 2 && !/^(?:true|false|yes|allow|allowed|enabled)$/.test(value)
 
 /** Whether the labels meet all conditions except the label `key`. */
 function othersHold({ matchLabels, matchExpressions }: LabelSelector, key: string, labels: Labels): boolean {

@@ -6,6 +6,7 @@ import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
 import { headerFindings, type ServedAs } from '../cluster-header.ts'
 import type { CheckContext } from '../context.ts'
 import { type Finding, MOST_FINDINGS } from '../finding.ts'
+import { labelsWithoutValue } from '../label-without-value.ts'
 import { objectMetaFinding } from '../object-meta-refusals.ts'
 import { schemaOf } from '../schemas.ts'
 import { selectorFinding } from '../selector-refusals.ts'
@@ -44,12 +45,14 @@ export function examine(object: KubernetesObject, context: CheckContext): { mode
     ...validateObjectMeta(model.metadata, rules).map(error => objectMetaFinding(error, wordFor(model.kind))),
     ...errorsOf(model, old, version).slice(0, MOST_FINDINGS).map(toFinding),
   ]
+  const selectors = model.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
   return {
     model: isReadable ? model : { ...model, partial: true },
     findings: [
       ...headerFindings(object, servedAs(object)),
       ...structure.flatMap(problem => structureFindings(object, problem, schema, misplaced)),
       ...invalid.filter(outsideOf(structure, object)),
+      ...selectors.flatMap(selector => labelsWithoutValue(object, selector, 'ClusterRoles')),
     ],
   }
 }

@@ -1,4 +1,3 @@
-import { isSampleFor } from '../../../workloads/release.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { defineRule } from '../../rule.ts'
 import { fieldOrSpecPlace, modesOf } from '../advice-parts.ts'
@@ -36,8 +35,7 @@ export default defineRule<DriverReviewContext>()({
   docs: {
     finds: 'A driver that does not support inline volumes, although a pod in the files has one.',
     why: 'The kubelet rejects the volume, and the pod never starts: volume mode "Ephemeral" not supported by driver. Either add the mode, if the driver can mount inline volumes, or use a PersistentVolumeClaim in the pod. The modes of an existing CSIDriver are immutable.',
-    ignores:
-      'Modes that a template may add, and pods in a separate folder of examples or tests, which may need other settings.',
+    ignores: 'Modes that a template may add.',
     fixes: 'Adds the mode Ephemeral to a new object.',
     bad: exampleDriver(spec('Persistent'), NAME) + POD,
     good: exampleDriver(spec('Persistent, Ephemeral'), NAME) + POD,
@@ -46,12 +44,10 @@ export default defineRule<DriverReviewContext>()({
     missing:
       '{title} never starts: it has an inline volume, which this driver does not support. Use a PersistentVolumeClaim, or add the mode Ephemeral.',
   },
-  check({ driver, surroundings, serving, object }, { report }) {
+  check({ driver, surroundings, serving }, { report }) {
     const modes = modesOf(driver)
     if (!modes || modes.includes('Ephemeral') || !surroundings) return
-    const [first, ...more] = (surroundings.uses.get(driver.metadata.name) ?? []).filter(
-      use => use.by === 'inline' && !isSampleFor(use.object, object),
-    )
+    const [first, ...more] = (surroundings.uses.get(driver.metadata.name) ?? []).filter(use => use.by === 'inline')
     if (!first) return
     const related = [first, ...more.slice(0, MOST)].map(({ at, object }) => ({
       at,

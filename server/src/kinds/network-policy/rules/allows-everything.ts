@@ -1,10 +1,12 @@
-import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { atEntry, atKey } from '../../../yaml/path.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
 import { isolates } from '../defaults.ts'
+import { isDnsPort } from '../dns.ts'
+import { emptyListsOf } from '../empty-lists.ts'
 import { networkPolicyExample } from '../example.ts'
 import { exposuresOf } from '../exposure.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
-import { allRules, isNamedAllowAll, SECTIONS } from '../parts.ts'
+import { allRules, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 const MEANING: Readonly<Record<Direction, string>> = {
@@ -12,38 +14,16 @@ const MEANING: Readonly<Record<Direction, string>> = {
   Egress: 'all traffic from the selected pods, to anywhere',
 }
 
-export default defineRule<PolicyContext>()({
-  id: 'netpol/allows-everything',
-  severity: 'hint',
-  docs: {
-    finds: 'A rule without peers and ports, which allows all traffic in its direction.',
-    why: 'A rule without "from" or "to" applies to every peer, and one without "ports" to every port. Policies are additive, so no other policy can block what this rule allows.',
-    ignores:
-      'Policies with names such as allow-all-egress, rules for a direction that the policy does not isolate, rules that netpol/sensitive-port-open reports, and rules partly written by a template.',
-    fixes: 'Removes the rule if the direction has others. Not applied automatically.',
-    bad: networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - {}`),
-    good: networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - ports:
-      - port: 8080`),
-  },
+const withoutConditions = defineCheck<PolicyContext>()({
   messages: {
     all: 'A rule without peers and ports allows {what}. No other policy can block it.',
   },
   check({ policy }, { report, shared }) {
-    if (policy.partial || isNamedAllowAll(policy)) return
+    if (policy.partial) return
     for (const rule of allRules(policy)) {
       const { direction, index, path, peers, ports, partial } = rule
       if (partial || peers.length > 0 || ports.length > 0 || !isolates(policy, direction)) continue
-      if (shared(exposuresOf).has(rule)) continue
+      if (shared(exposuresOf).has(rule) || shared(emptyListsOf).has(rule)) continue
       const title = `Remove ${SECTIONS[direction]} rule ${index + 1} (the other rules still apply)`
       // A single rule may be intended.
       const fixes =
@@ -51,4 +31,55 @@ ingress:
       report('all', atEntry(path), { what: MEANING[direction] }, { fixes })
     }
   },
+})
+
+const withoutDestination = defineCheck<PolicyContext>()({
+  messages: {
+    anywhere: 'Without "to", this rule allows these ports to every destination, inside and outside the cluster.',
+  },
+  check({ policy }, { report, shared }) {
+    if (policy.partial || !isolates(policy, 'Egress')) return
+    if (policy.egress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
+    const reported = new Set<string>()
+    for (const rule of policy.egress) {
+      const { path, peers, ports, partial } = rule
+      if (partial || peers.length > 0 || ports.length === 0 || shared(emptyListsOf).has(rule)) continue
+      if (ports.some(port => isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP'))) continue
+      const numbers = ports.map(({ port, endPort }) => `${port}-${endPort}`).join()
+      if (!reported.has(numbers)) report('anywhere', atKey([...path, 'ports']))
+      reported.add(numbers)
+    }
+  },
+})
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/allows-everything',
+  preset: 'security',
+  severity: 'information',
+  docs: {
+    finds: 'A rule without peers and ports, or an egress rule with ports but no destination.',
+    why: 'A rule without "from" or "to" applies to every pod and every address on the internet, and one without "ports" to every port. Policies are additive, so no other policy can block what it allows. An egress rule with only a port lets data out to any host that listens on that port.',
+    ignores:
+      'Egress rules for DNS, ingress rules with ports, directions that the policy does not isolate, rules partly written by a template, and rules that netpol/sensitive-port-open or netpol/empty-list reports.',
+    fixes: 'Removes a rule without peers and ports if the direction has others. Not applied automatically.',
+    bad: networkPolicyExample(`podSelector: {}
+policyTypes: [Ingress, Egress]
+ingress:
+  - {}
+egress:
+  - ports:
+      - port: 6443`),
+    good: networkPolicyExample(`podSelector: {}
+policyTypes: [Ingress, Egress]
+ingress:
+  - ports:
+      - port: 8080
+egress:
+  - to:
+      - ipBlock:
+          cidr: 192.0.2.10/32
+    ports:
+      - port: 6443`),
+  },
+  checks: [withoutConditions, withoutDestination],
 })

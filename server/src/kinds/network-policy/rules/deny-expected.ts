@@ -11,6 +11,7 @@ import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/deny-expected',
+  preset: 'security',
   severity: 'information',
   docs: {
     finds: 'A default-deny policy that blocks nothing, because another policy allows everything for the same pods.',

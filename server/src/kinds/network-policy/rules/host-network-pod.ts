@@ -10,6 +10,7 @@ import { podsMatchingPeer, selectedWorkloads } from '../selected-pods.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/host-network-pod',
+  preset: 'security',
   severity: 'warning',
   docs: {
     finds: 'A podSelector that selects only pods with hostNetwork.',

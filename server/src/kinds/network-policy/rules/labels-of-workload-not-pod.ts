@@ -1,4 +1,5 @@
 import type { LabelSelector } from '../../../objects/selectors.ts'
+import { readerOf } from '../../../objects/struct-reader.ts'
 import type { Workload } from '../../../workloads/workload.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
@@ -7,7 +8,6 @@ import { defineRule } from '../../rule.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import { allRules } from '../parts.ts'
-import { tellingLabel } from '../peer-values.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { namespacesOfPeer } from '../selected-pods.ts'
 import { findUnmatchedSelector } from '../unmatched-selector.ts'
@@ -19,7 +19,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A podSelector with the labels of a Deployment or another workload, which its pods do not have.',
     why: "Policies select pods. The labels in a Deployment's own metadata are not copied to its pods, whose labels come from spec.template.metadata.",
     ignores: 'Selectors that select a pod, and workloads partly written by a template.',
-    fixes: 'Selects the pods by one of their labels.',
+    fixes: "Selects the pods by the labels in the workload's own selector.",
     bad: joinDocuments(
       networkPolicyExample(`podSelector:
   matchLabels:
@@ -67,10 +67,11 @@ const shown = ({ labels }: Workload): string =>
         .slice(0, 3)
         .join(', ')
 
-function fixes({ path, matchExpressions }: LabelSelector, { labels }: Workload): FixPlan[] {
-  const label = tellingLabel(labels)
-  if (!label || matchExpressions.length > 0) return []
-  const [key, value] = label
-  const changes = [{ op: 'set' as const, path: [...path, 'matchLabels'], value: { [key]: value } }]
-  return [{ title: `Select ${key}: ${value}`, changes }]
+function fixes({ path, matchExpressions }: LabelSelector, { object, labels }: Workload): FixPlan[] {
+  const own = readerOf(object.root, object.path).struct('spec')?.struct('selector')?.textMap('matchLabels')
+  // Jobs have no selector.
+  const chosen = [...labels].filter(([key]) => !own?.size || own.has(key))
+  if (chosen.length === 0 || matchExpressions.length > 0) return []
+  const changes = [{ op: 'set' as const, path: [...path, 'matchLabels'], value: Object.fromEntries(chosen) }]
+  return [{ title: `Select ${chosen.map(label => label.join(': ')).join(', ')}`, changes }]
 }

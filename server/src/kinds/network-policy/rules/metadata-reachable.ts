@@ -3,6 +3,7 @@ import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { includesRange, opensPort } from '../covers.ts'
 import { isolates } from '../defaults.ts'
+import { emptyListsOf } from '../empty-lists.ts'
 import { networkPolicyExample } from '../example.ts'
 import { exceptFrom } from '../peer-values.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -13,10 +14,11 @@ const WIDE = 8
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/metadata-reachable',
-  severity: 'hint',
+  preset: 'security',
+  severity: 'information',
   docs: {
     finds: 'An egress rule for a wide range that includes the cloud metadata address.',
-    why: 'At 169.254.169.254 most clouds return information about the node, including credentials. A rule for "the internet" is rarely meant to include it, and it is the first place an attacker in a pod looks. The files do not show whether the cluster runs in a cloud, so this is only a hint.',
+    why: 'At 169.254.169.254 most clouds return information about the node, including credentials. A rule for "the internet" is rarely meant to include it, and it is the first place an attacker in a pod looks. The files do not show whether the cluster runs in a cloud, so this is only information.',
     ignores:
       'Rules that do not allow TCP port 80, ranges narrower than /8, and policies that allow the port without a peer.',
     fixes: 'Adds the address to "except". Not applied automatically, because some pods get their credentials there.',
@@ -48,12 +50,13 @@ egress:
     reachable:
       'This range includes 169.254.169.254, where most clouds return node credentials. Exclude it unless the pods need them.',
   },
-  check({ policy }, { report }) {
+  check({ policy }, { report, shared }) {
     const address = parseCidr(ADDRESS)
     if (policy.partial || !address || !isolates(policy, 'Egress')) return
     const rules = policy.egress.filter(one => opensPort(one, 'TCP', 80))
     if (rules.some(({ peers }) => peers.length === 0)) return
     for (const rule of rules) {
+      if (shared(emptyListsOf).has(rule)) continue
       for (const { ipBlock } of rule.peers) {
         if (!ipBlock || (parseCidr(ipBlock.cidr)?.prefix ?? 32) > WIDE || !includesRange(ipBlock)(address)) continue
         const fixes = [{ title: `Exclude ${ADDRESS}`, changes: exceptFrom(ipBlock, [ADDRESS]) }]

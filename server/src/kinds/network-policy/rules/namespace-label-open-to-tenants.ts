@@ -12,6 +12,7 @@ import { podsMatchingPeer } from '../selected-pods.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/namespace-label-open-to-tenants',
+  preset: 'security',
   severity: 'information',
   docs: {
     finds: 'An ingress peer that selects pods by label in every namespace.',

@@ -19,7 +19,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A namespaceSelector for the label "name", which namespaces do not have by default.',
     why: 'Namespaces are selected by label. Every namespace has the label kubernetes.io/metadata.name, but "name" exists only if it was added. Without it, the peer selects nothing.',
     ignores:
-      'Values that a namespace in the checked files has in this label, and the namespaces of OpenShift, some of which have it. For namespaces that Kubernetes creates, and those in the files without the label, the severity is warning; otherwise information, unless the selector has further labels.',
+      'Values that a namespace in the checked files has in this label. The warning is for namespaces that Kubernetes creates, and those in the files without the label. The preset tidy adds a hint for other namespaces, unless the selector has further labels.',
     fixes: 'Selects by kubernetes.io/metadata.name.',
     bad: networkPolicyExample(
       `podSelector: {}
@@ -50,13 +50,13 @@ ingress:
   check({ policy, cluster }, { report }) {
     const selectors = allRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
     for (const { value, at, change, hasOthers } of selectors.flatMap(nameConditions)) {
-      if (hasHole(value) || value.startsWith('openshift-') || isCarried(value, cluster)) continue
+      if (hasHole(value) || isCarried(value, cluster)) continue
       const isKnown = cluster.namespaces.has(value)
       const isSure = isKnown || BUILT_IN.has(value)
       // Next to other labels, "name" is part of a platform's own scheme.
       if (!isSure && hasOthers) continue
       const fix = { title: `Select by ${NAMESPACE_NAME_LABEL}`, preferred: isSure, changes: [change] }
-      const severity = isSure ? {} : { severity: 'information' as const }
+      const severity = isSure ? {} : ({ severity: 'hint', preset: 'tidy' } as const)
       report(isKnown ? 'known' : 'none', at, { value }, { ...severity, fixes: [fix] })
     }
   },

@@ -13,7 +13,7 @@ export default defineRule<PolicyContext>()({
     finds: 'A namespaceSelector and a podSelector in separate list items that were probably meant as one.',
     why: 'List items in "from" and "to" are combined with OR. As two items they allow every pod in the selected namespaces, plus the selected pods in the policy\'s own namespace. As one item, without the second dash, they allow only the selected pods in the selected namespaces.',
     ignores:
-      'Two items that are a plausible choice, such as "the ingress controller, or my frontend". They are reported only if all namespaces are selected anyway, if the pods are those of the cluster DNS, or if pods with these labels exist only in the other namespaces. If the pods are only named after the other namespace, the severity is information, and the fix is not applied automatically.',
+      'Two items that are a plausible choice, such as "the ingress controller, or my frontend". They are reported only if all namespaces are selected anyway, if the pods are those of the cluster DNS, or if pods with these labels exist only in the other namespaces.',
     fixes: 'Joins the two items.',
     bad: networkPolicyExample(`podSelector:
   matchLabels:
@@ -38,8 +38,6 @@ ingress:
   },
   messages: {
     all: 'This allows every pod in every namespace: separate items are combined with OR. To allow only these pods, put both selectors in one item.',
-    named:
-      'This allows every pod in the selected namespace: separate items are combined with OR. To allow only these pods there, put both selectors in one item.',
     elsewhere:
       'This allows every pod in the selected namespaces: separate items are combined with OR. No pod in "{namespace}" has these labels, so put both selectors in one item.',
   },
@@ -48,15 +46,8 @@ ingress:
     for (const rule of allRules(review.policy)) {
       const pair = pairOf(rule)
       const message = pair && evidenceIn(pair, review)
-      if (message) {
-        const isSure = message !== 'named'
-        report(
-          message,
-          atEntry(pair.pods.path),
-          { namespace },
-          { severity: isSure ? 'warning' : 'information', fixes: [{ ...joinPair(pair), preferred: isSure }] },
-        )
-      }
+      if (message)
+        report(message, atEntry(pair.pods.path), { namespace }, { fixes: [{ ...joinPair(pair), preferred: true }] })
     }
   },
 })

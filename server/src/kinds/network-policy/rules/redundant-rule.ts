@@ -12,6 +12,7 @@ const MOST_COMPARED = 100
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/redundant-rule',
+  preset: 'tidy',
   severity: 'hint',
   tags: ['unnecessary'],
   docs: {

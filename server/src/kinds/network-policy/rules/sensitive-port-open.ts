@@ -1,8 +1,9 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
+import { emptyListsOf } from '../empty-lists.ts'
 import { networkPolicyExample } from '../example.ts'
-import { exposuresOf, METRICS } from '../exposure.ts'
+import { exposuresOf } from '../exposure.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
@@ -16,12 +17,13 @@ ingress:
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/sensitive-port-open',
+  preset: 'security',
   severity: 'warning',
   docs: {
-    finds: 'A database, a queue, an admin port such as SSH, or metrics that are open to every pod or to the internet.',
-    why: 'A rule without "from" allows every source, an empty namespaceSelector every pod, and 0.0.0.0/0 every address. Many of these servers have no password by default, so one compromised pod is enough to read their data. They are recognized by their ports and images.',
+    finds: 'A database, a queue or an admin port such as SSH that is open to every pod or to the internet.',
+    why: 'A rule without "from" allows every source, an empty namespaceSelector every pod, and 0.0.0.0/0 every address. Many of these servers have no password by default, so one compromised pod is enough to read their data. They are recognized by their well-known ports.',
     ignores:
-      'SSH of Git servers, SFTP servers and bastions; results that templates, patches or policies of other engines can change. Metrics are often open because the namespace of Prometheus is unknown, so they are a hint, and information for 0.0.0.0/0.',
+      'Rules that netpol/empty-list reports, and results that templates, patches or policies of other engines can change.',
     fixes: "Allows the pods of the policy's namespace instead. Not applied automatically.",
     bad: networkPolicyExample(OPEN, 'db'),
     good: networkPolicyExample(
@@ -42,9 +44,8 @@ export default defineRule<PolicyContext>()({
   },
   check(_, { report, shared }) {
     for (const [rule, { audience, server, port, peer }] of shared(exposuresOf)) {
-      const severity = server !== METRICS ? 'warning' : audience === 'internet' ? 'information' : 'hint'
-      const fixes = server === METRICS ? [] : onlyOwnNamespace(rule)
-      report(audience, atEntry((peer ?? rule).path), { server, port }, { severity, fixes })
+      if (shared(emptyListsOf).has(rule)) continue
+      report(audience, atEntry((peer ?? rule).path), { server, port }, { fixes: onlyOwnNamespace(rule) })
     }
   },
 })

@@ -1,24 +1,14 @@
 import { portNameProblem } from '../../../kubernetes/names.ts'
 import { nearest } from '../../../kubernetes/nearest.ts'
-import { atValue } from '../../../yaml/path.ts'
+import { atEntry, atValue } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { protocolOf } from '../defaults.ts'
 import { WEB_DEPLOYMENT, webPortPolicy } from '../example.ts'
 import { namedPorts } from '../named-ports.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
-export default defineRule<PolicyContext>()({
-  id: 'netpol/unknown-port-name',
-  severity: 'warning',
-  docs: {
-    finds: 'A named port that no container of the pods has.',
-    why: 'A port name refers to a container port: of the selected pods for ingress, of the destination pods for egress. Without such a port the rule allows nothing. Port names of a Service do not count.',
-    ignores:
-      'Pods that are not in the checked files, and pods partly written by a template. If the rule applies to all pods of a namespace, the severity is information, because the files may not contain all of them. If it also lists the similar name that the pods have, the severity is hint.',
-    fixes: 'Changes it to the name that was probably intended.',
-    bad: joinDocuments(webPortPolicy('htpp'), WEB_DEPLOYMENT),
-    good: joinDocuments(webPortPolicy('http'), WEB_DEPLOYMENT),
-  },
+const unknownName = defineCheck<PolicyContext>()({
   messages: {
     none: 'This port allows nothing: no container of these pods has a port named "{name}".',
     known:
@@ -47,4 +37,39 @@ export default defineRule<PolicyContext>()({
       )
     }
   },
+})
+
+const otherProtocol = defineCheck<PolicyContext>()({
+  messages: {
+    other: 'This port allows nothing: "{name}" is {had} on these pods, not {protocol}.',
+  },
+  check(review, { report }) {
+    for (const { port, name, ports } of namedPorts(review)) {
+      const protocol = protocolOf(port)
+      const [first, ...more] = [...new Set(ports.filter(one => one.name === name).map(one => one.protocol))]
+      if (first === undefined || first === protocol || more.includes(protocol)) continue
+      const path = [...port.path, 'protocol']
+      const change =
+        port.protocol === undefined
+          ? { op: 'insert' as const, path: port.path, key: 'protocol', value: first }
+          : { op: 'set' as const, path, value: first }
+      const fix = { title: `Change to ${first}`, preferred: more.length === 0, changes: [change] }
+      report('other', atEntry(port.path), { name, protocol, had: [first, ...more].join(' and ') }, { fixes: [fix] })
+    }
+  },
+})
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/unknown-port-name',
+  severity: 'warning',
+  docs: {
+    finds: 'A named port that no container of the pods has, or that they have only with another protocol.',
+    why: 'A port name refers to a container port: of the selected pods for ingress, of the destination pods for egress. Name and protocol must both match, and a port without a protocol is TCP. Otherwise the port allows nothing. Port names of a Service do not count.',
+    ignores:
+      'Pods that are not in the checked files, and pods partly written by a template. If the rule applies to all pods of a namespace, an unknown name is information, because the files may not contain all of them. If the rule also lists the similar name that the pods have, it is a hint.',
+    fixes: 'Changes the name to the one that was probably intended, or the protocol to that of the port.',
+    bad: joinDocuments(webPortPolicy('htpp\n      - port: control'), WEB_DEPLOYMENT),
+    good: joinDocuments(webPortPolicy('http\n      - port: control', 'UDP'), WEB_DEPLOYMENT),
+  },
+  checks: [unknownName, otherProtocol],
 })

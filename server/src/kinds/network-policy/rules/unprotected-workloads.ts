@@ -4,8 +4,7 @@ import type { Workload } from '../../../workloads/workload.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule, type RuleContext } from '../../rule.ts'
-import { wordsOf } from '../admits-caller.ts'
-import { isOfPlatform, type NamespaceCoverage, namespaceCoverage, needsPolicy, optOutsOf } from '../coverage.ts'
+import { type NamespaceCoverage, namespaceCoverage, needsPolicy, optOutsOf } from '../coverage.ts'
 import { defaultDenyFixes, type Host } from '../default-deny.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
@@ -14,7 +13,7 @@ import type { Direction } from '../model.ts'
 import { DIRECTIONS, SECTIONS, specPath } from '../parts.ts'
 import { isFinal } from '../pod-policies.ts'
 import { type ClusterContext, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
-import { isPublicSsh, serversOf } from '../sensitive-ports.ts'
+import { serversOf } from '../sensitive-ports.ts'
 import { findUnmatchedSelector } from '../unmatched-selector.ts'
 
 const example = (selector: string): string =>
@@ -22,12 +21,13 @@ const example = (selector: string): string =>
 
 const DEFINITION = {
   id: 'netpol/unprotected-workloads',
+  preset: 'security',
   severity: 'information',
   docs: {
     finds: 'Workloads that no policy protects, in files that use policies.',
-    why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open in a namespace that has ingress policies, the severity is warning. Each namespace is reported once: at one of its policies, or else at one of its workloads. There it is a hint, unless a server is open or another namespace has a policy for all its pods; a hint needs a workload with a port.',
+    why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open, the severity is warning. Each namespace is reported once: at one of its policies, or else at one of its workloads.',
     ignores:
-      'kube-system, openshift-… and "system" of Kubebuilder, unless they have policies and an open database; namespaces without policies if they are "default" or if no policy names its namespace (other than the generated ones in "system" of Kubebuilder and in flux-system), and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Workloads that are exempt from this check of kube-score, kube-linter or Polaris, Helm hooks without ports, the ingress of jobs without ports, and workloads in a separate folder of examples or tests that no kustomization uses. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+      'Namespaces without policies if they are "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Workloads that are exempt from this check of kube-score, kube-linter or Polaris, Helm hooks without ports, and the ingress of jobs without ports. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
     fixes:
       'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet.',
     bad: example('\n  matchLabels:\n    role: payments'),
@@ -61,10 +61,7 @@ export const withoutPolicies = defineRule<ClusterContext & { workload: Workload 
     const { workload } = review
     const found = review.withoutPolicies(workload.namespace)
     if (!found || !isSameObject(found.leading.object, workload.object)) return
-    const severity = found.isException || serversIn(workload).length > 0 ? 'information' : 'hint'
-    if (severity === 'hint' && found.coverage.Ingress.every(({ ports }) => ports.length === 0)) return
-    const lowered: Report = (message, at, data, extra) => report(message, at, data, { ...extra, severity })
-    reportGaps(workload, atValue([...workload.metadata.path, 'name']), found.coverage, review, lowered)
+    reportGaps(workload, atValue([...workload.metadata.path, 'name']), found.coverage, review, report)
   },
 })
 
@@ -75,7 +72,7 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, review: 
   const [exposed] = coverage.Ingress.flatMap(serversIn)
   const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !hasPolicies)) || isIsolated(one)
   const gaps = DIRECTIONS.filter(one => coverage[one].some(pod => needsPolicy(pod, one)) && isExpected(one))
-  if (gaps.length === 0 || (!exposed && isOfPlatform(namespace))) return
+  if (gaps.length === 0) return
   const byWorkloads = groupBy(
     gaps,
     one => `${coverage[one].length} of ${coverage.total} workloads in these files (${namesOf(coverage[one])})`,
@@ -97,7 +94,7 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, review: 
     gaps: words.join(' or '),
   }
   report(exposed ? 'server' : 'open', at, data, {
-    ...(exposed && isIsolated('Ingress') && { severity: 'warning' }),
+    ...(exposed && { severity: 'warning' }),
     related,
     fixes: defaultDenyFixes(host, gaps, review.lookup),
   })
@@ -108,10 +105,7 @@ const MOST_RELATED = 10
 const namesOf = (all: readonly { name: string }[]): string =>
   [...all.slice(0, 2).map(({ name }) => name), ...(all.length > 2 ? ['…'] : [])].join(', ')
 
-const serversIn = (pod: Workload) =>
-  serversOf(pod).flatMap(one =>
-    isPublicSsh(one, wordsOf(pod)) ? [] : [{ kind: pod.kind, name: pod.name, server: one.server }],
-  )
+const serversIn = (pod: Workload) => serversOf(pod).map(({ server }) => ({ kind: pod.kind, name: pod.name, server }))
 
 /** Other rules report a misspelled selector, and a label that avoids the default deny. A patch can change a selector. */
 const hasOtherCause = (review: PolicyContext): boolean =>

@@ -1,105 +1,18 @@
-import { isApiClient } from '../../../workloads/api-client.ts'
-import type { FixPlan } from '../../../yaml/change.ts'
-import { atKey } from '../../../yaml/path.ts'
-import { joinDocuments } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
-import { coversSelector } from '../covers.ts'
-import { isolates, namespaceOf } from '../defaults.ts'
-import { allowDns, isDnsPort } from '../dns.ts'
-import { canReachDns } from '../dns-reach.ts'
-import { networkPolicyExample } from '../example.ts'
-import { MOST_COMPARED } from '../lookup.ts'
-import type { NetworkPolicyRule } from '../model.ts'
-import { sectionPath } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
-import { selectedPods } from '../selected-pods.ts'
+import { isApiClient } from '../../../../workloads/api-client.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { atKey } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { coversSelector } from '../../covers.ts'
+import { isolates, namespaceOf } from '../../defaults.ts'
+import { allowDns, isDnsPort } from '../../dns.ts'
+import { canReachDns } from '../../dns-reach.ts'
+import { MOST_COMPARED } from '../../lookup.ts'
+import type { NetworkPolicyRule } from '../../model.ts'
+import { sectionPath } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { selectedPods } from '../../selected-pods.ts'
 
-export default defineRule<PolicyContext>()({
-  id: 'netpol/dns-blocked',
-  severity: 'warning',
-  docs: {
-    finds: 'Egress rules that do not allow DNS: no policy lets the selected pods reach it over UDP.',
-    why: 'Pods that are isolated for egress reach only what a rule allows, and the cluster DNS runs in pods too. A rule for a database is of little use if its name does not resolve.',
-    ignores:
-      'Policies without egress rules (see netpol/denies-all-egress), and rules for port 53 with unknown peers, which may be a custom DNS server. All policies of the namespace in the checked files count. If the files contain no pods and no other policy of the namespace, other policies allow DNS for most of the pods, or all rules are for addresses or kube-apiserver (port 6443, or 443 for pods whose service account has a binding), the severity is information.',
-    fixes: 'Adds a rule for the DNS pods in kube-system, on port 53 over UDP and TCP.',
-    bad: joinDocuments(
-      networkPolicyExample(
-        `podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Egress]
-egress:
-  - to:
-      - podSelector:
-          matchLabels:
-            app: db
-    ports:
-      - port: 5432`,
-        'web-to-db',
-      ),
-      `apiVersion: v1
-kind: Pod
-metadata:
-  name: web
-  namespace: shop
-  labels:
-    app: web
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: db
-  namespace: shop
-  labels:
-    app: db
-`,
-    ),
-    good: joinDocuments(
-      networkPolicyExample(
-        `podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Egress]
-egress:
-  - to:
-      - podSelector:
-          matchLabels:
-            app: db
-    ports:
-      - port: 5432
-  - to:
-      - namespaceSelector:
-          matchLabels:
-            kubernetes.io/metadata.name: kube-system
-        podSelector:
-          matchLabels:
-            k8s-app: kube-dns
-    ports:
-      - port: 53
-        protocol: UDP
-      - port: 53
-        protocol: TCP`,
-        'web-to-db',
-      ),
-      `apiVersion: v1
-kind: Pod
-metadata:
-  name: web
-  namespace: shop
-  labels:
-    app: web
----
-apiVersion: v1
-kind: Pod
-metadata:
-  name: db
-  namespace: shop
-  labels:
-    app: db
-`,
-    ),
-  },
+export default defineCheck<PolicyContext>()({
   messages: {
     blocked:
       'The selected pods cannot resolve DNS names: no egress rule allows the cluster DNS (port 53, UDP and TCP).',

@@ -1,54 +1,19 @@
-import { isDns1123Label } from '../../../kubernetes/names.ts'
-import { selects, selectsAll } from '../../../objects/selectors.ts'
-import { NAMESPACE_NAME_LABEL } from '../../../workloads/read-namespace.ts'
-import { atKey } from '../../../yaml/path.ts'
-import { joinDocuments } from '../../access-lists/examples.ts'
-import { quoteIfNeeded } from '../../quoting.ts'
-import { defineRule } from '../../rule.ts'
-import { namespaceOf } from '../defaults.ts'
-import { isDnsSelector } from '../dns.ts'
-import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
-import type { NetworkPolicyRule, Peer } from '../model.ts'
-import { evidenceIn, pairOf } from '../or-pair.ts'
-import { allRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
-import { namespacesOfPeer } from '../selected-pods.ts'
-import { findUnmatchedSelector } from '../unmatched-selector.ts'
+import { isDns1123Label } from '../../../../kubernetes/names.ts'
+import { selects, selectsAll } from '../../../../objects/selectors.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../workloads/read-namespace.ts'
+import { atKey } from '../../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import { defineCheck } from '../../../rule.ts'
+import { namespaceOf } from '../../defaults.ts'
+import { isDnsSelector } from '../../dns.ts'
+import type { NetworkPolicyRule, Peer } from '../../model.ts'
+import { evidenceIn, pairOf } from '../../or-pair.ts'
+import { allRules } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { namespacesOfPeer } from '../../selected-pods.ts'
+import { findUnmatchedSelector } from '../../unmatched-selector.ts'
 
-export default defineRule<PolicyContext>()({
-  id: 'netpol/peer-matches-no-pods',
-  severity: 'information',
-  docs: {
-    finds: 'A peer that selects no pods because of a typo in a label, or because the pods are in another namespace.',
-    why: "The rule allows nothing, and the intended traffic is blocked. Without a namespaceSelector, a peer selects only pods in the policy's namespace.",
-    ignores:
-      'Labels that resemble none in the checked files, because operators and other files may create the pods; namespaces with workloads partly written by a template.',
-    fixes: 'Changes the label to a similar one that pods in these namespaces have, or adds a namespaceSelector.',
-    bad: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - from:
-      - podSelector:
-          matchLabels:
-            app: wbe`),
-      WEB_DEPLOYMENT,
-    ),
-    good: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Ingress]
-ingress:
-  - from:
-      - podSelector:
-          matchLabels:
-            app: web`),
-      WEB_DEPLOYMENT,
-    ),
-  },
+export default defineCheck<PolicyContext>()({
   messages: {
     near: 'This peer matches no pod in these files. Did you mean "{meant}"?',
     elsewhere:
@@ -84,7 +49,7 @@ function onlyElsewhere({ podSelector, namespaceSelector }: Peer, review: PolicyC
   return found.length === 1 && found[0] !== own ? found[0] : undefined
 }
 
-/** Without the peers that netpol/peers-or-not-and and netpol/dns-peer-in-wrong-namespace report. */
+/** Without the peers that netpol/peers-or-not-and and netpol/wrong-dns-peer report. */
 function unexplained(rule: NetworkPolicyRule, review: PolicyContext): Peer[] {
   const pair = pairOf(rule)
   // Every cluster has a DNS, even if the files show only other workloads of its namespace.

@@ -1,78 +1,18 @@
-import { type Cidr, containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
-import type { Service } from '../../../workloads/workload.ts'
-import type { Change, FixPlan, Json } from '../../../yaml/change.ts'
-import { memoize } from '../../../yaml/memoize.ts'
-import { atValue } from '../../../yaml/path.ts'
-import { joinDocuments } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
-import { namespaceOf, protocolOf } from '../defaults.ts'
-import { networkPolicyExample } from '../example.ts'
-import type { NetworkPolicyRule, Peer } from '../model.ts'
-import { peerFor } from '../peer-values.ts'
-import type { PolicyContext } from '../policy-context.ts'
+import { type Cidr, containsIp, parseCidr } from '../../../../kubernetes/cidr.ts'
+import type { Service } from '../../../../workloads/workload.ts'
+import type { Change, FixPlan, Json } from '../../../../yaml/change.ts'
+import { memoize } from '../../../../yaml/memoize.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { namespaceOf, protocolOf } from '../../defaults.ts'
+import type { NetworkPolicyRule, Peer } from '../../model.ts'
+import { peerFor } from '../../peer-values.ts'
+import type { PolicyContext } from '../../policy-context.ts'
 
 /** A range with this prefix length or a longer one was written for the addresses in it. */
 const NARROW = 24
 
-export default defineRule<PolicyContext>()({
-  id: 'netpol/ipblock-on-service',
-  severity: 'warning',
-  docs: {
-    finds: 'An egress ipBlock for the cluster IP of a Service.',
-    why: 'Most network plugins apply policies after the Service address has been replaced by a pod address, so the ipBlock does not match. Allow the pods by selector, on their own port.',
-    ignores: 'Services that are not in the checked files, and ranges wider than /24.',
-    fixes: "Selects the pods with the Service's selector and uses their port. Not applied automatically.",
-    bad: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Egress]
-egress:
-  - to:
-      - ipBlock:
-          cidr: 10.96.11.7/32`),
-      `apiVersion: v1
-kind: Service
-metadata:
-  name: db
-  namespace: shop
-spec:
-  clusterIP: 10.96.11.7
-  selector:
-    app: db
-  ports:
-    - port: 5432
-`,
-    ),
-    good: joinDocuments(
-      networkPolicyExample(`podSelector:
-  matchLabels:
-    app: web
-policyTypes: [Egress]
-egress:
-  - to:
-      - podSelector:
-          matchLabels:
-            app: db
-  - ports:
-      - port: 53
-        protocol: UDP
-      - port: 53
-        protocol: TCP`),
-      `apiVersion: v1
-kind: Service
-metadata:
-  name: db
-  namespace: shop
-spec:
-  clusterIP: 10.96.11.7
-  selector:
-    app: db
-  ports:
-    - port: 5432
-`,
-    ),
-  },
+export default defineCheck<PolicyContext>()({
   messages: {
     endpoints:
       '{cidr} contains the cluster IP of Service "{service}", which most network plugins never match. Allow the addresses and ports of its endpoints.',

@@ -1,47 +1,22 @@
-import { type LabelSelector, selectsAll } from '../../../objects/selectors.ts'
-import { isApiClient } from '../../../workloads/api-client.ts'
-import type { ManifestCluster } from '../../../workloads/cluster.ts'
-import { selectsAllNamespaces } from '../../../workloads/read-namespace.ts'
-import type { FixPlan } from '../../../yaml/change.ts'
-import { memoizeByObject } from '../../../yaml/memoize.ts'
-import { atEntry } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
-import { opensPort } from '../covers.ts'
-import { CLUSTER_IPS, isolates } from '../defaults.ts'
-import { networkPolicyExample } from '../example.ts'
-import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../model.ts'
-import { sectionPath } from '../parts.ts'
-import { isolatingPolicies } from '../pod-policies.ts'
-import type { PolicyContext } from '../policy-context.ts'
-import { podsMatchingPeer, selectedPods } from '../selected-pods.ts'
+import { type LabelSelector, selectsAll } from '../../../../objects/selectors.ts'
+import { isApiClient } from '../../../../workloads/api-client.ts'
+import type { ManifestCluster } from '../../../../workloads/cluster.ts'
+import { selectsAllNamespaces } from '../../../../workloads/read-namespace.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { memoizeByObject } from '../../../../yaml/memoize.ts'
+import { atEntry } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { opensPort } from '../../covers.ts'
+import { CLUSTER_IPS, isolates } from '../../defaults.ts'
+import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../../model.ts'
+import { sectionPath } from '../../parts.ts'
+import { isolatingPolicies } from '../../pod-policies.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { podsMatchingPeer, selectedPods } from '../../selected-pods.ts'
 
 const PORTS = [443, 6443, 8443]
 
-const example = (peer: string): string =>
-  networkPolicyExample(
-    `podSelector: {}
-policyTypes: [Egress]
-egress:
-  - to:
-      - ${peer}
-    ports:
-      - port: 6443`,
-    'operator',
-  )
-
-export default defineRule<PolicyContext>()({
-  id: 'netpol/api-server-blocked',
-  severity: 'warning',
-  docs: {
-    finds: 'An egress rule for kube-apiserver by selectors or by its cluster IP, while no other rule allows it.',
-    why: 'kube-apiserver uses the network of its node or runs outside the cluster, so selectors do not match it. Most network plugins replace its cluster IP before they apply policies. "kubectl get endpointslice kubernetes -n default" shows the addresses and the port to allow.',
-    ignores:
-      'Pods that can reach another address range on port 443, 6443 or 8443; results that templates, patches or policies of other engines can change. A rule for whole namespaces on port 443 without port 80 may be meant for pods, so it is information, and only reported if a role is bound to the service account.',
-    fixes:
-      'Allows TCP 443 and 6443 to every destination, because the files do not have the addresses. Not applied automatically.',
-    bad: example('namespaceSelector: {}'),
-    good: example('ipBlock:\n          cidr: 192.0.2.8/29'),
-  },
+export default defineCheck<PolicyContext>()({
   messages: {
     selector:
       'This does not allow kube-apiserver: selectors only match the pod network. Allow the endpoint addresses of Service "kubernetes".',

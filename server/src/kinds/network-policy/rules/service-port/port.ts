@@ -1,31 +1,16 @@
-import { selectsAll } from '../../../objects/selectors.ts'
-import type { Service, ServicePort, Workload } from '../../../workloads/workload.ts'
-import { atValue } from '../../../yaml/path.ts'
-import { joinDocuments } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
-import { opensPort } from '../covers.ts'
-import { protocolOf } from '../defaults.ts'
-import { WEB_DEPLOYMENT, webPortPolicy, webService } from '../example.ts'
-import type { Peer, PolicyPort } from '../model.ts'
-import { allRules } from '../parts.ts'
-import type { PolicyContext } from '../policy-context.ts'
-import { targetPortNumber } from '../route-targets.ts'
-import { destinationsOf, selectsWholeNamespace } from '../selected-pods.ts'
+import { selectsAll } from '../../../../objects/selectors.ts'
+import type { Service, ServicePort, Workload } from '../../../../workloads/workload.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { opensPort } from '../../covers.ts'
+import { protocolOf } from '../../defaults.ts'
+import type { Peer, PolicyPort } from '../../model.ts'
+import { allRules } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { targetPortNumber } from '../../route-targets.ts'
+import { destinationsOf, selectsWholeNamespace } from '../../selected-pods.ts'
 
-const example = (port: number): string => joinDocuments(webPortPolicy(port), WEB_DEPLOYMENT, webService())
-
-export default defineRule<PolicyContext>()({
-  id: 'netpol/service-port',
-  severity: 'warning',
-  docs: {
-    finds: 'A port that belongs to a Service, while its pods listen on another port.',
-    why: 'Before policies are applied, a connection to a Service is redirected to a pod and its targetPort. Policies never see the Service port.',
-    ignores:
-      'Ports that a container has or that a Service targets, pods that are not in the checked files, and egress on several ports to every pod of the cluster. If the rule applies to all pods of a namespace, the severity is information, because the files may not contain all of them. If it also allows the port of the pods, the severity is hint, and for all pods nothing is reported.',
-    fixes: 'Changes it to the port of the pods.',
-    bad: example(80),
-    good: example(8080),
-  },
+export default defineCheck<PolicyContext>()({
   messages: {
     spare:
       'Port {port} has no effect: it is the port of Service "{name}". This rule already allows {target}, the port of its pods.',

@@ -1,0 +1,33 @@
+import { isNothing } from '../../objects/struct-reader.ts'
+import { deref, fieldsOf } from '../../yaml/fields.ts'
+import { valueBelow } from '../../yaml/template/written.ts'
+import { isolates } from './defaults.ts'
+import { type NetworkPolicyRule, rulesForDirection } from './model.ts'
+import { DIRECTIONS } from './parts.ts'
+import type { PolicyContext } from './policy-context.ts'
+
+type ListKey = 'from' | 'to' | 'ports'
+
+/** The rules with lists that are written but empty, each with the keys of those lists. */
+export function emptyListsOf({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {
+  const found = new Map<NetworkPolicyRule, ListKey[]>()
+  if (object.isPatched || object.document.problems.length > 0) return found
+  for (const direction of DIRECTIONS.filter(one => isolates(policy, one))) {
+    const keys: ListKey[] = [direction === 'Ingress' ? 'from' : 'to', 'ports']
+    const rules = rulesForDirection(policy, direction).flatMap(rule => {
+      const node = valueBelow(object.root, rule.path.slice(object.path.length))
+      return node?.type === 'mapping' ? [{ rule, node, fields: fieldsOf(node).all }] : []
+    })
+    // Items that are not indented enough leave their list empty, and are reported as unknown fields.
+    if (rules.some(({ fields }) => fields.some(({ key }) => !keys.some(one => one === key)))) continue
+    for (const { rule, node, fields } of rules) {
+      const empty = keys.filter(key => {
+        const value = deref(fields.find(field => field.key === key)?.value)
+        if (value?.type === 'sequence') return value.items.length === 0 && !value.open
+        return value !== undefined && isNothing(value) && !node.hasOutput
+      })
+      if (empty.length > 0) found.set(rule, empty)
+    }
+  }
+  return found
+}

@@ -1,0 +1,38 @@
+import { joinDocuments } from '../../../access-lists/examples.ts'
+import { defineRule } from '../../../rule.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT, webService } from '../../example.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import apiServer from './api-server.ts'
+import incoming from './incoming.ts'
+
+const example = (from: string, to: string): string =>
+  joinDocuments(
+    networkPolicyExample(`podSelector: {}
+policyTypes: [Ingress, Egress]
+ingress:
+  - ${from}
+egress:
+  - to:
+      - ${to}
+    ports:
+      - port: 6443`),
+    WEB_DEPLOYMENT,
+    webService('LoadBalancer'),
+  )
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/caller-blocked',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A blocked connection that an Ingress, a Gateway route, an exposed Service, a monitor, a webhook or an APIService needs, or that pods need to reach kube-apiserver.',
+    why: 'Ingress controllers, clients outside the cluster, Prometheus and kube-apiserver need a rule like any other source. Without it, visitors get timeouts, alerts never fire, and a webhook can block every change that it should check. In egress rules, selectors do not match kube-apiserver, and most network plugins do not match its cluster IP. "kubectl get endpointslice kubernetes -n default" shows the addresses and the port to allow.',
+    ignores:
+      'Ports that a rule opens to an address range or to pods that may be the caller, and results that templates, patches or policies of other engines can change. The severity is information if the port is open to all pods of the same namespace, where a controller or Prometheus may run; if another port of an exposed Service is open; and if an egress rule for port 443 may be meant for pods.',
+    fixes:
+      'Opens the port to the namespace of a Prometheus object in the checked files, or else to every source. For kube-apiserver, allows TCP 443 and 6443 to every destination. Not applied automatically.',
+    bad: example('from:\n      - podSelector: {}', 'namespaceSelector: {}'),
+    good: example('ports:\n      - port: 8080', 'ipBlock:\n          cidr: 192.0.2.8/29'),
+  },
+  checks: [incoming, apiServer],
+})

@@ -1,0 +1,52 @@
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atKey } from '../../../yaml/path.ts'
+import { defineRule } from '../../rule.ts'
+import { emptyListsOf } from '../empty-lists.ts'
+import { networkPolicyExample } from '../example.ts'
+import type { NetworkPolicy, NetworkPolicyRule } from '../model.ts'
+import { SECTIONS } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+
+const example = (from: string): string =>
+  networkPolicyExample(`podSelector: {}
+policyTypes: [Ingress]
+ingress:
+  - from:${from}
+    ports:
+      - port: 8080`)
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/empty-list',
+  severity: 'warning',
+  docs: {
+    finds: 'A "from", "to" or "ports" that is written but empty, and therefore allows everything.',
+    why: 'An empty list looks as if it allowed nothing, but Kubernetes treats it like a missing one: every peer, or every port. This often happens when a template loops over an empty value, or when the last item is removed.',
+    ignores:
+      'Lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',
+    fixes:
+      'Removes the rule, so that it allows nothing, or removes the key if allowing everything is intended. Not applied automatically.',
+    bad: example(' []'),
+    good: example('\n      - podSelector: {}'),
+  },
+  messages: {
+    from: 'An empty "from" allows every source, inside and outside the cluster. List the sources, or remove the key if that is intended.',
+    to: 'An empty "to" allows every destination, inside and outside the cluster. List the destinations, or remove the key if that is intended.',
+    ports: 'An empty "ports" allows every port. List the ports, or remove the key if that is intended.',
+  },
+  check({ policy }, { report, shared }) {
+    for (const [rule, keys] of shared(emptyListsOf)) {
+      for (const key of keys) {
+        const path = [...rule.path, key]
+        const removeKey: FixPlan = { title: `Remove "${key}" (allows the same)`, changes: [{ op: 'remove', path }] }
+        report(key, atKey(path), {}, { fixes: [...removeRule(rule, policy), removeKey] })
+      }
+    }
+  },
+})
+
+function removeRule({ direction, index, path }: NetworkPolicyRule, { policyTypes, egress }: NetworkPolicy): FixPlan[] {
+  // Without policyTypes, removing the last egress rule would end the isolation.
+  if (direction === 'Egress' && policyTypes.length === 0 && egress.length === 1) return []
+  const title = `Remove ${SECTIONS[direction]} rule ${index + 1} (blocks what only it allows)`
+  return [{ title, changes: [{ op: 'remove', path }] }]
+}

@@ -1,0 +1,117 @@
+import { selects } from '../../../objects/selectors.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atEntry, atKey } from '../../../yaml/path.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { namespaceOf } from '../defaults.ts'
+import { isDnsSelector } from '../dns.ts'
+import { DNS_LABELS } from '../dns-pod.ts'
+import { networkPolicyExample } from '../example.ts'
+import type { Peer } from '../model.ts'
+import type { PolicyContext } from '../policy-context.ts'
+
+const inOwnNamespace = defineCheck<PolicyContext>()({
+  messages: {
+    own: 'This peer matches no pod: the DNS pods run in kube-system, not in "{namespace}". Add a namespaceSelector to the same item.',
+  },
+  check({ policy, cluster }, { report }) {
+    const namespace = namespaceOf(policy)
+    if (policy.metadata.namespace === '' || policy.metadata.partial || namespace === 'kube-system') return
+    // A policy for the DNS pods is in their namespace.
+    if (isDnsSelector(policy.podSelector)) return
+    for (const { peers, partial } of policy.egress) {
+      // netpol/peers-or-not-and reports two items that were meant as one.
+      if (partial || peers.some(({ namespaceSelector, podSelector }) => namespaceSelector && !podSelector)) continue
+      for (const peer of peers.filter(isOwnDns)) {
+        if (cluster.workloadsIn(namespace).some(({ labels }) => peer.podSelector && selects(peer.podSelector, labels)))
+          continue
+        const value = { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } }
+        const fix = {
+          title: 'Select the pods in kube-system',
+          preferred: true,
+          changes: [{ op: 'insert' as const, path: peer.path, key: 'namespaceSelector', value, before: 'podSelector' }],
+        }
+        report('own', atKey([...peer.path, 'podSelector']), { namespace }, { fixes: [fix] })
+      }
+    }
+  },
+})
+
+const isOwnDns = ({ podSelector, namespaceSelector, partial }: Peer): boolean =>
+  !partial && !namespaceSelector && podSelector !== undefined && isDnsSelector(podSelector)
+
+const withOwnLabels = defineCheck<PolicyContext>()({
+  messages: {
+    written:
+      'This peer matches no DNS pods: they do not have the label "{key}: {value}" of this policy. Remove it here.',
+    added:
+      'In {folder}, kustomize adds "{key}: {value}" to this peer, which then matches no DNS pods. Use matchExpressions.',
+  },
+  check({ policy, object }, { report }) {
+    for (const peer of policy.egress.flatMap(({ peers }) => peers).filter(isForDns)) {
+      // The other check reports a peer that selects no DNS pods anyway.
+      if (!peer.namespaceSelector && policy.metadata.namespace !== 'kube-system') continue
+      const labels = peer.podSelector?.matchLabels ?? new Map()
+      const path = [...peer.path, 'podSelector', 'matchLabels']
+      for (const [key, value] of labels) {
+        if (DNS_LABELS.has(key) || policy.metadata.labels.get(key) !== value) continue
+        const title = `Remove "${key}"`
+        const fixes: FixPlan[] = [{ title, preferred: true, changes: [{ op: 'remove', path: [...path, key] }] }]
+        report('written', atEntry([...path, key]), { key, value }, { fixes })
+      }
+      const { added: [added] = [], folder = '' } = object.addedLabels?.find(({ to }) => to === 'selectors') ?? {}
+      if (!added) continue
+      const [key, value] = added
+      const place = folder.split('/').slice(-2).join('/') || 'this kustomization'
+      report('added', atKey(path), { key, value, folder: place }, { fixes: [withExpressions(peer)] })
+    }
+  },
+})
+
+/** Whether the peer selects pods by a label that only the DNS pods have. */
+const isForDns = ({ podSelector }: Peer): boolean =>
+  podSelector !== undefined &&
+  !podSelector.partial &&
+  Array.from(DNS_LABELS).some(([key, value]) => podSelector.matchLabels.get(key) === value)
+
+/** kustomize only adds labels to matchLabels. */
+function withExpressions({ path, podSelector }: Peer): FixPlan {
+  const { matchLabels = new Map(), matchExpressions = [] } = podSelector ?? {}
+  const value = [
+    ...matchExpressions.map(({ key, operator, values }) => ({ key, operator, ...(values.length > 0 && { values }) })),
+    ...Array.from(matchLabels, ([key, value]) => ({ key, operator: 'In', values: [value] })),
+  ]
+  const changes = [{ op: 'set' as const, path: [...path, 'podSelector'], value: { matchExpressions: value } }]
+  return { title: 'Use matchExpressions, which kustomize does not change', preferred: true, changes }
+}
+
+const example = (peer: string): string =>
+  networkPolicyExample(
+    `podSelector: {}
+policyTypes: [Egress]
+egress:
+  - to:
+      - ${peer}
+          matchLabels:
+            k8s-app: kube-dns`,
+    'dns',
+  )
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/wrong-dns-peer',
+  severity: 'warning',
+  docs: {
+    finds:
+      "A peer for the DNS pods that looks in the policy's own namespace, or also requires one of the policy's own labels.",
+    why: "The peer matches no DNS pods, so names do not resolve. A podSelector without a namespaceSelector selects pods in the policy's namespace, but the cluster DNS runs in kube-system. Additional labels often come from kustomize: commonLabels, and labels with includeSelectors, also change selectors.",
+    ignores:
+      "A missing namespaceSelector in kube-system, in policies without a namespace, and in namespaces that have such pods in the checked files. Labels that the policy itself does not have, because the cluster's DNS pods may have them.",
+    fixes:
+      'Adds a namespaceSelector for kube-system, or removes the label. If kustomize adds the label, changes the selector to matchExpressions, which kustomize never changes.',
+    bad: example('podSelector:'),
+    good: example(`namespaceSelector:
+          matchLabels:
+            kubernetes.io/metadata.name: kube-system
+        podSelector:`),
+  },
+  checks: [inOwnNamespace, withOwnLabels],
+})
