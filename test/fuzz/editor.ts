@@ -1,4 +1,5 @@
 import type { ProtocolConnection } from 'vscode-languageserver/node'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 import { startClient, type TestClient, VSCODE } from '../lsp/client.ts'
 import { URI } from './input.ts'
 
@@ -18,7 +19,11 @@ export interface Editor {
 
 /** Opens a text, and closes it again after `use`. */
 export async function withOpenText(text: string, use: (editor: Editor) => Promise<void>): Promise<void> {
-  started ??= startClient({ capabilities: PLAIN_COMPLETION, configuration: () => ({ codeLens: true }) })
+  started ??= startClient({
+    initializationOptions: { presets: PRESETS },
+    capabilities: PLAIN_COMPLETION,
+    configuration: () => ({ codeLens: true }),
+  })
   const client = await started
   const connection: ProtocolConnection = client.connection
   client.open(text)

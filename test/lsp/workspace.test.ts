@@ -72,7 +72,7 @@ const withFiles = (files: Record<string, string>, more: Partial<Setup> = {}): Pr
   startClient({
     host: { files: filesOf(files) },
     workspaceFolders: [ROOT],
-    initializationOptions: { settings: SECURITY },
+    initializationOptions: SECURITY,
     configuration: () => SECURITY,
     ...more,
   })
