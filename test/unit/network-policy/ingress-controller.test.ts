@@ -70,11 +70,11 @@ const ROUTES: Record<string, string> = {
 /** Rules of the policy, and whether a controller may be among those that they let in. */
 const RULES: { name: string; rules: string; blocked: boolean }[] = [
   { name: 'no rule', rules: '[]', blocked: true },
-  { name: 'pods of the own namespace', rules: OWN, blocked: false },
+  { name: 'pods of the own namespace', rules: OWN, blocked: true },
   {
     name: 'pods of the own namespace, by its name',
     rules: '[{ from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: shop } } }] }]',
-    blocked: false,
+    blocked: true,
   },
   {
     name: 'another namespace on another port',
@@ -144,10 +144,12 @@ describe('a policy that keeps the controller out', () => {
     assert.deepEqual(told(policy(OTHER_PORT).replace('app: web', 'app: api'), POD, SERVICE, ingress(TO_WEB)), [])
   })
 
-  it('is information if the controller has to run in the namespace of the pods, unless the Gateway is there', () => {
+  it('is information if the controller has to run in the namespace of the pods and can, and nothing if the Gateway is there', () => {
     const severities = (...texts: string[]) =>
       check([...texts, POD, SERVICE].map((text, i) => ({ uri: `${i}.yaml`, text }))).map(({ severity }) => severity)
-    assert.deepEqual(severities(policy(OWN), ingress(TO_WEB)), ['information'])
+    const exposed = '{apiVersion: v1, kind: Service, metadata: {name: in, namespace: shop}, spec: {type: NodePort}}\n'
+    assert.deepEqual(severities(policy(OWN), ingress(TO_WEB)), ['warning'])
+    assert.deepEqual(severities(policy(OWN), ingress(TO_WEB), exposed), ['information'])
     const spec = '{ parentRefs: [{ name: edge }], rules: [{ backendRefs: [{ name: web, port: 80 }] }] }'
     const route = object('gateway.networking.k8s.io/v1', 'HTTPRoute', spec)
     assert.deepEqual(severities(policy(OWN), route), [])

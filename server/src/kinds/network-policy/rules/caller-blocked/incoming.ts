@@ -1,3 +1,4 @@
+import type { ManifestCluster } from '../../../../workloads/cluster.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { allowCaller, blockedPorts, ingressPlace } from '../../allow-caller.ts'
@@ -28,11 +29,19 @@ export default defineCheck<PolicyContext>()({
       }
       const message =
         caller === 'controller' ? `This sends requests to Service "${backend.service}".` : 'This needs the connection.'
+      const mayWork = isOpenInside
+        ? caller !== 'controller' || hasEntrance(review.cluster, pod.namespace)
+        : caller === 'outside' && isPartlyOpen
       report(isOpenInside ? 'inside' : caller, ingressPlace(review), data, {
-        ...((isOpenInside || (caller === 'outside' && isPartlyOpen)) && { severity: 'information' }),
+        ...(mayWork && { severity: 'information' }),
         related: [{ object, at: atEntry(backend.path), message }],
         fixes: allowCaller(blocked, review),
       })
     }
   },
 })
+
+/** An ingress controller is reached from outside. Without a way in, nothing hints at one in this namespace. */
+const hasEntrance = (cluster: ManifestCluster, namespace: string): boolean =>
+  cluster.servicesIn(namespace).some(({ type }) => type === 'LoadBalancer' || type === 'NodePort') ||
+  cluster.workloadsIn(namespace).some(({ hostNetwork }) => hostNetwork)
