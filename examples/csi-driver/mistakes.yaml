@@ -8,9 +8,9 @@ spec:
   attachedRequired: false
   podInfoOnMount: true
   volumeLifecycleModes: [Ephemeral]
-  # A placeholder: no system accepts a token with this audience.
   tokenRequests:
-    - audience: <project-id>.svc.id.goog
+    - audience: vault
+      # A token must be valid for at least ten minutes.
       expirationSeconds: 300
 ---
 # A field for tokens, without tokenRequests.
@@ -23,16 +23,6 @@ spec:
   podInfoOnMount: true
   volumeLifecycleModes: [Ephemeral]
   serviceAccountTokenInSecrets: false
----
-# Inline and PVC-backed volumes, but the driver cannot tell which one it mounts.
-apiVersion: storage.k8s.io/v1
-kind: CSIDriver
-metadata:
-  name: smb.csi.example.com
-spec:
-  attachRequired: false
-  volumeLifecycleModes: [Persistent, Ephemeral]
-  seLinuxMount: true
 ---
 # Removed in Kubernetes 1.22.
 apiVersion: storage.k8s.io/v1beta1

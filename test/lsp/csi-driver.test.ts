@@ -36,10 +36,10 @@ test('A driver and its setting in one file cause a warning with both places', as
 
 test('A pod in another file is found, and the problem refers to it', async () => {
   const driver = example('step-5-switch.yaml').replace('[Ephemeral]', '[Persistent]')
-  const [error] = (await problems(await open(driver))).filter(({ severity }) => severity === 1)
-  assert.equal(error?.code, 'csi/inline-mode-missing')
+  const [warning] = (await problems(await open(driver))).filter(({ severity }) => severity === 2)
+  assert.equal(warning?.code, 'csi/inline-mode-missing')
   assert.deepEqual(
-    error.relatedInformation?.map(({ location }) => location.uri),
+    warning.relatedInformation?.map(({ location }) => location.uri),
     [PODS],
   )
 })

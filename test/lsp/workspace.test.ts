@@ -162,6 +162,13 @@ test('A changed file on disk updates the problems, unless it is open in the edit
   assert.deepEqual(await codes(client), ['netpol/selects-no-pods'])
 })
 
+test('An identity annotation is reported in a file with only a workload', async () => {
+  const client = await withFiles({})
+  const pods = `${ROOT}/pods.yaml`
+  client.open(`${deployment('web')}      annotations: {eks.amazonaws.com/role-arn: uploads}\n`, pods)
+  assert.deepEqual(await codes(client, pods), ['rbac/annotation-without-effect'])
+})
+
 test('A namespace without policies is reported once, while policies of other namespaces come and go', async () => {
   const client = await withFiles({})
   const pods = `${ROOT}/pods.yaml`

@@ -12,7 +12,6 @@ const pod = (spec: string, namespace = 'shop') =>
   object('v1', 'Pod', `name: web, namespace: ${namespace}, labels: {app: web}`, `spec: {${spec}}`)
 const egress = (peer: string, port = '6443') =>
   policy(`podSelector: {}, egress: [{to: [{${peer}}], ports: [{port: ${port}}]}]`)
-const driver = (metadata: string) => object('storage.k8s.io/v1', 'CSIDriver', metadata, 'spec: {}')
 const bind = (namespace: string) =>
   rbac(
     'ClusterRoleBinding',
@@ -215,18 +214,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     app => ({
       a: egress(DENY, '80') + pod('') + pod('').replace('web', 'second') + pod('').replaceAll('web', 'exporter'),
       b: policy(`podSelector: {matchLabels: {app: ${app}}}, egress: [{}]`, 'out'),
-    }),
-  ],
-  ['information csi/fsgroup-default-network-fs', 'nfs', 'smb', name => ({ a: driver(`name: ${name}.csi.k8s.io`) })],
-  [
-    'hint csi/helm-hook-annotations',
-    'Copy',
-    'Source',
-    word => ({
-      a: driver('name: a.example.com, annotations: {helm.sh/hook: pre-install}').replace(
-        '\n',
-        `\n# ${word}: a/templates/a.yaml\n`,
-      ),
     }),
   ],
   [

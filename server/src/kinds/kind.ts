@@ -42,6 +42,8 @@ export interface Kind {
   check(object: KubernetesObject, context: CheckContext): Finding[]
   /** What is missing for a workload, if no object of the kind can have the problem. Its namespace is its key of `neighbours`. */
   checkWorkload?(workload: Workload, around: RelatedObjects, version: Minor): Finding[]
+  /** The problems of a workload that depend on no other object. */
+  checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
   /** The risks of replacing `before` with `after`, which the author has to decide; [] if the change is safe. */
   risks(before: KubernetesObject, after: KubernetesObject, context: CheckContext): Risk[]
   /** The object as the API server stores it; undefined if it is rejected. Omitted for kinds that no server stores. */

@@ -144,7 +144,7 @@ function* findIn(
     errors += found.flatMap(({ finding }) => withSeverity(finding, options)).filter(isError).length
     yield
   }
-  return findAround ? [...all, ...(yield* workloadFindings(uri, document, options, findAround))] : all
+  return [...all, ...(yield* workloadFindings(uri, document, options, findAround))]
 }
 
 /** The problems that are reported at the workloads of a document, such as a namespace without policies. */
@@ -152,13 +152,16 @@ function* workloadFindings(
   uri: string,
   document: StreamDocument,
   options: CheckSettings,
-  findAround: FindAround,
+  findAround: FindAround | undefined,
 ): Steps<LocatedFinding[]> {
   if (!mayHoldWorkloads(document.document.text)) return []
   const { to: version } = versionsOf(options.kubernetesVersion)
   return yield* flatMapInSteps(clusterPartIn(uri, document, options).workloads, workload =>
     kinds.flatMap(kind => {
-      const findings = kind.checkWorkload?.(workload, findAround(kind), version) ?? []
+      // After a syntax error the content is partly guessed.
+      const own = workload.object.document.problems.length > 0 ? [] : kind.checkWorkloadAlone?.(workload, version)
+      const related = findAround && kind.checkWorkload?.(workload, findAround(kind), version)
+      const findings = [...(own ?? []), ...(related ?? [])]
       return findings.length > 0 ? foundIn(workload.object, kind.id, findings) : []
     }),
   )

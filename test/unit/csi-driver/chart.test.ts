@@ -77,8 +77,8 @@ const cases: Case[] = [
     rules: [],
   },
   {
-    it: 'so is a value of that name',
-    files: { kubeVersion: '>=1.28.0-0', field: behind('.Values.serviceAccountTokenInSecrets') },
+    it: 'so is a value, whatever its name is',
+    files: { kubeVersion: '>=1.28.0-0', field: behind('.Values.modern') },
     rules: [],
   },
   {
@@ -93,6 +93,16 @@ const cases: Case[] = [
     it: 'a condition without -0 leaves managed clusters out',
     files: { field: behind('semverCompare ">=1.35.0" .Capabilities.KubeVersion.Version') },
     rules: ['csi/semver-prerelease'],
+  },
+  {
+    it: 'also if the version is in a variable',
+    files: { field: `  {{- $v := .Capabilities.KubeVersion.Version }}\n${behind('semverCompare ">=1.35.0" $v')}` },
+    rules: ['csi/semver-prerelease'],
+  },
+  {
+    it: 'the name of a variable does not make it the version',
+    files: { field: `  {{- $kubeVersion := .Chart.Version }}\n${behind('semverCompare ">=1.35.0" $kubeVersion')}` },
+    rules: [],
   },
   {
     it: 'the DaemonSet of another template arrives with the switch',
@@ -130,11 +140,6 @@ describe('CSIDrivers in charts', () => {
     ]
     const rules = check(texts).map(({ rule }) => rule)
     assert.deepEqual(rules, ['csi/token-in-secrets-two-step', 'csi/token-in-secrets-unknown'])
-    const hooked = driver(PLAIN).replace(
-      'labels: {{- include "vault-csi.labels" . | nindent 4 }}',
-      'annotations: { helm.sh/hook: x }',
-    )
-    assert.ok(!check([{ uri: named(DRIVER), text: hooked }]).some(({ rule }) => rule === 'csi/helm-hook-annotations'))
   })
 
   it('the fix puts the field inside a condition on the version', () => {
@@ -154,13 +159,12 @@ describe('CSIDrivers in charts', () => {
     assert.deepEqual(problem?.fixes, [])
   })
 
-  it('a value decides on both sides of an else', () => {
-    const modes = (sign: string) => `  volumeLifecycleModes: [${sign}]\n`
-    const text = driver('').replace(
-      modes('Ephemeral'),
-      `  {{- if .Values.both }}\n  storageCapacity: true\n  {{- else }}\n${modes('Ephemeral')}  {{- end }}\n`,
-    )
-    assert.ok(check([{ uri: DRIVER, text }]).some(({ rule }) => rule === 'csi/immutable-by-value'))
+  it('a value that also leaves out the tokens does not protect older clusters', () => {
+    const texts = [
+      { uri: `${CHART}Chart.yaml`, text: chartFile('>=1.28.0-0') },
+      { uri: DRIVER, text: `{{- if .Values.enabled }}\n${driver(PLAIN)}{{- end }}\n` },
+    ]
+    assert.ok(check(texts).some(({ rule }) => rule === 'csi/token-in-secrets-unknown'))
   })
 
   it('the fix keeps Windows line ends', () => {

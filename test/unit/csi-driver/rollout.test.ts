@@ -73,9 +73,9 @@ describe('the other examples of CSIDrivers', () => {
     const rules = new Set(check([read('mistakes.yaml')]).map(({ rule }) => rule))
     const expected = [
       'apiserver/unknown-field',
-      'csi/token-expiration-range',
-      'csi/beta-api',
-      'csi/both-modes-without-podinfo',
+      'apiserver/invalid',
+      'apiserver/no-kind-match',
+      'apiserver/not-supported',
     ]
     assert.deepEqual(
       expected.filter(rule => !rules.has(rule)),

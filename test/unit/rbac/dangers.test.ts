@@ -83,7 +83,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'an account that repeats its name',
     `${ACCOUNT}  name: a\n  annotations: {kubernetes.io/service-account.name: a}`,
-    'hint rbac/annotation-wrong-kind',
+    'hint rbac/annotation-without-effect',
   ],
   ['the default account of a chart', bind(DEFAULT, 'cluster-admin'), 'warning rbac/default-service-account'],
   [
@@ -152,14 +152,22 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['no name', ACCOUNT, 'error apiserver/required'],
   ['a name for sed', `${ACCOUNT}  name: ##NAME##`],
   ['a name from an operator', `${ACCOUNT}# name and labels are set at runtime`],
-  ['a placeholder', `${ACCOUNT}  name: bot\n  annotations: {eks.amazonaws.com/role-arn: ROLE_ARN}`],
+  [
+    'a word instead of an ARN',
+    `${ACCOUNT}  name: bot\n  annotations: {eks.amazonaws.com/role-arn: ROLE_ARN}`,
+    'warning rbac/annotation-value',
+  ],
   ['a starter chart', `${ACCOUNT}  name: <CHARTNAME>-worker`],
   ['a forgotten placeholder', `${ACCOUNT}  name: <NAME>`, 'error apiserver/invalid'],
-  ['a masked value', `${ACCOUNT}  name: bot\n  annotations: {azure.workload.identity/client-id: 1a2b-xxxx}`],
+  [
+    'a masked value',
+    `${ACCOUNT}  name: bot\n  annotations: {azure.workload.identity/client-id: 1a2b-xxxx}`,
+    'warning rbac/annotation-value',
+  ],
   [
     'a weight without a hook',
     `${ACCOUNT}  name: bot\n  annotations: {helm.sh/hook-weight: "1"}`,
-    'information rbac/annotation-without-partner',
+    'information rbac/annotation-without-effect',
   ],
   ['a role of the platform', role('pods', 'get') + bind(BOT) + bind(BOT, 'monitoring')],
   ['a renamed role', role('pods', 'get') + bind(BOT, 'monitoring'), 'information rbac/role-not-found'],

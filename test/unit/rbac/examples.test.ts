@@ -55,15 +55,15 @@ describe('the examples of RBAC', () => {
     assert.deepEqual(
       found.map(({ severity, rule }) => `${severity} ${rule}`),
       [
-        'warning sdewan/key-not-plural',
-        'warning sdewan/key-not-plural',
-        'warning sdewan/rule-core-group',
-        'warning sdewan/key-case',
+        'warning sdewan/key-matches-nothing',
+        'warning sdewan/key-matches-nothing',
+        'warning sdewan/rules-disagree',
+        'warning sdewan/key-matches-nothing',
         'error sdewan/annotation-wrong-place',
-        'error sdewan/invalid-json',
-        'warning sdewan/binding-clusterrole-ignored',
-        'warning sdewan/group-subject-ignored',
-        'warning sdewan/bucket-label-wrong-place',
+        'error sdewan/invalid',
+        'warning sdewan/binding-ignored',
+        'warning sdewan/binding-ignored',
+        'warning sdewan/annotation-wrong-place',
       ],
     )
   })
@@ -72,7 +72,7 @@ describe('the examples of RBAC', () => {
     const corrected = fixTexts(texts, check, { isWritable: uri => uri === MISTAKES, unsafe: true })
     assert.deepEqual(
       corrected.problems.map(({ rule }) => rule),
-      ['sdewan/group-subject-ignored'],
+      ['sdewan/binding-ignored'],
     )
     const explainer = openExplainer(corrected.texts)
     const uplink = asked.flatMap(({ line }) => (line.includes(' uplink ') ? [answerTo(line, explainer)] : []))

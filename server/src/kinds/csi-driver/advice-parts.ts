@@ -1,4 +1,3 @@
-import type { Change } from '../../yaml/change.ts'
 import { locatorOf } from '../../yaml/locate.ts'
 import { atKey, type Place } from '../../yaml/path.ts'
 import { conditionsAround } from '../../yaml/template/conditions.ts'
@@ -22,12 +21,6 @@ export function modesOf(driver: CsiDriver): readonly string[] | undefined {
 /** The field's key, or the spec if the field is unset. */
 export const fieldOrSpecPlace = (driver: CsiDriver, field: SpecField): Place =>
   atKey(driver.given.has(field) ? fieldPath(driver, field) : specPath(driver))
-
-/** Sets the field, or adds it. */
-export const setting = (driver: CsiDriver, field: SpecField, value: boolean | string): Change =>
-  driver.given.has(field)
-    ? { op: 'set', path: fieldPath(driver, field), value }
-    : { op: 'insert', path: specPath(driver), key: field, value }
 
 /** The template conditions around a field, the innermost first. */
 export const guardsOf = ({ object, driver }: DriverReviewContext, field: SpecField) =>

@@ -3,7 +3,6 @@ import { CSIDriver } from '../../generated/validators.js'
 import { subdomainName } from '../../kubernetes/name-rules.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
-import { headerFindings } from '../cluster-header.ts'
 import type { CheckContext } from '../context.ts'
 import type { Finding } from '../finding.ts'
 import { objectMetaFinding } from '../object-meta-refusals.ts'
@@ -13,7 +12,7 @@ import { outsideOf, type StructureProblem, structureProblems } from '../structur
 import { structureFindings } from '../structure-findings.ts'
 import type { DriverError } from './faults.ts'
 import { type Serving, withoutCleared } from './gated-fields.ts'
-import { removedVerdict, removedWith, SERVED, unknownVerdict } from './header.ts'
+import { driverHeaderFindings, unknownVerdict } from './header.ts'
 import { misplaced } from './misplaced.ts'
 import type { CsiDriver } from './model.ts'
 import { readDriver } from './read.ts'
@@ -49,12 +48,12 @@ export function examine(object: KubernetesObject, context: CheckContext): Examin
   const errors = validateDriver(model, serving).filter(outsideOf(structure, object))
   const invalid = validateObjectMeta(model.metadata, meta).map(error => objectMetaFinding(error, 'CSIDriver'))
   const findings = [
-    ...(removedWith(object) === undefined ? headerFindings(object, SERVED) : []),
+    ...driverHeaderFindings(object),
     ...structure
       .filter(problem => !isTooNew(problem))
       .flatMap(problem => structureFindings(object, problem, schema, misplaced)),
     ...invalid.filter(outsideOf(structure, object)),
-    ...errors.filter(hasNoOwnRule).map(refusalFinding),
+    ...errors.filter(hasNoOwnRule).map(error => refusalFinding(error, model)),
   ]
   const examined = {
     model,
@@ -63,16 +62,18 @@ export function examine(object: KubernetesObject, context: CheckContext): Examin
     errors: errors.filter(error => !hasNoOwnRule(error)),
     tooNew: tooNew.map(({ path }) => String(path.at(-1))),
   }
-  const verdicts = verdictsOf(object, examined)
+  const verdicts = verdictsOf(examined)
   return { ...examined, verdicts, refused: verdicts.some(({ fatal }) => fatal) }
 }
 
-function verdictsOf(
-  object: KubernetesObject,
-  { model, serving, findings, errors, tooNew }: Omit<Examined, 'verdicts' | 'refused'>,
-): ApiServerVerdict[] {
+function verdictsOf({
+  model,
+  serving,
+  findings,
+  errors,
+  tooNew,
+}: Omit<Examined, 'verdicts' | 'refused'>): ApiServerVerdict[] {
   const refusals = [
-    ...(removedWith(object) === undefined ? [] : [removedVerdict(object)]),
     ...findings.flatMap(({ apiServer, message }) => (apiServer ? { message, ...apiServer } : [])),
     ...tooNew.map(unknownVerdict),
     ...errors.map(refusalOf),

@@ -1,28 +1,23 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { ServedAs } from '../cluster-header.ts'
+import { headerFindings, type ServedAs } from '../cluster-header.ts'
+import type { Finding } from '../finding.ts'
 
-export const SERVED: ServedAs = {
+const BETA = 'storage.k8s.io/v1beta1'
+
+const SERVED: ServedAs = {
   apiVersion: 'storage.k8s.io/v1',
   kinds: ['CSIDriver'],
-  former: { 'storage.k8s.io/v1beta1': '1.22' },
+  former: { [BETA]: '1.22' },
 }
 
-/**
- * The Kubernetes version that removed the object's apiVersion; undefined if it is still served. kubectl first looks for the
- * kind.
- */
-export const removedWith = ({ apiVersion = '', kind, implied }: KubernetesObject): string | undefined =>
-  !implied && kind !== undefined && Object.hasOwn(SERVED.former, apiVersion) ? SERVED.former[apiVersion] : undefined
-
-/** kubectl's error for a removed apiVersion. */
-export const removedVerdict = ({ apiVersion = '', kind = 'CSIDriver' }: KubernetesObject): ApiServerVerdict => ({
-  type: 'NoKindMatch',
-  path: 'apiVersion',
-  stage: 'discovery',
-  message: `no matches for kind "${kind}" in version "${apiVersion}"`,
-  fatal: true,
-})
+/** The problem of apiVersion and kind. A CSIDriver of the former version needs no other change. */
+export function driverHeaderFindings(object: KubernetesObject): Finding[] {
+  const findings = headerFindings(object, SERVED)
+  if (object.apiVersion !== BETA || object.kind !== 'CSIDriver') return findings
+  const message = `kubectl rejects the object: CSIDriver was removed from ${BETA} in Kubernetes ${SERVED.former[BETA]}. Use ${SERVED.apiVersion}, which has the same fields.`
+  return findings.map(finding => ({ ...finding, message }))
+}
 
 /** kubectl's error for a spec field that this version does not have. */
 export const unknownVerdict = (field: string): ApiServerVerdict => ({

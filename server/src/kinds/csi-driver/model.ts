@@ -1,5 +1,6 @@
 import type { ObjectMeta } from '../../objects/object-meta.ts'
 import type { SchemaOf } from '../../objects/schema-terms.ts'
+import type { Change } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { specFields } from './schema.ts'
 
@@ -48,3 +49,9 @@ export const specPath = ({ path }: CsiDriver): Path => [...path, 'spec']
 
 /** The path of a spec field. */
 export const fieldPath = ({ path }: CsiDriver, field: string): Path => [...path, 'spec', field]
+
+/** Sets the field, or adds it. */
+export const setting = (driver: CsiDriver, field: SpecField, value: Extract<Change, { op: 'set' }>['value']): Change =>
+  driver.given.has(field)
+    ? { op: 'set', path: fieldPath(driver, field), value }
+    : { op: 'insert', path: specPath(driver), key: field, value }

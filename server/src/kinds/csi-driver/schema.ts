@@ -8,28 +8,28 @@ const tokenRequest = struct("A token for the pod's service account, for one audi
 })
 
 const ATTACH =
-  'Whether PVC-backed volumes must be attached to the node first, by the external-attacher. Default: true. Immutable.'
+  'Whether PVC-backed volumes must be attached to the node first, by the external-attacher. Inline volumes are never attached. Default: true. Immutable. A Helm upgrade that changes it fails.'
 
 const POD_INFO =
-  "Whether NodePublishVolume gets pod info in volume_context: the pod's name, namespace, UID and service account, and whether the volume is inline. Default: false. Mutable in Kubernetes 1.29 and later."
+  "Whether NodePublishVolume gets pod info in volume_context: the pod's name, namespace, UID and service account, and whether the volume is inline. Drivers with tokens or with both volume modes usually need it. Default: false. Mutable in Kubernetes 1.29 and later."
 
 const MODES =
-  'Supported volume modes. Pods with a volume of another mode do not start. Default: [Persistent]. Immutable, including the order.'
+  'Supported volume modes. Pods with a volume of another mode do not start. Default: [Persistent]. Immutable, including the order. A Helm upgrade that changes it fails.'
 
 const CAPACITY =
   'Whether the scheduler considers CSIStorageCapacity objects for volumes with late binding. Default: false. Mutable.'
 
 const FS_GROUP =
-  "Whether the kubelet applies the pod's fsGroup to the files of a volume. Drivers with VOLUME_MOUNT_GROUP do this themselves. Default: ReadWriteOnceWithFSType. Mutable in Kubernetes 1.29 and later."
+  "Whether the kubelet applies the pod's fsGroup to the files of a volume. Drivers with VOLUME_MOUNT_GROUP do this themselves. Default: ReadWriteOnceWithFSType, which skips most network file systems; use File or None for them. Mutable in Kubernetes 1.29 and later."
 
 const TOKENS =
   'Pod tokens that the kubelet requests and passes to NodePublishVolume, under the key csi.storage.k8s.io/serviceAccount.tokens. Not for raw block volumes. Mutable.'
 
 const REPUBLISH =
-  'Whether the kubelet repeats NodePublishVolume every 60 to 90 seconds while the pod runs, so that the driver gets new tokens. The call must be idempotent and cheap, and must never unmount. Default: false. Mutable.'
+  'Whether the kubelet repeats NodePublishVolume every 60 to 90 seconds while the pod runs, so that the driver gets new tokens before the old ones expire. Drivers without tokenRequests rarely need it. The call must be idempotent and cheap, and must never unmount. Default: false. Mutable.'
 
 const SE_LINUX =
-  'Whether the driver supports "-o context=…": the kubelet then mounts with the SELinux label of the pod, and no files are relabeled. Before Kubernetes 1.37 only for ReadWriteOncePod volumes, in 1.37 and later for all PVC-backed volumes. Each volume must be a separate mount. Default: false. Mutable.'
+  'Whether the driver supports "-o context=…": the kubelet then mounts with the SELinux label of the pod, and no files are relabeled. Before Kubernetes 1.37 only for ReadWriteOncePod volumes, in 1.37 and later for all PVC-backed volumes. Each volume must be a separate mount: directories of one NFS or SMB export cannot have different labels. Default: false. Mutable.'
 
 const UPDATE_PERIOD =
   'How often the kubelet updates the volume limit of its node, in seconds; at least 10. If it is unset, the kubelet does this only when the driver registers. Mutable.'

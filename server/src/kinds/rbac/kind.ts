@@ -14,6 +14,7 @@ import { permissionsOf } from './permissions/permissions.ts'
 import { type RbacContext, rbacContextOf } from './rbac-context.ts'
 import { rbacReferences } from './references.ts'
 import { rbacRisks } from './risks.ts'
+import { annotationsOnWorkload } from './rules/annotation-without-effect.ts'
 import { rules } from './rules/index.ts'
 import { servedRbac } from './serve.ts'
 
@@ -38,6 +39,7 @@ export default defineKind<RbacContext>({
     const { findings, verdicts } = withoutSuperseded(said, object, context)
     return { model: rbacContextOf(object, model, context, verdicts), findings }
   },
+  checkWorkloadAlone: annotationsOnWorkload.run,
   risks: rbacRisks,
   serve(object, context) {
     if (isGuarded(object, context.bucketPermission)) return undefined

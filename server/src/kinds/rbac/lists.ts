@@ -109,7 +109,7 @@ const identitiesOf = ({ model }: RbacContext): Identity[] =>
     return [{ path: [...subject.path, 'name'], list, name: subject.name, changeTo }]
   })
 
-/** The resources of the guarded group that sdewan/rule-core-group reports if a rule lists them in the core group. */
+/** The resources of the guarded group that sdewan/rules-disagree reports if a rule lists them in the core group. */
 function reportedAsCoreGroup(review: RbacContext): ReadonlySet<string> {
   const names = bucketNames(review.context.bucketPermission)
   const annotation = annotationOf(review.object, names.annotation)

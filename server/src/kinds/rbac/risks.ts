@@ -3,7 +3,7 @@ import { comparedWith, compareLists, isEqual } from '../compare-lists.ts'
 import { beyondCorrection } from '../corrections.ts'
 import type { Risk } from '../risk.ts'
 import { roleRuleCovers } from './advice/covers.ts'
-import { KNOWN_ANNOTATIONS } from './annotations/table.ts'
+import { isOnlyForAccounts, KNOWN_ANNOTATIONS } from './annotations/table.ts'
 import { annotationOf } from './bucket-permission/annotation.ts'
 import { bucketNames } from './bucket-permission/names.ts'
 import { accountOf, namespaceOf, roleGroupOf, subjectGroupOf } from './defaults.ts'
@@ -48,7 +48,7 @@ const isSamePlace = (a: AnyObject, b: AnyObject): boolean =>
  */
 const GRANTING: ReadonlySet<string> = new Set([
   'rbac.authorization.kubernetes.io/autoupdate',
-  ...KNOWN_ANNOTATIONS.filter(({ on }) => on.length === 1 && on[0] === 'ServiceAccount').map(({ key }) => key),
+  ...KNOWN_ANNOTATIONS.filter(isOnlyForAccounts).map(({ key }) => key),
 ])
 
 /** Labels aggregate a role into others, and say who can write a guarded object. */

@@ -90,7 +90,7 @@ function reach(text: string): { resources: string[]; entries: ReadonlyMap<string
 
 const checked = (text: string): Problem[] => check([{ uri: 'role.yaml', text }])
 
-const isFatal = ({ severity, rule }: Problem): boolean => severity === 'error' && rule !== 'sdewan/value-not-array'
+const isFatal = ({ severity, message }: Problem): boolean => severity === 'error' && !message.endsWith('is not a list.')
 
 function applied(text: string, edits: Problem['fixes'][number]['edits']): string {
   const edited = editText(text)
@@ -98,22 +98,26 @@ function applied(text: string, edits: Problem['fixes'][number]['edits']): string
   return edited.result()
 }
 
-test('a fix of a label permission leaves JSON, reaches nothing beyond the rules of the role, and keeps the comment', () => {
+test('a fix of a label permission leaves JSON, says if it reaches beyond the rules of the role, and keeps the comment', () => {
   fc.assert(
     fc.property(json, fc.constantFrom(...styles), (text, style) => {
       const isBlock = blocks.includes(style)
       const before = isBlock ? role(style(text)).replace(' # kept', '') : role(style(text))
       const known = reach(before)
       for (const problem of checked(before)) {
-        for (const { title, edits } of problem.fixes) {
+        for (const { title, edits, preferred } of problem.fixes) {
           const after = applied(before, edits)
           assert.equal(after.includes('# kept'), !isBlock, title)
           const problems = checked(after)
-          assert.ok(!problems.some(({ rule }) => rule === 'sdewan/invalid-json' || rule.startsWith('yaml/')), after)
+          assert.ok(
+            !problems.some(({ rule, message }) => message.includes('JSON is invalid') || rule.startsWith('yaml/')),
+            after,
+          )
           assert.ok(problems.filter(isFatal).length <= checked(before).filter(isFatal).length, after)
           const found = known && reach(after)
           const more = found?.resources.filter(one => !known?.resources.includes(one) && !OWN.includes(one)) ?? []
-          assert.deepEqual(more, [], `${title}\n${after}`)
+          if (preferred || !title.endsWith("(allows resources outside this role's rules)"))
+            assert.deepEqual(more, [], `${title}\n${after}`)
         }
       }
     }),

@@ -15,32 +15,32 @@ interface Place {
 const places: Place[] = [
   {
     it: 'a comma in a literal block',
-    rule: 'sdewan/invalid-json',
+    rule: 'sdewan/invalid',
     annotation: '|-\n      {\n        "mwan3rules": ["app-intent"],\n        "mwan3policies": ["*"]«,»\n      }',
     fixed: '|-\n      {\n        "mwan3rules": ["app-intent"],\n        "mwan3policies": ["*"]\n      }',
   },
   {
     it: 'a comment in a line of a literal block of its own',
-    rule: 'sdewan/invalid-json',
+    rule: 'sdewan/invalid',
     annotation: '|\n      {\n        «// rules»\n        "mwan3*": ["app-intent"]\n      }',
     fixed: '|\n      {\n        "mwan3*": ["app-intent"]\n      }',
   },
   {
     it: 'the end of a literal block that keeps its breaks',
-    rule: 'sdewan/invalid-json',
+    rule: 'sdewan/invalid',
     annotation: '|+\n      {"mwan3*": ["app-intent"«]»\n\n',
     fixed: '|+\n      {"mwan3*": ["app-intent"]}\n\n',
   },
   {
     it: 'a block with an indentation indicator',
-    rule: 'sdewan/key-case',
+    rule: 'sdewan/key-matches-nothing',
     annotation: '|2-\n      { «"Mwan3*"»: ["app-intent"] }',
     fixed: '|2-\n      { "mwan3*": ["app-intent"] }',
     path: `["Mwan3*"]`,
   },
   {
     it: 'a key in a folded block',
-    rule: 'sdewan/key-not-plural',
+    rule: 'sdewan/key-matches-nothing',
     annotation: '>-\n      {"mwan3policies": ["*"],\n      «"Mwan3Rule"»:\n      ["app-intent"]}',
     fixed: '>-\n      {"mwan3policies": ["*"],\n      "mwan3rules":\n      ["app-intent"]}',
     path: `["Mwan3Rule"]`,
@@ -53,20 +53,20 @@ const places: Place[] = [
   },
   {
     it: 'a number in double quotes over two lines',
-    rule: 'sdewan/value-not-string',
+    rule: 'sdewan/invalid',
     annotation: '"{\\"mwan3*\\":\n      [«7»]}"',
     fixed: '"{\\"mwan3*\\":\n      [\\"7\\"]}"',
     path: `["mwan3*"][0]`,
   },
   {
     it: 'JSON in doubled single quotes',
-    rule: 'sdewan/invalid-json',
+    rule: 'sdewan/invalid',
     annotation: `'{«''mwan3*''»: [''app-intent'']}'`,
     fixed: `'{"mwan3*": ["app-intent"]}'`,
   },
   {
     it: 'an escape of JSON in a key',
-    rule: 'sdewan/key-case',
+    rule: 'sdewan/key-matches-nothing',
     annotation: String.raw`'{«"\u004dwan3*"»: ["app-intent"]}'`,
     fixed: `'{"mwan3*": ["app-intent"]}'`,
     path: `["Mwan3*"]`,
@@ -79,7 +79,7 @@ const places: Place[] = [
   },
   {
     it: 'a plain string over two lines',
-    rule: 'sdewan/invalid-json',
+    rule: 'sdewan/invalid',
     annotation: `«mwan3rules»\n      app-intent`,
   },
 ]
@@ -131,7 +131,7 @@ test('the annotation in a JSON file is underlined and fixed', () => {
   const text = String.raw`{"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": "a", "namespace": "b", "annotations": {"sdewan-bucket-type-permission": "{\"Mwan3*\": [\"app\"]}"}}, "rules": [{"apiGroups": ["batch.sdewan.akraino.org"], "resources": ["mwan3rules", "mwan3policies"], "verbs": ["*"]}]}`
   const [problem, ...others] = check([{ uri: 'role.json', text }])
   assert.deepEqual(others, [])
-  assert.equal(problem?.rule, 'sdewan/key-case')
+  assert.equal(problem?.rule, 'sdewan/key-matches-nothing')
   const start = text.indexOf(String.raw`\"Mwan3`)
   assert.deepEqual(problem?.range.start, { line: 0, character: start })
   assert.equal(problem?.fixes[0]?.edits[0]?.newText, String.raw`\"mwan3*\"`)

@@ -5,6 +5,7 @@ import { releaseOf } from '../../../workloads/release.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import type { RelatedObjects } from '../../related-objects.ts'
 import { driverName } from '../driver-of.ts'
+import { readDriver } from '../read.ts'
 import { type Plugin, type Plugins, pluginsIn } from './plugins.ts'
 import { type DriverUse, driverUses } from './uses.ts'
 
@@ -13,6 +14,8 @@ export interface DriverContext {
   cluster: ManifestCluster
   /** The names of all CSIDrivers in the files. */
   drivers: ReadonlySet<string>
+  /** The names of those that support inline volumes, or may do so in a template. */
+  inlineDrivers: ReadonlySet<string>
   uses: ReadonlyMap<string, readonly DriverUse[]>
   plugins: Plugins
   /** Registrars by file or chart, if that has exactly one CSIDriver. */
@@ -26,10 +29,16 @@ export function driverContextOf({ cluster, objects }: RelatedObjects): DriverCon
   return {
     cluster,
     drivers: new Set(objects.map(driverName)),
+    inlineDrivers: new Set(objects.filter(maySupportInline).map(driverName)),
     uses: cluster.shared(driverUses),
     plugins,
     registrars: new Map([...registrars].filter(([release]) => drivers.get(release)?.length === 1)),
   }
+}
+
+function maySupportInline({ root, path }: KubernetesObject): boolean {
+  const { volumeLifecycleModes: modes, partial } = readDriver(root, path, true)
+  return modes.length === 0 ? partial : modes.includes('Ephemeral')
 }
 
 /**

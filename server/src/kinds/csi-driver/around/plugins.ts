@@ -1,5 +1,5 @@
 import type { ManifestCluster } from '../../../workloads/cluster.ts'
-import { type PlacedText, type PodTexts, podTexts } from '../../../workloads/read-containers.ts'
+import { type Container, type PlacedText, type PodTexts, podTexts } from '../../../workloads/read-containers.ts'
 import type { Workload } from '../../../workloads/workload.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import type { Path } from '../../../yaml/path.ts'
@@ -48,8 +48,9 @@ const placedTexts = ({ containers, hostPaths }: PodTexts): PlacedText[] => [
   ...hostPaths,
 ]
 
-const isRegistrar = ({ name, image }: { name: string; image: string }): boolean =>
-  name.includes('driver-registrar') || image.includes('driver-registrar')
+/** By the image of the node-driver-registrar, or by its flag. */
+const isRegistrar = ({ image, texts }: Container): boolean =>
+  image.includes('driver-registrar') || texts.some(({ text }) => text.includes('-kubelet-registration-path'))
 
 /** Longer texts are scripts, and are not searched. */
 const MAX_TEXT = 300

@@ -1,11 +1,15 @@
+import { podTexts } from '../../../workloads/read-containers.ts'
+import type { Workload } from '../../../workloads/workload.ts'
+import { hasHole } from '../../../yaml/hole.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import { fieldOrSpecPlace, isUnset, modesOf, setting } from '../advice-parts.ts'
+import { fieldOrSpecPlace, isUnset, modesOf } from '../advice-parts.ts'
 import { pluginsOf } from '../around/driver-context.ts'
 import type { Plugin } from '../around/plugins.ts'
 import type { DriverReviewContext } from '../driver-review-context.ts'
 import { exampleDriver } from '../example.ts'
+import { setting } from '../model.ts'
 
 const controller = (sidecar: string): string => `---
 apiVersion: apps/v1
@@ -43,7 +47,8 @@ export default defineRule<DriverReviewContext>()({
     finds:
       'A driver that requires attaching (attachRequired: true or unset), although its controller has no external-attacher.',
     why: 'Kubernetes creates a VolumeAttachment for each PVC-backed volume, and the kubelet waits until it is marked as attached. That is the job of the external-attacher; without it, pods never start: "timed out waiting for external-attacher".',
-    ignores: 'Drivers with only inline volumes, and drivers whose controller is not in these files.',
+    ignores:
+      'Drivers with only inline volumes, drivers whose controller is not in these files, and namespaces in which a workload has the image of the external-attacher or one that a template fills in.',
     fixes:
       'Sets attachRequired to false. This is right for drivers that mount volumes without attaching them, and cannot be changed later.',
     bad: exampleDriver(spec('true'), NAME) + controller('csi-provisioner'),
@@ -58,9 +63,8 @@ export default defineRule<DriverReviewContext>()({
     if (!surroundings || !modesOf(driver)?.includes('Persistent')) return
     const plugins = pluginsOf(object, surroundings)
     const found = plugins.find(isController)
-    if (!found || found.workload.partial || plugins.some(attaches)) return
-    const beside = surroundings.cluster.workloadsIn(found.workload.namespace)
-    if (beside.some(({ name }) => name.includes('attacher'))) return
+    if (!found || found.workload.partial || plugins.some(({ workload }) => mayAttach(workload))) return
+    if (surroundings.cluster.workloadsIn(found.workload.namespace).some(mayAttach)) return
     const { workload } = found
     const related = [
       { at: atEntry(workload.object.path), object: workload.object, message: "The driver's controller." },
@@ -78,12 +82,15 @@ export default defineRule<DriverReviewContext>()({
   },
 })
 
-/** The sidecars that create, resize or snapshot volumes run in the driver's controller. */
-const SIDECARS = ['csi-provisioner', 'external-provisioner', 'csi-resizer', 'csi-snapshotter']
+/** The images of the sidecars that create, resize or snapshot volumes. They run in the driver's controller. */
+const CONTROLLER_IMAGE = /(?:csi|external)-(?:provisioner|resizer|snapshotter)/
+
+const ATTACHER_IMAGE = /(?:csi|external)-attacher/
 
 const isController = ({ workload, texts }: Plugin): boolean =>
   (workload.kind === 'Deployment' || workload.kind === 'StatefulSet') &&
-  texts.containers.some(({ name, image }) => SIDECARS.some(word => name.includes(word) || image.includes(word)))
+  texts.containers.some(({ image }) => CONTROLLER_IMAGE.test(image))
 
-const attaches = ({ texts }: Plugin): boolean =>
-  texts.containers.some(({ name, image }) => name.includes('attacher') || image.includes('attacher'))
+/** An image that a template fills in may be the attacher. */
+const mayAttach = (workload: Workload): boolean =>
+  podTexts(workload).containers.some(({ image }) => ATTACHER_IMAGE.test(image) || hasHole(image))

@@ -31,11 +31,12 @@ const NAME = 'files.csi.example.com'
 
 export default defineRule<DriverReviewContext>()({
   id: 'csi/inline-mode-missing',
-  severity: 'error',
+  severity: 'warning',
   docs: {
     finds: 'A driver that does not support inline volumes, although a pod in the files has one.',
     why: 'The kubelet rejects the volume, and the pod never starts: volume mode "Ephemeral" not supported by driver. Either add the mode, if the driver can mount inline volumes, or use a PersistentVolumeClaim in the pod. The modes of an existing CSIDriver are immutable.',
-    ignores: 'Modes that a template may add.',
+    ignores:
+      'Modes that a template may add. Drivers for which another CSIDriver of the same name has the mode: the pod may be meant for that one.',
     fixes: 'Adds the mode Ephemeral to a new object.',
     bad: exampleDriver(spec('Persistent'), NAME) + POD,
     good: exampleDriver(spec('Persistent, Ephemeral'), NAME) + POD,
@@ -47,6 +48,7 @@ export default defineRule<DriverReviewContext>()({
   check({ driver, surroundings, serving }, { report }) {
     const modes = modesOf(driver)
     if (!modes || modes.includes('Ephemeral') || !surroundings) return
+    if (surroundings.inlineDrivers.has(driver.metadata.name)) return
     const [first, ...more] = (surroundings.uses.get(driver.metadata.name) ?? []).filter(use => use.by === 'inline')
     if (!first) return
     const related = [first, ...more.slice(0, MOST)].map(({ at, object }) => ({

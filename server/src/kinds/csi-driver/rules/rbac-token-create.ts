@@ -38,6 +38,7 @@ const example = (resource: string, verb: string): string =>
 
 export default defineRule<DriverReviewContext>()({
   id: 'csi/rbac-token-create',
+  preset: 'security',
   severity: 'warning',
   docs: {
     finds: 'A driver that gets tokens from the kubelet, although its service account can also create tokens.',

@@ -22,7 +22,8 @@ export default defineRule<DriverReviewContext>()({
   docs: {
     finds: 'A template that compares the Kubernetes version with a constraint that no managed cluster meets.',
     why: 'GKE and EKS versions look like v1.35.2-gke.1000 and v1.35.0-eks-1a2b3c. Helm treats the part after the dash as a pre-release, and a constraint without one excludes all pre-releases: ">=1.35.0" is false there, and the guarded part is silently left out. ">=1.35.0-0" includes them.',
-    ignores: 'Constraints with a pre-release, and comparisons with versions other than that of Kubernetes.',
+    ignores:
+      'Constraints with a pre-release, and versions that do not come from .Capabilities.KubeVersion in the same file.',
     fixes: 'Adds "-0" to the versions in the constraint.',
     bad: guarded('>=1.35.0'),
     good: guarded('>=1.35.0-0'),
@@ -34,9 +35,12 @@ export default defineRule<DriverReviewContext>()({
   check({ object }, { report }) {
     const { document, path } = object
     if (!document.template) return
+    const variables = new Set<string>()
     for (const { start, end } of findParts(document.text)) {
       const part = document.text.slice(start, Math.min(end, start + MAX_PART))
-      if (!part.includes('semverCompare') || !/kubeversion/i.test(part)) continue
+      if (!part.includes('.KubeVersion') && !part.match(VARIABLE)?.some(name => variables.has(name))) continue
+      const assigned = ASSIGNMENT.exec(part)?.[1]
+      if (assigned !== undefined) variables.add(assigned)
       for (const { 0: match, 1: constraint = '', index } of part.matchAll(CONSTRAINT)) {
         const meant = withPrereleases(constraint)
         if (meant === undefined) continue
@@ -56,6 +60,11 @@ export default defineRule<DriverReviewContext>()({
 
 /** The length of the longest template action that is searched. */
 const MAX_PART = 2000
+
+const VARIABLE = /\$\w+/g
+
+/** Charts often assign the Kubernetes version to a variable first. */
+const ASSIGNMENT = /^\{\{-?\s*(\$\w+)\s*:?=/
 
 /** The constraint is between the last two quotes. */
 const CONSTRAINT = /semverCompare\s+["`]([^"`\n]{1,100})/g

@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { podSpecOf } from '../../../workloads/read-pod-storage.ts'
 import { isOneRelease } from '../../../workloads/release.ts'
 import type { Workload } from '../../../workloads/workload.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
@@ -39,7 +40,7 @@ export default defineRule<DriverReviewContext>()({
         workload.kind === 'DaemonSet' && isOneRelease(workload.object.uri, object.uri) && arrives(workload, review),
     )
     // Charts often have a second DaemonSet for Windows, which few clusters run.
-    const plugin = plugins.find(({ workload }) => !workload.name.includes('windows')) ?? plugins[0]
+    const plugin = plugins.find(({ workload }) => !isForWindows(workload)) ?? plugins[0]
     if (!plugin) return
     const { workload, path } = plugin
     const related = [
@@ -61,5 +62,8 @@ function arrives({ object }: Workload, { before, serving, object: driver }: Driv
   const old = before(object)
   return old ? templateOf(old) !== templateOf(object) : object.uri !== driver.uri
 }
+
+const isForWindows = (workload: Workload): boolean =>
+  podSpecOf(workload).textMap('nodeSelector').get('kubernetes.io/os') === 'windows'
 
 const templateOf = ({ root }: KubernetesObject): string => JSON.stringify(toValue(nodeAt(root, ['spec', 'template'])))

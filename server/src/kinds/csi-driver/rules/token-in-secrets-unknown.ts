@@ -34,7 +34,7 @@ export default defineRule<DriverReviewContext>()({
     finds:
       'serviceAccountTokenInSecrets for a cluster before Kubernetes 1.35, or in a chart that also supports such clusters.',
     why: 'Such a cluster rejects kubectl apply. Helm and other clients that validate less get a warning or nothing: the field is dropped, and the tokens stay in volume_context, where a driver that reads only secrets does not find them.',
-    ignores: 'Chart fields that depend on the Kubernetes version, or on a value of that name.',
+    ignores: 'Chart fields that depend on the Kubernetes version, or on a value that tokenRequests does not depend on.',
     fixes: 'Removes the field, or adds a condition on the version in a chart.',
     version: '1.34',
     bad: `${HEAD}  ${FIELD}: true
@@ -55,7 +55,7 @@ export default defineRule<DriverReviewContext>()({
       return report('unknown', atKey(path), {}, { fixes, apiServer: unknownVerdict(FIELD) })
     }
     const chart = review.surroundings?.cluster.charts.find(({ folder }) => isInChart(object.uri, folder))
-    if (!chart || !driver.given.has(FIELD) || guardsOf(review, FIELD).some(isGuard)) return
+    if (!chart || !driver.given.has(FIELD) || isGuarded(review)) return
     const oldest = BEFORE.find(minor => meetsConstraint(minor, chart.kubeVersion))
     if (oldest === undefined) return
     const { name, kubeVersion } = chart
@@ -69,9 +69,13 @@ export default defineRule<DriverReviewContext>()({
 /** Versions without the field. */
 const BEFORE: readonly Minor[] = Array.from({ length: 35 - OLDEST }, (_, i) => OLDEST + i)
 
-/** A chart value or the cluster version decides. */
-const isGuard = (condition: string): boolean =>
-  condition.includes('KubeVersion') || condition.includes('TokenInSecrets')
+/** The cluster version decides, or a chart value that leaves out this field but keeps the tokens. */
+function isGuarded(review: DriverReviewContext): boolean {
+  const shared = guardsOf(review, 'tokenRequests')
+  return guardsOf(review, FIELD).some(
+    condition => condition.includes('.KubeVersion') || (condition.includes('.Values') && !shared.includes(condition)),
+  )
+}
 
 /** Adds template lines around the field, unless it shares its lines with others in a flow mapping. */
 function guards({ document }: KubernetesObject, path: Path): FixPlan[] {

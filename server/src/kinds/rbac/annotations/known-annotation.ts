@@ -11,6 +11,8 @@ export interface KnownAnnotation {
   means: string
   /** The kinds of RBAC objects on which it has an effect. */
   on: readonly AnnotatedKind[]
+  /** Whether its tool reads it on pods. */
+  isReadOnPods?: true
   /** The objects that it belongs on, in words. */
   belongs: string
   value?: ValueSyntax

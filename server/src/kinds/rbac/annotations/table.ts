@@ -4,7 +4,8 @@ import { BOOLEAN, GOOGLE_ACCOUNT, GUID, ROLE_ARN, TRUE } from './value-syntax.ts
 const RBAC: readonly AnnotatedKind[] = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding']
 const ACCOUNT: readonly AnnotatedKind[] = ['ServiceAccount']
 const ALL: readonly AnnotatedKind[] = [...RBAC, ...ACCOUNT]
-const POD: Pick<KnownAnnotation, 'on' | 'belongs'> = { on: [], belongs: 'a Pod' }
+const POD = { on: [], belongs: 'a Pod', isReadOnPods: true } as const
+const ON_ACCOUNT_OR_POD = { on: ACCOUNT, belongs: 'a ServiceAccount or a Pod', isReadOnPods: true } as const
 const ON_ACCOUNT: Pick<KnownAnnotation, 'on' | 'belongs'> = { on: ACCOUNT, belongs: 'a ServiceAccount' }
 const ANYWHERE: Pick<KnownAnnotation, 'on' | 'belongs'> = { on: ALL, belongs: 'any object' }
 const ON_SECRET: Pick<KnownAnnotation, 'on' | 'belongs'> = {
@@ -92,8 +93,7 @@ export const KNOWN_ANNOTATIONS: readonly KnownAnnotation[] = [
   {
     key: 'eks.amazonaws.com/token-expiration',
     means: "The lifetime of the pods' tokens in seconds. Default: 86400.",
-    on: ACCOUNT,
-    belongs: 'a ServiceAccount or a Pod',
+    ...ON_ACCOUNT_OR_POD,
     value: { type: 'integer', least: 1 },
     needs: 'eks.amazonaws.com/role-arn',
   },
@@ -129,8 +129,7 @@ export const KNOWN_ANNOTATIONS: readonly KnownAnnotation[] = [
   {
     key: 'azure.workload.identity/service-account-token-expiration',
     means: 'The lifetime of tokens for Azure in seconds. The same annotation on a pod takes precedence.',
-    on: ACCOUNT,
-    belongs: 'a ServiceAccount or a Pod',
+    ...ON_ACCOUNT_OR_POD,
     value: { type: 'integer', least: 3600, most: 86_400 },
   },
   {
@@ -291,6 +290,9 @@ const PREFIXES = KNOWN_ANNOTATIONS.filter(({ key }) => key.endsWith('.'))
 
 export const knownAnnotation = (key: string): KnownAnnotation | undefined =>
   BY_KEY.get(key) ?? PREFIXES.find(({ key: start }) => key.startsWith(start) && key.length > start.length)
+
+/** Whether service accounts are the only RBAC objects on which it has an effect. */
+export const isOnlyForAccounts = ({ on }: KnownAnnotation): boolean => on.length === 1 && on[0] === 'ServiceAccount'
 
 /** By the wrong key that is often used instead. */
 export const MISTAKEN: ReadonlyMap<string, KnownAnnotation> = new Map(

@@ -1,5 +1,6 @@
 import type { Change } from '../../../yaml/change.ts'
 import type { SpanEdit } from '../../../yaml/edit/span-edit.ts'
+import type { Place } from '../../../yaml/path.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import type { Annotation } from './annotation.ts'
 import type { BucketEntry, BucketValue } from './entries.ts'
@@ -9,7 +10,8 @@ export const editJson = ({ path }: Annotation, edits: readonly SpanEdit[]): Chan
 
 export const replace = ({ start, end }: Span, newText: string): SpanEdit => ({ span: { start, end }, newText })
 
-export const setKey = ({ node }: BucketEntry, key: string): SpanEdit => replace(node.key, JSON.stringify(key))
+export const atEntryKey = (annotation: Annotation, { inside, node }: BucketEntry): Place =>
+  annotation.at(inside, node.key)
 
 /** Removes entries or items together with their commas; `gone` is in ascending order. */
 function without(parts: readonly Span[], gone: readonly number[]): SpanEdit[] {

@@ -1,17 +1,18 @@
 import { nearest } from '../../../kubernetes/nearest.ts'
 import { type BucketNames, bucketResources, pluralMeant } from './names.ts'
-import { isPattern, matching } from './pattern.ts'
+import { isPattern, matchesAll, matching } from './pattern.ts'
 
-/** Why a key of the annotation matches no guarded resource, and the intended key, if it is clear. */
-export type KeyFault =
-  | { type: 'whitespace'; meant: string }
-  | { type: 'case'; meant: string }
-  | { type: 'not plural'; meant: string }
-  | { type: 'group'; meant: string }
-  | { type: 'subresource'; meant: string }
-  | { type: 'glob'; character: string; meant: readonly string[] }
-  | { type: 'unguarded'; resource: string }
-  | { type: 'nothing'; meant: string | undefined }
+/** Why a key of the annotation matches no guarded resource. */
+export type KeyFault = WrongKey | { type: 'unguarded'; resource: string }
+
+interface WrongKey {
+  /** The first mistake, if there are several. */
+  type: 'whitespace' | 'case' | 'singular' | 'group' | 'subresource' | 'glob' | 'typo' | 'unknown'
+  /** The key without any of its mistakes; [] if that is unclear. Only a pattern can become several keys. */
+  meant: readonly string[]
+  /** The unsupported character of a pattern. */
+  character?: string
+}
 
 export interface JudgedKey {
   /** The guarded resources that it matches. */
@@ -31,62 +32,74 @@ export const resourcesMatchingKeys = (keys: readonly string[], names: BucketName
 /** The intended keys; [] if the key is correct or the intention is unclear. */
 export function meantBy(key: string, names: BucketNames): readonly string[] {
   const { fault } = judgeKey(key, names)
-  if (!fault || fault.type === 'unguarded') return []
-  const { meant = [] } = fault
-  return typeof meant === 'string' ? [meant] : meant
+  return !fault || fault.type === 'unguarded' ? [] : fault.meant
 }
 
 function faultOf(key: string, names: BucketNames): KeyFault {
-  const [unguarded] = matching(key, names.unguarded)
-  if (unguarded !== undefined) return { type: 'unguarded', resource: unguarded }
-  return (
-    whitespaceIn(key, names) ??
-    slashIn(key, names) ??
-    groupIn(key, names) ??
-    wordMeant(key, names) ??
-    globIn(key, names) ?? { type: 'nothing', meant: nearest(key, bucketResources(names)) }
-  )
+  const fault = mistakeIn(key, names) ?? typoIn(key, names)
+  const meant = fault.meant.filter(one => matching(one, names.resources).length > 0)
+  // The right spelling does not help if the webhook is never called for the resource.
+  const [resource] = [key, ...(meant.length > 0 ? [] : fault.meant)].flatMap(one => matching(one, names.unguarded))
+  return resource === undefined ? { ...fault, meant } : { type: 'unguarded', resource }
+}
+
+const mistakeIn = (key: string, names: BucketNames): WrongKey | undefined =>
+  whitespaceIn(key, names) ?? slashIn(key, names) ?? groupIn(key, names) ?? wordMeant(key, names) ?? globIn(key, names)
+
+function typoIn(key: string, names: BucketNames): WrongKey {
+  const meant = nearest(key, bucketResources(names))
+  return meant === undefined ? { type: 'unknown', meant: [] } : { type: 'typo', meant: [meant] }
 }
 
 const works = (key: string, names: BucketNames): boolean => matching(key, bucketResources(names)).length > 0
 
-function whitespaceIn(key: string, names: BucketNames): KeyFault | undefined {
-  const meant = key.replace(/\s/g, '')
-  return meant !== key && works(meant, names) ? { type: 'whitespace', meant } : undefined
+/** A mistake of this type, if the rest of the key works or has only mistakes that can be corrected. */
+function withRest(type: WrongKey['type'], rest: string, names: BucketNames): WrongKey | undefined {
+  if (works(rest, names)) return { type, meant: [rest] }
+  const next = mistakeIn(rest, names)
+  if (!next?.meant.length) return undefined
+  return next.type === 'glob' ? next : { type, meant: next.meant }
 }
 
-/** "mwan3rules/status", "batch.sdewan.akraino.org/mwan3rules", "batch.sdewan.akraino.org/v1alpha1/mwan3rules". */
-function slashIn(key: string, names: BucketNames): KeyFault | undefined {
-  if (!key.includes('/')) return undefined
-  const parts = key.split('/')
-  const first = parts[0] ?? ''
-  const last = parts.at(-1) ?? ''
-  if (works(first, names)) return { type: 'subresource', meant: first }
-  return works(last, names) ? { type: 'group', meant: last } : undefined
+function whitespaceIn(key: string, names: BucketNames): WrongKey | undefined {
+  const rest = key.replace(/\s/g, '')
+  return rest === key ? undefined : withRest('whitespace', rest, names)
 }
 
-/** "mwan3rules.batch.sdewan.akraino.org", or only a part of the group. */
-function groupIn(key: string, names: BucketNames): KeyFault | undefined {
+/** "mwan3rules/status", "batch.sdewan.akraino.org/mwan3rules", "batch.sdewan.akraino.org/v1alpha1/mwan3rules/status". */
+function slashIn(key: string, names: BucketNames): WrongKey | undefined {
+  const [first = '', ...others] = key.split('/', 4)
+  if (others.length === 0) return undefined
+  // In "pods/*" and "*/mwan3rules", the star is not the resource.
+  const resources = others.filter(part => isGroup(first, names) || !matchesAll(part))
+  const [afterGroup] = resources.flatMap(part => withRest('group', part, names) ?? [])
+  return (matchesAll(first) && afterGroup) || (withRest('subresource', first, names) ?? afterGroup)
+}
+
+/** "mwan3rules.batch.sdewan.akraino.org" */
+function groupIn(key: string, names: BucketNames): WrongKey | undefined {
   const dot = key.indexOf('.')
-  if (dot < 0) return undefined
-  const meant = key.slice(0, dot)
-  const group = key.slice(dot + 1)
-  const isGroup = group !== '' && (`${names.group}.`.startsWith(`${group}.`) || group.endsWith(names.group))
-  return isGroup && works(meant, names) ? { type: 'group', meant } : undefined
+  return dot >= 0 && isGroup(key.slice(dot + 1), names) ? withRest('group', key.slice(0, dot), names) : undefined
+}
+
+/** The group, its first parts, or the group after a version. */
+function isGroup(written: string, { group }: BucketNames): boolean {
+  const text = written.toLowerCase()
+  return text !== '' && (`${group}.`.startsWith(`${text}.`) || text.endsWith(group))
 }
 
 /** A plural with uppercase letters, a kind, or a singular. */
-function wordMeant(key: string, names: BucketNames): KeyFault | undefined {
+function wordMeant(key: string, names: BucketNames): WrongKey | undefined {
   const lower = key.toLowerCase()
-  if (lower !== key && works(lower, names)) return { type: 'case', meant: lower }
+  if (lower !== key && works(lower, names)) return { type: 'case', meant: [lower] }
   const plural = isPattern(key) ? undefined : pluralMeant(key, names)
-  return plural === undefined ? undefined : { type: 'not plural', meant: plural }
+  return plural === undefined ? undefined : { type: 'singular', meant: [plural] }
 }
 
 /** Characters of other pattern languages, which the webhook compares literally. */
 const FOREIGN = /[[\]{}()^$|!\\.+,]/
 
-function globIn(key: string, names: BucketNames): KeyFault | undefined {
+function globIn(key: string, names: BucketNames): WrongKey | undefined {
   const character = FOREIGN.exec(key)?.[0]
   if (character === undefined) return undefined
   return { type: 'glob', character, meant: globMeant(key).filter(one => works(one, names)) }

@@ -3,7 +3,7 @@ import { type AnyRole, isRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { type Annotation, annotationOf } from './annotation.ts'
 import type { BucketEntry } from './entries.ts'
-import { type JudgedKey, judgeKey, resourcesMatchingKeys } from './keys.ts'
+import { type JudgedKey, judgeKey } from './keys.ts'
 import { type BucketNames, bucketNames } from './names.ts'
 import { resourcesIn } from './own-resources.ts'
 
@@ -49,11 +49,6 @@ export function bucketReview(review: RbacContext, _version?: Minor): BucketRevie
 
 /** The annotation, if the object is a role: the webhook reads it only there. */
 export const roleAnnotation = ({ role, annotation }: BucketReview): Annotation | undefined => role && annotation
-
-/** Whether keys match only resources of the role's rules, so that a fix can write them. */
-export const staysWithinRoleRules = (keys: readonly string[], { own, names }: BucketReview): boolean =>
-  resourcesMatchingKeys(keys, names).every(resource => own.has(resource)) &&
-  keys.every(key => judgeKey(key, names).matched.length > 0)
 
 /** Whether the role has the annotation, a similar one, or the guarded group. Otherwise nothing is reported. */
 export function hasLabelPermission({

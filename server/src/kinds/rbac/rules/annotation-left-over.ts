@@ -5,11 +5,12 @@ import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/annotation-left-over',
-  severity: 'information',
+  preset: 'tidy',
+  severity: 'hint',
   docs: {
     finds: 'Metadata that the cluster or a tool added, copied into a file.',
     why: 'The output of kubectl get -o yaml contains data that others wrote: the last applied configuration, the marker of the default roles, the tracking ID of Argo CD. In a file they are out of date or wrong.',
-    ignores: 'The default roles themselves. In other roles their label is harmless, and a hint.',
+    ignores: 'The default roles themselves.',
     fixes: 'Removes it.',
     bad: clusterRoleExample('annotations:', '  kubectl.kubernetes.io/last-applied-configuration: "{}"'),
     good: clusterRoleExample(),
@@ -29,7 +30,7 @@ export default defineRule<RbacContext>()({
     for (const { type, at, key } of leftOvers(model, version)) {
       const changes = [{ op: 'remove' as const, path: at.path }]
       const fixes = type === 'deprecated' ? [] : [{ title: `Remove ${key}`, preferred: true, changes }]
-      report(type, at, { key }, { fixes, severity: type === 'bootstrapping' ? 'hint' : 'information' })
+      report(type, at, { key }, { fixes, ...(type === 'bootstrapping' && { tags: ['unnecessary'] }) })
     }
   },
 })

@@ -7,15 +7,13 @@ import { knownAnnotation } from '../annotations/table.ts'
 import { valueProblem } from '../annotations/value-problem.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
-const PLACEHOLDER = /^[A-Z]+_[A-Z\d_]+$|xxxx|XXXX|^<[^<>]+>$/
-
 export default defineRule<RbacContext>()({
   id: 'rbac/annotation-value',
   severity: 'warning',
   docs: {
     finds: 'A value that a well-known annotation of a role, binding or service account does not support.',
     why: 'The API server accepts any text. The tool that reads the annotation ignores an unknown value or fails: a pod gets no cloud identity, a hook does not run, an option has no effect.',
-    ignores: 'Values that a template or another tool fills in, and placeholders such as ROLE_ARN or xxxx.',
+    ignores: 'Values that a template or another tool fills in, such as $(ROLE_ARN).',
     fixes: 'Changes it to the intended value, if that is clear: different case, or a Helm value used for Argo CD.',
     bad: accountExample('eks.amazonaws.com/role-arn: uploads'),
     good: accountExample('eks.amazonaws.com/role-arn: arn:aws:iam::123456789012:role/uploads'),
@@ -27,7 +25,7 @@ export default defineRule<RbacContext>()({
     for (const { key, value, path } of annotationsOf(model)) {
       const known = knownAnnotation(key)
       const problem = known?.value && !known.label ? valueProblem(value, known.value) : undefined
-      if (!problem || (problem.better === undefined && PLACEHOLDER.test(value))) continue
+      if (!problem) continue
       const { better, takes, odd = value, why } = problem
       const changes = [{ op: 'set' as const, path, value: better ?? '' }]
       const fixes = better === undefined ? [] : [{ title: `Change to ${quoteValue(better)}`, preferred: true, changes }]
