@@ -27,7 +27,7 @@ function updateSoon(): void {
 
 function update(): void {
   const file = { uri: 'playground.yaml', text: editor.text() }
-  const problems = check([file])
+  const problems = check([file], { presets: ['security', 'tidy'] })
   const shown = problems.slice(0, MOST_PROBLEMS)
   const { verdicts, steps } = answerTo(input.value, file)
   const rest =

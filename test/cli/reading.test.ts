@@ -7,7 +7,10 @@ import { FIXED, openWorkspace, POLICY } from './workspace.ts'
 const outcome = ({ stdout, stderr, status }: { stdout: string; stderr: string; status: number | null }) => ({
   status,
   stderr: stderr.trimEnd().split('\n').sort(),
-  total: stdout.trimEnd().split('\n').at(-1),
+  total: stdout
+    .trimEnd()
+    .split('\n')
+    .findLast(line => !line.startsWith('To skip')),
 })
 
 test('a file, a folder and a configuration that cannot be read are reported, and the others are checked', () => {

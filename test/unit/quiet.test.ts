@@ -75,12 +75,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'error apiserver/invalid',
-    'apps',
-    'examples',
-    folder => ({ [`${folder}/a`]: policy(DENY, 'deny', '<your-namespace>') }),
-  ],
-  [
     'error apiserver/unknown-field',
     '',
     '{{ else }}',
@@ -122,15 +116,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       a: policy(
         `${DENY}, ingress: [{from: [{${DENY}}]}, {from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: system-a}}}]}]`,
       ),
-    }),
-  ],
-  [
-    'error apiserver/invalid',
-    'team',
-    'app',
-    key => ({
-      kustomization: `resources: [a.yaml]\nlabels: [{pairs: {${key}: shop}}]`,
-      a: object('v1', 'ServiceAccount', 'name: a, labels: {app: <name>}'),
     }),
   ],
   [

@@ -10,7 +10,10 @@ export type Severity = 'error' | 'warning' | 'information' | 'hint'
 export type Preset = 'recommended' | 'security' | 'tidy'
 
 export interface CheckOptions {
-  /** "1.37" (default: the newest) or a range "1.33-1.37", which reports problems in any of its versions. */
+  /**
+   * "1.37" (default: the newest) or a range "1.33-1.37", which reports problems in any of its versions. A version that is
+   * newer than the known ones is treated as the newest, and `check` reports config/newer-version.
+   */
   kubernetesVersion?: string
   /** Feature gates that differ from the defaults of the version. */
   featureGates?: Record<string, boolean>
@@ -59,7 +62,10 @@ export interface Problem {
   docs: string
 }
 
-/** A "consequence" follows from another reported problem: editors fade it, other reports omit it. */
+/**
+ * "deprecated" marks a removed API. A "consequence" follows from another reported problem: editors fade it, other reports
+ * omit it.
+ */
 export type ProblemTag = 'unnecessary' | 'deprecated' | 'consequence'
 
 export interface RelatedPlace {

@@ -33,22 +33,20 @@ import {
 } from './options.ts'
 import { type CheckReport, isAtLeast, isFailure, riskOf, SEVERITIES, withSeverity } from './report.ts'
 import type { Terminal } from './terminal.ts'
-import { withoutTestFolders } from './test-folders.ts'
 import { type TextFile, writeText } from './text-file.ts'
 
 const HELP = `whichrule check: find problems in Kubernetes policy files.
 
 Usage: whichrule check [OPTIONS] PATH…
 
-${PATHS_HELP} Subfolders such as tests, testdata, hack and
-.archive are only checked if PATH names them.
+${PATHS_HELP}
 
 Options:
   --format FORMAT            ${CHECK_FORMATS.join(', ')}. Default: text.
   --preset NAME              More rules: security (what works but is risky) or tidy (text without effect).
                              Can be repeated.
-  --severity SEVERITY        List every problem down to this severity: error, warning, information or hint.
-                             Default: errors and warnings, with repeated warnings counted. For json and the preset tidy: all.
+  --severity SEVERITY        List the problems down to this severity: error, warning, information or hint.
+                             Default: errors and warnings. For json and the preset tidy: all.
 ${NAMESPACE_HELP}
 ${DEPLOYMENT_HELP}
 ${VERSION_HELP} A range such as 1.33-1.36
@@ -110,7 +108,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (isRendered(values) && (values.fix || values.baseline?.startsWith('git:')))
     throw new CommandError('--fix and --baseline git:REV cannot be used with rendered manifests.')
   if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
-  const workload = await readFilesToCheck(positionals, terminal, values, given, withoutTestFolders)
+  const workload = await readFilesToCheck(positionals, terminal, values, given)
   const isTidy = workload.groups.some(group => optionsOf(group, given).presets?.includes('tidy'))
   const least = severity ?? (format === 'json' || isTidy ? 'hint' : 'warning')
   const files = workload.groups.flatMap(group => group.files)
@@ -128,8 +126,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const all = toReport(workload, written, given, terminal)
   // Programs get all problems, people only the first of those with the same cause.
   const report = format === 'json' ? all : { ...all, problems: all.problems.filter(isCause) }
-  const shown = withSeverity(report, least)
-  await terminal.out(checkFormats[format]({ ...shown, isBrief: severity === undefined }, terminal), format)
+  await terminal.out(checkFormats[format](withSeverity(report, least), terminal), format)
   return isFailure(report) ? 1 : 0
 }
 

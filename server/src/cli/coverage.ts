@@ -100,7 +100,7 @@ async function oldVersion(file: TextFile, baseline: string, terminal: Terminal):
 
 async function readPolicy(path: string, version: string | undefined, terminal: Terminal) {
   const given = { kubernetesVersion: oneVersion(version, 'coverage') }
-  const { groups } = await readFilesToCheck([path], terminal)
+  const { groups } = await readFilesToCheck([path], terminal, {}, given)
   const [group] = groups
   const [file, ...others] = group?.files ?? []
   if (!group || !file || others.length > 0) throw new CommandError('coverage needs one file, not a folder.')

@@ -5,11 +5,12 @@ import type { LeadBack } from '../deployments/lead-back.ts'
 import { type ConfigFile, configurationFinder } from '../files/configuration.ts'
 import { decodeText } from '../files/decode.ts'
 import { LARGEST_FOUND, readFile } from '../files/read-file.ts'
+import { limitToNewest } from '../kubernetes/version.ts'
 import { KUSTOMIZATION_FILES } from '../service/kustomize/kustomization.ts'
 import { type DeploymentValues, deploymentSources, renderSource } from './deployment.ts'
 import { findFiles } from './files.ts'
+import { noteNewerVersions } from './options.ts'
 import type { Terminal } from './terminal.ts'
-import type { withoutTestFolders } from './test-folders.ts'
 import { readFiles, type TextFile } from './text-file.ts'
 import { typeAt } from './walk.ts'
 
@@ -37,14 +38,12 @@ export async function readFilesToCheck(
   terminal: Terminal,
   deployment: DeploymentValues = {},
   given: CheckOptions = {},
-  select: typeof withoutTestFolders = files => files,
 ): Promise<FilesToCheck> {
   const sources = deploymentSources(deployment)
   const configOf = configurationFinder(terminal.cwd, terminal.fail)
   const groups = new Map<ConfigFile | undefined, TextFile[]>()
   const found = findFiles(words, terminal.cwd)
-  const notIgnored = found.filter(file => !configOf(file)?.ignores(file))
-  const wanted = select(notIgnored, configOf, terminal)
+  const wanted = found.filter(file => !configOf(file)?.ignores(file))
   const read = await readFiles(wanted, terminal)
   const add = (config: ConfigFile | undefined, file: TextFile): void => {
     const group = groups.get(config)
@@ -67,9 +66,13 @@ export async function readFilesToCheck(
       terminal.cwd,
     ),
   }))
+  noteNewerVersions(
+    list.map(({ config }) => given.kubernetesVersion ?? config?.config.kubernetesVersion),
+    terminal,
+  )
   return {
     groups: list,
-    ignored: found.length - notIgnored.length,
+    ignored: found.length - wanted.length,
     unread: wanted.length - read.length,
     leadBack: answer => ways.reduce((led, leadBack) => leadBack(led), answer),
   }
@@ -83,7 +86,7 @@ export function optionsOf({ config }: Pick<FileGroup, 'config'>, given: CheckOpt
   const { kubernetesVersion, featureGates, namespace, presets = [], rules, bucketPermission } = config?.config ?? {}
   return {
     ...given,
-    kubernetesVersion: given.kubernetesVersion ?? kubernetesVersion,
+    kubernetesVersion: limitToNewest(given.kubernetesVersion ?? kubernetesVersion),
     featureGates: { ...featureGates, ...given.featureGates },
     namespace: given.namespace ?? namespace,
     presets: [...presets, ...(given.presets ?? [])],

@@ -2,8 +2,16 @@ import type { BucketPermission } from '../api/bucket-permission.ts'
 import { listOr } from '../kinds/wording.ts'
 import { gateMeant } from '../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
-import { formatMinor, KNOWN_VERSIONS, NEWEST, parseVersionRange, versionProblem } from '../kubernetes/version.ts'
+import {
+  describeNewerVersion,
+  formatMinor,
+  KNOWN_VERSIONS,
+  NEWEST,
+  parseVersionRange,
+  versionProblem,
+} from '../kubernetes/version.ts'
 import { CommandError } from './command.ts'
+import type { Terminal } from './terminal.ts'
 
 /** Options of check, explain, permissions and reach. */
 export const NAMESPACE_OPTION = { namespace: { type: 'string' } } as const
@@ -47,6 +55,12 @@ function bucketPair(text: string): [string, string | string[]] {
 export function versionOption(text: string | undefined): string | undefined {
   if (text === undefined || parseVersionRange(text)) return text
   throw new CommandError(versionProblem(text))
+}
+
+/** Says once for each version that is newer than the known ones which one is used instead. */
+export function noteNewerVersions(versions: readonly (string | undefined)[], terminal: Terminal): void {
+  for (const note of new Set(versions.flatMap(one => describeNewerVersion(one) ?? [])))
+    terminal.err(`whichrule: ${note}`)
 }
 
 /** A single version, for a command that gives one answer. */

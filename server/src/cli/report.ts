@@ -8,8 +8,6 @@ export interface CheckReport {
   problems: Problem[]
   /** The problems that are left out because of their severity. */
   minor?: readonly Problem[]
-  /** Repeated problems are only counted. Without errors, several warnings take one line each. */
-  isBrief?: boolean
   /** The current content of each file, by the problems' `uri`; includes configuration files with problems. */
   texts: ReadonlyMap<string, string>
   /** The checked files, in order. */

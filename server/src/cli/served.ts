@@ -44,7 +44,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     featureGates: gatesOption(values['feature-gates']),
   }
   if (positionals.length === 0) throw new CommandError('served needs a PATH, or - for standard input.')
-  const { groups } = await readFilesToCheck(positionals, terminal)
+  const { groups } = await readFilesToCheck(positionals, terminal, {}, options)
   let printed = 0
   let rejected = 0
   for (const group of groups) {

@@ -51,7 +51,7 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
 
 const MOST_NAMED = 10
 
-export function describeSkipped([first, ...others]: readonly string[], reason: string): string {
+function describeSkipped([first, ...others]: readonly string[], reason: string): string {
   const rest = others.length > MOST_NAMED ? ` and ${others.length - MOST_NAMED} more` : ''
   const more = others.length > 0 ? ` The same applies to ${others.slice(0, MOST_NAMED).join(', ')}${rest}.` : ''
   return `${first} was skipped: ${reason}. To read it, pass its path.${more}`

@@ -1,5 +1,6 @@
 import type { Problem } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
+import { ruleById } from '../rules/index.ts'
 import { docsPage } from '../rules/rule-page.ts'
 import { withSeverity } from '../rules/severity.ts'
 import type { StreamDocument } from '../yaml/document.ts'
@@ -76,7 +77,7 @@ function toProblem(uri: string, document: StreamDocument, { rule, message, path,
     : []
   return {
     rule,
-    severity: 'error',
+    severity: ruleById(rule)?.severity ?? 'error',
     message,
     uri,
     document: document.index,

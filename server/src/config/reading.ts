@@ -4,7 +4,7 @@ import type { MappingNode, ScalarNode, SequenceNode, Span } from '../yaml/tree.t
 
 /** A problem in a configuration. The fix replaces `span`. */
 export interface ConfigFinding {
-  rule: 'config/invalid-value' | 'yaml/duplicate-key'
+  rule: 'config/invalid-value' | 'config/newer-version' | 'yaml/duplicate-key'
   message: string
   path: Path
   span: Span

@@ -2,7 +2,7 @@ import type { BucketPermission } from '../api/bucket-permission.ts'
 import type { Preset } from '../api/problem.ts'
 import { gateMeant } from '../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
-import { KNOWN_VERSIONS, parseVersionRange, versionProblem } from '../kubernetes/version.ts'
+import { describeNewerVersion, KNOWN_VERSIONS, parseVersionRange, versionProblem } from '../kubernetes/version.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
@@ -72,9 +72,13 @@ const BUCKET_EXAMPLES = {
 /** The value is used as written: YAML reads an unquoted 1.30 as the number 1.3. */
 function readVersion(value: Located, { report }: SettingContext): string | undefined {
   const text = value.node.type === 'scalar' ? value.node.text : undefined
-  if (text !== undefined && parseVersionRange(text)) return text
-  report(invalidSetting(value, versionProblem(text)))
-  return undefined
+  if (text === undefined || !parseVersionRange(text)) {
+    report(invalidSetting(value, versionProblem(text)))
+    return undefined
+  }
+  const message = describeNewerVersion(text)
+  if (message) report({ rule: 'config/newer-version', message, path: value.path, span: value.node })
+  return text
 }
 
 function readNamespace(value: Located, { report }: SettingContext): string | undefined {

@@ -63,7 +63,7 @@ function readConfigFile(path: string, uri: string): ConfigFile {
     text,
     config,
     problems,
-    isComplete: problems.length === 0,
+    isComplete: problems.every(({ rule }) => rule === 'config/newer-version'),
     ignores: file => file.path !== undefined && isIgnored(withSlashes(relative(folder, file.path))),
   }
 }

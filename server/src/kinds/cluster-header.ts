@@ -80,6 +80,7 @@ function unservedHeader(apiVersion: string, kind: string, path: KubernetesObject
     rule: 'apiserver/no-kind-match',
     severity: 'error',
     message: unservedMessage(apiVersion, kind, meant, served),
+    ...(Object.hasOwn(served.former, apiVersion) && { tags: ['deprecated'] }),
     at: atValue([...path, wrong[0] ?? 'apiVersion']),
     apiServer: verdict(
       'NoKindMatch',

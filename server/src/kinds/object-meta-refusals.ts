@@ -45,15 +45,21 @@ function messageOf(error: ObjectMetaError, kind: string): string {
   }
 }
 
+/** A script may look for a word in capitals to replace it, so such a name is not changed automatically. */
+const renameFix = (error: ObjectMetaError, name: string, corrected: string): FixPlan =>
+  replaceValueFix(error, corrected, !/[A-Z]{2}/.test(name))
+
 function fixesFor(error: ObjectMetaError): FixPlan[] {
   switch (error.fault) {
     case 'name-invalid': {
       const corrected = error.rule.correct(error.name)
-      return corrected === undefined || error.at.path.at(-1) !== 'name' ? [] : [replaceValueFix(error, corrected)]
+      return corrected === undefined || error.at.path.at(-1) !== 'name' ? [] : [renameFix(error, error.name, corrected)]
     }
     case 'namespace-invalid': {
       const corrected = error.namespace.toLowerCase()
-      return corrected === error.namespace || !/^[a-z0-9-]+$/.test(corrected) ? [] : [replaceValueFix(error, corrected)]
+      return corrected === error.namespace || !/^[a-z0-9-]+$/.test(corrected)
+        ? []
+        : [renameFix(error, error.namespace, corrected)]
     }
     case 'label-value':
       return correctedLabel(error.value).map(value => replaceValueFix(error, value, false))

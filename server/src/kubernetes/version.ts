@@ -9,18 +9,34 @@ export interface VersionRange {
   to: Minor
 }
 
-/** "1.36", "v1.36.2" or "1.33-1.36"; undefined for anything else and for unsupported versions. */
+/**
+ * "1.36", "v1.36.2" or "1.33-1.36"; undefined for anything else and for versions before the oldest. A version after the
+ * newest is treated as the newest.
+ */
 export function parseVersionRange(text: string): VersionRange | undefined {
   const ends = text.split('-').map(parseMinor)
   const [from, to = from] = ends
   if (from === undefined || to === undefined || ends.length > 2 || from > to) return undefined
-  return { from, to }
+  return ends.includes(undefined) ? undefined : { from: Math.min(from, NEWEST), to: Math.min(to, NEWEST) }
 }
 
 function parseMinor(text: string): Minor | undefined {
   const match = /^v?1\.(\d{1,3})(?:\.\d{1,4})?$/.exec(text.trim())
   const minor = match ? Number(match[1]) : Number.NaN
-  return minor >= OLDEST && minor <= NEWEST ? minor : undefined
+  return minor >= OLDEST ? minor : undefined
+}
+
+/** The note for a valid version or range that is newer than the known ones; undefined for any other. */
+export function describeNewerVersion(text = ''): string | undefined {
+  const last = parseMinor(text.split('-').at(-1) ?? '') ?? NEWEST
+  if (last <= NEWEST) return undefined
+  return `Kubernetes ${formatMinor(last)} is treated as ${formatMinor(NEWEST)}, the newest version that Whichrule knows. Newer fields are reported as unknown.`
+}
+
+/** The version or range that is used for this one. */
+export function limitToNewest(text: string | undefined): string | undefined {
+  const range = text && describeNewerVersion(text) ? parseVersionRange(text) : undefined
+  return range ? [...new Set([range.from, range.to])].map(formatMinor).join('-') : text
 }
 
 /** Why a text is not a version or range, for messages; undefined if the value is not a string. */
@@ -30,7 +46,7 @@ export function versionProblem(text: string | undefined): string {
     return `"${text}" is reversed. Put the older version first: ${formatMinor(to)}-${formatMinor(from)}.`
   }
   const subject = text === undefined ? 'This' : `"${text}"`
-  return `${subject} is not a supported Kubernetes version. Supported: ${KNOWN_VERSIONS}, or a range such as 1.33-1.36.`
+  return `${subject} is not a supported Kubernetes version. Use ${formatMinor(OLDEST)} or later, or a range such as 1.33-1.36.`
 }
 
 export const formatMinor = (minor: Minor): string => `1.${minor}`

@@ -1,5 +1,5 @@
 import { flatMapInSteps, type Steps } from '../kinds/steps.ts'
-import type { Minor } from '../kubernetes/version.ts'
+import { describeNewerVersion, type Minor } from '../kubernetes/version.ts'
 import { recognised } from '../service/diagnostics.ts'
 import { formatMinors, minorsOf, versionsOf } from '../service/options.ts'
 import { rangeOfPlace } from '../service/ranges.ts'
@@ -44,5 +44,10 @@ export function* documentInfo({ session, uri, stream, options }: OpenText): Step
     }),
   )
   const checked = minors.size > 0 ? [...minors].sort((a, b) => a - b) : minorsOf(versionsOf(options.kubernetesVersion))
-  return { kubernetesVersion: formatMinors(checked), objects }
+  const isNewer = describeNewerVersion(options.kubernetesVersion) !== undefined
+  return {
+    kubernetesVersion: formatMinors(checked),
+    ...(isNewer && { newerVersion: options.kubernetesVersion }),
+    objects,
+  }
 }

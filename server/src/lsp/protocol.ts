@@ -178,6 +178,8 @@ export const WorkloadsRequest = new RequestType<
 export interface DocumentInfo {
   /** "1.36", or a range "1.33-1.36". */
   kubernetesVersion: string
+  /** The configured version, if it is newer than the known ones. */
+  newerVersion?: string
   objects: ObjectInfo[]
 }
 

@@ -22,4 +22,15 @@ rules:
 `,
     },
   },
+  {
+    id: 'config/newer-version',
+    severity: 'information',
+    exampleFile: '.whichrule.yaml',
+    docs: {
+      finds: 'A Kubernetes version that is newer than those that Whichrule knows.',
+      why: 'The files are checked for the newest known version. Fields and resources of later versions are reported as unknown until you update Whichrule.',
+      bad: 'kubernetesVersion: "1.99"\n',
+      good: 'kubernetesVersion: "1.36"\n',
+    },
+  },
 ]

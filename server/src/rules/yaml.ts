@@ -29,8 +29,9 @@ rules:
     id: 'yaml/duplicate-key',
     severity: 'error',
     docs: {
-      finds: 'A key that is set twice in the same mapping.',
-      why: 'The last value overwrites the first. An audit policy still loads: kube-apiserver 1.26 and later logs a single line, and earlier versions log nothing.',
+      finds: 'A key that is set twice in the same mapping, or two objects without "---" between them.',
+      why: 'The last value overwrites the first. An audit policy still loads: kube-apiserver 1.26 and later logs a single line, and earlier versions log nothing. Without "---", kubectl applies one mixture of both objects.',
+      fixes: 'Adds a missing "---".',
       bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]

@@ -1,6 +1,7 @@
 import type { CheckOptions, Problem } from '../api/problem.ts'
 import type { Position, SourceText } from '../api/text.ts'
 import type { CheckContext } from '../kinds/context.ts'
+import { mayContainSupportedObject } from '../kinds/detect-kind.ts'
 import type { Finding } from '../kinds/finding.ts'
 import { kinds } from '../kinds/index.ts'
 import type { Kind } from '../kinds/kind.ts'
@@ -15,14 +16,15 @@ import { parseFile } from '../yaml/open-file.ts'
 import { atValue } from '../yaml/path.ts'
 import { openStream } from '../yaml/stream.ts'
 import { type FindAround, openAround } from './around.ts'
+import { withAssumedVersion } from './assumed-version.ts'
 import { type FindOld, openBaseline } from './baseline.ts'
-import { isDecidedLater } from './decided-later.ts'
 import { clusterPartIn } from './document-contents.ts'
 import { editedDocument, firstAccepted } from './first-accepted.ts'
 import { firstOfEachRule } from './first-of-each-rule.ts'
 import { openJudge } from './judge-fixes.ts'
 import { readKustomizations } from './kustomize/kustomize-use.ts'
 import { unlessOverwritten } from './kustomize/overwritten.ts'
+import { missingSeparatorFindings } from './missing-separator.ts'
 import { keepValidOptions, optionProblems } from './option-problems.ts'
 import { formatMinors, minorsOf, versionsOf } from './options.ts'
 import type { PlacedDocument } from './placed-documents.ts'
@@ -33,6 +35,7 @@ import { checkExpectations } from './request-comments/expectations.ts'
 import { withServerVersion } from './server-version.ts'
 import { suppressed } from './suppressed.ts'
 import { notAMapping, syntaxFindings } from './syntax.ts'
+import { withoutTemplateArtifacts } from './template-findings.ts'
 import { textObject } from './text-object.ts'
 
 export { type Recognised, recognised } from './recognised.ts'
@@ -122,8 +125,10 @@ function* findIn(
 ): Steps<LocatedFinding[]> {
   const gates = options.featureGates ?? {}
   const host = ours.find(({ object }) => object.outerPath.length === 0)
-  const unreadable = textFindings(document, options, host !== undefined)
+  const unreadable = textFindings(document, options, host?.kind)
   const broken = host ? foundIn(host.object, host.kind.id, unreadable) : foundInText(uri, document, 'yaml', unreadable)
+  // The object is then a mixture of several, so its problems would only follow from this one.
+  if (unreadable.some(({ rule }) => rule === 'yaml/duplicate-key')) return broken
   const all = [...broken]
   const overwritten = options.findKustomizeUse?.(uri)?.overwritten
   let errors = 0
@@ -177,13 +182,17 @@ const isBefore = (a: Position, b: Position): boolean =>
   a.line < b.line || (a.line === b.line && a.character < b.character)
 
 /** Problems of the text itself, except in documents without supported objects. */
-function textFindings(place: StreamDocument, options: CheckOptions, hasOurs: boolean): Finding[] {
+function textFindings(place: StreamDocument, options: CheckOptions, kind: Kind | undefined): Finding[] {
+  const hasOurs = kind !== undefined
   const forced = isForcedAuditPolicy(place, options)
   if (hasOurs || forced || (mentionsUs(place) && !isInComment(place))) {
     const findings = syntaxFindings(place.document)
     if (findings.length > 0) return findings
   }
-  return forced && !hasOurs ? [notAMapping(place.document)] : []
+  if (forced) return hasOurs ? [] : [notAMapping(place.document)]
+  // kube-apiserver only reads the first document of an audit policy, so a separator would not help there.
+  const mayHaveSeveral = hasOurs ? kind.id !== 'audit-policy' : mayContainSupportedObject(place.document.text, kinds)
+  return mayHaveSeveral ? missingSeparatorFindings(place.document) : []
 }
 
 /** Problems of a text that another object contains as a string. */
@@ -227,10 +236,19 @@ function acrossVersions(
 ): LocatedFinding[] {
   const minors = minorsOf(range)
   const findingsIn = (version: Minor) =>
-    kind.check(object, { version, ...context }).filter(one => !isDecidedLater(one, object))
+    withoutTemplateArtifacts(kind.check(object, { version, ...context }), object, one =>
+      kind.check(one, { ...context, version, around: undefined }),
+    )
   const [only] = minors
   if (minors.length === 1 && only !== undefined) {
-    return foundIn(object, kind.id, findingsIn(only))
+    const findings = findingsIn(only)
+    return foundIn(
+      object,
+      kind.id,
+      context.isVersionAssumed
+        ? withAssumedVersion(findings, version => kind.check(object, { ...context, version }))
+        : findings,
+    )
   }
   const merged = new Map<string, { finding: Finding; minors: Minor[] }>()
   for (const version of minors) {

@@ -2,8 +2,8 @@ import type { CheckOptions, Problem } from '../api/problem.ts'
 import { RULE_SETTINGS } from '../config/config.ts'
 import { kinds } from '../kinds/index.ts'
 import { nearest } from '../kubernetes/nearest.ts'
-import { parseVersionRange, versionProblem } from '../kubernetes/version.ts'
-import { ruleIds } from '../rules/index.ts'
+import { describeNewerVersion, parseVersionRange, versionProblem } from '../kubernetes/version.ts'
+import { ruleById, ruleIds } from '../rules/index.ts'
 import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
 import { docsPage } from '../rules/rule-page.ts'
 
@@ -27,7 +27,9 @@ const isKind = (as: string): boolean => kinds.some(({ id }) => id === as)
 export function optionProblems(uri: string, options: CheckOptions): Problem[] {
   const { kubernetesVersion, as } = options
   const version = kubernetesVersion === undefined || parseVersionRange(String(kubernetesVersion))
+  const note = version ? describeNewerVersion(String(kubernetesVersion)) : undefined
   return [
+    ...(note ? [toProblem(uri, note, 'config/newer-version')] : []),
     ...(version ? [] : [toProblem(uri, versionProblem(String(kubernetesVersion)))]),
     ...[options.presets ?? []]
       .flat()
@@ -50,13 +52,11 @@ function ruleProblem(uri: string, id: string, setting: string): Problem[] {
   return [toProblem(uri, `"${setting}" is not a severity for ${id}. Use ${known}.`)]
 }
 
-const RULE = 'config/invalid-value'
-
 const START = { line: 0, character: 0 }
 
-const toProblem = (uri: string, message: string): Problem => ({
-  rule: RULE,
-  severity: 'error',
+const toProblem = (uri: string, message: string, rule = 'config/invalid-value'): Problem => ({
+  rule,
+  severity: ruleById(rule)?.severity ?? 'error',
   message,
   uri,
   document: 0,
@@ -64,5 +64,5 @@ const toProblem = (uri: string, message: string): Problem => ({
   path: '',
   range: { start: START, end: START },
   fixes: [],
-  docs: docsPage(RULE),
+  docs: docsPage(rule),
 })

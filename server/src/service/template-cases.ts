@@ -65,7 +65,7 @@ export const regionsIn = ({ document }: KubernetesObject) => regionsOf(findParts
 const UNSEEN: Branch = ['a condition in a document that was not read']
 
 /** Returns the same object if nothing is omitted. */
-function takenPart(
+export function takenPart(
   object: KubernetesObject,
   before: Branch,
   isTaken: (branch: Branch) => boolean,

@@ -1,4 +1,4 @@
-import { isKustomized, type KubernetesObject } from '../objects/object.ts'
+import type { KubernetesObject } from '../objects/object.ts'
 import { hasHole } from '../yaml/hole.ts'
 import { valueBelow } from '../yaml/template/written.ts'
 
@@ -25,16 +25,6 @@ export const isInAnyChart = (uri: string): boolean => `/${uri}`.includes(TEMPLAT
 /** Whether an object is in a template of a chart, or in the output of "helm template". */
 export const isFromChart = ({ uri, outer }: KubernetesObject): boolean =>
   isInAnyChart(uri) || /^# Source: \S+\/templates\//m.test(outer.text.slice(0, 300))
-
-const EXAMPLES = /^(?:examples|samples)$/
-
-/** Whether an object is in a folder of examples. The project itself can be in such a folder, so only the nearest ones count. */
-export const isInExamples = (object: KubernetesObject): boolean =>
-  !isKustomized(object) &&
-  object.uri
-    .split('/')
-    .slice(-4, -1)
-    .some(name => EXAMPLES.test(name))
 
 /** The number of folders that contain both files. */
 export function sharedFolders(uri: string, other: string): number {

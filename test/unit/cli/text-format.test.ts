@@ -59,6 +59,7 @@ test('the text format shows place, message, rule, versions, related places and t
     = fix: Change to "None"
 
 1 problem (1 error) in 1 file. --fix fixes 1.
+To skip tests and archives, list them under "ignore" in .whichrule.yaml.
 `,
   )
 })

@@ -4,7 +4,6 @@ import { test } from 'vitest'
 import type { Config } from '../../../server/src/config/config.ts'
 import { configSchema } from '../../../server/src/config/json-schema.ts'
 import { readConfig } from '../../../server/src/config/read-config.ts'
-import { KNOWN_VERSIONS } from '../../../server/src/kubernetes/version.ts'
 import { yamlToJson } from '../../../server/src/yaml/to-json.ts'
 
 const RULES = ['audit/unreachable-rule', 'audit/no-catch-all', 'config/invalid-value', 'apiserver/warning']
@@ -78,14 +77,14 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'an unknown version',
     'kubernetesVersion: "2.0"\n',
     [
-      `1:20-25 config/invalid-value: "2.0" is not a supported Kubernetes version. Supported: ${KNOWN_VERSIONS}, or a range such as 1.33-1.36.`,
+      `1:20-25 config/invalid-value: "2.0" is not a supported Kubernetes version. Use 1.24 or later, or a range such as 1.33-1.36.`,
     ],
   ],
   [
     'a list of versions',
     'kubernetesVersion: [1.33]\n',
     [
-      `1:20-26 config/invalid-value: This is not a supported Kubernetes version. Supported: ${KNOWN_VERSIONS}, or a range such as 1.33-1.36.`,
+      `1:20-26 config/invalid-value: This is not a supported Kubernetes version. Use 1.24 or later, or a range such as 1.33-1.36.`,
     ],
   ],
   [

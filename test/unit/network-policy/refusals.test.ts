@@ -309,7 +309,7 @@ const rows: Row[] = [
 
 /** Advice is another matter. */
 const saidByServer = (texts: SourceText[]): Problem[] =>
-  check(texts).filter(({ rule }) => rule.startsWith('apiserver/'))
+  check(texts, { kubernetesVersion: '1.37' }).filter(({ rule }) => rule.startsWith('apiserver/'))
 
 function underlined({ range: { start, end } }: Problem, text: string): string {
   const line = text.split('\n')[start.line] ?? ''

@@ -195,12 +195,6 @@ const OTHERS: [name: string, expected: string[], ...texts: string[]][] = [
   ],
   ['a complete isolation', [], policy('podSelector: {matchLabels: {app: web}}, policyTypes: [Ingress, Egress]')],
   [
-    'a policy that a program completes',
-    [],
-    ingress('{from: [{podSelector: {}}], ports: [{port: http}]}').replace('name: web', '# name is set at runtime'),
-    WEB,
-  ],
-  [
     'a test of a chart',
     [],
     ingress(INSIDE),

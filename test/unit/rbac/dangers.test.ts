@@ -151,14 +151,12 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['only an unknown resource', role('external', 'get'), 'warning rbac/unknown-resource'],
   ['no name', ACCOUNT, 'error apiserver/required'],
   ['a name for sed', `${ACCOUNT}  name: ##NAME##`],
-  ['a name from an operator', `${ACCOUNT}# name and labels are set at runtime`],
   [
     'a word instead of an ARN',
     `${ACCOUNT}  name: bot\n  annotations: {eks.amazonaws.com/role-arn: ROLE_ARN}`,
     'warning rbac/annotation-value',
   ],
   ['a starter chart', `${ACCOUNT}  name: <CHARTNAME>-worker`],
-  ['a forgotten placeholder', `${ACCOUNT}  name: <NAME>`, 'error apiserver/invalid'],
   [
     'a masked value',
     `${ACCOUNT}  name: bot\n  annotations: {azure.workload.identity/client-id: 1a2b-xxxx}`,
@@ -314,12 +312,9 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     role('configmaps], resourceNames: [a', 'create, get, patch'),
     'hint rbac/resource-names-nameless',
   ],
-  ['a name for an overlay', `${ACCOUNT}  name: replaced by the overlay`],
   ['exec next to pods/exec', role('pods/exec', 'create, exec'), NOTE, 'hint rbac/unknown-verb'],
   ['a file manager', bind(BOT, 'cluster-admin', RELEASE).replace('cluster-admin', 'file-manager-rolebinding'), WARNING],
   ['the accounts of shop-admin', bind(ACCOUNTS.replace('edge', 'shop-admin'), 'cluster-admin'), WARNING],
-  ['a misspelled variable', `${ACCOUNT}  name: bot\n  namespace: ($NS)`, 'error apiserver/invalid'],
-  ['a comment on another name', `${ACCOUNT}# name of the secret is found at runtime`, 'error apiserver/required'],
   [
     'a named custom resource',
     role('queues], resourceNames: [a', 'create', '', 'example.com'),

@@ -141,7 +141,7 @@ const source = (text: string): SourceText => ({ uri: 'file:///roles.yaml', text 
 
 /** Advice is another matter. */
 const saidByServer = (texts: SourceText[]): Problem[] =>
-  check(texts).filter(({ rule }) => rule.startsWith('apiserver/'))
+  check(texts, { kubernetesVersion: '1.37' }).filter(({ rule }) => rule.startsWith('apiserver/'))
 
 function underlined({ range: { start, end } }: Problem, text: string): string {
   const line = text.split('\n')[start.line] ?? ''

@@ -65,9 +65,9 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
     'Denied if the changes that apps makes to NetworkPolicy deny do not matter',
   ],
   [
-    'An empty resource and an unread CRD change nothing',
+    'An empty resource changes nothing',
     {
-      'kustomization.yaml': 'resources: [db.yaml, deny.yaml, a.yaml, shop-crd.yaml]',
+      'kustomization.yaml': 'resources: [db.yaml, deny.yaml, a.yaml]',
       'db.yaml': POD,
       'deny.yaml': DENY,
       'a.yaml': '',

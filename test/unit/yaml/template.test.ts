@@ -20,7 +20,7 @@ const trees: { when: string; text: string; tree: string }[] = [
     '<%= ns %>',
     '<< ns >>',
     '[[ .Namespace ]]',
-    'PLACEHOLDER',
+    '<NS>',
   ].map(mark => ({
     when: `the placeholder ${mark} in a namespace is a hole`,
     text: `namespace: a-${mark}\n`,

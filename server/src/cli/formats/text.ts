@@ -1,6 +1,8 @@
 import type { Problem, RelatedPlace } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
+import { CONFIG_FILE } from '../../config/config.ts'
 import { groupBy } from '../../objects/group-by.ts'
+import { memoize } from '../../yaml/memoize.ts'
 import { type Paint, paintFor } from '../colour.ts'
 import { printable } from '../printable.ts'
 import { type CheckReport, isFailure, riskOf, SEVERITIES, type View } from '../report.ts'
@@ -9,40 +11,18 @@ import { excerptOf, splitLines } from './excerpt.ts'
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
 export function text(report: CheckReport, { colour }: View): string {
   const paint = paintFor(colour)
-  const { problems, texts, isBrief, minor = [] } = report
-  // Each different error has to be seen, but not each copy of it.
-  const groups = groupBy(isBrief ? problems : [], ({ rule, severity, message }) =>
-    severity === 'error' ? `${rule} ${message}` : rule,
-  )
-  const repeated = [...groups.values()].filter(isRepeated)
-  const counted = new Set(repeated.flatMap(same => same.slice(1)))
-  const shown = problems
-    .filter(one => !counted.has(one))
-    .map(one => (isBrief && one.related ? { ...one, related: one.related.slice(0, MOST_RELATED) } : one))
-  const isOverview = isBrief && shown.length > 1 && !isFailure(report)
-  const blocks = isOverview
-    ? shown.map(one => `${headline(one, paint)}\n`).join('')
-    : problemBlocks(shown, texts, paint)
-  const more = [
-    ...(isOverview ? ['details'] : []),
-    ...Array.from(
-      groupBy([...counted], ({ rule }) => rule),
-      ([rule, same]) => `${same.length} more of ${rule}`,
-    ),
-    ...bySeverity(minor),
+  const { problems, texts, minor = [] } = report
+  const blocks = problemBlocks(problems, texts, paint)
+  const least = SEVERITIES.findLast(one => minor.some(({ severity }) => severity === one))
+  const hasFiles = report.writable.size + report.notUtf8.size > 0
+  const advice = [
+    ...(least ? [`Not shown: ${bySeverity(minor).join(', ')}. List them with --severity ${least}.`] : []),
+    ...(isFailure(report) && hasFiles
+      ? [`To skip tests and archives, list them under "ignore" in ${CONFIG_FILE}.`]
+      : []),
   ]
-  const least = SEVERITIES.findLast(one => minor.some(({ severity }) => severity === one)) ?? 'warning'
-  const rest =
-    more.length === 0 ? '' : `${paint.dim(`Not shown: ${more.join(', ')}. List them with --severity ${least}.`)}\n`
-  return `${blocks}${blocks === '' ? '' : '\n'}${paint.bold(totals(report))}\n${rest}`
+  return `${blocks && `${blocks}\n`}${[paint.bold(totals(report)), ...advice.map(paint.dim)].join('\n')}\n`
 }
-
-/** Two problems are both shown, unless a warning only repeats the other one, as in a generated copy. */
-const isRepeated = ([first, second, third]: readonly Problem[]): boolean =>
-  third !== undefined || (second?.severity === 'warning' && first?.message === second.message)
-
-/** This keeps the default output for one problem within ten lines. */
-const MOST_RELATED = 3
 
 const bySeverity = (problems: readonly Problem[]): string[] =>
   SEVERITIES.flatMap(severity => {
@@ -50,15 +30,23 @@ const bySeverity = (problems: readonly Problem[]): string[] =>
     return number === 0 ? [] : [severity === 'information' ? `${number} informational` : count(number, severity)]
   })
 
-/** Only the blocks, separated by empty lines; `texts` by URI. */
+/** Only the blocks, separated by empty lines; `texts` by URI. A repeated message has no excerpt and no fix. */
 export function problemBlocks(
   problems: readonly Problem[],
   texts: ReadonlyMap<string, string>,
   paint: Paint = paintFor(false),
 ): string {
-  const lines = new Map(Array.from(texts, ([uri, content]) => [uri, splitLines(content)]))
-  return problems.map(problem => block(problem, lines.get(problem.uri) ?? [], paint)).join('\n')
+  const linesOf = memoize((uri: string) => splitLines(texts.get(uri) ?? ''))
+  const firsts = new Set(
+    Array.from(groupBy(problems, ({ rule, message }) => `${rule} ${message}`).values(), ([first]) => first),
+  )
+  return problems
+    .map(problem => (firsts.has(problem) ? block(problem, linesOf(problem.uri), paint) : repeat(problem, paint)))
+    .join('\n')
 }
+
+const repeat = (problem: Problem, paint: Paint): string =>
+  [headline(problem, paint), ...notes(problem).map(note => `  ${paint.dim('=')} ${note}`), ''].join('\n')
 
 function headline({ severity, message, rule, range, uri }: Problem, paint: Paint): string {
   const place = paint.bold(`${printable(uri)}:${position(range)}:`)
@@ -66,7 +54,8 @@ function headline({ severity, message, rule, range, uri }: Problem, paint: Paint
 }
 
 function block(problem: Problem, lines: readonly string[], paint: Paint): string {
-  const { severity, range } = problem
+  const { severity, range, fixes } = problem
+  const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0]
   const number = String(range.start.line + 1)
   const margin = ' '.repeat(number.length)
   const { line, carets } = excerptOf(lines, range)
@@ -75,17 +64,17 @@ function block(problem: Problem, lines: readonly string[], paint: Paint): string
     headline(problem, paint),
     `  ${paint.dim(number)} ${bar} ${line}`,
     `  ${margin} ${bar} ${paint.severity(severity, carets)}`,
-    ...notes(problem).map(note => `  ${margin} ${paint.dim('=')} ${note}`),
+    ...[...notes(problem), ...(fix ? [`fix: ${printable(fix.title)}`] : [])].map(
+      note => `  ${margin} ${paint.dim('=')} ${note}`,
+    ),
     '',
   ].join('\n')
 }
 
-function notes({ versions, related = [], fixes, uri }: Problem): string[] {
-  const preferred = fixes.find(fix => fix.preferred) ?? fixes[0]
+function notes({ versions, related = [], uri }: Problem): string[] {
   return [
     ...(versions === undefined ? [] : [`in Kubernetes ${versions}`]),
     ...related.map(place => relatedNote(place, uri)),
-    ...(preferred ? [`fix: ${printable(preferred.title)}`] : []),
   ]
 }
 

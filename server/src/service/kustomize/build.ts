@@ -21,10 +21,6 @@ const AFTER_NAMES = { patchesJson6902: patchedSilently, replacements: replaced, 
 /** Below this depth, or if there is no time left, the resources of a kustomization count as missing. */
 const DEEPEST = 50
 
-/** Files of CustomResourceDefinitions and Grafana dashboards are often too large to be read, and change no answer. */
-const WITHOUT_POLICIES =
-  /(?:\bcrds?\/(?:bases\/)?[^/]{1,255}|\bcrds?|CustomResourceDefinition|dashboard(?:Definition)?s)\.ya?ml$/
-
 /**
  * Builds kustomizations without running kustomize, each only once. For answers, a patch that was not read can change
  * any object. For problems it does not, so that a file has its errors also if it is checked alone.
@@ -48,7 +44,7 @@ export function openBuilder(
   function* take(path: string, depth: number): Steps<Build> {
     const inner = project.kustomizationAt(path)
     if (inner) return yield* build(inner, depth + 1)
-    const isMissing = project.documentsAt(path).length === 0 && !WITHOUT_POLICIES.test(path)
+    const isMissing = project.documentsAt(path).length === 0
     return { resources: project.resourcesAt(path), missing: isMissing ? titleOf(path) : undefined }
   }
 

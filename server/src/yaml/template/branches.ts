@@ -1,11 +1,20 @@
 import { lastBefore } from '../search.ts'
 import { findParts } from './find-parts.ts'
 
-/** The conditions and loops around a place, the outermost first, each as it is written without white space and dashes. */
+/**
+ * The conditions and loops around a place, the outermost first, each as its code without brackets: "if .Values.enabled". An
+ * "else" follows the earlier parts of its condition, each on its own line.
+ */
 export type Branch = readonly string[]
 
 /** Limits the work for each part. */
 const MAX_DEPTH = 20
+
+const readCode = (part: string): string =>
+  part
+    .replace(/^(?:<#|..[-~+]?)|(?:[-~+]?[%}\]][}\]]|>)$/g, '')
+    .replace(/\s+/g, ' ')
+    .trim()
 
 /** The branch of each offset. `before` is the branch in which the previous document of the file ends. */
 export function branchesIn(text: string, before: Branch): (offset: number) => Branch {
@@ -14,7 +23,7 @@ export function branchesIn(text: string, before: Branch): (offset: number) => Br
   for (const { kind, start, end } of findParts(text)) {
     if (kind === 'output' || kind === 'silent') continue
     const ended = kind === 'open' ? '' : (open.pop() ?? '')
-    if (kind !== 'close') open.push(ended + text.slice(start, end).replace(/[\s-]/g, ''))
+    if (kind !== 'close') open.push((ended && `${ended}\n`) + readCode(text.slice(start, end)))
     changes.push({ start, branch: open.slice(0, MAX_DEPTH) })
   }
   return offset => changes[lastBefore(changes, offset)]?.branch ?? before

@@ -1,5 +1,6 @@
 import { HOLE } from '../hole.ts'
 import type { PartKind, TemplatePart } from './part.ts'
+import { PLACEHOLDER } from './placeholder.ts'
 
 /** The first words of parts without output. All others have output. */
 const WORDS: ReadonlyMap<string, PartKind> = new Map<string, PartKind>([
@@ -76,14 +77,12 @@ function holesAt(text: string, start: number): TemplatePart {
   return { start, end, ...OUTPUT }
 }
 
-/** What installers replace in a namespace. No namespace can have such a name, whereas a role or a group can. */
-const IN_NAMESPACE =
-  /(?=[_<@%({A-Z])(?<=^[ -]{0,80}namespace: ["']?[a-z\d-]{0,63})(?:__\w{1,60}__|<[<%][\w .:=-]{1,60}[%>]>|@\w{1,60}@|%\w{1,60}%|%s\b|%?\{[\w.]{1,60}\}|\(\([\w.-]{1,60}\)\)|NAMESPACE\b|[A-Z_]{0,30}PLACEHOLDER[A-Z_]{0,30})/
-/** Without the installer, YAML rejects these or reads them as a comment. */
-const AS_VALUE =
-  /(?=[@%#])(?<=^[ -]{0,80}(?:name|namespace|cidr|port): )(?:[@%]\w{1,60}[@%]|##\w{1,60}##|#\{[\w.]{1,60}\}#|#@ .{1,200})/
-/** "$NAME" is a variable only in a name or a namespace. */
-const NAME_VARIABLE = /\$(?<=\bname(?:space)?: ["']?[\w.-]{0,63}\$)[A-Z][A-Z0-9_]*/
+/** The name of a role or a user can have any character, so there a placeholder is compared as it is written. */
+const IN_NAMESPACE = String.raw`(?=[_<@%#({])(?<=^[ -]{0,80}namespace: ["']?[a-z\d-]{0,63})${PLACEHOLDER.source}`
+/** YAML rejects these at the start of a value, or reads them as a mapping or a comment. "#@" is code of ytt. */
+const AS_VALUE = String.raw`(?=[@%#{])(?<=^[ -]{0,80}(?:name|namespace|cidr|port): )(?:(?![^}\n]{0,60}: )${PLACEHOLDER.source}|#@ .{1,200})`
+/** "$NAME" of a shell and "%s" of printf are only variables in a name or a namespace. */
+const NAME_VARIABLE = /(?=[$%])(?<=\bname(?:space)?: ["']?[\w.-]{0,63})(?:\$[A-Z][A-Z0-9_]*|%s\b)/
 const DIRECTIVE =
   /<\/?#(?<!# .{0,200})(?:if|list|else|elseif|assign)\b[^<\n]{0,200}?>(?![^<(\n]{0,80}\))|<#--[^<]{0,2000}?-->/
 /** Go templates that generate other templates have square brackets. */
@@ -92,12 +91,12 @@ const SQUARE =
 
 /** A whole part, or the start of one in braces. */
 const START = new RegExp(
-  `(?<placeholder>${IN_NAMESPACE.source}|${AS_VALUE.source}|${NAME_VARIABLE.source})|[{${HOLE}]|${DIRECTIVE.source}|${SQUARE.source}`,
+  `(?<placeholder>${IN_NAMESPACE}|${AS_VALUE}|${NAME_VARIABLE.source})|[{${HOLE}]|${DIRECTIVE.source}|${SQUARE.source}`,
   'gm',
 )
 
 /** Most texts have no part, and this is faster to find out. */
-const MARKS = /\{[{%#]|[$\ue000]|<\/?#|\[\[|: [@%#]|namespace: ["']?[a-z\d-]{0,63}[_<@%({A-Z]/
+const MARKS = /\{[{%#]|[$\ue000]|<\/?#|\[\[|%s\b|: [@%#]|(?:name|cidr|port): \{|namespace: ["']?[a-z\d-]{0,63}[_<@%#({]/
 
 /** The template parts of a text, in order. Parts that are not closed are text. */
 export function findParts(text: string): TemplatePart[] {

@@ -62,6 +62,7 @@ export function headerFinding(fault: HeaderFault, path: Path, kindGiven: boolean
         rule: 'apiserver/no-kind-match',
         severity: 'error',
         message: versionMessage(fault.apiVersion),
+        ...(isBeta(fault.apiVersion) && { tags: ['deprecated'] }),
         at: atValue([...path, 'apiVersion']),
         apiServer: verdict(
           'NoKindMatch',

@@ -1,0 +1,33 @@
+import { CONFIG_FILE } from '../config/config.ts'
+import type { Finding } from '../kinds/finding.ts'
+import { formatMinor, type Minor, NEWEST, OLDEST } from '../kubernetes/version.ts'
+import { once } from '../yaml/memoize.ts'
+import { formatPath, type Path } from '../yaml/path.ts'
+
+const NOTE = `Kubernetes ${formatMinor(NEWEST)} is assumed. For an older cluster, set kubernetesVersion or "ignore" in ${CONFIG_FILE}.`
+
+/**
+ * No one has chosen the newest version, so an error that an older cluster does not have says that it is assumed. These
+ * are removed APIs, and errors at a place where the oldest known version has none.
+ */
+export function withAssumedVersion(findings: Finding[], checkIn: (version: Minor) => Finding[]): Finding[] {
+  const oldErrors = once(
+    () =>
+      new Map(
+        checkIn(OLDEST)
+          .filter(isError)
+          .map(one => [formatPath(one.at.path), one]),
+      ),
+  )
+  const isOldError = (path: Path) =>
+    oldErrors().has(formatPath(path)) ||
+    // In an old version, the whole field with the mistake can be unknown.
+    path.some((_, length) => oldErrors().get(formatPath(path.slice(0, length)))?.apiServer?.type === 'UnknownField')
+  return findings.map(finding =>
+    isError(finding) && (finding.tags?.includes('deprecated') || !isOldError(finding.at.path))
+      ? { ...finding, message: `${finding.message} ${NOTE}` }
+      : finding,
+  )
+}
+
+const isError = ({ severity }: Finding): boolean => severity === 'error'

@@ -1,0 +1,42 @@
+import { memoize } from '../memoize.ts'
+import type { Branch } from './branches.ts'
+
+/** What is known about an expression in a branch: that it is true, or equal to a constant, or the opposite. */
+interface Literal {
+  expression: string
+  constant: string | undefined
+  isTrue: boolean
+}
+
+/**
+ * Returns a function that tells whether two branches are never rendered together: "if" and its "else", also in another
+ * place with the same condition, a condition and its negation, and comparisons of one expression with two constants.
+ */
+export function createExclusionTest(): (a: Branch, b: Branch) => boolean {
+  const read = memoize(readCondition)
+  return (a, b) => a.flatMap(read).some(one => b.flatMap(read).some(other => contradict(one, other)))
+}
+
+const contradict = (a: Literal, b: Literal): boolean =>
+  a.expression === b.expression &&
+  (a.constant === b.constant
+    ? a.isTrue !== b.isTrue
+    : a.isTrue && b.isTrue && a.constant !== undefined && b.constant !== undefined)
+
+/** In an "else", the conditions before it are false. */
+const readCondition = (condition: string): Literal[] =>
+  condition.split('\n').flatMap((part, i, parts) => {
+    const expression = part.replace(/^(?:else ?|el(?=if))?(?:if|with|range)?\b ?/, '')
+    return expression === '' ? [] : [readLiteral(expression, i === parts.length - 1)]
+  })
+
+const NEGATION = /^not (?:\( ?([^()]+?) ?\)|(\S+))$/
+/** Go templates write the operator first, and Jinja between the operands. */
+const COMPARISON = /^(?:(eq|ne) (\S+)|(\S+) ([=!]=)) ["']([^"']*)["']$/
+
+function readLiteral(expression: string, isTrue: boolean): Literal {
+  const [, inParentheses, negated = inParentheses] = NEGATION.exec(expression) ?? []
+  const [, prefix, first, operand = first, operator = prefix, constant] = COMPARISON.exec(negated ?? expression) ?? []
+  const isInverted = (negated !== undefined) !== (operator === 'ne' || operator === '!=')
+  return { expression: operand ?? negated ?? expression, constant, isTrue: isTrue !== isInverted }
+}
