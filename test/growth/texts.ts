@@ -129,7 +129,7 @@ export const forms: Record<string, { text: string; use: Use }> = {
   'an audit event': { text: EVENT, use: readRequest },
   'an AdmissionReview': { text: REVIEW, use: readRequest },
   'a configuration': {
-    text: 'kubernetesVersion: 1.33-1.36\nignore: ["charts/**/*.yaml"]\nfeatureGates:\n  StrictIPCIDRValidation: true\nrules:\n  audit/no-catch-all: off\n',
+    text: 'kubernetesVersion: 1.33-1.36\nignore: ["charts/**/*.yaml"]\nfeatureGates:\n  StrictIPCIDRValidation: true\nrules:\n  audit/blind-spot: off\n',
     use: text => readConfig({ uri: 'file:///.whichrule.yaml', text }, ruleIds),
   },
   'an audit policy file': { text: POLICY, use: text => loadAuditPolicy(text).evaluate?.({ user: null, verb: 'get' }) },
@@ -142,7 +142,7 @@ export const forms: Record<string, { text: string; use: Use }> = {
     use: checkText,
   },
   'comments that switch rules off': {
-    text: `# whichrule-disable audit/no-catch-all, audit/unknown-group -- why\n${POLICY}\n  # whichrule-disable-next-line audit/unknown-verb\n  - level: None\n    # explain: get pods -n shop --as alice\n`,
+    text: `# whichrule-disable audit/blind-spot, audit/unknown-resource -- why\n${POLICY}\n  # whichrule-disable-next-line audit/unknown-verb\n  - level: None\n    # explain: get pods -n shop --as alice\n`,
     use: checkText,
   },
   'policies in a ConfigMap': {

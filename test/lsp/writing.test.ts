@@ -150,5 +150,5 @@ test('The first line of a new file is being written when the server starts', asy
   client.open('apiVersion: audit.k8s.io/v1', URI, 28)
   assert.deepEqual(await codes(client), [])
   await client.connection.sendNotification(DidSaveTextDocumentNotification.type, { textDocument: { uri: URI } })
-  assert.deepEqual(await codes(client), ['apiserver/required', 'audit/missing-kind'])
+  assert.deepEqual(await codes(client), ['apiserver/required', 'apiserver/missing-type-meta'])
 })

@@ -18,20 +18,12 @@ const bind = (namespace: string) =>
     `name: ${namespace}`,
     `roleRef: {kind: ClusterRole, name: view}\nsubjects: [{kind: ServiceAccount, name: bot, namespace: ${namespace}}]`,
   )
-const auditPolicy = (name: string, level: string) =>
-  object(
-    'v1',
-    'ConfigMap',
-    `name: ${name}`,
-    `data:\n  policy.yaml: |\n    apiVersion: audit.k8s.io/v1\n    kind: Policy\n    rules: [{level: ${level}}]`,
-  )
 
 const DENY = 'podSelector: {}'
 const NODES = 'rules: [{apiGroups: [""], resources: [nodes], verbs: [get]}]'
 
 /** The files have the problem with the first word, and not with the second. */
 const PAIRS: [problem: string, reported: string, quiet: string, files: (word: string) => Record<string, string>][] = [
-  ['warning audit/credentials-logged', 'audit', 'metrics-server-audit', name => ({ a: auditPolicy(name, 'Request') })],
   [
     'warning rbac/escalating-grant',
     'apps/other',
@@ -94,7 +86,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'warning rbac/moved-group',
+    'warning rbac/unknown-resource',
     '',
     ', {apiGroups: [""], resources: [pods], verbs: [get]}',
     more => ({
@@ -151,7 +143,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       a: egress('namespaceSelector: {}', `443}, {port: ${port}`) + pod('serviceAccountName: bot') + bind('shop'),
     }),
   ],
-  ['warning audit/blind-spot', 'audit', 'prometheus-adapter', name => ({ a: auditPolicy(name, 'None') })],
   [
     'information netpol/deny-expected',
     '.Values.own',

@@ -130,6 +130,8 @@ export type FixRisk =
   | 'log less'
   | 'allow more'
   | 'grant more'
+  /** A role loses an entry. Even one that matches no request is needed to create a role or a binding with it. */
+  | 'grant less'
   | 'change a level'
   | 'change the list of rules'
   | 'add or remove objects'

@@ -8,7 +8,7 @@ export interface TextList {
   items: readonly string[]
 }
 
-/** The maximum number of items that are searched. audit/repeated-entry reports duplicates in longer lists. */
+/** The maximum number of items that are searched. audit/no-effect reports duplicates in longer lists. */
 const MOST_LOOKED_THROUGH = 200
 
 export const isListed = ({ items }: TextList, word: string): boolean =>

@@ -189,7 +189,7 @@ rules:
     severity: 'error',
     docs: {
       finds: 'A document without apiVersion or kind that looks like a supported object.',
-      why: 'kubectl rejects the object, because its type is unknown. kube-apiserver does not start with an audit policy without apiVersion.',
+      why: 'kubectl rejects the object, because its type is unknown. kube-apiserver does not start with an audit policy without apiVersion. It loads one without kind, which other tools do not recognize; the severity is then information.',
       fixes: 'Adds the missing line.',
       bad: `omitStages: [RequestReceived]
 rules:

@@ -30,7 +30,7 @@ it('what comes is served then, and what goes is gone', () => {
 it('a resource of a group that is there already comes later', () => {
   assert.deepEqual(said(29), [
     'hint rules.0.resources.0.group',
-    'information rules.0.resources.1.resources.0',
+    'hint rules.0.resources.1.resources.0',
     'hint rules.0.resources.2.resources.0',
   ])
 })

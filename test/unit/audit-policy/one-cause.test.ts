@@ -22,7 +22,7 @@ test('a group that is only a version becomes the core group, also next to singul
   const [found] = problemsOf(
     '  - level: Metadata\n    resources:\n      - {group: v1, resources: [secret, pod/exec]}\n',
   )
-  assert.equal(found?.rule, 'audit/versioned-group')
+  assert.equal(found?.rule, 'audit/unknown-resource')
   assert.deepEqual(
     found?.fixes.map(({ edits }) => edits.map(({ newText }) => newText)),
     [['""']],

@@ -6,7 +6,7 @@ import { textIn, withEdits } from '../ranges.ts'
 const uri = 'file:///policy.yaml'
 
 const found = (text: string): string[] =>
-  check([{ uri, text }]).map(({ rule, range }) => `${rule}: ${textIn(text, range)}`)
+  check([{ uri, text }], { presets: ['tidy'] }).map(({ rule, range }) => `${rule}: ${textIn(text, range)}`)
 
 const KUBESPRAY = `kube_version: v1.30.4
 audit_policy_custom_rules: |-
@@ -29,7 +29,7 @@ it('the rules in a variable of kubespray are a policy', () => {
 
 it('every fix there removes its problem, and leaves a list', () => {
   const count = (text: string, rule: string): number => found(text).filter(one => one.startsWith(rule)).length
-  for (const { rule, fixes } of check([{ uri, text: KUBESPRAY }]))
+  for (const { rule, fixes } of check([{ uri, text: KUBESPRAY }], { presets: ['tidy'] }))
     for (const { title, edits } of fixes) {
       const after = withEdits(KUBESPRAY, edits)
       assert.match(after, /^kube_version.*\naudit_policy_custom_rules: \|-\n(?: {2}.*\n)+$/, title)
@@ -50,5 +50,5 @@ it('each definition of Helm in a file is read, and none is a second document for
     'apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived]\nrules:\n  - level: Metadata\n'
   const text =
     definition('name', 'name: {{ .Release.Name }}\n') + definition('rules', `omitStages: [RequestReceived]\n${rules}`)
-  assert.deepEqual(found(text + policy), ['audit/versioned-group: v1'])
+  assert.deepEqual(found(text + policy), ['audit/unknown-resource: v1'])
 })

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 
 /** Rules of a policy; what a template puts in the place of its words is not known. */
 const inDoubt: [string, string][] = [
@@ -23,7 +24,9 @@ const inDoubt: [string, string][] = [
 ]
 
 const problemsOf = (rules: string): string[] =>
-  check([{ uri: 'policy.yaml', text: `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n${rules}\n` }])
+  check([{ uri: 'policy.yaml', text: `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n${rules}\n` }], {
+    presets: PRESETS,
+  })
     .filter(({ severity }) => severity === 'error')
     .map(({ rule, message }) => `${rule}: ${message}`)
 

@@ -6,7 +6,7 @@ import { configSchema } from '../../../server/src/config/json-schema.ts'
 import { readConfig } from '../../../server/src/config/read-config.ts'
 import { yamlToJson } from '../../../server/src/yaml/to-json.ts'
 
-const RULES = ['audit/unreachable-rule', 'audit/no-catch-all', 'config/invalid-value', 'apiserver/warning']
+const RULES = ['audit/unreachable-rule', 'audit/blind-spot', 'config/invalid-value', 'apiserver/warning']
 
 const read = (text: string) => readConfig({ uri: '.whichrule.yaml', text }, new Set(RULES))
 
@@ -21,8 +21,8 @@ const right: [name: string, text: string, config: Config][] = [
   ['gates', 'featureGates: {A: true, B: false, C: on}\n', { featureGates: { A: true, B: false, C: true } }],
   [
     'severities, off without quotes too',
-    'rules:\n  audit/no-catch-all: off\n  audit/unreachable-rule: "off"\n  apiserver/warning: error\n',
-    { rules: { 'audit/no-catch-all': 'off', 'audit/unreachable-rule': 'off', 'apiserver/warning': 'error' } },
+    'rules:\n  audit/blind-spot: off\n  audit/unreachable-rule: "off"\n  apiserver/warning: error\n',
+    { rules: { 'audit/blind-spot': 'off', 'audit/unreachable-rule': 'off', 'apiserver/warning': 'error' } },
   ],
   [
     'names of a webhook',
@@ -238,11 +238,11 @@ test('keys that every JavaScript object has are unknown like any other', () => {
 })
 
 test('fixes rename to what was meant', () => {
-  const text = 'ignor: [a]\nrules:\n  audit/no-catchall: warn\n  apiserver/warning: warn\n'
+  const text = 'ignor: [a]\nrules:\n  audit/blindspot: warn\n  apiserver/warning: warn\n'
   const { problems } = read(text)
   assert.deepEqual(
     problems.map(({ fixes }) => fixes.map(({ title }) => title).join()),
-    ['Rename to "ignore"', 'Rename to "audit/no-catch-all"', 'Change to "warning"'],
+    ['Rename to "ignore"', 'Rename to "audit/blind-spot"', 'Change to "warning"'],
   )
 })
 

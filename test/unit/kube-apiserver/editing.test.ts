@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { refactoringsAt } from '../../../server/src/service/refactorings.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import { cursorIn } from '../editing/cursor.ts'
@@ -54,14 +55,14 @@ describe('"Set up audit logging"', () => {
       const line = text.split('\n').findIndex(one => one.includes('ClusterConfiguration'))
       const after = withEdits(text, refactoringsAt(uri, openStream(text), { line, character: 6 })[0]?.edits ?? [])
       assert.match(after, /audit-log-path[\s\S]*extraMounts:\s+- hostPath: .\/policy.yaml/)
-      assert.deepEqual(check([{ uri, text: after }]), [], after)
+      assert.deepEqual(check([{ uri, text: after }], { presets: PRESETS }), [], after)
     })
   for (const [name, text] of Object.entries(servers))
     it(`leaves no problem in ${name}`, () => {
       const after = setUp(text) ?? ''
       for (const part of ['audit-policy-file', 'audit-log-path', 'audit-log-maxsize'])
         assert.ok(after.includes(part), after)
-      assert.deepEqual(check([{ uri: 'file:///server.yaml', text: after }]), [], after)
+      assert.deepEqual(check([{ uri: 'file:///server.yaml', text: after }], { presets: PRESETS }), [], after)
       assert.equal(setUp(after.replace('audit-log-maxsize', 'audit-log-|maxsize')), undefined)
     })
 })

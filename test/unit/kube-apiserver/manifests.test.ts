@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, type Problem } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { applyFixes } from '../../../server/src/service/apply-fixes.ts'
 import table from '../../cases/audit-policy/apiserver-manifests.json' with { type: 'json' }
 
@@ -96,6 +97,6 @@ spec:
 it('a flag that cannot be read has one problem, and none about its absence', () => {
   const flags = ['audit-policy-file: /etc/kubernetes/pki/p.yaml', 'audit-log-maxage: abc', 'audit-log-pth: /x']
   const text = `apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\nkubernetesVersion: v1.33.0\napiServer:\n  extraArgs:\n${flags.map(flag => `    ${flag}\n`).join('')}`
-  const found = check([{ uri, text }]).map(({ rule }) => rule)
+  const found = check([{ uri, text }], { presets: PRESETS }).map(({ rule }) => rule)
   assert.deepEqual(found, ['apiserver-flags/invalid', 'apiserver-flags/invalid'])
 })

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { withEdits } from '../ranges.ts'
 
 const pod = (command: string, more = '') => `apiVersion: v1
@@ -43,8 +44,8 @@ const CASES: Record<string, [text: string, rule?: string, hasFix?: true]> = {
   'a device as its log': [kubeadm(`{${POLICY}, audit-log-path: /dev/stdout}`)],
   'a folder as its log': [kubeadm(`{${POLICY}, audit-log-path: /a}`, volume('a', '/a')), 'log-not-kept'],
   'a log in the root': [kubeadm(`{${POLICY}, audit-log-path: /log}`), 'log-not-kept'],
-  'a number in a list': [kubeadm('[{name: audit-log-maxage, value: 30}]'), 'kubeadm-arguments', true],
-  'a word in a list': [kubeadm('[--audit-log-maxage=3]'), 'kubeadm-arguments'],
+  'a number in a list': [kubeadm('[{name: audit-log-maxage, value: 30}]'), 'invalid-manifest', true],
+  'a word in a list': [kubeadm('[--audit-log-maxage=3]'), 'invalid-manifest'],
   'a mount without a volume': [pod(USES_A.replace('/a/log', '-')).replace('name: a', 'name: b'), 'file-not-mounted'],
   'a null value': [kubeadm('{audit-log-path: null}')],
   'dashes in a name': [kubeadm('{--audit-log-maxage: "3"}'), 'invalid'],
@@ -60,7 +61,8 @@ const CASES: Record<string, [text: string, rule?: string, hasFix?: true]> = {
   'a policy only on a worker': [kind(kubeadm(IN_A, volume('a', '/a'))), 'file-not-mounted', true],
 }
 
-const problemsOf = (text: string) => check([{ uri: 'server.yaml', text }]).filter(({ severity }) => severity !== 'hint')
+const problemsOf = (text: string) =>
+  check([{ uri: 'server.yaml', text }], { presets: PRESETS }).filter(({ severity }) => severity !== 'hint')
 
 for (const [name, [text, rule, hasFix = false]] of Object.entries(CASES))
   it(`A kube-apiserver with ${name}`, () => {

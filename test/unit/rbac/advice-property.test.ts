@@ -75,9 +75,12 @@ test('what is called redundant or repeated can go without a request being denied
   fc.assert(
     fc.property(rules, given => {
       const text = textOf(given)
-      const idle = (all: ReturnType<typeof check>) =>
-        all.filter(({ rule }) => rule === 'rbac/redundant-rule' || rule === 'rbac/repeated-entry')
-      const { texts } = fixTexts([{ uri: 'file:///role.yaml', text }], files => idle(check(files)), { unsafe: true })
+      const idle = (all: ReturnType<typeof check>) => all.filter(({ rule }) => rule === 'rbac/no-effect')
+      const { texts } = fixTexts(
+        [{ uri: 'file:///role.yaml', text }],
+        files => idle(check(files, { presets: ['tidy'] })),
+        { unsafe: true },
+      )
       const corrected = texts[0]?.text ?? ''
       if (corrected !== text) assert.deepEqual(allowed(corrected), allowed(text))
     }),

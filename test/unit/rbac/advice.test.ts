@@ -140,7 +140,7 @@ const CASES: readonly Case[] = [
       binding('RoleBinding', 'kind: ClusterRole, name: nodes', ALICE),
       role('ClusterRole', 'nodes', 'apiGroups: [""], resources: [nodes], verbs: [get]'),
     ],
-    problems: ['warning rbac/cluster-wide-through-role-binding'],
+    problems: ['warning rbac/cluster-scoped-in-role'],
   },
   {
     says: 'a RoleBinding grants the namespace that it is in',
@@ -172,6 +172,7 @@ describe('advice about roles and bindings', () => {
     it(says, () => {
       const files = texts.map((text, i) => ({ uri: `file:///${i}.yaml`, text }))
       const found = check(files, {
+        presets: ['tidy'],
         ...(version && { kubernetesVersion: version }),
         ...(gates && { featureGates: gates }),
       })

@@ -5,7 +5,7 @@ import { check, parseRequest } from '../../../server/src/index.ts'
 import table from '../../cases/dangers.json' with { type: 'json' }
 
 const problemsIn = (text: string) =>
-  check([{ uri: 'file:///roles.yaml', text }]).filter(({ rule }) => !rule.startsWith('netpol/'))
+  check([{ uri: 'file:///roles.yaml', text }], { presets: ['tidy'] }).filter(({ rule }) => !rule.startsWith('netpol/'))
 
 function isAt(text: string, line: number, { document, path }: { document: number; path: string }): boolean {
   const node = parseAllDocuments(text)[document]?.getIn(path.match(/\w+/g), true)
@@ -79,7 +79,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     NOTE,
   ],
   ['a program that writes a status', role('pods/status', 'patch') + bind(BOT) + bind(BOT, 'cluster-admin'), NOTE],
-  ['all that a wildcard covers is one problem', role('services', 'get, "*", list, watch'), 'hint rbac/repeated-entry'],
+  ['all that a wildcard covers is one problem', role('services', 'get, "*", list, watch'), 'hint rbac/no-effect'],
   [
     'an account that repeats its name',
     `${ACCOUNT}  name: a\n  annotations: {kubernetes.io/service-account.name: a}`,
@@ -209,7 +209,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'a wrong group next to the right one',
     role('services', 'get]}, {apiGroups: [apps], resources: [services], verbs: [get'),
-    'hint rbac/wrong-group',
+    'hint rbac/unknown-resource',
   ],
   ['administrators', bind('kind: Group, name: "oidc:admins"', 'cluster-admin'), NOTE],
   ['administrators of something else', bind('kind: Group, name: tenant-a-admins', 'cluster-admin'), WARNING],
@@ -227,7 +227,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'a wrong group that another role corrects',
     role('jobs', 'get') + bind(BOT) + (role('jobs', 'get', '', 'batch') + bind(BOT)).replaceAll('some', 'other'),
-    'hint rbac/wrong-group',
+    'hint rbac/unknown-resource',
   ],
   ['a program that watches one object', role('configmaps], resourceNames: [a', 'get, list, watch') + bind(BOT)],
   [
@@ -257,7 +257,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'a wrong group next to an unrelated ClusterRole of that name',
     role('jobs', 'get').replace('ClusterRole', 'Role') + role('jobs', 'get', '', 'batch'),
-    'warning rbac/wrong-group',
+    'warning rbac/unknown-resource',
   ],
   ['a typo next to the right name', role('configmapz, configmaps', 'get'), 'hint rbac/unknown-resource'],
   [
@@ -303,7 +303,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['broken values of a chart', '# NetworkPolicy\nroute: gateway.networking.k8s.io/v1\na: []\n  b: c\n'],
   ['the verbs of a DRA driver', role('resourceclaims/driver', '"associated-node:update"', '', 'resource.k8s.io')],
   ['administrators in a directory', bind('kind: Group, name: PROD_ADMIN', 'cluster-admin'), NOTE],
-  ['a path of the kubelet', role('nodes/metrics, nodes/metrics/cadvisor', 'get'), 'hint rbac/dead-resource-pattern'],
+  ['a path of the kubelet', role('nodes/metrics, nodes/metrics/cadvisor', 'get'), 'hint rbac/unknown-resource'],
   ['an early add-on', role('scaledobjects', 'get', '', 'keda.k8s.io')],
   ['a custom kind next to its plural', role('Queue, queues', 'get', '', 'example.com'), 'hint rbac/unknown-resource'],
   ['logs next to pods/log', role('pods, pods/log', 'get, logs'), 'hint rbac/unknown-verb'],
@@ -328,7 +328,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'a wrong group for the only write',
     role('services', 'list, watch]}, {apiGroups: [apps], resources: [services], verbs: [patch, list, watch'),
-    'warning rbac/wrong-group',
+    'warning rbac/unknown-resource',
   ],
   ['only queries through a proxy', role('pods', 'create', '', 'metrics.k8s.io')],
   ['a name for kube-rbac-proxy', role('namespace/metrics', 'get')],
@@ -420,7 +420,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'a wrong group with one more verb',
     role('services', 'list, watch]}, {apiGroups: [apps], resources: [services], verbs: [get, list, watch'),
-    'information rbac/wrong-group',
+    'information rbac/unknown-resource',
   ],
   [
     'the verbs of an object for its status',
@@ -428,7 +428,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'hint rbac/verb-without-meaning',
   ],
   ['delete for a status', role('pods/status', 'list, delete'), 'hint rbac/verb-without-meaning'],
-  ['create instead of update for a status', role('pods/status'), 'warning rbac/verb-without-meaning'],
+  ['create instead of update for a status', role('pods/status'), 'warning rbac/unknown-verb'],
   ['queries through a proxy', role('pods', 'get, create', '', 'metrics.k8s.io')],
   ['an endpoint of a program', role('routers/metrics', 'get', '', 'route.openshift.io')],
   [

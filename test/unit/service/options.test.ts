@@ -6,7 +6,7 @@ const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestR
 const texts = ['a.yaml', 'b.yaml'].map(uri => ({ uri, text: POLICY }))
 
 const rows: [name: string, options: unknown, said: [rule: string, start: string][]][] = [
-  ['nothing odd', { kubernetesVersion: '1.33-1.36', rules: { 'audit/no-catch-all': 'off' }, as: 'audit-policy' }, []],
+  ['nothing odd', { kubernetesVersion: '1.33-1.36', rules: { 'audit/blind-spot': 'off' }, as: 'audit-policy' }, []],
   [
     'an unknown version',
     { kubernetesVersion: '9.9' },
@@ -24,12 +24,12 @@ const rows: [name: string, options: unknown, said: [rule: string, start: string]
   ],
   [
     'an unknown rule',
-    { rules: { 'audit/no-catchall': 'off' } },
+    { rules: { 'audit/blindspot': 'off' } },
     [['config/invalid-value', 'This has no effect: there is no rule']],
   ],
   [
     'an unknown severity',
-    { rules: { 'audit/no-catch-all': 'loud' } },
+    { rules: { 'audit/blind-spot': 'loud' } },
     [['config/invalid-value', '"loud" is not a severity']],
   ],
   ['an unknown "as"', { as: 'zz' }, [['config/invalid-value', 'Unknown value "zz"']]],

@@ -1,13 +1,12 @@
-import type { ProblemTag, Severity } from '../../api/problem.ts'
 import type { GroupResource } from '../../kubernetes/resource-table.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
-import { defineRule, type Rule, type RuleContext, type RuleDocs, type Shared, sharedFor } from '../rule.ts'
+import { type Check, type CheckDefinition, defineCheck, type Shared, sharedFor } from '../rule.ts'
 import type { IdentityList, Meant } from './identities.ts'
 
 /**
- * The lists of API groups and resources in an audit policy or a role, in the same form for both. The rules in `rules/`
+ * The lists of API groups and resources in an audit policy or a role, in the same form for both. The checks in `checks/`
  * only know this form, so the same mistake has the same message and fix.
  */
 export interface AccessLists<List extends ResourceList = ResourceList> extends ListForm {
@@ -87,8 +86,8 @@ export function accessLists<List extends ResourceList>(
   return lists
 }
 
-/** The prefix of the ids of a kind's rules. */
-export type ListKind = 'audit' | 'rbac'
+/** The kinds that have such lists. */
+type ListKind = 'audit' | 'rbac'
 
 /** What messages call the lists and their effect. */
 const WORDS: Record<ListKind, Record<string, string>> = {
@@ -96,41 +95,19 @@ const WORDS: Record<ListKind, Record<string, string>> = {
   rbac: { matches: 'grants', list: 'rule', patterns: '"*", "*/status"' },
 }
 
-interface ListRuleDefinition<MessageId extends string> {
-  name: string
-  severity: Severity
-  tags?: readonly ProblemTag[]
-  docs: Record<ListKind, RuleDocs>
-  messages: Record<MessageId, string>
-  check(lists: AccessLists, context: RuleContext<AccessLists, MessageId>): void
-}
-
-/** Defines a rule that exists for each kind with its own id and page. */
-export const defineListRule =
-  <MessageId extends string>(definition: ListRuleDefinition<MessageId>) =>
-  (kind: ListKind): Rule<AccessLists> => {
-    const { name, docs, messages, ...rest } = definition
+/** Defines a check that the rules of both kinds can list, each with its words and its lists. */
+export const defineListCheck =
+  <MessageId extends string>(definition: CheckDefinition<AccessLists, MessageId>) =>
+  <Model>(kind: ListKind, listsOf: (model: Model, minor: Minor) => AccessLists): Check<Model> => {
     const inWords = (message: string) => message.replaceAll(/\{(\w+)\}/g, (whole, word) => WORDS[kind][word] ?? whole)
-    const own = Object.entries<string>(messages).map(([id, message]) => [id, inWords(message)])
-    return defineRule<AccessLists>()({
-      ...rest,
-      id: `${kind}/${name}`,
-      docs: docs[kind],
-      messages: Object.fromEntries(own) as Record<MessageId, string>,
-    })
+    const own = Object.entries<string>(definition.messages).map(([id, message]) => [id, inWords(message)])
+    const messages = Object.fromEntries(own) as Record<MessageId, string>
+    const check = defineCheck<AccessLists>()({ ...definition, messages })
+    return (rule, _model, version, shared) => {
+      const lists = shared(listsOf)
+      return check(rule, lists, version, lists.shared)
+    }
   }
-
-/** Runs a rule on the lists of a kind's model. */
-export const onLists = <Model>(
-  rule: Rule<AccessLists>,
-  listsOf: (model: Model, minor: Minor) => AccessLists,
-): Rule<Model> => ({
-  ...rule,
-  run(model, version, shared = sharedFor(model, version)) {
-    const lists = shared(listsOf)
-    return rule.run(lists, version, lists.shared)
-  },
-})
 
 /** "pods" for "pods/log". */
 export const plainName = (item: string): string => item.split('/', 1)[0] ?? ''

@@ -28,7 +28,7 @@ const TELLING: readonly ResourceFaultType[] = [
 ]
 
 /**
- * Only items that are wrong themselves. Wrong groups and patterns have their own rules. Without a group that exists, the
+ * Only items that are wrong themselves. Wrong groups and patterns have their own checks. Without a group that exists, the
  * items are those of the intended one, so that all mistakes of an entry are reported at once.
  */
 export function faultyItems<List extends ResourceList>(

@@ -1,6 +1,4 @@
-import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
-import { nodeAt } from '../../yaml/locate.ts'
 import { sizeOf } from '../../yaml/size.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineKind } from '../kind.ts'
@@ -27,7 +25,7 @@ export default defineKind<AuditPolicy>({
   read(object, { version, isVersionAssumed = false }) {
     const examination = validateFile(object, version)
     const findings = findingsOf(object, examination)
-    const policy = isForMetrics(object) ? { ...examination.policy, isForMetrics: true } : examination.policy
+    const { policy } = examination
     return { model: policy, findings: isVersionAssumed ? [...findings, ...refusedBefore(policy, version)] : findings }
   },
   risks: (before, after, { version }) => policyRisks(before, after, version),
@@ -41,12 +39,6 @@ export default defineKind<AuditPolicy>({
     }
   },
 })
-
-/** Only the name of the ConfigMap around a policy says which server reads it. */
-function isForMetrics({ outer }: KubernetesObject): boolean {
-  const name = nodeAt(outer.root, ['metadata', 'name'])
-  return name?.type === 'scalar' && /metrics-(?:api)?server|(?:metrics|prometheus)-adapter/.test(name.text)
-}
 
 /** `rules[].level`, which no other kind of Kubernetes has. */
 function looksLike(root: MappingNode): boolean {

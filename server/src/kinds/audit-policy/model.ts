@@ -17,8 +17,6 @@ export interface AuditPolicy {
   kindLeftOut: boolean
   /** The file has only a part, such as the rules, to which a program adds the rest. */
   isPart: boolean
-  /** It configures a server for a metrics API, which has no Secrets, pods or roles. */
-  isForMetrics?: boolean
   omitStages: string[]
   omitManagedFields: boolean | undefined
   rules: AuditRule[]

@@ -11,7 +11,7 @@ import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
 export type AuditPolicyFault =
   | { fault: 'level-missing'; rule: AuditRule }
   | { fault: 'level-unknown'; level: string }
-  | { fault: 'stage-unknown'; stage: string }
+  | { fault: 'stage-unknown'; stage: string; stages: readonly string[]; index: number }
   | { fault: 'url-without-slash'; url: string }
   | { fault: 'url-star-inside'; url: string; rule: AuditRule; index: number }
   | { fault: 'group-invalid'; group: string; rule: AuditRule; entry: GroupResources }
@@ -106,7 +106,7 @@ function stageErrors(stages: readonly string[], path: string, owner: { path: Pat
     if (hasHole(stage) || STAGES.some(known => known === stage)) return []
     const message = `Invalid value: ${goQuote(stage)}: allowed stages are ${STAGES.join(',')}`
     const at = atValue([...owner.path, 'omitStages', i])
-    return [{ fault: 'stage-unknown', stage, path: `${path}[${i}]`, type: 'Invalid', message, at }]
+    return [{ fault: 'stage-unknown', stage, stages, index: i, path: `${path}[${i}]`, type: 'Invalid', message, at }]
   })
 }
 

@@ -26,7 +26,7 @@ const backend = (name: string, of: { mode: string; maxSize: string; maxWait: str
     [`${name}-mode`]: flag(
       'string',
       of.mode,
-      'When events are written: "batch" collects them and drops new ones while its buffer is full, "blocking" makes each request wait, "blocking-strict" also rejects a request whose first event cannot be written.',
+      'When events are written: "batch" collects them and drops new ones while its buffer is full, "blocking" makes each request wait, "blocking-strict" also rejects a request whose first event cannot be written. In both blocking modes, a slow webhook or disk slows down the whole cluster.',
     ),
     [`${name}-version`]: flag('string', 'audit.k8s.io/v1', 'The API version of the events.'),
     [`${name}-batch-buffer-size`]: flag('int', '10000', 'How many events wait to be written. In mode "batch" only.'),

@@ -18,7 +18,7 @@ import {
 } from './model.ts'
 import type { RbacContext } from './rbac-context.ts'
 
-/** The rights that a subject would have after the change, and has not before it. */
+/** The rights that a subject would gain by the change, and the entries that a role would lose. */
 export function rbacRisks(before: RbacContext, after: RbacContext): Risk[] {
   const [old, now] = [before.model, after.model]
   if (isEqual(old, now)) return []
@@ -78,9 +78,12 @@ function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
   const selectors = (role: AnyRole) => (role.kind === 'ClusterRole' ? role.aggregationRule?.clusterRoleSelectors : [])
   return [
     ...moved,
-    ...changed.flatMap(({ before: old, after: now }) =>
-      grantsAll(comparedWith(before.rules, old), now) ? [] : [grantAt(old.path)],
-    ),
+    ...changed.flatMap(({ before: old, after: now }): Risk[] => {
+      if (!grantsAll(comparedWith(before.rules, old), now)) return [grantAt(old.path)]
+      // Even an entry that matches no request counts: anyone who creates a role or a binding with it must have it. The
+      // permission to create them can come from another role, so this applies to all roles.
+      return grantsAll(comparedWith(after.rules, now), old) ? [] : [{ would: 'grant less', at: old.path }]
+    }),
     ...(isEqual(selectors(before), selectors(after)) ? [] : [grantAt(before.path)]),
   ]
 }

@@ -1,4 +1,5 @@
 import { memoizeByObject, once } from '../../../yaml/memoize.ts'
+import { type IdentityList, identityMistake } from '../../access-lists/identities.ts'
 import type { AuditRule } from '../model.ts'
 import { type Operation, operations, type TypicalRequest, typicalRequest } from './operations.ts'
 
@@ -19,15 +20,17 @@ const MOST = 40
 export const isAdministrator = (name = ''): boolean =>
   /^(?:kubernetes-admin|kube[:-]admin|system:(?:admin|masters)|(?:kubeadm|system):cluster-admins)$/.test(name)
 
-/** Experts drop requests of components on purpose, and other problems report wildcards. */
-const isPerson = (name: string): boolean =>
-  isAdministrator(name) || /^(?!system:|serviceaccounts?:|kubelet$|kube-)\w[\w@.:/-]*$/.test(name)
+/** Kubernetes reserves "system:" for its components. Wildcards and misspelled system names have their own problems. */
+const isAssignable = (list: IdentityList, name: string): boolean =>
+  /^(?!system:)\w[\w@.:/-]*$/.test(name) && !identityMistake(list, name)
 
 export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedScope[] =>
   rules
     .filter(({ level, nonResourceURLs }) => level === 'None' && nonResourceURLs.length === 0)
     .flatMap(rule => {
-      const [user, group] = [rule.users, rule.userGroups].map(all => all.find(isAdministrator) ?? all.find(isPerson))
+      const [user, group] = (['users', 'userGroups'] as const).map(
+        list => rule[list].find(isAdministrator) ?? rule[list].find(name => isAssignable(list, name)),
+      )
       const namespace = rule.namespaces.find(name => /^[a-z0-9][a-z0-9-]*$/.test(name))
       const flags = `--as ${user ?? 'alice'}${group ? ` --as-group ${group}` : ''}`
       const isForOthers = !user && rule.users.length > 0

@@ -10,7 +10,7 @@ import type { StructureProblem } from '../../structure.ts'
 import type { AuditPolicy } from '../model.ts'
 import { policyFields } from '../schema.ts'
 import { droppedField } from './dropped-field.ts'
-import { emptyFinding, headerFinding } from './header.ts'
+import { emptyFinding, headerFinding, missingKindFinding } from './header.ts'
 import { levelFixes } from './level-fixes.ts'
 import { refusalFinding } from './refusals.ts'
 import type { FileValidation } from './validate-file.ts'
@@ -33,6 +33,7 @@ export function findingsOf(object: KubernetesObject, examination: FileValidation
     ...(header ? [headerFinding(header, object.path, kindGiven)] : []),
     ...readable(object, ofValues),
     ...(empty ? [emptyFinding(object.path, rulesGiven)] : []),
+    ...(policy.kindLeftOut && !policy.partial ? [missingKindFinding(object.path)] : []),
   ]
 }
 

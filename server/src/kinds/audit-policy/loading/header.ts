@@ -135,6 +135,21 @@ const set = (path: Path, value: string): FixPlan => ({
   changes: [{ op: 'set', path, value }],
 })
 
+/** kube-apiserver assumes the kind Policy and loads the file. */
+export const missingKindFinding = (path: Path): Finding => ({
+  rule: 'apiserver/missing-type-meta',
+  severity: 'information',
+  message: 'kube-apiserver reads this as a Policy, but other tools do not recognize it without "kind: Policy".',
+  at: atValue([...path, 'apiVersion']),
+  fixes: [
+    {
+      title: 'Add kind: Policy',
+      preferred: true,
+      changes: [{ op: 'insert', path, key: 'kind', value: 'Policy', before: 'rules' }],
+    },
+  ],
+})
+
 /** Inserted at the top, where people expect it. */
 const insertHeader = (path: Path, kindGiven: boolean): FixPlan => ({
   title: `Add apiVersion: ${API_VERSION}${kindGiven ? '' : ' and kind: Policy'}`,

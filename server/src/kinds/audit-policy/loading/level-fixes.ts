@@ -3,10 +3,29 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { deref } from '../../../yaml/fields.ts'
 import type { Path } from '../../../yaml/path.ts'
 import type { Node } from '../../../yaml/tree.ts'
-import { LEVELS } from '../levels.ts'
+import { correctItemFix, isListed, removeItem, type TextList } from '../../lists.ts'
+import { LEVELS, STAGES } from '../levels.ts'
 
 /** Words for "do not log"; most of them are false in YAML. */
 const NOT_RECORDED = new Set(['off', 'no', 'n', 'false', '0', 'never', 'nothing', 'disabled'])
+
+/** Levels and stages resemble each other, so a word is compared with both: RequestResponse is not a typo of a stage. */
+export function levelOrStage(word: string): { level?: string; stage?: string } {
+  const meant = nearest(word.trim(), [...LEVELS, ...STAGES])
+  if (meant === undefined) return {}
+  return LEVELS.some(level => level === meant) ? { level: meant } : { stage: meant }
+}
+
+/** For an invalid item of omitStages: the intended stage, or every stage that is not listed as a choice. */
+export function stageFixes(list: TextList, index: number): FixPlan[] {
+  const word = list.items[index] ?? ''
+  const { level, stage } = levelOrStage(word)
+  if (level) return [{ title: `Remove "${word}"`, changes: removeItem(list, index) }]
+  if (stage) return correctItemFix(list, index, [stage])
+  return STAGES.filter(one => !isListed(list, one))
+    .flatMap(one => correctItemFix(list, index, [one]))
+    .map(fix => ({ ...fix, preferred: false }))
+}
 
 /** For an invalid level at `path`: the intended level, or every level as a choice. */
 export function levelFixes(written: string | Node | undefined, path: Path): FixPlan[] {
@@ -14,7 +33,7 @@ export function levelFixes(written: string | Node | undefined, path: Path): FixP
   const text = typeof written === 'string' ? written : node?.type === 'scalar' ? node.text : undefined
   if (text === undefined) return []
   const word = text.trim()
-  const meant = NOT_RECORDED.has(word.toLowerCase()) ? 'None' : nearest(word, LEVELS)
+  const meant = NOT_RECORDED.has(word.toLowerCase()) ? 'None' : levelOrStage(word).level
   const set = (level: string, preferred: boolean): FixPlan => ({
     title: `Change to "${level}"`,
     preferred,

@@ -1,5 +1,4 @@
 import { nearestGroup } from '../../../kubernetes/api-groups.ts'
-import { nearest } from '../../../kubernetes/nearest.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
@@ -11,7 +10,7 @@ import { LEVELS, STAGES } from '../levels.ts'
 import { ANY_GROUP_SINCE } from '../match/conditions.ts'
 import type { AuditPolicy } from '../model.ts'
 import type { AuditPolicyError } from '../validate.ts'
-import { levelFixes } from './level-fixes.ts'
+import { levelFixes, levelOrStage, stageFixes } from './level-fixes.ts'
 
 const REFUSED = 'kube-apiserver rejects the file'
 
@@ -46,10 +45,17 @@ function messageOf(error: AuditPolicyError): string {
   switch (error.fault) {
     case 'level-missing':
       return `${REFUSED}: rule ${error.rule.index + 1} has no level. Use ${listOr(LEVELS)}.`
-    case 'level-unknown':
-      return `${REFUSED}: "${error.level}" is not a level. Use ${listOr(LEVELS)}.`
-    case 'stage-unknown':
-      return `${REFUSED}: "${error.stage}" is not a stage. Use ${listOr(STAGES)}.`
+    case 'level-unknown': {
+      const { stage } = levelOrStage(error.level)
+      const cause = stage ? `"${stage}" is a stage, not a level` : `"${error.level}" is not a level`
+      return `${REFUSED}: ${cause}. Use ${listOr(LEVELS)}.`
+    }
+    case 'stage-unknown': {
+      const { level } = levelOrStage(error.stage)
+      return level
+        ? `${REFUSED}: "${level}" is a level, not a stage. Remove it here, and set "level" in each rule.`
+        : `${REFUSED}: "${error.stage}" is not a stage. Use ${listOr(STAGES)}.`
+    }
     case 'url-without-slash':
       return `${REFUSED}: the path "${error.url}" must start with "/" or be "*".`
     case 'url-star-inside':
@@ -89,7 +95,7 @@ function fixesFor(error: AuditPolicyError): FixPlan[] {
     case 'level-unknown':
       return levelFixes(error.level, path)
     case 'stage-unknown':
-      return replacementFixes(error.stage, STAGES, set)
+      return stageFixes({ path: path.slice(0, -1), items: error.stages }, error.index)
     case 'url-without-slash':
       return [set(withSlash(error.url), true)]
     case 'url-star-inside': {
@@ -104,16 +110,6 @@ function fixesFor(error: AuditPolicyError): FixPlan[] {
     default:
       return []
   }
-}
-
-/** The closest word as the preferred fix, or every word as a choice. */
-function replacementFixes(
-  written: string,
-  words: readonly string[],
-  set: (value: string, preferred: boolean) => FixPlan,
-): FixPlan[] {
-  const best = nearest(written.trim(), words)
-  return best ? [set(best, true)] : words.map(word => set(word, false))
 }
 
 /** "https://host/healthz" and "healthz" both to "/healthz". */

@@ -15,7 +15,7 @@ export default defineRule<AuditPolicy>()({
     finds: 'A rule that logs the bodies of Secrets, service account tokens or token reviews.',
     why: 'At level Request the log contains the request body; at RequestResponse, also the response body. Anyone who can read the log can then read Secret data, new service account tokens and the tokens in token reviews, for as long as the log is kept. At level Metadata the log still shows who requested which of them.',
     ignores:
-      'Rules shielded by an earlier rule, and verbs whose bodies contain no credential: a problem is reported only if an example request reaches the rule and its events contain the body. ConfigMaps are reported as information, because passwords do not belong there, and not at all if the rule names them. Policies partly written by a template. Policies in a ConfigMap named after metrics-server or prometheus-adapter, which serve none of these resources.',
+      'Rules shielded by an earlier rule, and verbs whose bodies contain no credential: a problem is reported only if an example request reaches the rule and its events contain the body. ConfigMaps are reported as information, because passwords do not belong there, and not at all if the rule names them. Policies partly written by a template. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
     fixes:
       'Sets the level to Metadata if the rule covers nothing else. Otherwise adds what is missing to an earlier rule that keeps such bodies out of the log, moves a later rule up, or inserts a new one. ConfigMaps are never included automatically.',
     bad: policyExample(
@@ -43,7 +43,7 @@ verbs: ["create", "update", "patch", "delete"]`,
     answer: 'This rule logs "{request}" with its response body, so {what} ends up in the audit log{others}.',
   },
   check(policy, { report, version }) {
-    if (policy.partial || policy.isForMetrics) return
+    if (policy.partial) return
     const leaks = credentialLeaks(policy, version)
     const main = leaks.find(found => found.some(isCertain)) ?? leaks[0] ?? []
     const [lead, ...more] = [...main.filter(isCertain), ...main.filter(leak => !isCertain(leak))]

@@ -9,8 +9,8 @@ export default defineRule<AuditPolicy>()({
   id: 'audit/outcome-never-logged',
   severity: 'warning',
   docs: {
-    finds: 'ResponseComplete is omitted, so requests are logged only when they arrive.',
-    why: 'The RequestReceived event is written before the request is processed, so it has no response code and no body. The log does not show whether a request was allowed, and levels Request and RequestResponse log no more than Metadata.',
+    finds: 'ResponseComplete is omitted, so requests are logged only when they arrive, or not at all.',
+    why: 'The RequestReceived event is written before the request is processed, so it has no response code and no body. The log does not show whether a request was allowed, and levels Request and RequestResponse log no more than Metadata. If RequestReceived is also omitted, by the rule or by the policy, only panics, failed logins and long-running requests are still logged.',
     ignores:
       'Rules that only long-running requests reach and that keep ResponseStarted, whose event has the response code; rules at level None.',
     fixes: 'Removes ResponseComplete from omitStages.',
@@ -24,11 +24,14 @@ rules:
   },
   messages: {
     lost: 'Regular requests are logged only when they arrive: without ResponseComplete, events have no response code and no body.',
+    rule: 'This rule logs no regular requests: RequestReceived and ResponseComplete are both omitted. Keep ResponseComplete, or set level: None.',
+    policy:
+      'No regular request is logged: RequestReceived and ResponseComplete are both omitted. Keep ResponseComplete.',
   },
-  check(_policy, { report, shared }) {
+  check(policy, { report, shared }) {
     for (const { owner, at, nothingLeft } of shared(lostOutcomes)) {
-      if (nothingLeft) continue
-      report('lost', atValue(at), {}, { fixes: [writeStage(owner, 'ResponseComplete', true)] })
+      const message = !nothingLeft ? 'lost' : owner === policy ? 'policy' : 'rule'
+      report(message, atValue(at), {}, { fixes: [writeStage(owner, 'ResponseComplete', true)] })
     }
   },
 })

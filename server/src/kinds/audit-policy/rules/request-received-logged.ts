@@ -9,7 +9,8 @@ import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/request-received-logged',
-  severity: 'information',
+  preset: 'tidy',
+  severity: 'hint',
   docs: {
     finds: 'RequestReceived is not omitted, so each request is logged twice.',
     why: 'The RequestReceived event has neither a response code nor a body, and the later event repeats everything in it. It doubles the number of events.',
@@ -41,7 +42,6 @@ rules:
       .slice(1)
       .map(rule => ({ at: atValue([...rule.path, 'level']), message: 'Also logged twice.' }))
     report('some', atValue([...first.path, 'level']), data, {
-      severity: 'hint',
       related,
       fixes: [omitEverywhere(policy)],
     })

@@ -14,13 +14,13 @@ import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/resource-not-served',
-  severity: 'information',
+  preset: 'tidy',
+  severity: 'hint',
   docs: {
     finds:
       'A group, resource or URL that the selected Kubernetes version does not serve: extensions, podsecuritypolicies, /swagger*.',
     why: 'No request for it can succeed in this version, so the entry has no effect. If a resource moved, rules must name its new group to keep matching it; copied policies often still name the old one.',
-    ignores:
-      'Resources that a later version adds are reported as a hint, and so are entries that can be removed: one problem for all of them. Alpha and beta resources count as served.',
+    ignores: 'Alpha and beta resources count as served. All entries that can be removed are one problem.',
     fixes: 'Changes the group to the one that the resource moved to, or removes what no longer exists.',
     bad: policyExample(
       `level: RequestResponse
@@ -54,7 +54,7 @@ resources:
       if (group === undefined || !absence) continue
       const path = [...entry.path, 'group']
       if ('comes' in absence) {
-        report('group-comes', atValue(path), { group, minor: formatMinor(absence.comes) }, { severity: 'hint' })
+        report('group-comes', atValue(path), { group, minor: formatMinor(absence.comes) })
         continue
       }
       const fixes = replaceRemoved(groupsOf(rule), entry, undefined, version)
@@ -70,7 +70,7 @@ resources:
       const pathOf = (index: number) => [...entry.path, 'resources', index]
       const unserved = items.map(({ index, item, fault }) => ({ index, item, ...unservedTime(fault, version) }))
       for (const { index, item, minor } of unserved.filter(({ when }) => when === 'comes'))
-        report('comes', atValue(pathOf(index)), { item, minor: formatMinor(minor) }, { severity: 'hint' })
+        report('comes', atValue(pathOf(index)), { item, minor: formatMinor(minor) })
       const gone = unserved.filter(({ when }) => when === 'gone')
       const [first] = gone
       if (!first) continue
@@ -93,7 +93,7 @@ resources:
     const changes = leftovers.flatMap(({ changes }) => changes)
     const data = { names: joined(names, 'and', quoteValue), have, them, minor: formatMinor(version) }
     const fixes = changes.length > 0 ? [{ title: `Remove ${them} (no effect)`, preferred: true, changes }] : []
-    report('leftovers', atValue(first.path), data, { severity: 'hint', fixes })
+    report('leftovers', atValue(first.path), data, { tags: ['unnecessary'], fixes })
   },
 })
 

@@ -1,49 +1,38 @@
-import type { Severity } from '../../../api/problem.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { policyExample } from '../../access-lists/examples.ts'
-import { isListed, removeItem, replaceItem, type TextList } from '../../lists.ts'
+import { removeItem, type TextList } from '../../lists.ts'
 import { defineRule } from '../../rule.ts'
-import { surprisingUrls, type UrlSurprise } from '../advice/urls/url-surprises.ts'
+import { changeUrl, surprisingUrls, type UrlSurprise } from '../advice/urls/url-surprises.ts'
 import type { AuditPolicy } from '../model.ts'
 
-/** audit/resource-not-served reports paths that no longer exist. */
-type Reported = Exclude<UrlSurprise, { what: 'gone' }>
-
-const SEVERITY: Record<Reported['what'], Severity> = {
-  query: 'warning',
-  misspelt: 'information',
-  parent: 'information',
-  slash: 'information',
-  below: 'hint',
-  alone: 'hint',
-  covered: 'hint',
-}
+/** audit/resource-not-served reports paths that no longer exist, and audit/dead-url query strings. */
+type Reported = Exclude<UrlSurprise, { what: 'gone' | 'query' }>
 
 export default defineRule<AuditPolicy>()({
   id: 'audit/url-prefix',
-  severity: 'information',
+  preset: 'tidy',
+  severity: 'hint',
   docs: {
     finds:
-      'An entry in nonResourceURLs that matches less than it seems to: query strings, trailing slashes, paths without their subpaths, typos.',
-    why: 'An entry is compared literally with the path of the request, without the query string. A "*" at the end makes it a prefix: "/healthz/*" matches everything below /healthz but not /healthz itself, "/healthz*" matches both. "/version" does not match /version/.',
+      'An entry in nonResourceURLs that matches less than it seems to: trailing slashes, paths without their subpaths, typos.',
+    why: 'An entry is compared literally with the path of the request. A "*" at the end makes it a prefix: "/healthz/*" matches everything below /healthz but not /healthz itself, "/healthz*" matches both. "/version" does not match /version/.',
     ignores:
-      'Paths that do not resemble one that kube-apiserver serves, because an extension may serve them. Lists that contain both forms, such as "/api" and "/api/*". For query strings, the severity is warning; for entries that only match less or add nothing, it is hint.',
+      'Paths that do not resemble one that kube-apiserver serves, because an extension may serve them. Lists that contain both forms, such as "/api" and "/api/*".',
     fixes:
       'Changes the entry to the intended path or pattern, and removes an entry that another one covers. A change that makes a rule at level None match more is not applied automatically.',
     bad: policyExample(
       `level: None
-nonResourceURLs: ["/healthz/*", "/readyz?verbose", "/metrcs"]`,
+nonResourceURLs: ["/healthz/*", "/metrcs"]`,
       'level: Metadata',
     ),
     good: policyExample(
       `level: None
-nonResourceURLs: ["/healthz*", "/readyz", "/metrics"]`,
+nonResourceURLs: ["/healthz*", "/metrics"]`,
       'level: Metadata',
     ),
   },
   messages: {
-    query: '"{url}" matches nothing: paths are compared without the query string. Use "{instead}".',
     covered: '"{url}" has no effect: "{by}" already matches everything it does.',
     slash: '"{url}" does not match {path}, which kube-apiserver serves without a trailing slash.',
     below: '"{url}" matches everything below {path}, but not {path} itself. Use "{instead}" to match both.',
@@ -53,10 +42,10 @@ nonResourceURLs: ["/healthz*", "/readyz", "/metrics"]`,
   },
   check(_policy, { report, shared }) {
     for (const { list, index, surprise } of shared(surprisingUrls)) {
-      if (surprise.what === 'gone') continue
+      if (surprise.what === 'gone' || surprise.what === 'query') continue
       const data = { url: list.items[index] ?? '', ...dataOf(surprise, list) }
       report(surprise.what, atValue([...list.path, index]), data, {
-        severity: SEVERITY[surprise.what],
+        ...(surprise.what === 'covered' && { tags: ['unnecessary'] }),
         fixes: fixes(surprise, list, index),
       })
     }
@@ -69,11 +58,7 @@ function dataOf(surprise: Reported, { items }: TextList): Record<string, string>
 
 function fixes(surprise: Reported, list: TextList, index: number): FixPlan[] {
   const url = list.items[index]
-  if ('instead' in surprise) {
-    const { instead } = surprise
-    const changes = replaceItem(list, index, isListed(list, instead) ? [] : [instead])
-    return [{ title: `Change to "${instead}"`, preferred: true, changes }]
-  }
+  if ('instead' in surprise) return [changeUrl(list, index, surprise.instead)]
   if (list.items.length === 1) return []
   return [{ title: `Remove "${url}" (no effect)`, preferred: true, changes: removeItem(list, index) }]
 }

@@ -12,10 +12,11 @@ export default defineRule<AuditPolicy>()({
   id: 'audit/verb-never-sent',
   severity: 'warning',
   docs: {
-    finds: 'A verb that no request has: "*", uppercase, HTTP methods for resources, kubectl commands, typos.',
+    finds:
+      'A verb that no request has: "*", uppercase, HTTP methods for resources, list or create for URLs, kubectl commands, typos.',
     why: 'Verbs are compared literally with the verb that kube-apiserver assigns to the request: get, list, watch, create, update, patch, delete or deletecollection for resources, and the lowercase HTTP method for other URLs. There is no wildcard. kube-apiserver loads any word, but a rule with only such verbs matches nothing.',
     ignores:
-      'The verb "proxy" of the old proxy paths. If other verbs of the rule still match, the severity is warning. In a rule for both kinds of requests, post and put match URLs, so the severity is information.',
+      'The verb "proxy" of the old proxy paths. The severity is information for post and put in a rule for both kinds of requests, and for list or create next to an HTTP method in a rule for URLs.',
     fixes:
       'Changes it to the verbs that requests have, or removes "verbs" if "*" meant all of them (not automatically at level None, or if no condition would be left).',
     bad: policyExample(
@@ -24,6 +25,7 @@ verbs: ["POST", "apply"]
 resources:
   - group: apps
     resources: ["deployments"]`,
+      'level: None\nverbs: ["list"]\nnonResourceURLs: ["/healthz*"]',
       'level: Metadata',
     ),
     good: policyExample(
@@ -32,6 +34,7 @@ verbs: ["create", "patch"]
 resources:
   - group: apps
     resources: ["deployments"]`,
+      'level: None\nverbs: ["get"]\nnonResourceURLs: ["/healthz*"]',
       'level: Metadata',
     ),
   },
@@ -43,6 +46,8 @@ resources:
     misspelt: 'No request has the verb "{verb}", so {effect}. Did you mean {meant}?',
     permission: '"{verb}" is a verb for RBAC rules, but no request has it, so {effect}.',
     unknown: 'No request has the verb "{verb}", so {effect}.',
+    'object-verb':
+      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so {effect}. Use {meant}.',
     urlOnly: 'Only non-resource requests, such as /version, have the verb "{verb}". For resources, use {meant}.',
   },
   check(policy, { report }) {
@@ -61,13 +66,12 @@ resources:
       }
       for (const found of unsentVerbs(rule)) {
         const { index, verb, why, verbs, on, dead } = found
-        if (why === 'object-verb') continue
         const effect = dead ? 'this rule matches nothing' : 'this entry matches nothing'
         report(
           why,
           atValue([...rule.path, 'verbs', index]),
           { verb, effect, meant: quotedOr(verbs) + (on === undefined ? '' : ` on ${on}`) },
-          { fixes: fixes(rule, found) },
+          { fixes: fixes(rule, found), ...(why === 'object-verb' && !dead && { severity: 'information' }) },
         )
       }
     }
@@ -99,7 +103,8 @@ function fixes(rule: AuditRule, { index, verb, why, verbs, instead, repeats, dea
     return [{ title, preferred, changes: [{ op: 'remove', path: list.path }] }]
   }
   if (dead && verbs.length === 0) return []
-  const title = instead.length > 0 ? `Change to ${quotedAnd(instead)}` : `Remove "${verb}" (no request has it)`
+  const request = why === 'object-verb' ? 'non-resource request' : 'request'
+  const title = instead.length > 0 ? `Change to ${quotedAnd(instead)}` : `Remove "${verb}" (no ${request} has it)`
   // If two fixes write the same verb, only the first is preferred; the other is computed again after it.
   return [{ title, preferred: !repeats, changes: replaceItem(list, index, instead) }]
 }

@@ -8,6 +8,7 @@ import { isSet, type ServerReview, settingOf } from '../review.ts'
 
 export default defineRule<ServerReview>()({
   id: 'apiserver-flags/without-effect',
+  preset: 'tidy',
   severity: 'hint',
   docs: {
     finds: 'An audit flag that has no effect, because of another flag or because it is deprecated.',

@@ -16,7 +16,7 @@ export default defineRule<RbacContext>()({
     finds: '"*" in resourceNames or in a subject\'s name: "shop-*", "*".',
     why: 'Names of objects, users and groups are compared literally; prefixes are not supported. Without resourceNames a rule covers every name. All users are in the group system:authenticated, and all service accounts of a namespace in system:serviceaccounts:NAMESPACE.',
     ignores:
-      'Names of signers and audiences, which do support "*"; names of service accounts (see rbac/malformed-service-account). For custom resources the severity is information.',
+      'Names of signers and audiences, which do support "*"; names of service accounts (see rbac/wrong-subject-kind). For custom resources the severity is information.',
     fixes: 'Removes resourceNames if "*" is meant as every name. This grants more, so it is not applied automatically.',
     bad: roleExample([ruleExample('[""]', '[configmaps]', '[get]', '["shop-*"]')], { kind: 'Role' }),
     good: joinDocuments(

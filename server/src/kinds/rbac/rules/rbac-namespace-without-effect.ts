@@ -9,7 +9,9 @@ import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/namespace-without-effect',
+  preset: 'tidy',
   severity: 'hint',
+  tags: ['unnecessary'],
   docs: {
     finds: 'A namespace that has no effect: of a user or group, or of a ClusterRoleBinding or ClusterRole itself.',
     why: 'Users and groups are not in a namespace, and the API server silently drops the namespace of a cluster-scoped object. Such a binding grants access everywhere (or in its own namespace), not only where it seems to.',

@@ -16,13 +16,15 @@ import type { RbacContext } from '../rbac-context.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/resource-not-served',
+  preset: 'tidy',
   severity: 'hint',
   docs: {
     finds: 'A resource that the selected Kubernetes version does not serve: podsecuritypolicies.',
     why: 'The resource no longer exists (or does not exist yet), so the rule grants less than it seems to.',
     ignores:
-      'Resources that moved to another group (see rbac/moved-group). Alpha and beta resources count as served. Charts also support other versions, so they are only checked if a version is set.',
-    fixes: 'Removes resources that no longer exist.',
+      'Resources that moved to another group (see rbac/unknown-resource). Alpha and beta resources count as served. Charts also support other versions, so they are only checked if a version is set. Roles that can create roles or bindings, which may need the entry to grant it to others.',
+    fixes:
+      'Removes resources that no longer exist. Not applied automatically, because anyone who creates a role with them needs them.',
     bad: roleExample([
       ruleExample('[policy]', '[podsecuritypolicies]', '[use]', '[restricted]'),
       ruleExample('[policy]', '[poddisruptionbudgets]', '[get]'),

@@ -1,29 +1,20 @@
 import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { type VerbMistake, verbMistake } from '../../access-lists/verb-mistakes.ts'
-import { correctItemFix } from '../../lists.ts'
-import { defineRule } from '../../rule.ts'
-import { quotedOr } from '../../wording.ts'
+import { correctItemFix, isListed, replaceItem } from '../../lists.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { quotedAnd, quotedOr } from '../../wording.ts'
 import { editableList } from '../advice/edit-rule.ts'
-import { resourceRules } from '../advice/resource-rules.ts'
-import { isKnownVerb } from '../advice/verbs.ts'
+import { resourceRules, urlRules } from '../advice/resource-rules.ts'
+import { unsupportedVerbs } from '../advice/unsupported-verbs.ts'
+import { isKnownVerb, isUrlVerb } from '../advice/verbs.ts'
 import type { AnyRole, PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
-export default defineRule<RbacContext>()({
-  id: 'rbac/unknown-verb',
-  severity: 'warning',
-  docs: {
-    finds: 'A verb that no request has: uppercase, HTTP methods, kubectl commands, typos.',
-    why: 'Verbs are compared literally with the verb of the request: get, list, watch, create, update, patch, delete or deletecollection. Kubernetes accepts any other word but grants nothing for it. If a rule has no valid verb, it grants nothing at all.',
-    ignores:
-      'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in roles with such verbs on custom resources it is not reported. It is also hint for a word such as describe next to the verbs that it means.',
-    fixes: 'Changes it to the verbs that such requests have.',
-    bad: roleExample([ruleExample('[""]', '[pods]', '[GET, lsit]')]),
-    good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')]),
-  },
+const resourceVerb = defineCheck<RbacContext>()({
   messages: {
     case: '"{verb}" grants nothing: verbs are case-sensitive. Use {meant}.',
     several: '"{verb}" is one string and grants nothing. List each verb as a separate item.',
@@ -71,3 +62,50 @@ function severityOf(why: VerbMistake['why'], rule: PolicyRule) {
   const isWord = why === 'other-word' || why === 'wildcard'
   return why === 'unknown' || (isWord && isCustom(rule)) ? ('hint' as const) : ('warning' as const)
 }
+
+const urlVerb = defineCheck<RbacContext>()({
+  messages: {
+    meant:
+      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing. Use {meant}.',
+    unclear: 'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing.',
+  },
+  check(review, { report }) {
+    for (const { rule } of urlRules(review)) {
+      const isDead = rule.verbs.every(verb => !isUrlVerb(verb) && !hasHole(verb))
+      rule.verbs.forEach((verb, index) => {
+        if (isUrlVerb(verb) || hasHole(verb)) return
+        const meant = verbMistake(verb, 'url', isUrlVerb).verbs
+        const severity = isDead || verb !== verb.toLowerCase() ? 'warning' : 'hint'
+        const at = atValue([...rule.path, 'verbs', index])
+        const data = { verb, meant: quotedOr(meant) }
+        report(meant.length > 0 ? 'meant' : 'unclear', at, data, { severity, fixes: fixesFor(rule, index, meant) })
+      })
+    }
+  },
+})
+
+function fixesFor(rule: PolicyRule, index: number, meant: readonly string[]): FixPlan[] {
+  const list = editableList(rule, 'verbs')
+  const missing = meant.filter(verb => !isListed(list, verb))
+  const isLast = rule.verbs.length === 1
+  if (missing.length === 0 && isLast) return []
+  const verb = rule.verbs[index] ?? ''
+  const title = missing.length > 0 ? `Change to ${quotedAnd(missing)}` : `Remove "${verb}"`
+  return [{ title, preferred: !meant.includes('*'), changes: replaceItem(list, index, missing) }]
+}
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/unknown-verb',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A verb that the requests of a rule never have: uppercase, typos, kubectl commands, post for resources, list for URLs, only delete for pods/eviction.',
+    why: 'Verbs are compared literally with the verb of the request. For resources, that is get, list, watch, create, update, patch, delete or deletecollection, and most subresources support only one or two of them. For URLs such as /healthz, it is the lowercase HTTP method. Kubernetes accepts any other word but grants nothing for it.',
+    ignores:
+      'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in roles with such verbs on custom resources it is not reported. It is also hint next to the verbs that the word means.',
+    fixes: 'Changes it to the verbs that such requests have, or removes it.',
+    bad: roleExample([ruleExample('[""]', '[pods]', '[GET, lsit]'), 'nonResourceURLs: [/metrics]\nverbs: [list]']),
+    good: roleExample([ruleExample('[""]', '[pods]', '[get, list]'), 'nonResourceURLs: [/metrics]\nverbs: [get]']),
+  },
+  checks: [resourceVerb, urlVerb, unsupportedVerbs({ isMistake: true })],
+})

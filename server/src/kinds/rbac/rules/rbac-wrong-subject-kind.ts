@@ -1,25 +1,16 @@
 import { serviceAccountOf } from '../../../kubernetes/identities.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
+import { malformedIdentity } from '../../access-lists/checks/malformed-identity.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
-import { defineRule, type ReportExtra } from '../../rule.ts'
+import { defineCheck, defineRule, type ReportExtra } from '../../rule.ts'
 import { accountMeant, type KnownAccount } from '../advice/known-accounts.ts'
 import { isCertainSubject, otherKind, setSubject } from '../advice/set-subject.ts'
 import { indexAround } from '../around-index.ts'
+import { listsOf } from '../lists.ts'
 import { isBinding, type Subject } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
-export default defineRule<RbacContext>()({
-  id: 'rbac/wrong-subject-kind',
-  severity: 'warning',
-  docs: {
-    finds: 'A group listed as a user, a user listed as a group, or a service account listed as either.',
-    why: 'A User matches only user names, and a Group only group names: kind User with system:serviceaccounts:shop matches no one, and neither does kind Group with system:serviceaccount:shop:web.',
-    ignores:
-      "Names that the cluster's own authenticators do not assign, because they may be either. If the files have a service account with that name, the severity is information. A service account under its user name works, and a user and a group can share a name, so for these the severity is hint.",
-    fixes: 'Changes the kind to the one that has such names.',
-    bad: bindingExample('{kind: User, name: "system:serviceaccounts:shop", apiGroup: rbac.authorization.k8s.io}'),
-    good: bindingExample('{kind: Group, name: "system:serviceaccounts:shop", apiGroup: rbac.authorization.k8s.io}'),
-  },
+const wrongKind = defineCheck<RbacContext>()({
   messages: {
     group: 'This grants nothing: "{name}" is a group, not a user. Use kind: Group.',
     user: 'This grants nothing: "{name}" is a user, not a group. Use kind: User.',
@@ -72,3 +63,23 @@ function isRarer({ object, context }: RbacContext, { kind, name }: Subject): boo
   const groups = index.boundGroup(name).length
   return kind === 'Group' ? users >= groups && users > 0 : groups > users
 }
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/wrong-subject-kind',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A subject whose kind and name do not fit: a group listed as a user, a service account listed as a group, a misspelled or incomplete system name.',
+    why: 'A User matches only user names, and a Group only group names, literally and without wildcards. A service account is the user system:serviceaccount:NAMESPACE:NAME, and in the groups system:serviceaccounts and system:serviceaccounts:NAMESPACE. Other forms match no one.',
+    ignores:
+      "Names that the cluster's own authenticators do not assign, because they may be either. If the files have a service account with that name, the severity is information. A service account under its user name works, and a user and a group can share a name, so for these the severity is hint.",
+    fixes: 'Changes it to the intended user, group or service account.',
+    bad: bindingExample(
+      '{kind: User, name: "system:serviceaccounts:shop"}\n  - {kind: User, name: "system:serviceaccount:dev:*"}',
+    ),
+    good: bindingExample(
+      '{kind: Group, name: "system:serviceaccounts:shop"}\n  - {kind: Group, name: "system:serviceaccounts:dev"}',
+    ),
+  },
+  checks: [malformedIdentity('rbac', listsOf), wrongKind],
+})

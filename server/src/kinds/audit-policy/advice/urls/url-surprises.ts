@@ -1,10 +1,11 @@
 import { distance } from '../../../../kubernetes/nearest.ts'
 import { type Minor, minorOf } from '../../../../kubernetes/version.ts'
 import { nonResourceURLs } from '../../../../kubernetes/well-known.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
 import { hasHole } from '../../../../yaml/hole.ts'
 import { memoize } from '../../../../yaml/memoize.ts'
 import { pathMatches, urlPrefix, urlReach, urlReaches } from '../../../access-lists/url-patterns.ts'
-import type { TextList } from '../../../lists.ts'
+import { isListed, replaceItem, type TextList } from '../../../lists.ts'
 import { isUrlRule } from '../../match/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
@@ -54,6 +55,12 @@ export function urlSurprises(urls: readonly string[], version: Minor, reachOf = 
     return by === undefined ? surpriseOf(url, version, isMatched) : { what: 'covered', by }
   })
 }
+
+export const changeUrl = (list: TextList, index: number, url: string): FixPlan => ({
+  title: `Change to "${url}"`,
+  preferred: true,
+  changes: replaceItem(list, index, isListed(list, url) ? [] : [url]),
+})
 
 /** kube-apiserver rejects other entries. */
 export const isLoadable = (url: string): boolean => url.startsWith('/') && !url.slice(0, -1).includes('*')

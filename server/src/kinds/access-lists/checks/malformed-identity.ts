@@ -1,0 +1,26 @@
+import { atValue } from '../../../yaml/path.ts'
+import { defineListCheck } from '../access-lists.ts'
+import { identityMistake } from '../identities.ts'
+
+export const malformedIdentity = defineListCheck({
+  messages: {
+    'group-in-users': 'This {matches} nothing: "{name}" is a group, not a user. Move it to userGroups.',
+    'user-in-groups': 'This {matches} nothing: "{name}" is a user, not a group. Move it to "users".',
+    misspelt: 'There is no user or group "{name}", so this {matches} nothing. Did you mean the {sort} {meant}?',
+    'no-name': 'There is no user "{name}", so this {matches} nothing. Use {form}, or the group {meant}.',
+    impossible: '"{name}" is not a valid service account name. Use system:serviceaccount:NAMESPACE:NAME, in lowercase.',
+    'impossible-group':
+      'There is no group "{name}", so this {matches} nothing. The groups of service accounts are system:serviceaccounts and system:serviceaccounts:NAMESPACE.',
+  },
+  check({ identities }, { report }) {
+    for (const { path, list, name, changeTo } of identities) {
+      const mistake = identityMistake(list, name)
+      if (!mistake) continue
+      const meant = 'meant' in mistake ? mistake.meant : undefined
+      const form = 'form' in mistake ? mistake.form : ''
+      const data = { name, form, meant: meant?.name ?? '', sort: meant?.list === 'users' ? 'user' : 'group' }
+      const fixes = meant ? changeTo(meant, mistake.why !== 'no-name') : []
+      report(mistake.why, atValue(path), data, { fixes })
+    }
+  },
+})

@@ -1,0 +1,34 @@
+import { valueOfGroup } from '../../../kubernetes/api-groups.ts'
+import { groupWithoutResources } from '../../../kubernetes/well-known.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { defineListCheck } from '../access-lists.ts'
+import { deadGroups, groupFixes } from '../dead-groups.ts'
+
+export const unknownGroup = defineListCheck({
+  messages: {
+    meant: 'There is no API group "{group}", so this {matches} nothing. Did you mean "{meant}"?',
+    core: 'There is no API group "{group}", so this {matches} nothing. Use "" for the core group.',
+    unclear: 'There is no API group "{group}", so this {matches} nothing. Groups of custom resources contain a dot.',
+    'without-resources': 'This {matches} nothing: there are no requests for group "{group}" ({what}).',
+    pattern: '"{group}" {matches} nothing: "*" can only replace a whole group name.',
+    listed: '"{group}" has no effect: there is no such API group, and "{meant}" is already listed.',
+    versioned: 'There is no API group "{group}", so this {matches} nothing. Groups are named without a version{use}.',
+    'versioned-listed': '"{group}" has no effect: groups are named without a version, and {meant} is already listed.',
+  },
+  check(_, { report, shared }) {
+    for (const found of shared(deadGroups)) {
+      const { why, meant, list, index, group } = found
+      const at = atValue(list.groupPath(index))
+      const fixes = groupFixes(found)
+      if (why === 'versioned') {
+        const value = meant === undefined ? '' : valueOfGroup(meant)
+        if (found.isListed) report('versioned-listed', at, { group, meant: value }, { fixes, severity: 'hint' })
+        else report('versioned', at, { group, use: value && `: use ${value}` }, { fixes })
+      } else if (why === 'pattern') report('pattern', at, { group })
+      else if (why === 'without-resources') report(why, at, { group, what: groupWithoutResources(group) ?? '' })
+      else if (meant === undefined) report('unclear', at, { group })
+      else if (found.isListed) report('listed', at, { group, meant }, { fixes, severity: 'hint' })
+      else report(meant === '' ? 'core' : 'meant', at, { group, meant }, { fixes })
+    }
+  },
+})

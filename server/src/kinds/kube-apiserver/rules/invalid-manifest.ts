@@ -1,0 +1,77 @@
+import type { Change } from '../../../yaml/change.ts'
+import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
+import type { Mount } from '../model.ts'
+import { type ServerReview, trimmed } from '../review.ts'
+
+const kubeadmArguments = defineCheck<ServerReview>()({
+  messages: {
+    list: 'kubeadm rejects this: since v1beta4, extraArgs is a list of entries with "name" and "value".',
+    mapping: 'kubeadm rejects this: before v1beta4, extraArgs is a mapping of names and values.',
+    entry: 'kubeadm rejects this: each argument needs the keys "name" and "value".',
+    string: 'kubeadm rejects this: the values of arguments are strings. Put it in quotes.',
+  },
+  check({ server }, { report }) {
+    const pairs = server.arguments.map(({ text }) => {
+      const at = text.indexOf('=')
+      return { name: text.slice(2, at), value: text.slice(at + 1) }
+    })
+    const values = new Map(server.arguments.map(({ path }, i) => [path.at(-1), pairs[i]?.value]))
+    for (const { path, wanted } of server.misread) {
+      if (wanted === 'string') {
+        const value = values.get(typeof path.at(-2) === 'number' ? path.at(-2) : path.at(-1)) ?? ''
+        const fixes = [
+          { title: `Change to "${value}"`, preferred: true, changes: [{ op: 'set' as const, path, value }] },
+        ]
+        report(wanted, atValue(path), {}, { fixes })
+        continue
+      }
+      // A conversion would lose the arguments that cannot be read.
+      if (wanted === 'entry' || pairs.some(({ name }) => name === '')) {
+        report(wanted, atKey(path))
+        continue
+      }
+      const value = wanted === 'list' ? pairs : Object.fromEntries(pairs.map(({ name, value }) => [name, value]))
+      const changes: Change[] = [{ op: 'set', path, value }]
+      report(wanted, atKey(path), {}, { fixes: [{ title: `Change to a ${wanted}`, changes }] })
+    }
+  },
+})
+
+const sameMountPath = defineCheck<ServerReview>()({
+  messages: { twice: 'kube-apiserver does not start: another volume is already mounted at {path}.' },
+  check({ server }, { report }) {
+    // A template may write different paths, or only one of the volumes.
+    if (server.partial) return
+    const seen = new Map<string, Mount>()
+    for (const mount of server.mounts) {
+      const path = trimmed(mount.mountPath)
+      const first = seen.get(path)
+      if (first && !mount.isOwn) {
+        const related = first.isOwn ? [] : [{ at: atEntry(first.path), message: 'The first volume at this path' }]
+        report('twice', atEntry(mount.path), { path: mount.mountPath }, { related })
+      }
+      seen.set(path, mount)
+    }
+  },
+})
+
+export default defineRule<ServerReview>()({
+  id: 'apiserver-flags/invalid-manifest',
+  severity: 'error',
+  docs: {
+    finds:
+      'Arguments or volumes of kube-apiserver that kubeadm or the kubelet rejects: extraArgs in the wrong form, two volumes at the same path.',
+    why: 'kube-apiserver does not start. In kubeadm.k8s.io/v1beta4 and later, extraArgs is a list of names and values; before, it was a mapping. All values are strings, also numbers. Each volume needs its own path.',
+    fixes: 'Converts the arguments to the right form.',
+    bad: `apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+apiServer:
+  extraArgs:
+    profiling: "false"
+`,
+    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
+  },
+  checks: [kubeadmArguments, sameMountPath],
+})

@@ -1,0 +1,53 @@
+import { normalizeRequest } from '../../../request/normalize.ts'
+import type { Finding } from '../../finding.ts'
+import { type Rule, sharedFor } from '../../rule.ts'
+import { matchesItem } from '../match.ts'
+import { isRole, type PolicyRule } from '../model.ts'
+import { RBAC_GROUP } from '../names.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+/**
+ * For a rule that reports entries which match no request. Anyone who writes a role or a binding must have each entry that
+ * it grants, and kube-apiserver compares them literally. So in a role that can do that, such an entry may have an effect:
+ * hints are left out, and the other problems say so.
+ */
+export const aboutDeadEntries = (rule: Rule<RbacContext>): Rule<RbacContext> => ({
+  ...rule,
+  run(review, version, shared = sharedFor(review, version)) {
+    const findings = rule.run(review, version, shared)
+    if (findings.length === 0 || !shared(grantsOwnEntries)) return findings
+    return findings.filter(({ severity }) => severity !== 'hint').map(withCaveat)
+  },
+})
+
+const reword = (text: string): string => text.replace('grants nothing', 'matches no request')
+
+const withCaveat = (finding: Finding): Finding => ({
+  ...finding,
+  message: `${reword(finding.message)} The role may still need it to create roles or bindings that contain it.`,
+  fixes: (finding.fixes ?? []).map(fix => ({ ...fix, title: reword(fix.title) })),
+})
+
+/** What can be written, and the verb and resources with which kube-apiserver skips the comparison. */
+const EXEMPTIONS = [
+  { written: 'roles', verb: 'escalate', on: ['roles'] },
+  { written: 'clusterroles', verb: 'escalate', on: ['clusterroles'] },
+  { written: 'rolebindings', verb: 'bind', on: ['roles', 'clusterroles'] },
+  { written: 'clusterrolebindings', verb: 'bind', on: ['clusterroles'] },
+]
+
+function grantsOwnEntries({ model }: RbacContext): boolean {
+  if (!isRole(model)) return false
+  const forEveryName = model.rules.filter(({ resourceNames }) => resourceNames.length === 0)
+  return EXEMPTIONS.some(
+    ({ written, verb, on }) =>
+      ['create', 'update', 'patch'].some(write => allows(model.rules, write, written)) &&
+      !on.every(resource => allows(forEveryName, verb, resource)),
+  )
+}
+
+function allows(rules: readonly PolicyRule[], verb: string, resource: string): boolean {
+  const request = normalizeRequest({ user: '', verb, apiGroup: RBAC_GROUP, resource })
+  const lists = ['verbs', 'apiGroups', 'resources'] as const
+  return rules.some(rule => lists.every(list => rule[list].some(item => matchesItem(list, item, request))))
+}
