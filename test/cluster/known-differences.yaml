@@ -14,12 +14,10 @@
 # Objects
 
 objects:
-  - cases:
-      - ... ServiceAccount apiVersion ...
-      - ... ServiceAccount kind ...
+  - cases: [... ServiceAccount kind ...]
     whichrule: skipped
     real: 'rejected: ...'
-    reason: Whichrule recognizes a ServiceAccount only by its exact apiVersion and kind, and silently skips other objects.
+    reason: With a kind that differs in more than its case, nothing shows that the object was meant to be a ServiceAccount.
   - cases: ['... apiVersion = ".../..."', ... apiVersion ... and ..., ... kind ... and ...]
     whichrule: skipped
     real: 'rejected: ...'
@@ -541,11 +539,6 @@ kubectl works with the permissions that Whichrule names:
 # Examples of the rule pages
 
 kubectl applies the objects of the rule pages:
-  - cases: ["...: rbac/escalating-grant"]
-    whichrule: accepted
-    real: 'rejected: ...missing required field "apiGroup"...'
-    versions: 1.24
-    reason: kubectl 1.24 validates objects itself, and requires roleRef.apiGroup. kube-apiserver has a default for it.
 
 kube-apiserver starts with the policies and flags of the rule pages:
   - cases: ["Reported: apiserver-flags/log-not-kept"]

@@ -20,7 +20,7 @@ export interface Question {
   of?: string
   reachedBy?: Reached
   reaches?: Reached
-  problem?: { rule?: string; severity?: string; file?: string }
+  problem?: { rule?: string | string[]; severity?: string; file?: string }
   reported?: boolean
 }
 
@@ -76,19 +76,13 @@ function assertAnswer({ request = '', allowed, dependsOn = [] }: Question, texts
   for (const word of dependsOn) assert(reasons.includes(word), `${word} in ${reasons}`)
 }
 
-/** The table has the ids that these rules had before they were merged. */
-const MERGED: Readonly<Record<string, string>> = {
-  'netpol/ingress-controller-blocked': 'netpol/caller-blocked',
-  'netpol/ipblock-on-service': 'netpol/service-port',
-  'netpol/peer-matches-no-pods': 'netpol/selects-no-pods',
-}
-
 function assertProblem({ problem = {}, reported }: Question, texts: SourceText[], options: object): void {
-  const { severity, file } = problem
-  const rule = problem.rule && (MERGED[problem.rule] ?? problem.rule)
+  const { rule, severity, file } = problem
   const found = check(texts, options).filter(
     one =>
-      one.rule === (rule ?? one.rule) && one.severity === (severity ?? one.severity) && one.uri === (file ?? one.uri),
+      [rule ?? one.rule].flat().includes(one.rule) &&
+      one.severity === (severity ?? one.severity) &&
+      one.uri === (file ?? one.uri),
   )
   assert.equal(found.length > 0, reported, found[0]?.message)
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../server/src/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 
 const object = (apiVersion: string, kind: string, metadata: string, rest = ''): string =>
   `---\napiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {${metadata}}\n${rest}\n`
@@ -39,7 +40,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       'repo/apps/bot/binding': rbac(
         'RoleBinding',
         'name: bot, namespace: kube-system',
-        'roleRef: {kind: ClusterRole, name: edit}\nsubjects: [{kind: Group, name: team}]',
+        'roleRef: {kind: ClusterRole, name: "system:controller:cronjob-controller"}\nsubjects: [{kind: Group, name: team}]',
       ),
     }),
   ],
@@ -62,7 +63,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       'apps/bot/binding': rbac(
         'RoleBinding',
         'name: a',
-        'roleRef: {kind: ClusterRole, name: admin}\nsubjects: [{kind: User, name: jun}]',
+        'roleRef: {kind: ClusterRole, name: "system:controller:cronjob-controller"}\nsubjects: [{kind: User, name: jun}]',
       ),
     }),
   ],
@@ -162,7 +163,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     }),
   ],
   [
-    'information rbac/service-account-not-found',
+    'warning rbac/service-account-not-found',
     'a',
     'b',
     namespace => ({
@@ -171,15 +172,6 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
       'a/kustomization': 'resources: [../base]\nnamespace: a',
       'b/kustomization': `resources: [../base]\nnamespace: ${namespace}`,
       binding: bind('b'),
-    }),
-  ],
-  [
-    'information rbac/service-account-not-found',
-    'a',
-    'b',
-    folder => ({
-      'a/account': object('v1', 'ServiceAccount', 'name: bot, namespace: a') + bind('a'),
-      [`${folder}/binding`]: bind('b'),
     }),
   ],
   ['warning netpol/dns-blocked', '5432', '6443', port => ({ a: egress(DENY, port) + pod('') })],
@@ -233,24 +225,14 @@ it('a role and its binding can write their name with "template" and "include"', 
   const role = rbac('Role', 'name: \'{{ template "name" . }}\'', NODES.replace('nodes', 'secrets'))
   const rest = 'roleRef: {kind: Role, name: \'{{ include "name" . }}\'}\nsubjects: [{kind: ServiceAccount, name: bot}]'
   const [problem] = problemsIn({ 'templates/a': role + rbac('RoleBinding', 'name: a', rest) })
-  assert.match(problem?.message ?? '', /^ServiceAccount bot can read every Secret/)
+  assert.match(problem?.message ?? '', /grants this to ServiceAccount bot/)
 })
 
 const problemsIn = (files: Record<string, string>) =>
   check(
     Object.entries(files).map(([name, text]) => ({ uri: `file:///${name}.yaml`, text })),
-    { presets: ['security', 'tidy'] },
+    { presets: PRESETS },
   )
-
-it('a binding is for the nearest role with its name, unless that hides a danger', () => {
-  const strong = rbac('ClusterRole', 'name: bot', NODES.replace('nodes', 'nodes/proxy'))
-  const warned = (near: string) =>
-    problemsIn({ far: strong, 'a/near': near, 'a/binding': bind('a').replace('view', 'bot') }).flatMap(
-      ({ severity, uri }) => (severity === 'warning' ? uri : []),
-    )
-  assert.deepEqual(warned(strong), ['file:///a/near.yaml'])
-  assert.deepEqual(warned(strong.replace('/proxy', '')), ['file:///far.yaml'])
-})
 
 describe('files that only look like a mistake', () => {
   for (const [problem, reported, quiet, files] of PAIRS) {

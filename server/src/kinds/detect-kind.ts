@@ -1,6 +1,7 @@
 import { nearest } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { fieldOf } from '../yaml/fields.ts'
 import type { CheckContext } from './context.ts'
 import { HOST_PLACES } from './hosts.ts'
 import type { Kind } from './kind.ts'
@@ -35,22 +36,37 @@ export const mayContainSupportedObject = (
       text.includes(group) ||
       (serve && names.some(name => text.includes(name))) ||
       words.some(word => text.includes(word)) ||
-      also.some(other => other.kinds.some(name => text.includes(name))) ||
+      also.some(other => other.kinds.some(name => mentionsKind(text, name))) ||
       (groupBesides !== undefined && text.includes(groupBesides(settings))),
   )
+
+/** Another case only counts after "kind", because most workloads have a serviceAccountName. */
+const mentionsKind = (text: string, name: string): boolean =>
+  text.includes(name) || new RegExp(`kind["']?: *["']?${name}`, 'i').test(text)
 
 function isOf(object: KubernetesObject, kind: Kind, settings: DetectionSettings): boolean {
   if (kind.isOwn) return kind.isOwn(object)
   const { apiVersion, root } = object
   const named = object.kind !== undefined && kind.kinds.includes(object.kind)
+  if (isOfOtherGroup(object, kind)) return true
   if (apiVersion === undefined) return (object.kind === undefined || named) && kind.looksLike(root)
-  const group = apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
-  if (kind.also?.some(other => other.group === group && other.kinds.includes(object.kind ?? ''))) return true
+  const group = groupOf(apiVersion)
   if (kind.groupBesides?.(settings) === group) return object.kind !== undefined
   if (group === kind.group || apiVersion === kind.group) {
     return named || isMisspelt(object.kind, kind.kinds) || kind.looksLike(root)
   }
   return named && isWrongGroup(group, kind.group) && (isUnserved(apiVersion, group, kind) || kind.looksLike(root))
+}
+
+const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
+
+/** One of the kinds in `also`, in any case, unless its group can have a custom resource with that name. */
+function isOfOtherGroup({ apiVersion, kind: written, root }: KubernetesObject, { also, group: own }: Kind): boolean {
+  if (!also?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === written?.toLowerCase()))) return false
+  // Without metadata it can be a subject.
+  if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined
+  const group = groupOf(apiVersion)
+  return group === 'core' || isBuiltInGroup(group) || nearest(group, [own]) !== undefined
 }
 
 /**

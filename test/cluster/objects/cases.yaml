@@ -100,6 +100,7 @@ examples:
       - apiVersion = "rbac.authorization.k8s.io/v1"
       - apiVersion = "core/v1"
       - kind = "Serviceaccount"
+      - kind = "Account"
       - imagePullSecrets[0].name = ""
     update:
       - secrets[0] = {}

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 
 interface Case {
   says: string
@@ -30,13 +31,13 @@ const CASES: readonly Case[] = [
     says: 'get on pods/exec connects before 1.35',
     texts: [role('ClusterRole', 'reader', 'apiGroups: [""], resources: [pods/exec], verbs: [get]')],
     version: '1.34',
-    problems: ['information rbac/get-connects'],
+    problems: ['information rbac/escalating-grant'],
   },
   {
     says: 'the gate of 1.35 is looked at',
     texts: [role('ClusterRole', 'reader', 'apiGroups: [""], resources: [pods/exec], verbs: [get]')],
     gates: { AuthorizePodWebsocketUpgradeCreatePermission: false },
-    problems: ['information rbac/get-connects'],
+    problems: ['information rbac/escalating-grant'],
   },
   {
     says: 'podsecuritypolicies are served in 1.24',
@@ -115,12 +116,12 @@ const CASES: readonly Case[] = [
     problems: ['warning rbac/role-not-found'],
   },
   {
-    says: 'an account of another file in another namespace is information',
+    says: 'an account of another file in another namespace is a warning',
     texts: [
       binding('RoleBinding', 'kind: ClusterRole, name: view', 'kind: ServiceAccount, name: web, namespace: shop'),
       account('web', 'office'),
     ],
-    problems: ['information rbac/service-account-not-found'],
+    problems: ['warning rbac/service-account-not-found'],
   },
   {
     says: 'an account that the files do not show may be anywhere',
@@ -172,7 +173,7 @@ describe('advice about roles and bindings', () => {
     it(says, () => {
       const files = texts.map((text, i) => ({ uri: `file:///${i}.yaml`, text }))
       const found = check(files, {
-        presets: ['tidy'],
+        presets: PRESETS,
         ...(version && { kubernetesVersion: version }),
         ...(gates && { featureGates: gates }),
       })

@@ -2,10 +2,11 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { isNode, parseAllDocuments } from 'yaml'
 import { check, parseRequest } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 import table from '../../cases/dangers.json' with { type: 'json' }
 
-const problemsIn = (text: string) =>
-  check([{ uri: 'file:///roles.yaml', text }], { presets: ['tidy'] }).filter(({ rule }) => !rule.startsWith('netpol/'))
+const problemsIn = (text: string, presets = PRESETS) =>
+  check([{ uri: 'file:///roles.yaml', text }], { presets }).filter(({ rule }) => !rule.startsWith('netpol/'))
 
 function isAt(text: string, line: number, { document, path }: { document: number; path: string }): boolean {
   const node = parseAllDocuments(text)[document]?.getIn(path.match(/\w+/g), true)
@@ -14,17 +15,28 @@ function isAt(text: string, line: number, { document, path }: { document: number
   return lineOf(node.range[0]) <= line && line <= lineOf(node.range[1] - 1)
 }
 
+/** A reviewer signs these because of who has the permission, which files do not state. */
+const INTENDED = ['csi-provisioner', 'team-edits-own-namespace']
+
+const isGrave = ({ severity }: { severity: string }): boolean => severity === 'warning' || severity === 'error'
+
 describe('what a reviewer of RBAC would stop', () => {
   for (const { id, manifests, danger } of table.items) {
     const text = manifests.join('\n')
     if (!(danger?.places.some(({ object }) => object.includes('Role')) ?? text.includes('rbac.authorization'))) continue
-    it(`${id} has ${danger ? 'one warning, at its place' : 'no warning'}`, () => {
-      const found = problemsIn(text).filter(({ severity }) => severity === 'warning' || severity === 'error')
-      const placed = found.map(
-        ({ range, message }) => danger?.places.some(one => isAt(text, range.start.line, one)) || message,
-      )
-      assert.deepEqual(placed, danger ? [true] : [])
-    })
+    const warnings = () => problemsIn(text, ['security']).filter(isGrave)
+    if (danger) {
+      it(`${id} has one warning with the preset security, at its place`, () => {
+        const placed = warnings().filter(({ range }) => danger.places.some(one => isAt(text, range.start.line, one)))
+        assert.equal(placed.length, 1)
+        // The operator's own permission is a second cause.
+        assert.equal(warnings().length, id === 'jobs-beside-strong-account' ? 2 : 1)
+      })
+      continue
+    }
+    it(`${id} has no warning without presets`, () => assert.deepEqual(problemsIn(text, []).filter(isGrave), []))
+    if (!INTENDED.includes(id))
+      it(`${id} has no warning with the preset security`, () => assert.deepEqual(warnings(), []))
   }
 })
 
@@ -47,8 +59,6 @@ const TEAM = 'kind: Group, name: team'
 const USERS = 'kind: Group, name: "system:authenticated"'
 const BOT = 'kind: ServiceAccount, name: bot, namespace: tools'
 const LOCAL_NODES = (role('nodes', 'get') + bind(BOT)).replaceAll('ClusterRole', 'Role').replaceAll('some', 'local')
-const RELEASE = 'labels: {helm.sh/chart: bot-1.0}'
-const COMPONENT = 'labels: {app.kubernetes.io/component: controller}'
 const ACCOUNTS = 'kind: Group, name: "system:serviceaccounts:edge"'
 const TO_EDIT = 'rbac.authorization.k8s.io/aggregate-to-edit: "true"'
 const COLLECTOR = object('ClusterRole', 'name: all', 'aggregationRule: {clusterRoleSelectors: [{matchLabels: {a: b}}]}')
@@ -66,19 +76,6 @@ const NOTE = 'information rbac/escalating-grant'
 const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ['several permissions are one problem', role('pods, pods/exec, endpoints') + bind(BOT), WARNING],
   ['a pattern for subresources', role('"*/exec"') + bind(BOT), WARNING],
-  ['a controller', role('pods/exec, events') + bind(BOT), NOTE],
-  ['a release with its own role', role('pods/exec') + bind(BOT, 'some', RELEASE), NOTE],
-  ['a release with cluster-admin', bind(BOT, 'cluster-admin', RELEASE), WARNING],
-  ['a release with wildcards', role('"*"', '"*"', '', '*') + bind(BOT, 'some', RELEASE), WARNING],
-  ['a release with edit everywhere', bind(BOT, 'edit', RELEASE), WARNING],
-  ['events are no reason for cluster-admin', role('events') + bind(BOT) + bind(BOT, 'cluster-admin'), WARNING],
-  ['an application that elects a leader', role('pods/exec, leases', 'create', '', '*') + bind(BOT), WARNING],
-  [
-    'an operator that elects a leader',
-    role('pods/exec, leases', 'create', '', '*') + bind(BOT.replace('bot', 'db-operator')),
-    NOTE,
-  ],
-  ['a program that writes a status', role('pods/status', 'patch') + bind(BOT) + bind(BOT, 'cluster-admin'), NOTE],
   ['all that a wildcard covers is one problem', role('services', 'get, "*", list, watch'), 'hint rbac/no-effect'],
   [
     'an account that repeats its name',
@@ -92,12 +89,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
       '[{}]',
       `\n- kind: ServiceAccount\n  namespace: a\n${either('  name: bot', '  name: default')}`,
     ),
-    NOTE,
-  ],
-  [
-    'two weak roles of one default account',
-    role('services', 'get') + bind(DEFAULT) + bind(DEFAULT, 'view'),
-    'information rbac/default-service-account',
+    WARNING,
   ],
   [
     'everybody, with a value next to the name',
@@ -116,7 +108,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'a binding that may be cluster-wide',
     role('secrets', 'get') + bind(BOT).replace('kind: ClusterRoleBinding', own => either(own, 'kind: RoleBinding')),
-    NOTE,
+    WARNING,
   ],
   ['a field outside of the branch for OpenShift', `${OR_OPENSHIFT}userNames: []`, 'error apiserver/unknown-field'],
   [
@@ -124,7 +116,6 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     role('csinodes, storagecapacities', 'get', '', 'storage.k8s.io'),
     'warning rbac/unknown-resource',
   ],
-  ['an installer', bind(BOT.replace('bot', 'velero'), 'cluster-admin'), NOTE],
   ['a leftover next to real resources', role('pods, external', 'get'), 'hint rbac/unknown-resource'],
   ['a kind next to its plural', role('pods, Pod', 'get'), 'hint rbac/unknown-resource'],
   ['nodes in a Role', role('nodes', 'get').replace('ClusterRole', 'Role'), 'warning rbac/cluster-scoped-in-role'],
@@ -169,51 +160,33 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
   ['a role of the platform', role('pods', 'get') + bind(BOT) + bind(BOT, 'monitoring')],
   ['a renamed role', role('pods', 'get') + bind(BOT, 'monitoring'), 'information rbac/role-not-found'],
-  ['administrators with a space', bind('kind: Group, name: Home Cluster Admins', 'cluster-admin'), NOTE],
-  ['a collector at the kubelet', role('nodes/proxy', 'get') + bind(BOT.replace('bot', 'prometheus')), NOTE],
-  ['a collector in pods', role('nodes/proxy, pods/exec') + bind(BOT.replace('bot', 'prometheus')), WARNING],
   [
-    'a release from Kubebuilder',
-    bind(BOT, 'cluster-admin', RELEASE).replace('cluster-admin', 'bot-manager-rolebinding'),
-    NOTE,
+    'a public ConfigMap',
+    role('configmaps], resourceNames: [info', 'get') + bind(USERS),
+    'information rbac/granted-to-everybody',
   ],
-  ['a public ConfigMap', role('configmaps], resourceNames: [info', 'get') + bind(USERS)],
   [
     'a public Secret',
     role('secrets], resourceNames: [key', 'get') + bind(USERS),
     'information rbac/granted-to-everybody',
   ],
-  ['a released operator', bind(BOT.replace('bot', 'gitops-operator'), 'cluster-admin', RELEASE), NOTE],
   ['a namespace from a template', bind(BOT.replace('tools', '"{{ .Release.Namespace }}"'), 'cluster-admin'), WARNING],
-  ['the domain of an address', bind('kind: User, name: ann@platform.example.com', 'cluster-admin'), WARNING],
-  ['viewers', bind('kind: Group, name: platform-viewers', 'cluster-admin'), WARNING],
   ['all nodes', bind('kind: Group, name: "system:nodes"', 'cluster-admin'), WARNING],
   ["a controller's role", bind(TEAM, '"system:controller:clusterrole-aggregation-controller"'), WARNING],
   ['the images of pods', role('pods', 'patch') + bind(TEAM), WARNING],
-  [
-    "a program's own Secrets",
-    role('secrets', 'get') + bind(BOT, 'some', 'namespace: tools'),
-    'hint rbac/escalating-grant',
-  ],
+  ["a program's own Secrets", role('secrets', 'get') + bind(BOT, 'some', 'namespace: tools'), NOTE],
   [
     'a kind from a template',
     role('nodes', 'get', TO_EDIT).replace('ClusterRole', '{{ .Values.kind }}').replace('some', 'some, namespace: shop'),
   ],
   ['dots in a comment of Helm', role('nodes', 'get').replace('---\n', '---\n{{- /*\n... one\n... two\n*/}}\n')],
   ["a program's own verbs", role('pods', 'restart]}, {apiGroups: [example.com], resources: [apps], verbs: [suspend')],
-  [
-    'words in another order',
-    role('ingresses', 'get', '', 'networking.k8s.io').replace('some', 'controller-ingress-shim'),
-  ],
   ['an unknown word', role('pods', 'sync'), 'hint rbac/unknown-verb'],
   [
     'a wrong group next to the right one',
     role('services', 'get]}, {apiGroups: [apps], resources: [services], verbs: [get'),
     'hint rbac/unknown-resource',
   ],
-  ['administrators', bind('kind: Group, name: "oidc:admins"', 'cluster-admin'), NOTE],
-  ['administrators of something else', bind('kind: Group, name: tenant-a-admins', 'cluster-admin'), WARNING],
-  ['administrators of a named cluster', bind('kind: Group, name: prod-admins', 'cluster-admin'), NOTE],
   [
     'administrators of a namespace',
     role('namespaces', 'patch') + bind('kind: Group, name: shop-admins', 'some', 'namespace: shop'),
@@ -234,16 +207,6 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'people who list one object',
     role('configmaps], resourceNames: [a', 'get, list, watch') + bind(TEAM),
     'hint rbac/resource-names-nameless',
-  ],
-  [
-    'several bindings of a default account',
-    ['a', 'b'].map(name => bind('kind: ServiceAccount, name: default, namespace: shop', name)).join(''),
-    'information rbac/default-service-account',
-  ],
-  [
-    'a strong and a weak role of a default account',
-    ['a', 'edit'].map(name => bind('kind: ServiceAccount, name: default, namespace: shop', name)).join(''),
-    'warning rbac/default-service-account',
   ],
   [
     'a user next to the account of that name',
@@ -288,7 +251,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'a default account that only reads',
     role('pods', 'get') + bind('kind: ServiceAccount, name: default, namespace: shop'),
-    'hint rbac/default-service-account',
+    'information rbac/default-service-account',
   ],
   [
     'the tiers of Calico',
@@ -298,11 +261,11 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   [
     'Secrets in one namespace and in all',
     role('secrets', 'get') + bind(BOT) + (role('secrets', 'get') + bind(BOT)).replaceAll('ClusterRole', 'Role'),
+    WARNING,
     NOTE,
   ],
   ['broken values of a chart', '# NetworkPolicy\nroute: gateway.networking.k8s.io/v1\na: []\n  b: c\n'],
   ['the verbs of a DRA driver', role('resourceclaims/driver', '"associated-node:update"', '', 'resource.k8s.io')],
-  ['administrators in a directory', bind('kind: Group, name: PROD_ADMIN', 'cluster-admin'), NOTE],
   ['a path of the kubelet', role('nodes/metrics, nodes/metrics/cadvisor', 'get'), 'hint rbac/unknown-resource'],
   ['an early add-on', role('scaledobjects', 'get', '', 'keda.k8s.io')],
   ['a custom kind next to its plural', role('Queue, queues', 'get', '', 'example.com'), 'hint rbac/unknown-resource'],
@@ -313,8 +276,6 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'hint rbac/resource-names-nameless',
   ],
   ['exec next to pods/exec', role('pods/exec', 'create, exec'), NOTE, 'hint rbac/unknown-verb'],
-  ['a file manager', bind(BOT, 'cluster-admin', RELEASE).replace('cluster-admin', 'file-manager-rolebinding'), WARNING],
-  ['the accounts of shop-admin', bind(ACCOUNTS.replace('edge', 'shop-admin'), 'cluster-admin'), WARNING],
   [
     'a named custom resource',
     role('queues], resourceNames: [a', 'create', '', 'example.com'),
@@ -380,12 +341,6 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'error apiserver/required',
   ],
   ['deep subresources of another server', role('vms/sev/setup', 'get', '', 'subresources.example.com')],
-  ['the operator of Flux', bind(BOT.replace('bot', 'flux-operator'), 'cluster-admin'), NOTE],
-  [
-    'an operator of the platform',
-    bind(BOT.replace('bot', 'ca-operator'), 'cluster-admin').replace('cluster-admin', '"system:ca"'),
-    NOTE,
-  ],
   [
     'verbs in a removed group',
     role(
@@ -406,8 +361,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     'headers before a shared include',
     `${object('RoleBinding', 'name: a', '{{- else }}').replace('---', '{{- if .Values.a }}')}${object('RoleBinding', 'name: b', '{{- end }}\n{{ include "rest" . }}').slice(4)}`,
   ],
-  ['Argo CD', bind(BOT.replace('bot', 'gitops-argocd-application-controller'), 'cluster-admin'), NOTE],
-  ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), 'information rbac/get-connects'],
+  ['commands with get', role('pods/attach, pods/exec', 'get') + bind(TEAM), NOTE],
   ['an expression of Chainsaw', `${ACCOUNT}  name: bot\n  namespace: ($namespace)`],
   ['a check of a gateway', role('audit], resourceNames: [logs', 'create', '', 'loki.grafana.com')],
   [
@@ -424,7 +378,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
   [
     'the verbs of an object for its status',
-    role('pods/status', 'create, delete, update'),
+    role('services/status', 'create, delete, update'),
     'hint rbac/verb-without-meaning',
   ],
   ['delete for a status', role('pods/status', 'list, delete'), 'hint rbac/verb-without-meaning'],
@@ -450,13 +404,6 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     bind('', 'some', 'annotations: {rbac.authorization.kubernetes.io/autoupdate: "false"}').replace('[{}]', ''),
   ],
   ['the accounts of a namespace', role('pods/exec') + bind(ACCOUNTS), WARNING],
-  ['the accounts of a controller', role('pods/exec, pods/status', 'create, update') + bind(ACCOUNTS), NOTE],
-  [
-    'a controller by name and label',
-    role('pods/exec') + bind(BOT.replace('bot', 'controller'), 'some', COMPONENT),
-    NOTE,
-  ],
-  ['a controller only by its label', role('pods/exec') + bind(BOT, 'some', COMPONENT), WARNING],
   [
     'a role in the API of OpenShift',
     role('pods', 'get').replace('rbac.authorization.k8s', 'authorization.openshift') + COLLECTOR + bind(TEAM),
@@ -467,16 +414,15 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
     role('leases], resourceNames: [lock', 'create, update, patch', '', 'coordination.k8s.io'),
     'warning rbac/resource-names-nameless',
   ],
-  ['a program that reads Secrets', role('secrets', 'list') + bind(BOT), NOTE],
-  ['a controller with a certificate', role('secrets', 'get') + bind('kind: User, name: cloud-controller'), NOTE],
+  ['a program that reads Secrets', role('secrets', 'list') + bind(BOT), WARNING],
   ['people who read Secrets', role('secrets', 'list') + bind(TEAM), WARNING],
   ['endpoints', role('endpoints') + bind(TEAM), WARNING],
   ["a namespace's labels", role('namespaces', 'patch') + bind(TEAM, 'some', 'namespace: shop'), WARNING],
-  ['pods in one namespace', role('pods') + bind(TEAM, 'some', 'namespace: shop')],
+  ['pods in one namespace', role('pods') + bind(TEAM, 'some', 'namespace: shop'), NOTE],
   [
     'edit next to a stronger account',
     role('secrets', 'get') + bind(BOT) + bind(TEAM, 'edit', 'namespace: tools'),
-    NOTE,
+    WARNING,
     WARNING,
   ],
   [
@@ -499,7 +445,7 @@ const CASES: readonly [says: string, text: string, ...problems: string[]][] = [
   ],
 ]
 
-describe('the severity of a permission depends on who has it, and where', () => {
+describe('the severity of a permission depends on what it is, and where it is granted', () => {
   for (const [says, text, ...problems] of CASES) {
     it(says, () =>
       assert.deepEqual(
@@ -520,7 +466,8 @@ it('a request to bind a ClusterRole has a namespace only if the line names one',
 
 it('get on pods/exec is a danger before Kubernetes 1.35', () => {
   const text = role('pods/exec', 'get') + bind(TEAM)
-  const severityIn = (kubernetesVersion: string) => check([{ uri: 'a.yaml', text }], { kubernetesVersion })[0]?.severity
+  const severityIn = (kubernetesVersion: string) =>
+    check([{ uri: 'a.yaml', text }], { kubernetesVersion, presets: PRESETS })[0]?.severity
   assert.deepEqual(['1.34', '1.35'].map(severityIn), ['warning', 'information'])
 })
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { check, explain, whoMay } from '../../../server/src/index.ts'
-import rule from '../../../server/src/kinds/rbac/rules/rbac-get-connects.ts'
+import { roleExample, ruleExample } from '../../../server/src/kinds/access-lists/examples.ts'
 
 const BINDING = `---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -11,19 +11,22 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: shop-ope
 subjects: [{kind: User, name: alice, apiGroup: rbac.authorization.k8s.io}]
 `
 
-const both = rule.docs.bad.replace('[get, list]', '[get, list, create]')
+const roleWith = (resources: string, verbs: string) => roleExample([ruleExample('[""]', resources, verbs)])
+const both = roleWith('[pods, pods/exec]', '[get, list, create]')
 
 const examples: [title: string, role: string][] = [
-  ['the bad example', rule.docs.bad],
-  ['the good example', rule.docs.good],
-  ['the bad example with create', both],
+  ['get', roleWith('[pods, pods/exec]', '[get, list]')],
+  ['only pods', roleWith('[pods]', '[get, list]')],
+  ['get and create', both],
 ]
 
 for (const [title, role] of examples) {
   for (const kubernetesVersion of ['1.34', '1.35', '1.37']) {
     test(`check and explain agree about connections with get in ${kubernetesVersion}: ${title}`, () => {
       const texts = [{ uri: 'roles.yaml', text: role + BINDING }]
-      const found = check(texts, { kubernetesVersion }).filter(problem => problem.rule === rule.id)
+      const found = check(texts, { kubernetesVersion, presets: ['security'] }).filter(({ message }) =>
+        message.includes('"get"'),
+      )
       const [answer] = explain(texts, 'get pods/exec web-0 -n shop --as alice', { kubernetesVersion })
       assert(answer?.kind === 'rbac')
       const connects =

@@ -57,6 +57,8 @@ export interface RbacIndex {
   /** A ClusterRole if namespace is "". */
   role(namespace: string, name: string): PlacedRole | undefined
   roleOf(binding: PlacedBinding): GrantedRole
+  /** The rules that a binding is known to grant: none if a template can choose any role. */
+  grantedRules(binding: PlacedBinding): readonly EffectiveRule[]
   /** The roles whose name a template writes with the same code as that in the binding. */
   rolesNamedLike(binding: PlacedBinding): readonly PlacedRole[]
   /** The rules after aggregation. */
@@ -107,6 +109,13 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   const byRole = groupBy(bindings, ({ model, namespace }) => roleKey(model, namespace))
   const byCode = groupBy(roles, ({ object }) => codeOfName(object, 'metadata'))
   const rolesNamedLike = ({ object }: PlacedBinding) => byCode.get(codeOfName(object, 'roleRef') ?? '') ?? []
+  const roleOf = (binding: PlacedBinding): GrantedRole => {
+    const { model, namespace } = binding
+    const key = roleKey(model, namespace)
+    const named = rolesNamedLike(binding).findLast(role => keyOfRole(role) === key)
+    const found = given(model, named ?? byKey.get(key) ?? defaults.get(key), namespace, rulesOf)
+    return found.role ? found : { ...found, sameName: byName.get(model.roleRef.name) }
+  }
   return {
     bindings,
     rolesNamedLike,
@@ -118,12 +127,10 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     rulesOf: role => rulesOf(role.model),
     defaults,
     bindingsOf: role => byRole.get(keyOfRole(role)) ?? [],
-    roleOf(binding) {
-      const { model, namespace } = binding
-      const key = roleKey(model, namespace)
-      const named = rolesNamedLike(binding).findLast(role => keyOfRole(role) === key)
-      const found = given(model, named ?? byKey.get(key) ?? defaults.get(key), namespace, rulesOf)
-      return found.role ? found : { ...found, sameName: byName.get(model.roleRef.name) }
+    roleOf,
+    grantedRules(binding) {
+      const { role, rules } = roleOf(binding)
+      return hasHole(binding.model.roleRef.name) && !(role && rolesNamedLike(binding).includes(role)) ? [] : rules
     },
     ...subjects,
   }

@@ -1,127 +1,95 @@
 import { groupBy } from '../../../objects/group-by.ts'
-import { releaseOf, sharedFolders } from '../../../workloads/release.ts'
-import { hasHole } from '../../../yaml/hole.ts'
+import { releaseOf } from '../../../workloads/release.ts'
 import { memoize, memoizeByObject } from '../../../yaml/memoize.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import type { PlacedBinding, PlacedRole } from '../model.ts'
+import type { PlacedBinding, PlacedRole, Subject } from '../model.ts'
 import type { MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { codeOfName } from '../templated.ts'
-import { type Escalating, type Escalation, escalatingIn, hasTrait } from './escalations.ts'
-import { EVERYBODY, isDefaultAccount, isTrusted } from './trust.ts'
+import { canGrant, type Escalating, type Escalation, escalatingIn, hasTrait } from './escalations.ts'
+import { limitToName, strongAccounts } from './strong-targets.ts'
+
+/** The subjects that include everyone, by kind and name. */
+export const EVERYBODY: ReadonlyMap<string, 'anonymous' | 'authenticated' | 'accounts'> = new Map([
+  ['User system:anonymous', 'anonymous'],
+  ['Group system:unauthenticated', 'anonymous'],
+  ['Group system:authenticated', 'authenticated'],
+  ['Group system:serviceaccounts', 'accounts'],
+])
+
+export const isDefaultAccount = ({ kind, name }: Subject): boolean => kind === 'ServiceAccount' && name === 'default'
 
 /** A subject that has an escalation. */
 export interface EscalatingGrant extends MatchedSubject {
-  /** Why a reviewer would stop it. `shared` subjects have rules of their own, which report the binding. */
-  danger?: 'everywhere' | 'stronger' | 'isolation' | 'shared' | undefined
-  /** The service accounts that it leads to, in words. */
+  /** Whether it reaches beyond one namespace, or lifts the limits of that namespace. */
+  isDangerous: boolean
+  /** Another service account that it leads to, and that has an escalation in all namespaces. */
   stronger?: string
 }
 
-const inAllRules = memoizeByObject((rules: readonly EffectiveRule[]) => escalatingIn(rules.map(({ rule }) => rule)))
-const inOwnRules = memoizeByObject((rules: readonly EffectiveRule[]) => inAllRules(rules.filter(({ from }) => !from)))
+const escalatingInRules = memoizeByObject((index: RbacIndex) =>
+  memoizeByObject((rules: readonly EffectiveRule[]) =>
+    escalatingIn(
+      rules.map(({ rule }) => rule),
+      limitToName(index),
+    ),
+  ),
+)
 
-/** What files add to a default role is left out, because it is reported where they add it. */
-export function escalatingThrough(binding: PlacedBinding, index: RbacIndex): Escalating[] {
-  if (hasHole(binding.model.roleRef.name)) return []
-  const { rules, isDefault } = index.roleOf(binding)
-  return (isDefault ? inOwnRules : inAllRules)(rules).filter(({ escalation }) => canGrant(binding, escalation))
-}
+/** The escalations that a binding grants, the strongest first. */
+export const escalatingThrough = (binding: PlacedBinding, index: RbacIndex): Escalating[] =>
+  escalatingInRules(index)(index.grantedRules(binding)).filter(one => canGrant(binding.namespace, one.escalation))
 
-const canGrant = ({ namespace }: PlacedBinding, escalation: Escalation): boolean =>
-  namespace === '' || !hasTrait(escalation, 'cluster')
+/** If a template writes the role's name, only bindings with the same code are known to grant it. */
+export const grantingBindings = (role: PlacedRole, index: RbacIndex): readonly PlacedBinding[] =>
+  codeOfName(role.object, 'metadata') === undefined ? index.bindingsOf(role) : nearestBindings(role, index)
 
 /** Projects repeat the names of roles, so bindings in the same file or chart come first. */
 export function nearestBindings(role: PlacedRole, index: RbacIndex): readonly PlacedBinding[] {
   const all = index.bindingsOf(role)
   const code = codeOfName(role.object, 'metadata')
-  return (
-    byOrigin(all).get(code ?? releaseOf(role.object.uri)) ??
-    (code === undefined ? withoutThoseOfOthers(all, role, index) : [])
-  )
+  return byOrigin(all).get(code ?? releaseOf(role.object.uri)) ?? (code === undefined ? all : [])
 }
-
-const MOST_NAMESAKES = 10
-
-/** Leaves out bindings that share more folders with another role of that name, where the same danger is reported. */
-function withoutThoseOfOthers(
-  all: readonly PlacedBinding[],
-  role: PlacedRole,
-  index: RbacIndex,
-): readonly PlacedBinding[] {
-  const namesakes = rolesByTitle(index).get(role.title) ?? []
-  if (namesakes.length < 2 || namesakes.length > MOST_NAMESAKES || role.model.partial) return all
-  const [strongest] = escalatingIn(role.model.rules)
-  const rivals = namesakes.filter(({ model }) =>
-    escalatingIn(model.rules).some(one => one.escalation === strongest?.escalation),
-  )
-  return all.filter(({ object: { uri } }) =>
-    rivals.every(other => sharedFolders(uri, other.object.uri) <= sharedFolders(uri, role.object.uri)),
-  )
-}
-
-const rolesByTitle = memoizeByObject(({ roles }: RbacIndex) =>
-  groupBy(
-    roles.filter(({ model }) => !model.partial),
-    ({ title }) => title,
-  ),
-)
 
 const byOrigin = memoizeByObject((bindings: readonly PlacedBinding[]) =>
   groupBy(bindings, ({ object }) => codeOfName(object, 'roleRef') ?? releaseOf(object.uri)),
 )
 
-/** The most dangerous grant of an escalation by some bindings. It is cached, because many roles can share them. */
+/**
+ * The most dangerous grant of an escalation by some bindings. "reported" if rbac/granted-to-everybody or
+ * rbac/default-service-account warns about all of its subjects. It is cached, because many roles can share the bindings.
+ */
 export const worstGrant = memoizeByObject((index: RbacIndex) =>
   memoizeByObject((bindings: readonly PlacedBinding[]) =>
-    memoize((escalation: Escalation): EscalatingGrant | undefined => {
-      const grants = bindings
-        .filter(binding => canGrant(binding, escalation))
-        .flatMap(binding => binding.model.subjects.map(subject => judge({ binding, subject }, escalation, index)))
+    memoize((escalation: Escalation): EscalatingGrant | 'reported' | undefined => {
+      const all = bindings
+        .filter(({ namespace }) => canGrant(namespace, escalation))
+        .flatMap(binding => binding.model.subjects.map(subject => ({ binding, subject })))
         .filter(({ subject }) => subject.name !== '')
-      return grants.find(isDangerous) ?? grants[0]
+      const grants = all.filter(one => !isReported(one, index)).map(one => judge(one, escalation, index))
+      return grants.find(({ isDangerous }) => isDangerous) ?? grants[0] ?? (all.length > 0 ? 'reported' : undefined)
     }),
   ),
 )
 
-export const isDangerous = (grant?: EscalatingGrant): boolean =>
-  grant?.danger !== undefined && grant.danger !== 'shared'
+export const isDangerous = (grant: EscalatingGrant | 'reported' | undefined): boolean =>
+  typeof grant === 'object' && grant.isDangerous
 
-/** The service accounts of one namespace usually belong to one application. */
-export function isOwnAccount({ binding, subject: { kind, namespace } }: MatchedSubject): boolean {
-  const own = binding.model.metadata.namespace
-  return kind === 'ServiceAccount' && (namespace === '' || own === '' || namespace === own || hasHole(namespace + own))
-}
+const isReported = ({ binding, subject }: MatchedSubject, index: RbacIndex): boolean =>
+  (EVERYBODY.has(`${subject.kind} ${subject.name}`) || isDefaultAccount(subject)) &&
+  escalatingThrough(binding, index).length > 0
 
 function judge(grant: MatchedSubject, escalation: Escalation, index: RbacIndex): EscalatingGrant {
-  const { binding, subject } = grant
-  // The rules for shared subjects cannot see a role whose name a template fills in.
-  const shared: EscalatingGrant = hasHole(binding.model.roleRef.name) ? grant : { ...grant, danger: 'shared' }
-  if (EVERYBODY.has(`${subject.kind} ${subject.name}`)) return shared
-  if (isTrusted(grant, escalation, index)) return grant
-  if (isDefaultAccount(subject)) return shared
-  const isAccount = subject.kind === 'ServiceAccount'
-  if (binding.namespace === '')
-    return isAccount && !hasTrait(escalation, 'rare') ? grant : { ...grant, danger: 'everywhere' }
-  const { namespace } = binding.model.metadata
-  if (isOwnAccount(grant)) return grant
-  const stronger = hasTrait(escalation, 'accounts') && strongAccounts(index).get(namespace)
-  if (stronger) return { ...grant, danger: 'stronger', stronger }
-  if (isAccount || !hasTrait(escalation, 'isolation')) return grant
-  // A team that deploys to a namespace usually also writes its policies, as "edit" allows.
-  const all = escalatingThrough(binding, index)
-  const isOwn = all.some(one => hasTrait(one.escalation, 'routine')) && hasTrait(escalation, 'edit')
-  const isListed = all.some(one => one.escalation === escalation && one.resource !== '*')
-  return isListed && !isOwn ? { ...grant, danger: 'isolation' } : grant
+  if (grant.binding.namespace === '') return { ...grant, isDangerous: true }
+  const stronger = hasTrait(escalation, 'accounts') ? findStronger(grant, escalation, index) : undefined
+  return stronger
+    ? { ...grant, isDangerous: true, stronger }
+    : { ...grant, isDangerous: hasTrait(escalation, 'isolation') }
 }
 
-/** For each namespace, a service account in it that has an escalation in the whole cluster. */
-const strongAccounts = memoizeByObject((index: RbacIndex): ReadonlyMap<string, string> => {
-  const accounts = index.bindings
-    .filter(binding => binding.namespace === '' && escalatingThrough(binding, index).length > 0)
-    .flatMap(({ model }) => model.subjects)
-    // Files often say "default" for a namespace that is replaced when they are installed.
-    .filter(
-      ({ kind, namespace }) => kind === 'ServiceAccount' && !['', 'default'].includes(namespace) && !hasHole(namespace),
-    )
-  return new Map(accounts.map(({ namespace, name }) => [namespace, name])).set('kube-system', "Kubernetes' controllers")
-})
+function findStronger({ binding, subject }: MatchedSubject, { account }: Escalation, index: RbacIndex) {
+  const { namespace } = binding.model.metadata
+  const names = strongAccounts(index).get(namespace)
+  const own = subject.kind === 'ServiceAccount' && (subject.namespace || namespace) === namespace && subject.name
+  for (const name of account ? [account.name] : (names ?? [])) if (name !== own && names?.has(name)) return name
+  return undefined
+}

@@ -6,24 +6,9 @@ import { indexRelatedObjects } from '../around-index.ts'
 import { isDefaultName } from '../default-roles.ts'
 import type { PlacedRole } from '../model.ts'
 
-/** Roles of every cluster, of kubeadm and of OpenShift, which need not be in the files. */
+/** The roles of every cluster and of kubeadm, which need not be in the files. */
 export const isBuiltInRole = (name: string): boolean =>
-  isDefaultName(name) || name.startsWith('kubeadm:') || OTHERS.has(name)
-
-const OTHERS: ReadonlySet<string> = new Set([
-  'extension-apiserver-authentication-reader',
-  'basic-user',
-  'cluster-monitoring-view',
-  'cluster-reader',
-  'cluster-status',
-  'registry-admin',
-  'registry-editor',
-  'registry-viewer',
-  'self-access-reviewer',
-  'self-provisioner',
-  'storage-admin',
-  'sudoer',
-])
+  isDefaultName(name) || name.startsWith('kubeadm:') || name === 'extension-apiserver-authentication-reader'
 
 /** The roles in the files, by name, and the known parts of names that a template fills in. */
 export interface KnownRoles {

@@ -1,5 +1,5 @@
 import { isPathSegmentName } from '../../../kubernetes/names.ts'
-import { isKustomized } from '../../../objects/object.ts'
+import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { memoizeByObject } from '../../../yaml/memoize.ts'
@@ -8,8 +8,8 @@ import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../a
 import type { RelatedObjects } from '../../related-objects.ts'
 import { defineRule } from '../../rule.ts'
 import { isBuiltInRole, isTemplatedName, knownRoles, openShiftRoleNames } from '../advice/known-roles.ts'
-import { isTypo } from '../advice/typo.ts'
-import { indexAround } from '../around-index.ts'
+import { isRenamed, isTypo } from '../advice/similar-names.ts'
+import { indexAround, indexRelatedObjects } from '../around-index.ts'
 import { aggregatedInto } from '../default-roles.ts'
 import { type AnyBinding, isBinding, type PlacedRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
@@ -25,10 +25,10 @@ export default defineRule<RbacContext>()({
   severity: 'information',
   docs: {
     finds:
-      'A binding to a role that is not in the files, although others are: a typo, the wrong kind, or the wrong namespace.',
+      'A binding to a role that is not in the files, although others are: a typo, a renamed role, the wrong kind, or the wrong namespace.',
     why: 'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
     ignores:
-      "Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role with a similar name, the severity is warning. Without a similar role, a missing ClusterRole is only reported if the same file has a role that nothing binds. In a kustomization and in OpenShift's namespaces, this also applies to Roles.",
+      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role whose name differs by a typo or, in the same folder, by a prefix or suffix, the severity is warning. Without a similar role, a missing ClusterRole is only reported if the same file has a role that nothing binds. In a kustomization, this also applies to Roles.',
     fixes: 'Changes the name or kind to that of the existing role.',
     bad: joinDocuments(
       ROLE,
@@ -48,22 +48,21 @@ export default defineRule<RbacContext>()({
   },
   check({ model, object, context }, { report }) {
     if (!context.around || !isBinding(model) || model.partial) return
-    const missing = missingRole(model, context.around())
+    const missing = missingRole(model, object, context.around())
     if (!missing) return
     const { name, kind, path } = model.roleRef
     const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
     if (missing.why === 'none') {
       // Platforms and operators install ClusterRoles for others to bind, and a kustomization can have remote bases.
       if (
-        (kind === 'Role' && !isKustomized(object) && !model.metadata.namespace.startsWith('openshift-')) ||
+        (kind === 'Role' && !isKustomized(object)) ||
         filesWithUnboundRole(indexAround(object, context)).has(object.uri)
       )
         report('none', atValue([...path, 'name']), { title })
       return
     }
     const { why, other } = missing
-    const isSure =
-      why === 'near' ? indexAround(object, context).bindingsOf(other).length === 0 : other.object.uri === object.uri
+    const isSure = why === 'near' ? isUnbound(other, indexAround(object, context)) : other.object.uri === object.uri
     const related = [
       { at: atKey([...other.object.path, 'metadata', 'name']), message: other.title, object: other.object },
     ]
@@ -76,9 +75,11 @@ export default defineRule<RbacContext>()({
 
 /** In these files, a role may have been renamed without its binding. */
 const filesWithUnboundRole = memoizeByObject(
-  ({ roles, bindingsOf }: RbacIndex) =>
-    new Set(roles.flatMap(role => (bindingsOf(role).length > 0 || aggregatedInto(role.model) ? [] : role.object.uri))),
+  (index: RbacIndex) => new Set(index.roles.flatMap(role => (isUnbound(role, index) ? role.object.uri : []))),
 )
+
+const isUnbound = (role: PlacedRole, index: RbacIndex): boolean =>
+  index.bindingsOf(role).length === 0 && !aggregatedInto(role.model)
 
 function fixesFor({ kind, roleRef: { path } }: AnyBinding, missing: MissingRole): FixPlan[] {
   if (missing.why === 'none' || missing.why === 'namespace') return []
@@ -97,7 +98,7 @@ const setTo = (path: Path, value: string): FixPlan => ({
 type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: PlacedRole } | { why: 'none' }
 
 /** undefined if the role exists, may exist, or is a default role, or if the files have no role of its kind. */
-function missingRole(binding: AnyBinding, around: RelatedObjects): MissingRole | undefined {
+function missingRole(binding: AnyBinding, object: KubernetesObject, around: RelatedObjects): MissingRole | undefined {
   const { name, kind } = binding.roleRef
   if (name === '' || hasHole(name) || hasHole(kind) || isBuiltInRole(name)) return undefined
   const known = around.shared(knownRoles)
@@ -110,7 +111,14 @@ function missingRole(binding: AnyBinding, around: RelatedObjects): MissingRole |
   if (elsewhere) return { why: 'namespace', other: elsewhere }
   const given = known.candidates.filter(role => canGive(binding, role))
   // A role that the API server rejects has to change its own name.
-  const near = given.find(({ model: { metadata } }) => isPathSegmentName(metadata.name) && isTypo(name, metadata.name))
+  const valid = given.filter(({ model }) => isPathSegmentName(model.metadata.name))
+  const renamed = valid.filter(
+    role =>
+      isRenamed(name, role.model.metadata.name, role.object, object) &&
+      isUnbound(role, around.shared(indexRelatedObjects)),
+  )
+  // A name that is part of several others, such as "reader", does not point to one of them.
+  const near = valid.find(({ model }) => isTypo(name, model.metadata.name)) ?? (renamed.length === 1 && renamed[0])
   if (near) return { why: 'near', other: near }
   return given.length > 0 ? { why: 'none' } : undefined
 }

@@ -1,12 +1,12 @@
 import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
-import { folderOf } from '../../../workloads/release.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { hasHole } from '../../../yaml/hole.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { bindingExample, joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { type KnownAccount, type KnownAccounts, knownAccounts } from '../advice/known-accounts.ts'
-import { isTypo } from '../advice/typo.ts'
+import { type KnownAccount, knownAccounts } from '../advice/known-accounts.ts'
+import { isRenamed, isTypo } from '../advice/similar-names.ts'
 import { indexAround } from '../around-index.ts'
 import { isBinding, type Subject } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
@@ -23,10 +23,11 @@ export default defineRule<RbacContext>()({
   id: 'rbac/service-account-not-found',
   severity: 'warning',
   docs: {
-    finds: 'A binding for a service account that the files have under another name or in another namespace.',
+    finds:
+      'A binding for a missing service account, while one in another namespace or with nearly that name has no binding.',
     why: 'Kubernetes accepts any name here. Pods that use the existing service account get no permissions, and their requests are denied.',
     ignores:
-      'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; files that a patch changes; objects whose namespace is set by kubectl or differs between overlays; accounts of another folder and namespace that have their own binding. If the account is in another file or has its own binding, the severity is information.',
+      'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; files that a patch changes; objects whose namespace is set by kubectl or differs between overlays; similar accounts that already have a binding.',
     fixes: 'Changes the name or namespace to that of the existing service account.',
     bad: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operators, namespace: shop}')),
     good: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}')),
@@ -38,7 +39,6 @@ export default defineRule<RbacContext>()({
   check({ model, object, context }, { report }) {
     if (!context.around || !isBinding(model) || object.isPatched) return
     const known = context.around().shared(knownAccounts)
-    const index = () => indexAround(object, context)
     for (const subject of model.subjects) {
       const { name, path } = subject
       const namespace = subject.namespace || model.metadata.namespace
@@ -46,30 +46,19 @@ export default defineRule<RbacContext>()({
       const same = known.named(name)
       if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace) || one.object.isMovable))
         continue
-      const [first] = same
-      const near = first ?? nearestAccount(name, namespace, known) ?? renamedAccount(name, known.in(namespace), index())
-      if (!near) continue
-      const isSure = first ? near.object.uri === object.uri : !isBound(near, index())
-      // Names such as "pipeline" are used in many namespaces.
-      if (first && same.slice(0, MOST).every(one => folderOf(one.object) !== folderOf(object) && isBound(one, index())))
-        continue
-      const severity = isSure ? 'warning' : 'information'
-      const fixes = first
-        ? same.length === 1
-          ? [setNamespace(subject, first.namespace)]
-          : []
-        : [setTo([...path, 'name'], near.name)]
-      const at = first ? atValue(namespacePath(subject)) : atValue([...path, 'name'])
-      const other = first ? first.namespace : near.name
+      const similar = [...same.slice(0, MOST), ...findSimilar(name, known.in(namespace), object)]
+      const [meant, second] = similar.filter(one => !isBound(one, indexAround(object, context)))
+      if (!meant) continue
+      const related = [
+        { at: atKey([...meant.object.path, 'metadata', 'name']), message: meant.title, object: meant.object },
+      ]
+      const isMoved = meant.name === name
+      const fix = isMoved ? setNamespace(subject, meant.namespace) : setTo([...path, 'name'], meant.name)
       report(
-        first ? 'namespace' : 'near',
-        at,
-        { name, namespace, other },
-        {
-          severity,
-          related: [{ at: atKey([...near.object.path, 'metadata', 'name']), message: near.title, object: near.object }],
-          fixes: fixes.map(fix => ({ ...fix, preferred: isSure })),
-        },
+        isMoved ? 'namespace' : 'near',
+        atValue(isMoved ? namespacePath(subject) : [...path, 'name']),
+        { name, namespace, other: isMoved ? meant.namespace : meant.name },
+        { related, fixes: second ? [] : [{ ...fix, preferred: true }] },
       )
     }
   },
@@ -87,21 +76,16 @@ const isCertain = ({ kind, name, partial }: Subject, namespace: string): boolean
 /** The number of names that are compared with a missing one. */
 const MOST = 500
 
-const nearestAccount = (name: string, namespace: string, known: KnownAccounts): KnownAccount | undefined =>
-  known
-    .in(namespace)
+/** The accounts of one program often share a prefix, so that only points to the one account of a namespace. */
+const findSimilar = (written: string, accounts: readonly KnownAccount[], binding: KubernetesObject): KnownAccount[] =>
+  accounts
     .slice(0, MOST)
+    .filter(
+      ({ name, object }) =>
+        isTypo(written, name) || (accounts.length === 1 && isRenamed(written, name, object, binding)),
+    )
     // An account that the API server rejects has to change its own name.
-    .find(one => !hasHole(one.name) && isDns1123Subdomain(one.name) && isTypo(name, one.name))
-
-/** The only account of a namespace, if nothing binds it and the names differ by a prefix or suffix, as after a renaming. */
-function renamedAccount(name: string, accounts: readonly KnownAccount[], index: RbacIndex): KnownAccount | undefined {
-  const [only] = accounts
-  if (!only || accounts.length > 1 || !isDns1123Subdomain(only.name) || isBound(only, index)) return undefined
-  return extendsName(only.name, name) || extendsName(name, only.name) ? only : undefined
-}
-
-const extendsName = (long: string, short: string): boolean => long.endsWith(`-${short}`) || long.startsWith(`${short}-`)
+    .filter(({ name }) => isDns1123Subdomain(name))
 
 const namespacePath = ({ path, namespace }: Subject): Path => [...path, namespace === '' ? 'name' : 'namespace']
 

@@ -6,8 +6,7 @@ import aggregationLabel from './rbac-aggregation-label.ts'
 import clusterScopedInRole from './rbac-cluster-scoped-in-role.ts'
 import deadUrl from './rbac-dead-url.ts'
 import defaultServiceAccount from './rbac-default-service-account.ts'
-import escalatingGrant from './rbac-escalating-grant.ts'
-import getConnects from './rbac-get-connects.ts'
+import escalatingGrant from './rbac-escalating-grant/rule.ts'
 import grantedToEverybody from './rbac-granted-to-everybody.ts'
 import literalWildcard from './rbac-literal-wildcard.ts'
 import namespaceWithoutEffect from './rbac-namespace-without-effect.ts'
@@ -16,7 +15,6 @@ import resourceNamesNameless from './rbac-resource-names-nameless.ts'
 import resourceNotServed from './rbac-resource-not-served.ts'
 import roleNotFound from './rbac-role-not-found.ts'
 import serviceAccountNotFound from './rbac-service-account-not-found.ts'
-import subresourceNotCovered from './rbac-subresource-not-covered.ts'
 import unknownResource from './rbac-unknown-resource.ts'
 import unknownVerb from './rbac-unknown-verb.ts'
 import verbWithoutMeaning from './rbac-verb-without-meaning.ts'
@@ -30,7 +28,6 @@ export const rbacRules: readonly Rule<RbacContext>[] = [
   aboutDeadEntries(deadUrl),
   defaultServiceAccount,
   escalatingGrant,
-  getConnects,
   grantedToEverybody,
   literalWildcard,
   namespaceWithoutEffect,
@@ -39,7 +36,6 @@ export const rbacRules: readonly Rule<RbacContext>[] = [
   aboutDeadEntries(resourceNotServed),
   roleNotFound,
   serviceAccountNotFound,
-  subresourceNotCovered,
   aboutDeadEntries(unknownResource),
   aboutDeadEntries(unknownVerb),
   aboutDeadEntries(verbWithoutMeaning),

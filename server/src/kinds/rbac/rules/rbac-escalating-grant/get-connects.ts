@@ -1,28 +1,19 @@
-import { furtherVerb } from '../../../kubernetes/further-verbs.ts'
-import { formatMinor } from '../../../kubernetes/version.ts'
-import { atValue } from '../../../yaml/path.ts'
-import { subresourceOf } from '../../access-lists/access-lists.ts'
-import { roleExample, ruleExample } from '../../access-lists/examples.ts'
-import { defineRule } from '../../rule.ts'
-import { isDangerous, nearestBindings, worstGrant } from '../advice/escalating-grants.ts'
-import { escalatingIn } from '../advice/escalations.ts'
-import { resourceRules } from '../advice/resource-rules.ts'
-import { indexAround } from '../around-index.ts'
-import { isRole, type PolicyRule } from '../model.ts'
-import type { RbacContext } from '../rbac-context.ts'
-import { placedRbac } from '../rbac-index.ts'
+import { furtherVerb } from '../../../../kubernetes/further-verbs.ts'
+import { formatMinor } from '../../../../kubernetes/version.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import { subresourceOf } from '../../../access-lists/access-lists.ts'
+import { defineCheck } from '../../../rule.ts'
+import { grantingBindings, isDangerous, worstGrant } from '../../advice/escalating-grants.ts'
+import { escalatingIn } from '../../advice/escalations.ts'
+import { resourceRules } from '../../advice/resource-rules.ts'
+import { indexAround } from '../../around-index.ts'
+import { isRole, type PolicyRule } from '../../model.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import { placedRbac } from '../../rbac-index.ts'
 
-export default defineRule<RbacContext>()({
-  id: 'rbac/get-connects',
+/** Clients connect with a POST (create) or a WebSocket (get), so "get" on pods/exec is not read access. */
+export default defineCheck<RbacContext>()({
   severity: 'information',
-  docs: {
-    finds: '"get" without "create" on pods/exec, pods/attach or pods/portforward.',
-    why: 'Clients connect with a POST (create) or a WebSocket (get). Before Kubernetes 1.35, "get" alone is enough to run commands in a pod, so it is not a read-only permission. In 1.35 and later (feature gate AuthorizePodWebsocketUpgradeCreatePermission) create is required as well, and get alone does not connect.',
-    ignores:
-      'Further subresources in the same rule. For versions before 1.35, the severity is warning where rbac/escalating-grant would warn about create.',
-    bad: roleExample([ruleExample('[""]', '[pods, pods/exec]', '[get, list]')]),
-    good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')]),
-  },
   messages: {
     connects: '"get" on {item} is more than read access: it allows WebSocket connections, so {what}.',
     'not-enough': '"get" alone does not allow {item}: Kubernetes {minor} and later also requires "create".',
@@ -48,10 +39,10 @@ export default defineRule<RbacContext>()({
   },
 })
 
-/** Tells whether rbac/escalating-grant would warn if the role had a rule. */
+/** Tells whether a rule would be a warning if the role had it. */
 function openDangers({ object, context, model }: RbacContext): (rule: PolicyRule) => boolean {
   const index = indexAround(object, context)
-  const grantOf = worstGrant(index)(isRole(model) ? nearestBindings(placedRbac(object, model), index) : [])
+  const grantOf = worstGrant(index)(isRole(model) ? grantingBindings(placedRbac(object, model), index) : [])
   return rule => escalatingIn([rule]).some(({ escalation }) => isDangerous(grantOf(escalation)))
 }
 

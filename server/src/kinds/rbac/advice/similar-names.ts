@@ -1,4 +1,6 @@
 import { distance } from '../../../kubernetes/nearest.ts'
+import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
+import { folderOf } from '../../../workloads/release.ts'
 
 /** Shorter parts of a name usually distinguish different objects: team-a, team-b. */
 const SHORTEST = 3
@@ -16,3 +18,20 @@ export function isTypo(written: string, meant: string): boolean {
 const SEPARATOR = /[-_.:]/
 
 const digits = (text: string): string => text.replaceAll(/[^0-9]/g, '')
+
+/**
+ * Whether an object next to a binding has the written name with or without a prefix or suffix, as after a renaming. Unrelated
+ * objects also share words, so other folders do not count. If a kustomization adds the prefix, the longer name is right.
+ */
+export const isRenamed = (
+  written: string,
+  name: string,
+  object: KubernetesObject,
+  binding: KubernetesObject,
+): boolean =>
+  (extendsName(name, written) || (extendsName(written, name) && !isKustomized(object))) &&
+  folderOf(object) === folderOf(binding)
+
+const extendsName = (long: string, short: string): boolean =>
+  (long.startsWith(short) && SEPARATOR.test(long.charAt(short.length))) ||
+  (long.endsWith(short) && SEPARATOR.test(long.charAt(long.length - short.length - 1)))
