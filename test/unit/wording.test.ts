@@ -82,7 +82,12 @@ const fixtures = filesIn('test/fixtures')
   .flatMap(uri => {
     const text = readFileSync(new URL(uri, root), 'utf8')
     const kubernetesVersion = /^# on Kubernetes (\S+)$/m.exec(text)?.[1]
-    return check([{ uri, text }], { presets: PRESETS, ...(kubernetesVersion !== undefined && { kubernetesVersion }) })
+    const problems = check([{ uri, text }], { presets: PRESETS, ...(kubernetesVersion && { kubernetesVersion }) })
+    // The note about the assumed version is the same for every rule.
+    return problems.map(({ rule, message }) => ({
+      rule,
+      message: message.replace(/ Kubernetes \S+ is assumed\..*/, ''),
+    }))
   })
 const examples = rulePages.flatMap(rule => (rule.docs.bad === undefined ? [] : exampleProblems(rule, rule.docs.bad)))
 
