@@ -538,7 +538,7 @@ kubectl works with the permissions that Whichrule names:
 
 # Examples of the rule pages
 
-kubectl applies the objects of the rule pages:
+kubectl applies the objects of the rule pages: []
 
 kube-apiserver starts with the policies and flags of the rule pages:
   - cases: ["Reported: apiserver-flags/log-not-kept"]

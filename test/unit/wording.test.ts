@@ -82,17 +82,14 @@ const fixtures = filesIn('test/fixtures')
   .flatMap(uri => {
     const text = readFileSync(new URL(uri, root), 'utf8')
     const kubernetesVersion = /^# on Kubernetes (\S+)$/m.exec(text)?.[1]
-    const problems = check([{ uri, text }], { presets: PRESETS, ...(kubernetesVersion && { kubernetesVersion }) })
-    // The note about the assumed version is the same for every rule.
-    return problems.map(({ rule, message }) => ({
-      rule,
-      message: message.replace(/ Kubernetes \S+ is assumed\..*/, ''),
-    }))
+    return check([{ uri, text }], { presets: PRESETS, ...(kubernetesVersion && { kubernetesVersion }) })
   })
 const examples = rulePages.flatMap(rule => (rule.docs.bad === undefined ? [] : exampleProblems(rule, rule.docs.bad)))
 
 test('messages are short, use the plainest word and do not repeat the id of their rule', () => {
-  const found = [...fixtures, ...examples].flatMap(({ rule, message }) => {
+  const found = [...fixtures, ...examples].flatMap(({ rule, message: whole }) => {
+    // The note about the assumed version is the same for every rule.
+    const message = whole.replace(/ Kubernetes \S+ is assumed\..*/, '')
     const name = rule.split('/').at(-1)?.replaceAll('-', ' ') ?? ''
     return [
       ...replacedWords(rule, message),

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import type { CheckOptions, Problem, Severity } from '../api/problem.ts'
+import type { CheckOptions, Preset, Problem, Severity } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { decodeText } from '../files/decode.ts'
 import { LARGEST_FOUND, readFile } from '../files/read-file.ts'
@@ -46,7 +46,7 @@ Options:
   --preset NAME              More rules: security (what works but is risky) or tidy (text without effect).
                              Can be repeated.
   --severity SEVERITY        List the problems down to this severity: error, warning, information or hint.
-                             Default: errors and warnings. For json and the preset tidy: all.
+                             Default: warning. With security: information. With tidy, and for json: hint.
 ${NAMESPACE_HELP}
 ${DEPLOYMENT_HELP}
 ${VERSION_HELP} A range such as 1.33-1.36
@@ -109,8 +109,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     throw new CommandError('--fix and --baseline git:REV cannot be used with rendered manifests.')
   if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
   const workload = await readFilesToCheck(positionals, terminal, values, given)
-  const isTidy = workload.groups.some(group => optionsOf(group, given).presets?.includes('tidy'))
-  const least = severity ?? (format === 'json' || isTidy ? 'hint' : 'warning')
+  const presets = workload.groups.flatMap(group => optionsOf(group, given).presets ?? [])
+  const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
   const files = workload.groups.flatMap(group => group.files)
   const baseline = values.baseline === undefined ? undefined : await readBaseline(values.baseline, files, terminal)
   if (values.fix) failIncomplete(workload.groups, terminal)
@@ -129,6 +129,10 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   await terminal.out(checkFormats[format](withSeverity(report, least), terminal), format)
   return isFailure(report) ? 1 : 0
 }
+
+/** Everything that a preset finds is listed if the user has turned it on. */
+const leastSeverity = (presets: readonly Preset[]): Severity =>
+  presets.includes('tidy') ? 'hint' : presets.includes('security') ? 'information' : 'warning'
 
 interface FixOptions {
   /** Only problems that are shown are fixed. */

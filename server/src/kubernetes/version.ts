@@ -46,7 +46,7 @@ export function versionProblem(text: string | undefined): string {
     return `"${text}" is reversed. Put the older version first: ${formatMinor(to)}-${formatMinor(from)}.`
   }
   const subject = text === undefined ? 'This' : `"${text}"`
-  return `${subject} is not a supported Kubernetes version. Use ${formatMinor(OLDEST)} or later, or a range such as 1.33-1.36.`
+  return `${subject} is not a supported Kubernetes version. Use the form 1.36, from ${formatMinor(OLDEST)}, or a range such as 1.33-1.36.`
 }
 
 export const formatMinor = (minor: Minor): string => `1.${minor}`

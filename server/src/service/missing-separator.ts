@@ -3,8 +3,7 @@ import type { YamlDocument } from '../yaml/document.ts'
 import { deref } from '../yaml/fields.ts'
 import { keyName } from '../yaml/key.ts'
 import { lineAt } from '../yaml/lines.ts'
-import { findParts } from '../yaml/template/find-parts.ts'
-import { regionsOf } from '../yaml/template/regions.ts'
+import { type Branch, branchesIn } from '../yaml/template/branches.ts'
 import type { Entry } from '../yaml/tree.ts'
 
 /** A document with several objects is one mapping for YAML, in which the keys of the last object overwrite the others. */
@@ -13,12 +12,15 @@ export function missingSeparatorFindings(document: YamlDocument): Finding[] {
   if (root?.type !== 'mapping' || root.flow) return []
   const objects = splitAtRepeatedKey(root.entries).filter(keys => keys.has('apiVersion') && keys.has('kind'))
   if (objects.length < 2) return []
-  const regions = regionsOf(document.template ? findParts(document.text) : [])
-  const regionOf = (keys: ReadonlyMap<string, Entry> | undefined) => regions.at(keys?.get('kind')?.start ?? 0).id
-  // Objects in different branches of a template can be alternatives.
+  const branchAt = branchesIn(document.template ? document.text : '', [])
+  const branchOf = (keys: ReadonlyMap<string, Entry> | undefined) => branchAt(keys?.get('kind')?.start ?? 0)
+  // Objects under different conditions of a template can be alternatives.
+  const areTogether = (a: Branch, b: Branch) => a.every((condition, i) => condition === (b[i] ?? condition))
   return objects.flatMap((keys, i) => {
     const [first] = keys
-    return first && i > 0 && regionOf(keys) === regionOf(objects[i - 1]) ? [toFinding(document, ...first)] : []
+    return first && i > 0 && areTogether(branchOf(keys), branchOf(objects[i - 1]))
+      ? [toFinding(document, ...first)]
+      : []
   })
 }
 

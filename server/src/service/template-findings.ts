@@ -28,7 +28,9 @@ function isAtPlaceholder(finding: Finding, object: KubernetesObject): boolean {
   if (at.inside || at.span) return false
   if (at.part === 'key') return hasPlaceholder(String(at.path.at(-1)))
   const value = nodeAt(object.root, relative(finding, object))
-  return value?.type === 'scalar' && hasPlaceholder(value.text)
+  // YAML reads {name} as a mapping with one key and no value.
+  const isWord = value?.type === 'mapping' && /^\{[\w.-]+\}$/.test(object.document.text.slice(value.start, value.end))
+  return isWord || (value?.type === 'scalar' && hasPlaceholder(value.text))
 }
 
 /** A condition can make the object one of another project, and add the fields of that kind. */

@@ -77,14 +77,14 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     'an unknown version',
     'kubernetesVersion: "2.0"\n',
     [
-      `1:20-25 config/invalid-value: "2.0" is not a supported Kubernetes version. Use 1.24 or later, or a range such as 1.33-1.36.`,
+      `1:20-25 config/invalid-value: "2.0" is not a supported Kubernetes version. Use the form 1.36, from 1.24, or a range such as 1.33-1.36.`,
     ],
   ],
   [
     'a list of versions',
     'kubernetesVersion: [1.33]\n',
     [
-      `1:20-26 config/invalid-value: This is not a supported Kubernetes version. Use 1.24 or later, or a range such as 1.33-1.36.`,
+      `1:20-26 config/invalid-value: This is not a supported Kubernetes version. Use the form 1.36, from 1.24, or a range such as 1.33-1.36.`,
     ],
   ],
   [

@@ -14,6 +14,7 @@ describe('placeholders', () => {
   const FORMS = [
     '<NAME>',
     '<my app>',
+    '<a|b>',
     '<<name>>',
     '<%= name %>',
     '{name}',
@@ -25,6 +26,7 @@ describe('placeholders', () => {
   ]
   const PLACES = [
     (word: string) => account(word),
+    (word: string) => `${account('a')}  labels:\n    app: ${word.replace(/^[@%].*/, '"$&"')}\n`,
     (word: string) => account(`web-${word}-1`),
     (word: string) => `${account('a')}  namespace: ${word}\n`,
     (word: string) => `${account('a')}  labels: {app: "${word}", "${word}": a}\n`,
@@ -75,6 +77,9 @@ ${open} ${end} ${close}
     ['not .Values.local', 'not (.Values.local)', false],
     ['eq .Values.scope "cluster"', 'eq .Values.scope "cluster"', false],
     ['ne .Values.scope "namespace"', 'eq .Values.scope "cluster"', false],
+    ['.Values.wide', 'and $.Values.wide (eq .Values.a "b")', false],
+    ['empty .Values.namespace', 'not .Values.namespace', false],
+    ['.Values.wide', 'or .Values.wide .Values.probes', true],
     ['.Values.wide', 'not .Values.wide', true],
     ['.Values.wide', '.Values.probes', true],
     ['eq .Values.scope "cluster"', 'eq .Values.scope "namespace"', true],
@@ -86,6 +91,10 @@ ${open} ${end} ${close}
   it('the conditions of Jinja are compared in the same way', () => {
     const jinja = (ofRule: string) => role("scope != 'namespace'", ofRule, ['{%', '%}'], 'endif')
     assert.deepEqual(["scope == 'cluster'", 'probes'].map(jinja).map(hasError), [false, true])
+    assert.equal(
+      hasError(role('namespace is not defined', 'probes and namespace is undefined', ['{%', '%}'], 'endif')),
+      false,
+    )
   })
 
   it('a mistake in each of two alternatives is reported', () => {
@@ -113,6 +122,9 @@ describe('a missing "---"', () => {
   it('is not the advice for one repeated key', () =>
     assert.match(problemsIn(`${account('a')}kind: ServiceAccount\n`)[0]?.message ?? '', /Remove one of them/))
 
+  it('is found before an object that a condition adds', () =>
+    assert.deepEqual(rulesIn(`${account('a')}{{ if .b }}\n${account('b')}{{ end }}\n`), ['yaml/duplicate-key']))
+
   it('is not reported for the alternatives of a template', () =>
     assert.deepEqual(rulesIn(`{{ if .a }}\n${account('a')}{{ else }}\n${account('b')}{{ end }}\n`), []))
 })
@@ -121,7 +133,7 @@ describe('the assumed version', () => {
   const isNamed = (text: string, options?: CheckOptions) =>
     problemsIn(text, options)
       .filter(({ severity }) => severity === 'error')
-      .map(({ message }) => /1\.37 is assumed.*kubernetesVersion or "ignore"/.test(message))
+      .map(({ message }) => /1\.37 is assumed.*kubernetesVersion.*"ignore"/.test(message))
   const AMBIGUOUS = policy('  - from: [{ipBlock: {cidr: 10.0.0.5/8}}]')
 
   it('is named by an error that older versions do not have', () => assert.deepEqual(isNamed(AMBIGUOUS), [true]))

@@ -1,12 +1,27 @@
 import { isNothing } from '../../objects/struct-reader.ts'
-import { deref, fieldsOf } from '../../yaml/fields.ts'
+import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { valueBelow } from '../../yaml/template/written.ts'
 import { isolates } from './defaults.ts'
-import { type NetworkPolicyRule, rulesForDirection } from './model.ts'
+import { type NetworkPolicyRule, type PolicyPort, rulesForDirection } from './model.ts'
 import { DIRECTIONS } from './parts.ts'
 import type { PolicyContext } from './policy-context.ts'
 
 type ListKey = 'from' | 'to' | 'ports'
+
+/** The items of "ports" with neither a port nor a protocol, or whose "port" has no value. They allow every port. */
+export function emptyPortsOf({ policy, object }: PolicyContext): PolicyPort[] {
+  if (object.isPatched || object.document.problems.length > 0) return []
+  const rules = DIRECTIONS.filter(one => isolates(policy, one)).flatMap(one => rulesForDirection(policy, one))
+  return rules
+    .flatMap(({ ports }) => ports)
+    .filter(({ path, port, partial }) => {
+      const node = port === undefined && !partial && deref(valueBelow(object.root, path.slice(object.path.length)))
+      if (!node) return false
+      return node.type === 'mapping'
+        ? node.entries.length === 0 || fieldOf(node, 'port') !== undefined
+        : isNothing(node)
+    })
+}
 
 /** The rules with lists that are written but empty, each with the keys of those lists. */
 export function emptyListsOf({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {

@@ -1,6 +1,7 @@
 import { selectorRequirement } from '../../objects/label-selector-schema.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isFieldOf } from '../../objects/schema-terms.ts'
+import { isNothing } from '../../objects/struct-reader.ts'
 import type { Change, FixPlan, Json } from '../../yaml/change.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -91,13 +92,17 @@ const strayLabelsFinder = (object: KubernetesObject) =>
     const labels = selector ? strayLabels(selector) : []
     const at = [...object.path, ...selectorPath]
     const removed = labels.map(([name]): Change => ({ op: 'remove', path: [...at, name] }))
-    const inserted: Change = { op: 'insert', path: at, key: 'matchLabels', value: Object.fromEntries(labels) }
+    const value = Object.fromEntries(labels)
     const title = labels.length === 1 ? 'Move it under matchLabels' : 'Move the labels under matchLabels'
-    const isFree = selector !== undefined && fieldOf(selector, 'matchLabels') === undefined
+    const written = selector && deref(fieldOf(selector, 'matchLabels')?.value)
+    const isFree = selector !== undefined && (written === undefined || isNothing(written))
+    const added: Change = written
+      ? { op: 'set', path: [...at, 'matchLabels'], value }
+      : { op: 'insert', path: at, key: 'matchLabels', value }
     return {
       labels: new Set(labels.map(([name]) => name)),
       advice: 'Labels belong under "matchLabels".',
-      fixes: isFree ? [{ title, preferred: true, changes: [...removed, inserted] }] : [],
+      fixes: isFree ? [{ title, preferred: true, changes: [...removed, added] }] : [],
     }
   })
 

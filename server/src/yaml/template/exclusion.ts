@@ -26,17 +26,31 @@ const contradict = (a: Literal, b: Literal): boolean =>
 /** In an "else", the conditions before it are false. */
 const readCondition = (condition: string): Literal[] =>
   condition.split('\n').flatMap((part, i, parts) => {
-    const expression = part.replace(/^(?:else ?|el(?=if))?(?:if|with|range)?\b ?/, '')
-    return expression === '' ? [] : [readLiteral(expression, i === parts.length - 1)]
+    const expression = part.replace(/^(?:else ?|el(?=if))?(?:if|with|range)?\b ?/, '').replaceAll('$.', '.')
+    return expression === '' ? [] : readLiterals(expression, i === parts.length - 1)
   })
 
-const NEGATION = /^not (?:\( ?([^()]+?) ?\)|(\S+))$/
 /** Go templates write the operator first, and Jinja between the operands. */
+const NEGATIONS = [/^(?:not|empty) (?:\( ?([^()]+?) ?\)|(\S+))$/, /^(\S+ is) (?:not |un)(\w+)$/]
 const COMPARISON = /^(?:(eq|ne) (\S+)|(\S+) ([=!]=)) ["']([^"']*)["']$/
+const OPERANDS = /\( ?([^()]+?) ?\)|[^ ()]+/g
+
+function readLiterals(expression: string, isTrue: boolean): Literal[] {
+  // All operands of "and" are true, and all of a false "or" are false. Nested parentheses are not taken apart.
+  const operator = isTrue ? 'and' : 'or'
+  if (expression.startsWith(`${operator} `) && !/\([^)]*\(/.test(expression)) {
+    const operands = [...expression.matchAll(OPERANDS)]
+      .slice(1)
+      .map(([whole, inner = whole]) => readLiteral(inner, isTrue))
+    return [readLiteral(expression, isTrue), ...operands]
+  }
+  const operands = expression.includes(isTrue ? ' or ' : ' and ') ? [] : expression.split(` ${operator} `)
+  return [...new Set([expression, ...operands])].map(one => readLiteral(one, isTrue))
+}
 
 function readLiteral(expression: string, isTrue: boolean): Literal {
-  const [, inParentheses, negated = inParentheses] = NEGATION.exec(expression) ?? []
-  const [, prefix, first, operand = first, operator = prefix, constant] = COMPARISON.exec(negated ?? expression) ?? []
-  const isInverted = (negated !== undefined) !== (operator === 'ne' || operator === '!=')
-  return { expression: operand ?? negated ?? expression, constant, isTrue: isTrue !== isInverted }
+  const [negation] = NEGATIONS.flatMap(form => form.exec(expression)?.slice(1).filter(Boolean).join(' ') ?? [])
+  const [, prefix, first, operand = first, operator = prefix, constant] = COMPARISON.exec(negation ?? expression) ?? []
+  const isInverted = (negation !== undefined) !== (operator === 'ne' || operator === '!=')
+  return { expression: operand ?? negation ?? expression, constant, isTrue: isTrue !== isInverted }
 }

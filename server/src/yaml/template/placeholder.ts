@@ -4,21 +4,23 @@
  */
 
 const WORD = String.raw`[\w .:=$/-]{1,60}`
+/** Angle brackets can also contain a description or choices: <get, list>, <TCP|UDP>. */
+const PHRASE = String.raw`[\w .:=$/,|-]{1,60}`
 
-/** The pairs as regular expressions. */
-const PAIRS = [
-  ['<[<%]?', '[%>]?>'],
-  ['[%#]?\\{', '\\}#?'],
-  ['\\(\\(?', '\\)\\)?'],
-  ['@@?', '@@?'],
-  ['%%?', '%%?'],
-  ['##', '##'],
-  ['__', '__'],
+/** The opening characters, the text between them, and the closing ones, as regular expressions. */
+const FORMS = [
+  ['<[<%]?', PHRASE, '[%>]?>'],
+  ['[%#]?\\{', WORD, '\\}#?'],
+  ['\\(\\(?', WORD, '\\)\\)?'],
+  ['@@?', WORD, '@@?'],
+  ['%%?', WORD, '%%?'],
+  ['##', WORD, '##'],
+  ['__', WORD, '__'],
 ]
 
 /** Go writes these for a missing value, so they are mistakes in what Helm has rendered. */
 const NOT_OF_GO = '(?!<nil>|<no value>)'
 
-export const PLACEHOLDER = new RegExp(`${NOT_OF_GO}(?:${PAIRS.map(([open, close]) => open + WORD + close).join('|')})`)
+export const PLACEHOLDER = new RegExp(`${NOT_OF_GO}(?:${FORMS.map(form => form.join('')).join('|')})`)
 
 export const hasPlaceholder = (text: string): boolean => PLACEHOLDER.test(text)

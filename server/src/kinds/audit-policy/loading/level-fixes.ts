@@ -39,5 +39,7 @@ export function levelFixes(written: string | Node | undefined, path: Path): FixP
     preferred,
     changes: [{ op: 'set', path, value: level }],
   })
-  return meant === undefined ? LEVELS.map(level => set(level, false)) : [set(meant, true)]
+  // The first choice is the one that reports show, and it must not turn logging off.
+  const choices = [...LEVELS.filter(level => level !== 'None'), 'None']
+  return meant === undefined ? choices.map(level => set(level, false)) : [set(meant, true)]
 }

@@ -1,7 +1,8 @@
 import type { FixPlan } from '../../../yaml/change.ts'
-import { atKey } from '../../../yaml/path.ts'
+import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import { emptyListsOf } from '../empty-lists.ts'
+import { protocolOf } from '../defaults.ts'
+import { emptyListsOf, emptyPortsOf } from '../empty-lists.ts'
 import { networkPolicyExample } from '../example.ts'
 import type { NetworkPolicy, NetworkPolicyRule } from '../model.ts'
 import { SECTIONS } from '../parts.ts'
@@ -19,7 +20,7 @@ export default defineRule<PolicyContext>()({
   id: 'netpol/empty-list',
   severity: 'warning',
   docs: {
-    finds: 'A "from", "to" or "ports" that is written but empty, and therefore allows everything.',
+    finds: 'A "from", "to", "ports" or "port" that is written but empty, and therefore allows everything.',
     why: 'An empty list looks as if it allowed nothing, but Kubernetes treats it like a missing one: every peer, or every port. This often happens when a template loops over an empty value, or when the last item is removed.',
     ignores:
       'Lists that a template or a patch may fill in, and directions that the policy does not isolate. Check the rendered output of a template to find its empty lists.',
@@ -32,8 +33,10 @@ export default defineRule<PolicyContext>()({
     from: 'An empty "from" allows every source, inside and outside the cluster. List the sources, or remove the key if that is intended.',
     to: 'An empty "to" allows every destination, inside and outside the cluster. List the destinations, or remove the key if that is intended.',
     ports: 'An empty "ports" allows every port. List the ports, or remove the key if that is intended.',
+    port: 'An empty port allows every {protocol} port. Enter the port, or write only "protocol: {protocol}" if that is intended.',
   },
   check({ policy }, { report, shared }) {
+    for (const port of shared(emptyPortsOf)) report('port', atEntry(port.path), { protocol: protocolOf(port) })
     for (const [rule, keys] of shared(emptyListsOf)) {
       for (const key of keys) {
         const path = [...rule.path, key]
