@@ -35,7 +35,7 @@ const commandLine = await build({
  */
 const server = await build({
   ...common,
-  entryPoints: { server: 'server/src/main.ts', 'audit-log-worker': 'server/src/audit-log/audit-log-worker.ts' },
+  entryPoints: { server: 'server/src/main.ts', 'audit-log-worker': 'server/src/node/audit-log/audit-log-worker.ts' },
   outdir: 'server/dist/lsp',
   platform: 'node',
   conditions: ['browser'],

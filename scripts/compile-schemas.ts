@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { _, Ajv } from 'ajv'
 import standaloneCode from 'ajv/dist/standalone/index.js'
-import { schemasByKind } from '../server/src/kinds/schemas.ts'
+import { schemasByKind } from '../server/src/analyzers/schemas.ts'
 import { NEWEST, OLDEST } from '../server/src/kubernetes/version.ts'
 import { isIn, type Schema } from '../server/src/objects/schema-terms.ts'
 

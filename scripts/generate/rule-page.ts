@@ -1,8 +1,8 @@
 import { problemBlocks } from '../../server/src/cli/formats/text.ts'
 import { CONFIG_FILE } from '../../server/src/config/config.ts'
+import { cannotBeDisabled } from '../../server/src/features/check/suppression/comment.ts'
 import { ruleMarkdown } from '../../server/src/rules/markdown.ts'
 import type { RulePage } from '../../server/src/rules/rule-page.ts'
-import { cannotBeDisabled } from '../../server/src/suppression/comment.ts'
 import { exampleProblems, exampleUri } from './examples.ts'
 
 /** The page of a rule: its documentation, its examples with the reported problems, and how to disable it. */

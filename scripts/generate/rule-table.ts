@@ -1,4 +1,4 @@
-import { escapeMarkdown } from '../../server/src/kinds/markdown.ts'
+import { escapeMarkdown } from '../../server/src/base/markdown.ts'
 import { PRESET_DESCRIPTIONS, PRESETS } from '../../server/src/rules/presets.ts'
 import { presetOf, type RulePage } from '../../server/src/rules/rule-page.ts'
 

@@ -1,3 +1,4 @@
+import { overall } from '../../server/src/features/query/overall.ts'
 import {
   explain,
   type Problem,
@@ -7,8 +8,7 @@ import {
   type TraceStep,
 } from '../../server/src/index.ts'
 import { requestTitle } from '../../server/src/request/format-request.ts'
-import { overall } from '../../server/src/service/overall.ts'
-import { filesOf } from '../../server/src/service/request-files.ts'
+import { filesOf } from '../../server/src/workspace/request-files.ts'
 
 /** A line for each answer, and their steps. A kubectl command can send several requests. */
 export function answerTo(request: string, file: SourceText): { verdicts: string[]; steps: TraceStep[] } {

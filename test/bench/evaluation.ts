@@ -1,5 +1,5 @@
+import { compile, type Evaluate } from '../../server/src/analyzers/audit-policy/match/evaluate.ts'
 import type { ApiRequest } from '../../server/src/api/request.ts'
-import { compile, type Evaluate } from '../../server/src/kinds/audit-policy/match/evaluate.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { policyOf, type RuleLiteral } from '../unit/audit-policy/policy-of.ts'
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { root } from '../../scripts/paths.ts'
-import { schemasByKind } from '../../server/src/kinds/schemas.ts'
+import { schemasByKind } from '../../server/src/analyzers/schemas.ts'
 import { type Edit, startServer } from './server.ts'
 import type { Workload } from './workloads.ts'
 

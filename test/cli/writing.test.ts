@@ -79,7 +79,7 @@ test('the report does not promise fixes for files in other encodings', () => {
 
 test('Ctrl-C does not interrupt an action that would leave a temporary file, and ends the process after it', () => {
   const script = `
-    import { uninterrupted } from '${new URL('../../server/src/files/uninterrupted.ts', import.meta.url)}'
+    import { uninterrupted } from '${new URL('../../server/src/node/files/uninterrupted.ts', import.meta.url)}'
     await uninterrupted(() => {
       process.kill(process.pid, 'SIGINT')
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50)

@@ -1,12 +1,12 @@
 import { Readable } from 'node:stream'
+import type { KindId } from '../../server/src/analyzers/explanation.ts'
 import { requestLines } from '../../server/src/cli/requests.ts'
 import { readConfig } from '../../server/src/config/read-config.ts'
 import { check, loadAuditPolicy, parseRequest, yamlToJson } from '../../server/src/index.ts'
-import type { KindId } from '../../server/src/kinds/explanation.ts'
 import { EXAMPLES } from '../../server/src/request/problem.ts'
 import { ruleIds } from '../../server/src/rules/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { filesOf } from '../../server/src/service/request-files.ts'
+import { filesOf } from '../../server/src/workspace/request-files.ts'
 
 type Use = (text: string) => unknown
 

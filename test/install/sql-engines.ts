@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module'
-import type { Engine } from '../../server/src/audit-log/sql.ts'
+import type { Engine } from '../../server/src/node/audit-log/sql.ts'
 import { installedPackage } from './npm-packages.ts'
 
 /** A row of a result. Counts are texts, because they can be larger than numbers. */

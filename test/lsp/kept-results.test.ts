@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { openChecker } from '../../server/src/lsp/checker.ts'
 import { readClient } from '../../server/src/lsp/client.ts'
 import { converterFor } from '../../server/src/lsp/convert.ts'
-import { openTextIndex } from '../../server/src/service/text-index.ts'
+import { openTextIndex } from '../../server/src/workspace/text-index.ts'
 import { openStream } from '../../server/src/yaml/stream.ts'
 
 const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1\n'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { DefinitionRequest, ReferencesRequest } from 'vscode-languageserver'
+import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../../server/src/analyzers/kube-apiserver/examples.ts'
 import { check } from '../../server/src/index.ts'
-import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../../server/src/kinds/kube-apiserver/examples.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
 import { startClient } from './client.ts'
 

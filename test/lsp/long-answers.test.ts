@@ -8,7 +8,7 @@ import {
   ResponseError,
 } from 'vscode-languageserver'
 import type { Permissions } from '../../server/src/api/permissions.ts'
-import { flatMapInSteps } from '../../server/src/kinds/steps.ts'
+import { flatMapInSteps } from '../../server/src/base/task.ts'
 import type { Converter } from '../../server/src/lsp/convert.ts'
 import { perDocument } from '../../server/src/lsp/per-document.ts'
 import type { ExplainResult, Limited, ReachResult } from '../../server/src/lsp/protocol.ts'

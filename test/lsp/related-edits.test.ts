@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { Diagnostic, Range } from 'vscode-languageserver'
-import { kinds } from '../../server/src/kinds/index.ts'
+import { kinds } from '../../server/src/analyzers/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { startClient, type TestClient, VSCODE } from './client.ts'

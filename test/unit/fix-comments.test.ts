@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'vitest'
+import { applyFixes } from '../../server/src/features/fix/apply-fixes.ts'
 import { check } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
-import { applyFixes } from '../../server/src/service/apply-fixes.ts'
 import { openStream } from '../../server/src/yaml/stream.ts'
 import { withoutDrawings } from '../fixture.ts'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
+import { kinds } from '../../server/src/analyzers/index.ts'
 import { check } from '../../server/src/index.ts'
-import { kinds } from '../../server/src/kinds/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { applyFixes, drawingOf, drawn, drawnProblems, withExpectedLabel, withoutDrawings } from '../fixture.ts'
 

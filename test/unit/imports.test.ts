@@ -9,34 +9,35 @@ const root = fileURLToPath(new URL('../../', import.meta.url))
 /** What the files of a folder may import, next to the same folder: the limits that ARCHITECTURE.md describes. */
 const MAY_IMPORT: Readonly<Record<string, string>> = {
   api: '',
-  yaml: 'api',
-  kubernetes: 'api yaml',
-  objects: 'api yaml kubernetes',
-  workloads: 'api yaml kubernetes objects',
-  request: 'api yaml kubernetes',
-  kinds: 'api yaml kubernetes objects workloads request ajv',
-  'kinds/*': 'api yaml kubernetes objects workloads request kinds kinds/access-lists generated',
-  rules: 'api kubernetes kinds',
-  suppression: 'api yaml kubernetes kinds',
+  base: '',
+  yaml: 'api base',
+  kubernetes: 'api base yaml',
+  objects: 'api base yaml kubernetes',
+  cluster: 'api base yaml kubernetes objects',
+  request: 'api base yaml kubernetes',
+  analyzers: 'api base yaml kubernetes objects cluster request ajv',
+  'analyzers/*': 'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated',
+  rules: 'api base kubernetes analyzers',
   config: 'api yaml kubernetes request rules',
-  service: 'api yaml kubernetes objects workloads request kinds rules suppression config',
-  files: 'api config rules node:',
-  'audit-log': 'api files kubernetes objects request kinds kinds/access-lists kinds/audit-policy service node:',
-  deployments: 'api yaml config files service kinds node:',
-  cli: 'api yaml kubernetes objects request rules config files deployments audit-log service kinds node:',
-  lsp: 'api yaml kubernetes objects request rules config files deployments audit-log service suppression kinds node: vscode-languageserver',
+  workspace: 'api base yaml kubernetes objects cluster request analyzers features',
+  features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
+  output: 'api base objects analyzers',
+  node: 'api base yaml kubernetes objects request analyzers rules config workspace features node:',
+  cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node:',
+  lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver',
   generated: 'ajv',
   client: 'api kubernetes lsp vscode vscode-languageclient',
 }
 
-/** The lists of all kinds, and the function of the library for the file of one kind. */
-const KNOW_KINDS = new Set([
-  'server/src/kinds/index.ts',
-  'server/src/kinds/schemas.ts',
-  'server/src/kinds/hosts.ts',
-  'server/src/service/audit-policy-file.ts',
-  'server/src/service/coverage.ts',
-])
+/** The lists of all analyzers, and the features that are about one of them. */
+const KNOW_ANALYZERS = [
+  'server/src/analyzers/index.ts',
+  'server/src/analyzers/schemas.ts',
+  'server/src/analyzers/hosts.ts',
+  'server/src/features/query/audit-policy-file.ts',
+  'server/src/features/query/coverage.ts',
+  'server/src/node/audit-log/',
+]
 
 /** Everything that a file imports, types included: paths from the root of the repository, and names of packages. */
 function importsOf(file: string): string[] {
@@ -52,25 +53,25 @@ const files = ['server/src', 'client/src'].flatMap(folder =>
 )
 const imports = new Map(files.map(file => [file, importsOf(file)]))
 
-/** "kinds/rbac", "yaml", "client", "node:" or the name of a package; "" for the entry points. */
+/** "analyzers/rbac", "yaml", "client", "node:" or the name of a package; "" for the entry points. */
 function folderOf(file: string): string {
   const [top = '', , folder = '', inner = ''] = file.split('/')
   if (top.startsWith('node:')) return 'node:'
   if (top !== 'server') return top
   if (folder.endsWith('.ts')) return ''
-  return folder === 'kinds' && !inner.endsWith('.ts') ? `kinds/${inner}` : folder
+  return folder === 'analyzers' && !inner.endsWith('.ts') && inner !== 'validation' ? `analyzers/${inner}` : folder
 }
 
 test('Folders import only what they may know', () => {
   const crossings = files.flatMap(file => {
     const from = folderOf(file)
-    const allowed = MAY_IMPORT[from.replace(/^kinds\/.*/, 'kinds/*')]?.split(' ')
+    const allowed = MAY_IMPORT[from.replace(/^analyzers\/.*/, 'analyzers/*')]?.split(' ')
     if (from === '') return []
     assert.ok(allowed, `ARCHITECTURE.md and this test have to say what ${from} may import`)
     return (imports.get(file) ?? [])
       .filter(name => !name.endsWith('.json'))
       .filter(name => folderOf(name) !== from && !allowed.includes(folderOf(name)))
-      .filter(name => !(KNOW_KINDS.has(file) && folderOf(name).startsWith('kinds/')))
+      .filter(name => !(KNOW_ANALYZERS.some(path => file.startsWith(path)) && folderOf(name).startsWith('analyzers/')))
       .map(name => `${file} imports ${name}`)
   })
   assert.deepEqual(crossings, [])

@@ -5,8 +5,8 @@ import { DEPLOYMENT_OPTIONS, deploymentSources } from '../../server/src/cli/depl
 import { NAMESPACE_OPTION } from '../../server/src/cli/options.ts'
 import type { Deployment } from '../../server/src/config/deployments.ts'
 import { check, explain, type Reach, reach, type SourceText } from '../../server/src/index.ts'
+import { allowedPortsInWords } from '../../server/src/output/connections/words.ts'
 import { mainRequest, parseRequest } from '../../server/src/request/parse-request.ts'
-import { allowedPortsInWords } from '../../server/src/service/reach/words.ts'
 
 /** A question about a project (cases/projects/README.md). */
 export interface Question {

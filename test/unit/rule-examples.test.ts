@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { exampleProblems } from '../../scripts/generate/examples.ts'
+import { kinds } from '../../server/src/analyzers/index.ts'
 import type { Problem } from '../../server/src/api/problem.ts'
-import { kinds } from '../../server/src/kinds/index.ts'
 import { ruleIds, rulePages } from '../../server/src/rules/index.ts'
 
 const told = (problems: readonly Problem[]) =>

@@ -2,6 +2,8 @@ import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
+import { fixTexts } from '../../server/src/features/fix/fix-texts.ts'
+import { openExplainer } from '../../server/src/features/query/explain.ts'
 import {
   type Connection,
   check,
@@ -12,8 +14,6 @@ import {
 } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { openExplainer } from '../../server/src/service/explain.ts'
-import { fixTexts } from '../../server/src/service/fix-texts.ts'
 import { withoutDrawings } from '../fixture.ts'
 
 const LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse']

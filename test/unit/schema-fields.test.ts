@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { fieldDocs } from '../../server/src/analyzers/schema-docs.ts'
+import { schemasByKind } from '../../server/src/analyzers/schemas.ts'
 import { asServed, check } from '../../server/src/index.ts'
-import { fieldDocs } from '../../server/src/kinds/schema-docs.ts'
-import { schemasByKind } from '../../server/src/kinds/schemas.ts'
 import { formatMinor, type Minor, minorOf, NEWEST, OLDEST } from '../../server/src/kubernetes/version.ts'
 import { isIn, type Schema } from '../../server/src/objects/schema-terms.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { applySuppressions } from '../../server/src/suppression/suppress.ts'
+import { applySuppressions } from '../../server/src/features/check/suppression/suppress.ts'
 
 /** Every `!RULE` in the text is a problem of that rule on that line; the marks are taken out before. */
 function run(marked: string) {

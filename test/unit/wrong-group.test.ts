@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { mayContainSupportedObject } from '../../client/src/own-text.ts'
+import { kinds } from '../../server/src/analyzers/index.ts'
 import { check } from '../../server/src/index.ts'
-import { kinds } from '../../server/src/kinds/index.ts'
 import { applyFixes } from '../fixture.ts'
 
 const uri = 'file:///a.yaml'

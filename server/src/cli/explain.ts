@@ -1,8 +1,8 @@
 import type { ExplainOptions, Explanation } from '../api/explanation.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
+import { openExplainer } from '../features/query/explain.ts'
 import { parseRequest } from '../request/parse-request.ts'
-import { openExplainer } from '../service/explain.ts'
-import { filesOf } from '../service/request-files.ts'
+import { filesOf } from '../workspace/request-files.ts'
 import { readArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import {

@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path'
 import { compileGlob, isGlob } from '../config/glob.ts'
-import { withSlashes } from '../files/configuration.ts'
-import { isDamaged, isManifest, LARGEST_FOUND, LARGEST_NAMED } from '../files/read-file.ts'
+import { withSlashes } from '../node/files/configuration.ts'
+import { isDamaged, isManifest, LARGEST_FOUND, LARGEST_NAMED } from '../node/files/read-file.ts'
 import { CommandError } from './command.ts'
 import { type FoundFile, filesBelow, typeAt } from './walk.ts'
 

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
-import { findProgram, programFolders } from '../files/program.ts'
-import { LARGEST_NAMED } from '../files/read-file.ts'
+import { findProgram, programFolders } from '../node/files/program.ts'
+import { LARGEST_NAMED } from '../node/files/read-file.ts'
 import { CommandError } from './command.ts'
 
 /** Git failed; the message is what Git says about it, and can be empty. */

@@ -1,5 +1,11 @@
-import { filesOf, isKustomization, pathOf, readKustomization, withFolders } from '../service/kustomize/kustomization.ts'
-import { placedDocuments } from '../service/placed-documents.ts'
+import { placedDocuments } from '../objects/source-documents.ts'
+import {
+  filesOf,
+  isKustomization,
+  pathOf,
+  readKustomization,
+  withFolders,
+} from '../workspace/kustomize/kustomization.ts'
 import type { FileGroup } from './files-to-check.ts'
 import type { Terminal } from './terminal.ts'
 

@@ -1,5 +1,5 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
-import { listOr } from '../kinds/wording.ts'
+import { listOr } from '../base/wording.ts'
 import { gateMeant } from '../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import {

@@ -1,4 +1,4 @@
-import { COLOUR_CODES } from './colour.ts'
+import { COLOUR_CODES } from './color.ts'
 
 /** One line of any text, without the characters that control a terminal. */
 export const printable = (text: string): string =>

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import type { Request, RequestProblem } from '../api/request.ts'
-import { openRegularFile, systemReason } from '../files/read-file.ts'
+import { openRegularFile, systemReason } from '../node/files/read-file.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { CommandError } from './command.ts'

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import type { SourceText } from '../api/text.ts'
-import { decodeText } from '../files/decode.ts'
+import { decodeText } from '../node/files/decode.ts'
 import { CommandError } from './command.ts'
 import { GitError, git } from './git.ts'
 import type { TextFile } from './text-file.ts'

@@ -2,7 +2,7 @@ import { nearest } from '../kubernetes/nearest.ts'
 import { ruleById, ruleIds, rulePages } from '../rules/index.ts'
 import { docsPage, presetOf, type RulePage } from '../rules/rule-page.ts'
 import { readArguments } from './arguments.ts'
-import { type Paint, paintFor } from './colour.ts'
+import { type Paint, paintFor } from './color.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import type { Terminal } from './terminal.ts'
 

@@ -1,4 +1,4 @@
-import { serveText } from '../service/as-served.ts'
+import { serveText } from '../features/query/as-served.ts'
 import { readArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { PATHS_HELP } from './files.ts'

@@ -1,5 +1,5 @@
 import type { CheckOptions } from '../api/problem.ts'
-import { acceptedBaseline, type FindOld } from '../service/baseline.ts'
+import { acceptedBaseline, type FindOld } from '../workspace/baseline.ts'
 
 /** The versions of files before the current changes, such as in the last commit, if the client sends them. */
 export interface Baselines {

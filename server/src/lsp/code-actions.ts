@@ -6,8 +6,8 @@ import {
   type WorkspaceEdit,
 } from 'vscode-languageserver'
 import type { Range, TextEdit } from '../api/text.ts'
-import { flatMapInSteps, type Steps } from '../kinds/steps.ts'
-import { refactoringsAt } from '../service/refactorings.ts'
+import { flatMapInSteps, type Steps } from '../base/task.ts'
+import { refactoringsAt } from '../features/editor/refactorings.ts'
 import { FIX_ALL } from './capabilities.ts'
 import { isCount, isObject, range, rangeIn } from './params.ts'
 import { type PlacedProblem, problemsAt } from './problems-at.ts'

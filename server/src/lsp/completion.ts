@@ -7,8 +7,8 @@ import {
   MarkupKind,
 } from 'vscode-languageserver'
 import type { Position } from '../api/text.ts'
-import type { Completion } from '../service/completion/completion.ts'
-import { completionsAt } from '../service/completion.ts'
+import type { Completion } from '../features/editor/completion/completion.ts'
+import { completionsAt } from '../features/editor/completion.ts'
 import type { YamlStream } from '../yaml/document.ts'
 import type { Client } from './client.ts'
 import { lineText } from './convert.ts'

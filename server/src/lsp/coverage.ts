@@ -1,14 +1,14 @@
-import type { KubernetesObject } from '../objects/object.ts'
-import { coverageOf, policiesIn } from '../service/coverage.ts'
+import { coverageOf, policiesIn } from '../features/query/coverage.ts'
 import {
   changesInWords,
   coverageGroups,
   decidingRuleInWords,
   levelInWords,
   limitsInWords,
-} from '../service/coverage-rows.ts'
-import { rangeFinder } from '../service/ranges.ts'
-import { recognised } from '../service/recognised.ts'
+} from '../features/query/coverage-rows.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { rangeFinder } from '../objects/ranges.ts'
+import { recognised } from '../workspace/supported-objects.ts'
 import { atEntry } from '../yaml/path.ts'
 import type { CoverageResult } from './protocol.ts'
 import type { OpenText } from './session.ts'

@@ -1,8 +1,8 @@
-import type { Steps } from '../kinds/steps.ts'
+import type { Steps } from '../base/task.ts'
 import { formatMinor } from '../kubernetes/version.ts'
-import { LARGEST_TOTAL } from '../service/manifest-room.ts'
-import { versionsOf } from '../service/options.ts'
-import { openTextIndex } from '../service/text-index.ts'
+import { LARGEST_TOTAL } from '../workspace/manifest-room.ts'
+import { versionsOf } from '../workspace/options.ts'
+import { openTextIndex } from '../workspace/text-index.ts'
 import { openStream } from '../yaml/stream.ts'
 import { objectParam } from './params.ts'
 import {

@@ -1,6 +1,6 @@
-import type { LogReader } from '../audit-log/read-log.ts'
 import type { Config } from '../config/config.ts'
 import type { Deployment } from '../config/deployments.ts'
+import type { LogReader } from '../node/audit-log/read-log.ts'
 import type { FileSource } from './file-source.ts'
 import type { DeploymentChoice } from './protocol.ts'
 

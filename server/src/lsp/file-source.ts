@@ -1,6 +1,6 @@
 import { type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
-import { LARGEST_TOTAL, openManifestRoom } from '../service/manifest-room.ts'
-import { mayBeManifest } from '../service/recognised.ts'
+import { LARGEST_TOTAL, openManifestRoom } from '../workspace/manifest-room.ts'
+import { mayBeManifest } from '../workspace/supported-objects.ts'
 import { FileRequest, FilesRequest } from './protocol.ts'
 
 /** The source of the files related to the open ones: a file system, or a client that has one. */

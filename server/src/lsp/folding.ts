@@ -1,6 +1,6 @@
 import type { FoldingRange } from 'vscode-languageserver'
-import { flatMapInSteps, type Steps } from '../kinds/steps.ts'
-import { foldingRangesIn } from '../service/folding.ts'
+import { flatMapInSteps, type Steps } from '../base/task.ts'
+import { foldingRangesIn } from '../features/editor/folding.ts'
 import type { Converter } from './convert.ts'
 import { openInventory } from './document-info.ts'
 import { type PerDocument, perSettings } from './per-document.ts'

@@ -1,5 +1,5 @@
 import { type Hover, MarkupKind } from 'vscode-languageserver'
-import { hoverAt } from '../service/hover.ts'
+import { hoverAt } from '../features/editor/hover.ts'
 import { positionIn } from './params.ts'
 import type { OpenText } from './session.ts'
 

@@ -1,6 +1,6 @@
 import type { InlayHint } from 'vscode-languageserver'
-import type { Steps } from '../kinds/steps.ts'
-import { inlayHintsOf } from '../service/inlay-hints.ts'
+import type { Steps } from '../base/task.ts'
+import { inlayHintsOf } from '../features/editor/inlay-hints.ts'
 import { rangeIn } from './params.ts'
 import type { OpenText } from './session.ts'
 

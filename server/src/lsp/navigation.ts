@@ -5,16 +5,16 @@ import {
   type ReferenceParams,
   type WorkspaceEdit,
 } from 'vscode-languageserver'
-import type { ObjectPlace } from '../kinds/reference.ts'
-import { groupBy } from '../objects/group-by.ts'
+import type { ObjectPlace } from '../analyzers/reference.ts'
+import { groupBy } from '../base/group-by.ts'
+import { navigationAt } from '../features/editor/navigation.ts'
+import { prepareRenaming, renameEdits } from '../features/editor/rename.ts'
+import { answeringPlaces } from '../features/query/comments/definition.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { navigationAt } from '../service/navigation.ts'
-import { rangeOfPlace } from '../service/ranges.ts'
-import { prepareRenaming, renameEdits } from '../service/rename.ts'
-import { answeringPlaces } from '../service/request-comments/definition.ts'
+import { rangeOfPlace } from '../objects/ranges.ts'
 import { documentAtLine } from './convert.ts'
+import { placedObject } from './located-object.ts'
 import { positionIn, textParam } from './params.ts'
-import { placedObject } from './placed-object.ts'
 import { refusal } from './requests.ts'
 import type { OpenText } from './session.ts'
 

@@ -2,8 +2,8 @@ import { type Dirent, existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { decodeText } from '../files/decode.ts'
-import { isManifest, LARGEST_FOUND, readFile } from '../files/read-file.ts'
+import { decodeText } from '../node/files/decode.ts'
+import { isManifest, LARGEST_FOUND, readFile } from '../node/files/read-file.ts'
 import { type FileSource, MOST_FILES } from './file-source.ts'
 
 /** Hidden folders, and those of tools, do not contain the user's manifests. */

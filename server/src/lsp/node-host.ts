@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { configurationFinder } from '../files/configuration.ts'
+import { configurationFinder } from '../node/files/configuration.ts'
 import type { Environment } from './environment.ts'
 import { nodeDeployments } from './node-deployments.ts'
 import { nodeFiles } from './node-files.ts'

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { openRegularFile } from '../files/read-file.ts'
+import { openRegularFile } from '../node/files/read-file.ts'
 import type { Environment } from './environment.ts'
 
 /** Reads audit logs; `folder` contains the built worker. */

@@ -1,7 +1,7 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
-import { finish, onceInSteps, type Steps } from '../kinds/steps.ts'
-import type { FindOld } from '../service/baseline.ts'
+import { finish, onceInSteps, type Steps } from '../base/task.ts'
+import type { FindOld } from '../workspace/baseline.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
 import type { Converter } from './convert.ts'
 

@@ -1,7 +1,7 @@
 import type { Diagnostic, DiagnosticRelatedInformation } from 'vscode-languageserver'
 import type { Problem } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
-import { documentOf, type Related } from '../service/related.ts'
+import { documentOf, type Related } from '../features/check/related.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { moveRange } from './to-diagnostic.ts'
 

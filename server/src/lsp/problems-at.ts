@@ -1,7 +1,7 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { Problem } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
-import type { Steps } from '../kinds/steps.ts'
+import type { Steps } from '../base/task.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { documentAtLine } from './convert.ts'
 import { placeDiagnostic } from './place-diagnostic.ts'

@@ -3,11 +3,11 @@ import type { Explanation } from '../api/explanation.ts'
 import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
 import type { Position, Range } from '../api/text.ts'
-import type { LogWords } from '../audit-log/words.ts'
 import type { Deployment } from '../config/deployments.ts'
-import type { Overall } from '../service/overall.ts'
-import type { Questions } from '../service/questions/at-position.ts'
-import type { FollowUp } from '../service/questions/follow-ups.ts'
+import type { Questions } from '../features/editor/questions/at-position.ts'
+import type { FollowUp } from '../features/editor/questions/follow-ups.ts'
+import type { Overall } from '../features/query/overall.ts'
+import type { LogWords } from '../node/audit-log/words.ts'
 
 /** Messages between client and server in addition to LSP. Ranges are in the client's characters, as everywhere. */
 
@@ -30,7 +30,7 @@ export interface Answers extends Overall {
   followUps?: FollowUp[]
 }
 
-export type { Page, Question } from '../kinds/editing.ts'
+export type { Page, Question } from '../analyzers/editing.ts'
 export type { Questions }
 
 export type TitledExplanation = Explanation & { engine: string }

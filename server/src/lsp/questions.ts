@@ -1,5 +1,5 @@
-import { type Questions, questionsAt } from '../service/questions/at-position.ts'
-import { completeRequest } from '../service/questions/complete-request.ts'
+import { type Questions, questionsAt } from '../features/editor/questions/at-position.ts'
+import { completeRequest } from '../features/editor/questions/complete-request.ts'
 import { optionalTextIn, positionIn, textParam } from './params.ts'
 import type { OpenText } from './session.ts'
 

@@ -1,5 +1,5 @@
 import type { Diagnostic } from 'vscode-languageserver'
-import type { Steps } from '../kinds/steps.ts'
+import type { Steps } from '../base/task.ts'
 import type { Checked, Checker, LookupContext } from './checker.ts'
 import { type LookupSources, lookAt } from './checker.ts'
 import type { Client } from './client.ts'

@@ -7,7 +7,7 @@ import {
   type RequestType,
   ResponseError,
 } from 'vscode-languageserver'
-import type { Steps } from '../kinds/steps.ts'
+import type { Steps } from '../base/task.ts'
 import { lookAt } from './checker.ts'
 import { uriIn } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'

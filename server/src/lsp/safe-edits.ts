@@ -1,6 +1,6 @@
 import type { TextEdit } from '../api/text.ts'
-import type { Steps } from '../kinds/steps.ts'
-import { fixDocument } from '../service/fix-document.ts'
+import type { Steps } from '../base/task.ts'
+import { fixDocument } from '../features/fix/fix-document.ts'
 import { problemsIn } from './checker.ts'
 import type { OpenText } from './session.ts'
 import { moveRange } from './to-diagnostic.ts'

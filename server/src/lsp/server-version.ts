@@ -1,9 +1,9 @@
 import type { CheckOptions } from '../api/problem.ts'
+import { memoize, memoizeByObject } from '../base/memoize.ts'
 import { formatMinor, type Minor } from '../kubernetes/version.ts'
-import { recognised } from '../service/recognised.ts'
-import { withServerVersion } from '../service/server-version.ts'
-import type { TextIndex } from '../service/text-index.ts'
-import { memoize, memoizeByObject } from '../yaml/memoize.ts'
+import { withServerVersion } from '../workspace/server-version.ts'
+import { recognised } from '../workspace/supported-objects.ts'
+import type { TextIndex } from '../workspace/text-index.ts'
 
 /** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
 export function optionsFor(uri: string, index: TextIndex, options: CheckOptions): CheckOptions {

@@ -1,5 +1,5 @@
 import type { TextEdit } from '../api/text.ts'
-import { cannotBeDisabled } from '../suppression/comment.ts'
+import { cannotBeDisabled } from '../features/check/suppression/comment.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt, pathAt } from '../yaml/locate.ts'
 import { BOM } from '../yaml/scan/characters.ts'

@@ -1,4 +1,4 @@
-import type { Steps } from '../kinds/steps.ts'
+import type { Steps } from '../base/task.ts'
 
 /** Lets waiting messages be handled first, including cancellations. */
 export const nextTurn = (): Promise<void> =>

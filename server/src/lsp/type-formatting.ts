@@ -1,5 +1,5 @@
 import type { TextEdit } from 'vscode-languageserver'
-import { alignKey } from '../service/align-key.ts'
+import { alignKey } from '../features/editor/align-key.ts'
 import { positionIn } from './params.ts'
 import type { OpenText } from './session.ts'
 

@@ -1,5 +1,9 @@
+import {
+  type WorkloadAtPosition,
+  workloadAddress,
+  workloadAtPosition,
+} from '../features/editor/workload-at-position.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
-import { type WorkloadAtPosition, workloadAddress, workloadAtPosition } from '../service/reach/workload-at-position.ts'
 import { isObject, positionIn } from './params.ts'
 import type { WorkloadsResult } from './protocol.ts'
 import type { OpenText } from './session.ts'

@@ -1,5 +1,5 @@
-import type { Steps } from '../kinds/steps.ts'
-import { openTextIndex, type TextIndex } from '../service/text-index.ts'
+import type { Steps } from '../base/task.ts'
+import { openTextIndex, type TextIndex } from '../workspace/text-index.ts'
 import { openStream } from '../yaml/stream.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'

@@ -1,7 +1,7 @@
 import { builtInResources, extraResources } from '../kubernetes/resources.ts'
 import { isDeep } from '../yaml/deep.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
-import { hasHole, legible } from '../yaml/hole.ts'
+import { hasHole, legible } from '../yaml/placeholder.ts'
 import type { MappingNode, Node } from '../yaml/tree.ts'
 import { withText } from './changed-tree.ts'
 import { type KubernetesObject, remembering } from './object.ts'

@@ -1,8 +1,8 @@
 import type { Range } from '../api/text.ts'
+import { sharing } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import type { Embedding } from '../yaml/embedded.ts'
-import { sharing } from '../yaml/memoize.ts'
 import type { Path, Place } from '../yaml/path.ts'
 import type { MappingNode, Span } from '../yaml/tree.ts'
 

@@ -1,6 +1,6 @@
 import { deref, fieldOf, fieldsOf } from '../yaml/fields.ts'
-import { hasHole } from '../yaml/hole.ts'
 import type { Path } from '../yaml/path.ts'
+import { hasHole } from '../yaml/placeholder.ts'
 import { isMergeKey } from '../yaml/resolve.ts'
 import type { Item, MappingNode, Node } from '../yaml/tree.ts'
 

@@ -1,7 +1,7 @@
 import { type FieldError, invalidValue, required } from '../kubernetes/field-error.ts'
 import type { Minor } from '../kubernetes/version.ts'
-import { hasHole } from '../yaml/hole.ts'
 import { atEntry, atKey, atValue } from '../yaml/path.ts'
+import { hasHole } from '../yaml/placeholder.ts'
 import type { ObjectMeta, OwnerReference } from './object-meta.ts'
 
 export type OwnerFault =

@@ -1,7 +1,7 @@
 import { type FieldError, forbidden, invalidValue, required } from '../kubernetes/field-error.ts'
 import { isLabelKey, isLabelValue } from '../kubernetes/names.ts'
-import { hasHole } from '../yaml/hole.ts'
 import { atEntry, atKey, atValue } from '../yaml/path.ts'
+import { hasHole } from '../yaml/placeholder.ts'
 import { OPERATOR_WORDS } from './label-selector-schema.ts'
 import type { LabelSelector, SelectorRequirement } from './selectors.ts'
 

@@ -1,4 +1,4 @@
-import { kinds } from '../kinds/index.ts'
+import { kinds } from '../analyzers/index.ts'
 import { apiServerRules } from './api-server.ts'
 import { configRules } from './config.ts'
 import { expectRules } from './expect.ts'

@@ -1,4 +1,4 @@
-import { escapeMarkdown } from '../kinds/markdown.ts'
+import { escapeMarkdown } from '../base/markdown.ts'
 import type { RulePage } from './rule-page.ts'
 
 /** The text of a rule's page before its examples, as Markdown. */

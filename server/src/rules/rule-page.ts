@@ -1,5 +1,5 @@
+import type { RuleDocs, RuleInfo } from '../analyzers/rule.ts'
 import type { Preset } from '../api/problem.ts'
-import type { RuleDocs, RuleInfo } from '../kinds/rule.ts'
 
 /**
  * The part of a rule that its page, the configuration's schema and the SARIF rule list need. Rules of all kinds have

@@ -1,6 +1,6 @@
 import { type Builder, innermost } from './builder.ts'
-import { collapseHoles, hasHole } from './hole.ts'
 import type { Properties } from './parse/properties.ts'
+import { collapseHoles, hasHole } from './placeholder.ts'
 import { isMergeKey, resolvePlain } from './resolve.ts'
 import { resolveTagged } from './resolve-tag.ts'
 import type { Token } from './scan/token.ts'

@@ -1,4 +1,4 @@
-import { memoizeByObject } from './memoize.ts'
+import { memoizeByObject } from '../base/memoize.ts'
 import { childrenOf, isCollection, type Node } from './tree.ts'
 
 /** Kubernetes objects have about 20 levels. kube-apiserver reads 10,000, which is too deep for functions that call themselves. */

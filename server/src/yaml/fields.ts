@@ -1,6 +1,6 @@
-import { HOLE } from './hole.ts'
+import { memoizeByObject } from '../base/memoize.ts'
 import { keyName } from './key.ts'
-import { memoizeByObject } from './memoize.ts'
+import { HOLE } from './placeholder.ts'
 import { isMergeKey } from './resolve.ts'
 import type { Entry, MappingNode, Node, ScalarNode, SequenceNode } from './tree.ts'
 

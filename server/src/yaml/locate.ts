@@ -1,8 +1,8 @@
+import { lastBefore } from '../base/search.ts'
 import { deref, fieldOf } from './fields.ts'
 import { keyName } from './key.ts'
 import type { Path, Place } from './path.ts'
 import { isMergeKey } from './resolve.ts'
-import { lastBefore } from './search.ts'
 import type { Entry, Item, Node, Span } from './tree.ts'
 
 /** Finds places in one tree. */

@@ -1,5 +1,5 @@
+import { memoizeByObject } from '../base/memoize.ts'
 import { deref } from './fields.ts'
-import { memoizeByObject } from './memoize.ts'
 import { childrenOf, isCollection, type Node } from './tree.ts'
 
 /** Aliases can double the size on each line. No budget is enough for more than this. */

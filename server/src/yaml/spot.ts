@@ -1,6 +1,6 @@
+import { lastBefore } from '../base/search.ts'
 import { keyName } from './key.ts'
 import type { Path } from './path.ts'
-import { lastBefore } from './search.ts'
 import type { MappingNode, Node, SequenceNode, Span } from './tree.ts'
 
 /** The smallest part of a tree at a position: a key, a scalar, alias, {} or [], or the dash before an item. */

@@ -1,7 +1,7 @@
 /** Compares Whichrule's answer for a whole command with what happens to a user who has certain permissions. */
 import { stringify } from 'yaml'
+import { overall } from '../../../server/src/features/query/overall.ts'
 import { explain } from '../../../server/src/index.ts'
-import { overall } from '../../../server/src/service/overall.ts'
 import { kubernetesVersion } from '../control-plane/programs.ts'
 import type { Difference } from '../differences.ts'
 import { type Command, findFile, formatCommand, formatRequest, NAMESPACE, predictRequests } from './commands.ts'

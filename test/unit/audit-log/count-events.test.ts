@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
-import { countEvents, type LoggedEvent } from '../../../server/src/audit-log/count-events.ts'
+import { countEvents, type LoggedEvent } from '../../../server/src/node/audit-log/count-events.ts'
 import { auditedRequest } from '../../../server/src/request/document/audit-event.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { Readable } from 'node:stream'
 import { gzipSync } from 'node:zlib'
 import { it } from 'vitest'
-import { linesOf } from '../../../server/src/audit-log/read-log.ts'
+import { linesOf } from '../../../server/src/node/audit-log/read-log.ts'
 
 const TEXT = Array.from({ length: 50_000 }, (_, i) => `{"number":${i}}\n`).join('')
 

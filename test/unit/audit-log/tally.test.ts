@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import type { AuditLevel, AuditStage } from '../../../server/src/api/explanation.ts'
-import { openTally } from '../../../server/src/audit-log/tally.ts'
+import { acceptedPolicyOf, policyIn } from '../../../server/src/features/query/coverage.ts'
 import { coverage } from '../../../server/src/index.ts'
+import { openTally } from '../../../server/src/node/audit-log/tally.ts'
 import { mainRequest, parseRequest } from '../../../server/src/request/parse-request.ts'
-import { acceptedPolicyOf, policyIn } from '../../../server/src/service/coverage.ts'
 
 const policyOf = (...rules: object[]) => ({
   uri: 'policy.json',

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { AuditPolicy } from '../../../server/src/kinds/audit-policy/model.ts'
+import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model.ts'
 import type { RequestAttributes } from '../../../server/src/request/normalize.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
+import { changesInWords, coverageGroups } from '../../../server/src/features/query/coverage-rows.ts'
 import { check, coverage } from '../../../server/src/index.ts'
-import { changesInWords, coverageGroups } from '../../../server/src/service/coverage-rows.ts'
 import { withEdits } from '../ranges.ts'
 
 const policy = (rules: string) => ({

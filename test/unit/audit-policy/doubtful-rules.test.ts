@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { rules } from '../../../server/src/kinds/audit-policy/rules/index.ts'
-import { HOLE } from '../../../server/src/yaml/hole.ts'
+import { rules } from '../../../server/src/analyzers/audit-policy/rules/index.ts'
+import { HOLE } from '../../../server/src/yaml/placeholder.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'
 
 /** Each would be reported if the template had no say in it. */

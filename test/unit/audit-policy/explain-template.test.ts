@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { explainPolicy } from '../../../server/src/kinds/audit-policy/explain.ts'
+import { explainPolicy } from '../../../server/src/analyzers/audit-policy/explain.ts'
 import { remembering } from '../../../server/src/objects/object.ts'
-import { HOLE } from '../../../server/src/yaml/hole.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { HOLE } from '../../../server/src/yaml/placeholder.ts'
 import { type PolicyLiteral, policyOf } from './policy-of.ts'
 
 const request = { user: 'alice', groups: ['dev'], verb: 'get', resource: 'pods', namespace: 'shop', name: 'web-0' }

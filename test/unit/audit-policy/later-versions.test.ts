@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import resourceNotServed from '../../../server/src/kinds/audit-policy/rules/resource-not-served.ts'
+import resourceNotServed from '../../../server/src/analyzers/audit-policy/rules/resource-not-served.ts'
 import { policyOf } from './policy-of.ts'
 
 const policy = policyOf({

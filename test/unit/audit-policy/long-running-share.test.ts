@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { longRunningShare } from '../../../server/src/kinds/audit-policy/advice/stages/long-running-share.ts'
+import { longRunningShare } from '../../../server/src/analyzers/audit-policy/lint/stages/long-running-share.ts'
 import { type RuleLiteral, ruleOf } from './policy-of.ts'
 
 const core = (...resources: string[]) => [{ group: '', resources }]

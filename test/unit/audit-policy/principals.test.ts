@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { groupOfPattern, identityMistake } from '../../../server/src/kinds/access-lists/identities.ts'
+import { groupOfPattern, identityMistake } from '../../../server/src/analyzers/access-lists/identities.ts'
 
 const mistakes: [list: 'users' | 'userGroups', entry: string, why: string, name?: string][] = [
   ['users', 'system:masters', 'group-in-users', 'system:masters'],

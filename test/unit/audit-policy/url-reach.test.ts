@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { urlReach } from '../../../server/src/kinds/access-lists/url-patterns.ts'
-import { urlSurprises } from '../../../server/src/kinds/audit-policy/advice/urls/url-surprises.ts'
+import { urlReach } from '../../../server/src/analyzers/access-lists/url-patterns.ts'
+import { urlSurprises } from '../../../server/src/analyzers/audit-policy/lint/urls/url-surprises.ts'
 
 const reaches: [string, string[]][] = [
   ['urls', ['*', '/*', '/a*', '/api', '/api*', '/api/*', '/api/v1', '/api/v1/', '/api/v1*', '/apis', '/apis/*']],

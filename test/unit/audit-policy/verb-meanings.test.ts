@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import type { RequestKind } from '../../../server/src/kinds/access-lists/access-lists.ts'
-import { isSent, verbMistake } from '../../../server/src/kinds/access-lists/verb-mistakes.ts'
+import type { RequestKind } from '../../../server/src/analyzers/access-lists/access-lists.ts'
+import { isSent, verbMistake } from '../../../server/src/analyzers/access-lists/verb-mistakes.ts'
 
 const words: [RequestKind, string, string, string?][] = [
   ['resource', '*', 'wildcard'],

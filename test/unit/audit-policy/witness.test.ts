@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { compile } from '../../../server/src/kinds/audit-policy/match/evaluate.ts'
+import { compile } from '../../../server/src/analyzers/audit-policy/match/evaluate.ts'
 import {
   exampleFor,
   type RequestPattern,
   witnesses,
-} from '../../../server/src/kinds/audit-policy/sample/example-request.ts'
+} from '../../../server/src/analyzers/audit-policy/sample/example-request.ts'
 import { formatRequest } from '../../../server/src/request/format-request.ts'
-import { HOLE } from '../../../server/src/yaml/hole.ts'
+import { HOLE } from '../../../server/src/yaml/placeholder.ts'
 import { anyPolicy, RUNS } from './arbitraries.ts'
 import { type PolicyLiteral, policyOf, type RuleLiteral } from './policy-of.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { ruleInWords } from '../../../server/src/kinds/audit-policy/editing/words.ts'
-import { HOLE } from '../../../server/src/yaml/hole.ts'
+import { ruleInWords } from '../../../server/src/analyzers/audit-policy/editor/words.ts'
+import { HOLE } from '../../../server/src/yaml/placeholder.ts'
 import { type RuleLiteral, ruleOf } from './policy-of.ts'
 
 const cases: [words: string, rule: RuleLiteral][] = [

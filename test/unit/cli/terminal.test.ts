@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { wantsColour } from '../../../server/src/cli/terminal.ts'
-import { decodeText } from '../../../server/src/files/decode.ts'
+import { decodeText } from '../../../server/src/node/files/decode.ts'
 
 const colours: [env: Record<string, string>, isTerminal: boolean, colour: boolean][] = [
   [{}, true, true],

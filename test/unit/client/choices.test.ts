@@ -3,8 +3,8 @@ import { test } from 'vitest'
 import { type RequestSuggestion, requestChoices } from '../../../client/src/explain/choices.ts'
 import { withRequest } from '../../../client/src/explain/history.ts'
 import { historiesOf, textsFor } from '../../../client/src/explain/kind-texts.ts'
+import { kinds } from '../../../server/src/analyzers/index.ts'
 import { explain, parseRequest } from '../../../server/src/index.ts'
-import { kinds } from '../../../server/src/kinds/index.ts'
 
 const { forms } = textsFor(['audit-policy'])
 

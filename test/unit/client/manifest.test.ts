@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
-import { kinds } from '../../../server/src/kinds/index.ts'
+import { kinds } from '../../../server/src/analyzers/index.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 const text = readFileSync(`${root}package.json`, 'utf8')

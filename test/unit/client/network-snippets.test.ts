@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
+import { TEMPLATES } from '../../../server/src/analyzers/network-policy/editor/templates.ts'
 import { check, parseRequest } from '../../../server/src/index.ts'
-import { TEMPLATES } from '../../../server/src/kinds/network-policy/editing/templates.ts'
 import { textsOf } from './snippet-texts.ts'
 
 interface Snippet {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { Buffer } from 'node:buffer'
 import { test } from 'vitest'
 import { mayContainSupportedObject } from '../../../client/src/own-text.ts'
-import { kinds } from '../../../server/src/kinds/index.ts'
+import { kinds } from '../../../server/src/analyzers/index.ts'
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n  - level: Metadata\n'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
+import { TEMPLATES } from '../../../server/src/analyzers/rbac/editor/templates.ts'
 import { check, explain, parseRequest } from '../../../server/src/index.ts'
-import { TEMPLATES } from '../../../server/src/kinds/rbac/editing/templates.ts'
 import { textsOf } from './snippet-texts.ts'
 
 interface Snippet {

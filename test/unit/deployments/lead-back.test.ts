@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, test } from 'vitest'
 import type { Range } from '../../../server/src/api/text.ts'
-import { openLeadBack } from '../../../server/src/deployments/lead-back.ts'
+import { openLeadBack } from '../../../server/src/node/deployments/source-map.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { lensRangesOf } from '../../../server/src/service/code-lens.ts'
-import { recognised } from '../../../server/src/service/diagnostics.ts'
-import { requestExamplesOf } from '../../../server/src/service/request-examples.ts'
+import { recognised } from '../../../server/src/features/check/diagnostics.ts'
+import { lensRangesOf } from '../../../server/src/features/editor/code-lens.ts'
+import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import { policy } from './cursor.ts'
 

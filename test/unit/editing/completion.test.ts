@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
-import type { FeatureOptions } from '../../../server/src/service/feature-options.ts'
+import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import { chosen, completions, rule, URI } from './completing.ts'
 import { policy } from './cursor.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { completionsAt } from '../../../server/src/service/completion.ts'
+import { completionsAt } from '../../../server/src/features/editor/completion.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import type { Node, ScalarNode } from '../../../server/src/yaml/tree.ts'
 import { randomFrom } from '../../random.ts'

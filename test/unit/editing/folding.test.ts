@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { foldingRangesOf } from '../../../server/src/service/folding.ts'
+import { foldingRangesOf } from '../../../server/src/features/editor/folding.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 
 /** Lines as they are numbered in front; "2-4" is a range, "#" marks comments. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { finish } from '../../../server/src/kinds/steps.ts'
-import type { FeatureOptions } from '../../../server/src/service/feature-options.ts'
-import { inlayHintsOf } from '../../../server/src/service/inlay-hints.ts'
+import { finish } from '../../../server/src/base/task.ts'
+import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
+import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import { policy } from './cursor.ts'
 

@@ -1,6 +1,6 @@
-import { openAround } from '../../../server/src/service/around.ts'
-import type { Completion } from '../../../server/src/service/completion/completion.ts'
-import { completionsAt } from '../../../server/src/service/completion.ts'
+import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
+import { completionsAt } from '../../../server/src/features/editor/completion.ts'
+import { openAround } from '../../../server/src/workspace/around.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import { cursorIn } from './cursor.ts'
 

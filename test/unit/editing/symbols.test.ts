@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { type DocumentSymbolData, symbolsOf } from '../../../server/src/service/symbols.ts'
+import { type DocumentSymbolData, symbolsOf } from '../../../server/src/features/editor/symbols.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 import { textIn } from '../ranges.ts'
 import { policy } from './cursor.ts'

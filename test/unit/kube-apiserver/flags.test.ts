@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { AUDIT_FLAGS } from '../../../server/src/kinds/kube-apiserver/flags.ts'
-import { readFlags } from '../../../server/src/kinds/kube-apiserver/read-flags.ts'
-import { validateFlags } from '../../../server/src/kinds/kube-apiserver/validate.ts'
+import { AUDIT_FLAGS } from '../../../server/src/analyzers/kube-apiserver/flags.ts'
+import { readFlags } from '../../../server/src/analyzers/kube-apiserver/read-flags.ts'
+import { validateFlags } from '../../../server/src/analyzers/kube-apiserver/validate.ts'
 import { NEWEST } from '../../../server/src/kubernetes/version.ts'
 import table from '../../cases/audit-policy/apiserver-flags.json' with { type: 'json' }
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { applyFixes } from '../../../server/src/features/fix/apply-fixes.ts'
 import { check, type Problem } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { applyFixes } from '../../../server/src/service/apply-fixes.ts'
 import table from '../../cases/audit-policy/apiserver-manifests.json' with { type: 'json' }
 
 const uri = 'file:///server.yaml'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
+import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../../../server/src/analyzers/kube-apiserver/examples.ts'
 import { check } from '../../../server/src/index.ts'
-import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../../../server/src/kinds/kube-apiserver/examples.ts'
 
 const CONFIG = `apiVersion: v1
 kind: Config

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { checkDocument } from '../../../server/src/service/diagnostics.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 
 const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { openExplainer } from '../../../server/src/features/query/explain.ts'
 import type { Connection, ConnectionOutcome, Explanation } from '../../../server/src/index.ts'
-import { openExplainer } from '../../../server/src/service/explain.ts'
 
 /** Manifests, and what is known of connections between their pods. */
 export interface CaseSet {

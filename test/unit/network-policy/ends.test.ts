@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { endpointsOf } from '../../../server/src/kinds/network-policy/explain/endpoint.ts'
-import { meantConnections } from '../../../server/src/kinds/network-policy/explain/meant-ends.ts'
+import { endpointsOf } from '../../../server/src/analyzers/network-policy/explain/endpoint.ts'
+import { meantConnections } from '../../../server/src/analyzers/network-policy/explain/suggested-ends.ts'
+import { clusterOf } from '../../../server/src/cluster/cluster.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { clusterPartIn } from '../../../server/src/service/document-contents.ts'
-import { clusterOf } from '../../../server/src/workloads/cluster.ts'
+import { clusterPartIn } from '../../../server/src/workspace/document-contents.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 
 const maker = (kind: string, name: string, apiVersion = 'apps/v1') =>

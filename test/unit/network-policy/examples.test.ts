@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
+import { openExplainer } from '../../../server/src/features/query/explain.ts'
 import { check, parseRequest } from '../../../server/src/index.ts'
-import { openExplainer } from '../../../server/src/service/explain.ts'
 
 const folder = new URL('../../../examples/network-policies/', import.meta.url)
 const texts = readdirSync(folder)

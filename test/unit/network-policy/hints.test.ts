@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { finish } from '../../../server/src/kinds/steps.ts'
-import { inlayHintsOf } from '../../../server/src/service/inlay-hints.ts'
+import { finish } from '../../../server/src/base/task.ts'
+import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 
 const HEAD = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: web, namespace: shop }\n'

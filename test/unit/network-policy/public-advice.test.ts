@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
+import { groupBy } from '../../../server/src/base/group-by.ts'
 import { check } from '../../../server/src/index.ts'
-import { groupBy } from '../../../server/src/objects/group-by.ts'
 
 /** Other people's policies: they stay outside of the project, and without them there is nothing to run here. */
 const corpus = new URL('../../../../shared/corpus/netpol/', import.meta.url)

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check, reach } from '../../../server/src/index.ts'
+import { formatReach } from '../../../server/src/output/connections/formats.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { formatReach } from '../../../server/src/service/reach/formats.ts'
 import { withEdits } from '../ranges.ts'
 
 const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })

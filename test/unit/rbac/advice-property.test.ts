@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
+import { ruleAllows } from '../../../server/src/analyzers/rbac/match.ts'
+import type { PolicyRule } from '../../../server/src/analyzers/rbac/model.ts'
+import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
 import { type ApiRequest, check } from '../../../server/src/index.ts'
-import { ruleAllows } from '../../../server/src/kinds/rbac/match.ts'
-import type { PolicyRule } from '../../../server/src/kinds/rbac/model.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'
-import { fixTexts } from '../../../server/src/service/fix-texts.ts'
 
 const some = (...texts: string[]) => fc.subarray(texts, { minLength: 1, maxLength: Math.min(texts.length, 3) })
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
+import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
+import { openExplainer } from '../../../server/src/features/query/explain.ts'
 import { check, parseRequest, type RbacOutcome } from '../../../server/src/index.ts'
-import { openExplainer } from '../../../server/src/service/explain.ts'
-import { fixTexts } from '../../../server/src/service/fix-texts.ts'
 
 const folder = new URL('../../../examples/rbac/', import.meta.url)
 const texts = readdirSync(folder)

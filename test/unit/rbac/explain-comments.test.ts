@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { finish } from '../../../server/src/kinds/steps.ts'
-import { openAround } from '../../../server/src/service/around.ts'
-import { inlayHintsOf } from '../../../server/src/service/inlay-hints.ts'
+import { finish } from '../../../server/src/base/task.ts'
+import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
+import { openAround } from '../../../server/src/workspace/around.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 
 const WORKSPACE = `apiVersion: rbac.authorization.k8s.io/v1

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
+import { roleExample, ruleExample } from '../../../server/src/analyzers/access-lists/examples.ts'
 import { check, explain, whoMay } from '../../../server/src/index.ts'
-import { roleExample, ruleExample } from '../../../server/src/kinds/access-lists/examples.ts'
 
 const BINDING = `---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
+import { editText } from '../../../server/src/features/fix/apply-fixes.ts'
 import type { Fix, Problem } from '../../../server/src/index.ts'
 import { check } from '../../../server/src/index.ts'
-import { editText } from '../../../server/src/service/apply-fixes.ts'
 
 interface Diagnostic {
   code: string

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { questionsAt } from '../../../server/src/features/editor/questions/at-position.ts'
 import { permissions, whoMay } from '../../../server/src/index.ts'
-import { questionsAt } from '../../../server/src/service/questions/at-position.ts'
 import { openStream } from '../../../server/src/yaml/stream.ts'
 
 const APPLIED = 'these files are applied to cd'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { fieldsOf } from '../../../server/src/yaml/fields.ts'
-import { HOLE, hasHole } from '../../../server/src/yaml/hole.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
+import { HOLE, hasHole } from '../../../server/src/yaml/placeholder.ts'
 import { outline } from './support/outline.ts'
 
 const read = (text: string) => parseDocument(text, { templates: true })

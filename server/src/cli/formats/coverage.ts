@@ -1,7 +1,12 @@
 import type { Coverage } from '../../api/coverage.ts'
-import { type LogWords, logInWords } from '../../audit-log/words.ts'
-import { changesInWords, coverageGroups, decidingRuleInWords, levelInWords } from '../../service/coverage-rows.ts'
-import { type Paint, paintFor } from '../colour.ts'
+import {
+  changesInWords,
+  coverageGroups,
+  decidingRuleInWords,
+  levelInWords,
+} from '../../features/query/coverage-rows.ts'
+import { type LogWords, logInWords } from '../../node/audit-log/words.ts'
+import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 

@@ -1,9 +1,9 @@
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
+import { titleOfKind } from '../../features/query/explain.ts'
+import { overall } from '../../features/query/overall.ts'
 import { requestTitle } from '../../request/format-request.ts'
-import { titleOfKind } from '../../service/explain.ts'
-import { overall } from '../../service/overall.ts'
-import { type Paint, paintFor } from '../colour.ts'
+import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 

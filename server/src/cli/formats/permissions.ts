@@ -3,7 +3,7 @@ import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
 import { requestTitle } from '../../request/format-request.ts'
-import { type Paint, paintFor } from '../colour.ts'
+import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 

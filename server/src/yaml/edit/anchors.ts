@@ -1,8 +1,8 @@
+import { memoizeByObject } from '../../base/memoize.ts'
+import { lastBefore } from '../../base/search.ts'
 import { keyName } from '../key.ts'
-import { memoizeByObject } from '../memoize.ts'
 import type { Path } from '../path.ts'
 import { isMergeKey } from '../resolve.ts'
-import { lastBefore } from '../search.ts'
 import { type AliasNode, type Child, childrenOf, isCollection, type Node } from '../tree.ts'
 import { isEntry, targetAt } from './target.ts'
 

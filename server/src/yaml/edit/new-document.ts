@@ -1,6 +1,6 @@
 import type { Json } from '../change.ts'
 import type { YamlDocument } from '../document.ts'
-import { hasHole } from '../hole.ts'
+import { hasHole } from '../placeholder.ts'
 import { isCollection } from '../tree.ts'
 import { breakOf } from './lines.ts'
 import { blockLines, flowLines } from './render.ts'

@@ -1,6 +1,6 @@
+import { once } from '../../base/memoize.ts'
 import type { Change } from '../change.ts'
 import type { YamlDocument } from '../document.ts'
-import { once } from '../memoize.ts'
 import { parseDocument } from '../parse-document.ts'
 import type { Path } from '../path.ts'
 import { childrenOf } from '../tree.ts'

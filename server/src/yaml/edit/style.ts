@@ -1,5 +1,5 @@
+import { once } from '../../base/memoize.ts'
 import type { YamlDocument } from '../document.ts'
-import { once } from '../memoize.ts'
 import type { Collection } from '../tree.ts'
 import type { DocumentPart } from './document-part.ts'
 import { breakOf } from './lines.ts'

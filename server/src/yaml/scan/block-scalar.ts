@@ -1,5 +1,5 @@
-import { HOLE } from '../hole.ts'
-import { lastBefore } from '../search.ts'
+import { lastBefore } from '../../base/search.ts'
+import { HOLE } from '../placeholder.ts'
 import { breakText, DASH, isBlank, isBreak, isBreakOrEnd, isDigit, PLUS, SPACE, TAB, ZERO } from './characters.ts'
 import { makeScalar } from './queue.ts'
 import { atTemplateLine, codeAt, endOfLine, type Scanner, scanError, skipBreak } from './scanner.ts'

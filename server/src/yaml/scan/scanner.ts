@@ -1,8 +1,8 @@
-import { CONTROL_LINE, OUTPUT_LINE } from '../hole.ts'
+import { CONTROL_LINE, OUTPUT_LINE } from '../placeholder.ts'
 import type { LinePart } from '../template/mask.ts'
 import type { Comment, SyntaxProblem } from '../tree.ts'
 import { BOM, CR, DASH, DOT, isBlankOrEnd, isBreakOrEnd, LF } from './characters.ts'
-import { Refusal } from './refusal.ts'
+import { Refusal } from './rejection.ts'
 import type { Token } from './token.ts'
 
 const CONTROL_MARK = CONTROL_LINE.charCodeAt(0)

@@ -1,4 +1,4 @@
-import { lastBefore } from '../search.ts'
+import { lastBefore } from '../../base/search.ts'
 import { findParts } from './find-parts.ts'
 
 /**

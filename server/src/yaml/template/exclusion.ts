@@ -1,4 +1,4 @@
-import { memoize } from '../memoize.ts'
+import { memoize } from '../../base/memoize.ts'
 import type { Branch } from './branches.ts'
 
 /** What is known about an expression in a branch: that it is true, or equal to a constant, or the opposite. */

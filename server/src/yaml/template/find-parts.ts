@@ -1,6 +1,6 @@
-import { HOLE } from '../hole.ts'
+import { HOLE } from '../placeholder.ts'
 import type { PartKind, TemplatePart } from './part.ts'
-import { PLACEHOLDER } from './placeholder.ts'
+import { PLACEHOLDER } from './script-placeholder.ts'
 
 /** The first words of parts without output. All others have output. */
 const WORDS: ReadonlyMap<string, PartKind> = new Map<string, PartKind>([

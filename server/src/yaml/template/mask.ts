@@ -1,4 +1,4 @@
-import { CONTROL_LINE, HOLE, OUTPUT_LINE } from '../hole.ts'
+import { CONTROL_LINE, HOLE, OUTPUT_LINE } from '../placeholder.ts'
 import type { TemplatePart } from './part.ts'
 
 /** A template part that is alone on its line, or on the rest of the line after "key:" or "- ". */

@@ -1,4 +1,4 @@
-import { lastBefore } from '../search.ts'
+import { lastBefore } from '../../base/search.ts'
 import type { TemplatePart } from './part.ts'
 
 /** From here on, the text belongs to one branch of a condition or loop, or to none (id 0). */

@@ -1,7 +1,7 @@
 import { valueAt } from '../edit/target.ts'
 import { deref } from '../fields.ts'
-import { hasHole } from '../hole.ts'
 import type { Path } from '../path.ts'
+import { hasHole } from '../placeholder.ts'
 import { isCollection, type Node } from '../tree.ts'
 
 /** The value below these keys, also through an alias. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { addressesInWords } from '../../../../server/src/kinds/network-policy/reach/address-words.ts'
+import { addressesInWords } from '../../../../server/src/analyzers/network-policy/reach/address-words.ts'
+import { reach } from '../../../../server/src/features/query/reach.ts'
 import { parseCidr } from '../../../../server/src/kubernetes/cidr.ts'
 import { formatRange, rangesOfCidr } from '../../../../server/src/kubernetes/ip-ranges.ts'
-import { reach } from '../../../../server/src/service/reach/reach.ts'
 
 function ranges(cidr: string, except: readonly string[] = []) {
   const [outer, ...holes] = [cidr, ...except].map(text => {

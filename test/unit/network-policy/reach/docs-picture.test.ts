@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { test } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
-import { formatReach } from '../../../../server/src/service/reach/formats.ts'
+import { formatReach } from '../../../../server/src/output/connections/formats.ts'
 
 const examples = new URL('../../../../examples/network-policies/', import.meta.url)
 const picture = new URL('../../../../docs/images/reach.svg', import.meta.url)

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
-import { formatReach, REACH_FORMATS } from '../../../../server/src/service/reach/formats.ts'
-import { svgOf } from '../../../../server/src/service/reach/svg/svg.ts'
+import { formatReach, REACH_FORMATS } from '../../../../server/src/output/connections/formats.ts'
+import { svgOf } from '../../../../server/src/output/connections/svg/svg.ts'
 import { OWN, scenarioSets, setsOf } from './sets.ts'
 
 /** Names that the API server would reject, but that are still read. */

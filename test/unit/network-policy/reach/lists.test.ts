@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
-import { reachingOf } from '../../../../server/src/service/reach/lists.ts'
+import { reachingOf } from '../../../../server/src/output/connections/lists.ts'
 
 const pod = (namespace: string, name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: ${namespace}, labels: {app: ${name}}}\n`

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import type { Reach } from '../../../../server/src/api/reach.ts'
-import { formatReach } from '../../../../server/src/service/reach/formats.ts'
-import { openReach, READABLE } from '../../../../server/src/service/reach/reach.ts'
+import { openReach, READABLE } from '../../../../server/src/features/query/reach.ts'
+import { formatReach } from '../../../../server/src/output/connections/formats.ts'
 
 const COUNT = 400
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { reach } from '../../../../server/src/service/reach/reach.ts'
+import { reach } from '../../../../server/src/features/query/reach.ts'
 import type { CaseSet, ConnectionCase } from '../connection-cases.ts'
 import { allows, policiesOn, rulesOn, verdictOn } from './lookup.ts'
 import { OWN, type ReadSet, read, SHARED, scenarioSets, setsOf, withTexts } from './sets.ts'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { pictureOf } from '../../../../server/src/service/reach/picture/picture.ts'
-import { reach } from '../../../../server/src/service/reach/reach.ts'
-import { reasonInWords } from '../../../../server/src/service/reach/words.ts'
+import { reach } from '../../../../server/src/features/query/reach.ts'
+import { pictureOf } from '../../../../server/src/output/connections/picture/picture.ts'
+import { reasonInWords } from '../../../../server/src/output/connections/words.ts'
 
 const pod = (name: string): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}, namespace: shop, labels: {app: ${name}}}}`

@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { reach } from '../../../../server/src/features/query/reach.ts'
 import type { Reach } from '../../../../server/src/index.ts'
-import { type Picture, type PictureLimits, pictureOf } from '../../../../server/src/service/reach/picture/picture.ts'
-import { reach } from '../../../../server/src/service/reach/reach.ts'
-import { allowedPortsInWords } from '../../../../server/src/service/reach/words.ts'
+import {
+  type Picture,
+  type PictureLimits,
+  pictureOf,
+} from '../../../../server/src/output/connections/picture/picture.ts'
+import { allowedPortsInWords } from '../../../../server/src/output/connections/words.ts'
 
 const pod = (namespace: string, name: string, more = '') =>
   `{ apiVersion: v1, kind: Pod, metadata: { name: ${name}, namespace: ${namespace}, labels: { app: ${name} } }, spec: { ${more} } }`

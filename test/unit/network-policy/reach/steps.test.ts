@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { readAllContents } from '../../../../server/src/service/document-contents.ts'
-import { READABLE, reachOf } from '../../../../server/src/service/reach/reach.ts'
+import { READABLE, reachOf } from '../../../../server/src/features/query/reach.ts'
+import { readAllContents } from '../../../../server/src/workspace/document-contents.ts'
 
 it('The search for peers that no file shows can pause after each peer', () => {
   const text = `apiVersion: v1

@@ -1,0 +1,55 @@
+import { isBuiltInGroup, resourceIn } from '../../../kubernetes/resources.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { correctItemFix } from '../../lists.ts'
+import { defineListCheck, plainName, type ResourceList } from '../access-lists.ts'
+import { type DeadPattern, deadPattern } from '../dead-pattern.ts'
+
+export const deadResourcePattern = defineListCheck({
+  messages: {
+    empty: 'An empty string is not a resource and {matches} nothing.',
+    blank: '"{item}" {matches} nothing: the space is part of the name.',
+    several: '"{item}" is one string and {matches} nothing. List each resource as a separate item.',
+    everything: '"{item}" {matches} nothing. Use "*" for every resource and subresource.',
+    subresources:
+      '"{item}" {matches} nothing: RBAC has no wildcard for all subresources of one resource. List each one.',
+    slash: '"{item}" {matches} nothing: a slash separates a resource from its subresource.',
+    depth: '"{item}" {matches} nothing: use RESOURCE or RESOURCE/SUBRESOURCE. Object names belong in resourceNames.',
+    star: '"{item}" {matches} nothing: "*" can only replace a whole resource name ({patterns}).',
+    characters: '"{item}" {matches} nothing: resource names contain only lowercase letters, digits, "-" and ".".',
+  },
+  check({ resources, live, grants }, { report }) {
+    for (const list of resources) {
+      list.resources.forEach((item, index) => {
+        // An item that could not be read is also empty.
+        const dead = hasHole(item) || (item === '' && list.groups.length === 0) ? undefined : deadPattern(item, live)
+        if (!dead) return
+        const path = [...list.path, 'resources']
+        if (grants && dead.why === 'depth' && list.groups.some(group => group !== '*' && !isBuiltInGroup(group))) return
+        const instead = dead.why === 'subresources' ? subresourcesFor(list, index) : dead.instead
+        const [fix] = correctItemFix({ path, items: list.resources }, index, instead)
+        const fixes = fix ? [{ ...fix, preferred: !grants || isSafe(dead) }] : []
+        // "nodes/metrics" also covers the paths below it.
+        const isGranted =
+          grants &&
+          dead.why === 'depth' &&
+          item.startsWith('nodes/') &&
+          list.resources.includes(item.split('/', 2).join('/'))
+        report(dead.why, atValue([...path, index]), { item }, { fixes, ...(isGranted && { severity: 'hint' }) })
+      })
+    }
+  },
+})
+
+/** Whether the fix only writes what is there already. */
+const isSafe = ({ why, instead }: DeadPattern): boolean =>
+  ['blank', 'several', 'slash'].includes(why) && !instead.some(word => word.includes('*'))
+
+/** The resource's subresources that support a verb of the list. */
+function subresourcesFor({ groups, resources, verbs }: ResourceList, index: number): string[] {
+  const name = plainName(resources[index] ?? '')
+  const resource = groups.map(group => resourceIn(group, name)).find(found => found !== undefined)
+  return [...(resource?.subresources.values() ?? [])]
+    .filter(one => !one.connect && one.removed === undefined && one.verbs.some(verb => verbs.includes(verb)))
+    .map(subresource => `${name}/${subresource.name}`)
+}

@@ -1,0 +1,65 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { atEntry, atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { removeItem } from '../../lists.ts'
+import { defineListCheck, type Repeatable } from '../access-lists.ts'
+
+export const repeatedEntry = defineListCheck({
+  tags: ['unnecessary'],
+  messages: {
+    text: '"{item}" is already in this list and has no effect here.',
+    covered: '"{item}" has no effect: "{by}" in the same list covers it.',
+    several: '{what} have no effect: "{by}" in the same list covers them.',
+    mapping: 'This {of} repeats {of} {first} and has no effect.',
+  },
+  check({ repeatable }, { report }) {
+    for (const list of repeatable()) {
+      const { path, items, of } = list
+      // All items that one pattern covers are one problem.
+      const causes = groupBy(repetitions(list), ({ index, by }) => by ?? index)
+      for (const all of causes.values()) {
+        const { index, first, by } = all[0] as Repetition
+        const item = items[index] ?? ''
+        const what = of ? `the ${of}` : `"${item}"${all.length > 1 ? ` and ${all.length - 1} more` : ''}`
+        const title = `Remove ${what} (${by === undefined ? 'duplicate' : 'no effect'})`
+        const at = of ? atEntry([...path, index]) : atValue([...path, index])
+        const message = all.length > 1 ? 'several' : by !== undefined ? 'covered' : of ? 'mapping' : 'text'
+        const data = { item, what, by: by ?? '', of: of ?? '', first: first + 1 }
+        report(message, at, data, {
+          related: [
+            { at: atEntry([...path, first]), message: by === undefined ? 'First occurrence.' : 'This one counts.' },
+          ],
+          fixes: [
+            { title, preferred: by === undefined, changes: all.flatMap(one => removeItem({ path, items }, one.index)) },
+          ],
+        })
+      }
+    }
+  },
+})
+
+interface Repetition {
+  index: number
+  /** The index of the item that has an effect. */
+  first: number
+  /** The pattern that covers it; undefined if both items are equal. */
+  by?: string
+}
+
+function repetitions({ items, partial, patternsFor }: Repeatable): Repetition[] {
+  if (items.length < 2) return []
+  const numbers = new Map<string, number>()
+  items.forEach((item, index) => {
+    if (!numbers.has(item)) numbers.set(item, index)
+  })
+  return items.flatMap((item, index): Repetition[] => {
+    if (hasHole(item) || (partial && item === '')) return []
+    const same = numbers.get(item)
+    if (same !== undefined && same !== index) return [{ index, first: same }]
+    for (const by of patternsFor?.(item) ?? []) {
+      const first = numbers.get(by)
+      if (first !== undefined && first !== index) return [{ index, first, by }]
+    }
+    return []
+  })
+}

@@ -1,0 +1,70 @@
+import { capital, listAnd } from '../../../base/wording.ts'
+import { nameOfGroup } from '../../../kubernetes/api-groups.ts'
+import { resourceFault } from '../../../kubernetes/resource-fault.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { correctItemFix } from '../../lists.ts'
+import { defineListCheck, plainName, type ResourceList, subresourceOf } from '../access-lists.ts'
+import { faultyItems } from '../faulty-items.ts'
+
+export const unknownResource = defineListCheck({
+  messages: {
+    word: '"{item}" {matches} nothing: resources are named by their lowercase plural. Use "{meant}".',
+    'no-word': '"{item}" {matches} nothing: "{plural}" has no subresource "{subresource}".',
+    near: '{Groups} no resource "{item}", so this {matches} nothing. Did you mean "{meant}"?',
+    none: '{Groups} no resource "{item}", so this {matches} nothing.',
+    'near-subresource': '{owner} no subresource "{subresource}", so this {matches} nothing. Did you mean "{meant}"?',
+    'no-subresource': '{owner} no subresource "{subresource}", so this {matches} nothing.',
+    'upper-case': '"{item}" {matches} nothing: resources are named by their lowercase plural.',
+  },
+  check({ grants }, { report, shared, version }) {
+    for (const { item, fault, list, index } of shared(faultyItems)) {
+      // kube-rbac-proxy can be told to check any name, and OpenShift uses this one.
+      if (grants && item === 'namespace/metrics') continue
+      const path = [...list.path, 'resources']
+      const at = atValue([...path, index])
+      const meant = ('meant' in fault ? fault.meant : undefined) ?? ''
+      const isRight = meant !== '' && isServed(list, meant, version)
+      const fixes = isRight ? correctItemFix({ path, items: list.resources }, index, [meant]) : []
+      const isGranted = (name: string) =>
+        list.groups.length === 1 && list.groups.every(group => list.isCovered?.(group, name))
+      switch (fault.fault) {
+        case 'word': {
+          const data = { item, meant, plural: plainName(meant), subresource: subresourceOf(meant) }
+          report(isRight ? 'word' : 'no-word', at, data, { fixes, severity: isGranted(meant) ? 'hint' : 'warning' })
+          break
+        }
+        case 'unknown': {
+          // Next to other resources, a name that resembles none is usually a leftover that no request needs.
+          const isLeftover = grants && !meant && list.resources.length > 1
+          const isHarmless = !fault.sure || isLeftover || (meant !== '' && isGranted(meant))
+          const severity = isHarmless ? 'hint' : 'warning'
+          report(meant ? 'near' : 'none', at, { item, Groups: haveGroups(list), meant }, { fixes, severity })
+          break
+        }
+        case 'subresource': {
+          const owner = fault.resource === '*' ? 'Resources have' : `"${fault.resource}" has`
+          const data = { owner, subresource: fault.subresource, meant }
+          // Generated roles have such entries next to the resource itself, and no one needs what they do not grant.
+          const harmless = fault.subresource === 'status' ? 'hint' : 'information'
+          const isBeside = fault.subresource === 'status' && list.resources.includes(fault.resource)
+          const severity = (grants || isBeside) && !meant ? harmless : 'warning'
+          report(meant ? 'near-subresource' : 'no-subresource', at, data, { fixes, severity })
+          break
+        }
+        case 'upper-case':
+          report('upper-case', at, { item }, { severity: isGranted(`${item.toLowerCase()}s`) ? 'hint' : 'warning' })
+      }
+    }
+  },
+})
+
+/** "The core group has", "Group "apps" and group "batch" have" */
+function haveGroups({ groups }: ResourceList): string {
+  const names = listAnd(groups.slice(0, 3).map(nameOfGroup))
+  return `${capital(names)} ${groups.length > 1 ? 'have' : 'has'}`
+}
+
+/** For "namespace/healthz" the plural has no such subresource either. */
+const isServed = ({ groups }: ResourceList, meant: string, version: Minor): boolean =>
+  groups.some(group => !resourceFault(group, meant, version))

@@ -1,0 +1,48 @@
+import { quotedAnd } from '../../../base/wording.ts'
+import { nameOfGroup } from '../../../kubernetes/api-groups.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { defineListCheck } from '../access-lists.ts'
+import { faultyItems, itemsByList } from '../faulty-items.ts'
+
+export const wrongGroup = defineListCheck({
+  messages: {
+    all: 'This {list} {matches} nothing: {meant} {is} in {right}, not in {group}.',
+    item: '"{item}" {matches} nothing here: it is in {right}, not in {group}.',
+    missing: '"{item}" {matches} nothing here: it is in {right}, and an entry without a group is for the core group.',
+    word: '"{item}" {matches} nothing. Did you mean {meant} in {right}?',
+  },
+  check(_, { report, shared }) {
+    for (const items of itemsByList(shared(faultyItems), 'wrong-group')) {
+      const [first] = items
+      const { list } = first
+      const fixes = list.moveTo(items.map(({ index, fault }) => ({ index, to: { ...fault, resource: fault.meant } })))
+      const isCovered = (share: number) =>
+        items.length <= FEW && items.every(({ fault }) => list.isCovered?.(fault.group, fault.meant, share))
+      const severity = isCovered(1) ? 'hint' : isCovered(0.6) ? 'information' : 'warning'
+      const isWhole =
+        items.length === list.resources.length &&
+        list.groups.length === 1 &&
+        list.isGroupGiven &&
+        items.every(({ item, fault }) => fault.group === first.fault.group && fault.meant === item)
+      for (const { index, item, fault } of isWhole ? [first] : items) {
+        const meant = isWhole ? [...new Set(list.resources)] : [fault.meant]
+        const data = {
+          item,
+          meant: quotedAnd(meant),
+          is: meant.length > 1 ? 'are' : 'is',
+          right: nameOfGroup(fault.group),
+          group: list.groups.map(nameOfGroup).join(' or '),
+        }
+        const message = isWhole ? 'all' : item !== fault.meant ? 'word' : list.isGroupGiven ? 'item' : 'missing'
+        const at = atValue(isWhole ? list.groupPath(0) : [...list.path, 'resources', index])
+        // The fix moves all items. It is available at each of a few, and preferred at the first, to be applied once.
+        const isFirst = index === first.index
+        const own = isFirst || items.length <= FEW ? fixes.map(fix => ({ ...fix, preferred: isFirst })) : []
+        report(message, at, data, { fixes: own, severity })
+      }
+    }
+  },
+})
+
+/** Each fix costs a parse of the document. */
+const FEW = 8

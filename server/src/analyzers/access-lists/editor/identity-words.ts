@@ -1,0 +1,66 @@
+import { code, escapeMarkdown } from '../../../base/markdown.ts'
+import { shorten } from '../../../base/wording.ts'
+import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import {
+  type WellKnownName,
+  wellKnownGroup,
+  wellKnownGroups,
+  wellKnownServiceAccounts,
+  wellKnownUser,
+  wellKnownUsers,
+} from '../../../kubernetes/well-known.ts'
+import type { ValueSuggestion } from '../../editing.ts'
+
+const NODE = 'system:node:'
+const BOOTSTRAP = 'system:bootstrap:'
+const ACCOUNTS = 'system:serviceaccounts:'
+
+/** Describes a user that Kubernetes defines; undefined for any other user. */
+export function userInWords(name: string): string | undefined {
+  const known = wellKnownUser(name)
+  if (known) return wellKnown(known)
+  const account = serviceAccountOf(name)
+  if (account) {
+    return `Service account ${code(account.name)} in namespace ${code(account.namespace)}. Groups: ${code('system:serviceaccounts')}, ${code(ACCOUNTS + account.namespace)} and ${code('system:authenticated')}.`
+  }
+  if (isNamed(name, NODE))
+    return `The kubelet of node ${code(name.slice(NODE.length))}, in group ${code('system:nodes')}.`
+  return isNamed(name, BOOTSTRAP) ? `A bootstrap token, in group ${code('system:bootstrappers')}.` : undefined
+}
+
+/** Describes the members of a group that Kubernetes defines. */
+export function membersInWords(name: string): string | undefined {
+  const known = wellKnownGroup(name)
+  if (known) return wellKnown(known)
+  return isNamed(name, ACCOUNTS) ? `All service accounts in namespace ${code(name.slice(ACCOUNTS.length))}.` : undefined
+}
+
+const isNamed = (name: string, prefix: string): boolean =>
+  name.startsWith(prefix) && name.length > prefix.length && !name.includes('*')
+
+function wellKnown({ what, since, removed, vendor }: WellKnownName): string {
+  const times = [since && `Since Kubernetes ${since}.`, removed && `Removed in Kubernetes ${removed}.`]
+  const from = vendor === undefined ? [] : [`Used by ${escapeMarkdown(vendor)}.`]
+  return [`${escapeMarkdown(what)}.`, ...times.filter(Boolean), ...from].join(' ')
+}
+
+/** The users of Kubernetes and its controllers, then those of cloud providers and distributions. */
+export const knownUsers = (): ValueSuggestion[] => suggestions([...wellKnownUsers, ...wellKnownServiceAccounts])
+
+/** The same for groups. */
+export const userGroupSuggestions = (): ValueSuggestion[] => suggestions(wellKnownGroups)
+
+const LONGEST = 60
+
+function suggestions(list: readonly WellKnownName[]): ValueSuggestion[] {
+  const whole = list.filter(({ name, removed }) => !name.includes('<') && removed === undefined)
+  const [ours, others] = [true, false].map(isOurs => whole.filter(({ vendor }) => (vendor === undefined) === isOurs))
+  return [...(ours ?? []), ...(others ?? [])].map(known => {
+    const detail = known.vendor ?? known.what
+    return {
+      value: known.name,
+      detail: shorten(detail, LONGEST),
+      documentation: () => wellKnown(known),
+    }
+  })
+}

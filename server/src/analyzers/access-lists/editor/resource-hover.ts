@@ -1,0 +1,139 @@
+import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { capital, listAnd } from '../../../base/wording.ts'
+import { type ApiResource, resourceIn, type Subresource, servedAt, servedNamed } from '../../../kubernetes/resources.ts'
+import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
+import { virtualResource } from '../../../kubernetes/well-known.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { ListForm } from '../access-lists.ts'
+import { groupInWords } from './group-hover.ts'
+
+/** What an item of `resources` matches in these groups. */
+export function resourceHover(text: string, groups: readonly string[], form: ListForm, version: Minor): string {
+  const [name = '', subresource] = text.split('/')
+  const owners = groupsInWords(groups)
+  if (text === '*') return paragraphs(`${code('*')} · pattern`, `All resources and subresources of ${owners}.`)
+  if (!form.live.test(text)) return deadInWords(text, name, form)
+  if (name === '*') {
+    const what = `The subresource ${code(subresource ?? '')} of every resource of ${owners}, but not the resources themselves.`
+    return paragraphs(`${code(text)} · pattern`, what)
+  }
+  const [resource] = groups.flatMap(group =>
+    group === '*' ? servedNamed(name, version) : (resourceIn(group, name) ?? []),
+  )
+  if (!resource) return paragraphs(`${code(text)} · resource`, unknownInWords(text, name, groups, version))
+  if (subresource === undefined) return resourceInWords(resource, form, version)
+  if (subresource !== '*') return subresourceInWords(resource, subresource, form, version)
+  const all = subresourcesInWords(resource, version) || 'it has none'
+  return paragraphs(`${code(text)} · pattern`, `${code(name)} itself and all of its subresources: ${all}.`)
+}
+
+const groupsInWords = (groups: readonly string[]): string =>
+  groups.includes('*') ? 'any group' : listAnd(groups.map(groupInWords)) || 'no group'
+
+/** Whether "pods/*" is a pattern. */
+const hasWholeResource = ({ live }: ListForm): boolean => live.test('pods/*')
+
+function deadInWords(text: string, name: string, form: ListForm): string {
+  if (!text.includes('*')) return paragraphs(`${code(text)} · resource`, 'Matches no request.')
+  const places = hasWholeResource(form)
+    ? 'alone, before a subresource (`*/scale`) or after a resource (`pods/*`).'
+    : `alone or before a subresource (\`*/scale\`).${name.includes('*') ? '' : ` List each subresource of ${code(name)}.`}`
+  return paragraphs(`${code(text)} · not a wildcard`, `Matches no request: ${code('*')} is a wildcard only ${places}`)
+}
+
+function resourceInWords(resource: ApiResource, form: ListForm, version: Minor): string {
+  const { kind, namespaced, verbs, group } = resource
+  const owner = group === '' ? 'core group' : group
+  const subresources = subresourcesInWords(resource, version)
+  const all = hasWholeResource(form) ? `, or use ${code(`${resource.resource}/*`)}` : ''
+  return paragraphs(
+    `${code(resource.resource)} · ${kind} (${escapeMarkdown(owner)}), ${namespaced ? 'namespaced' : 'cluster-scoped'}`,
+    `Verbs: ${verbs.join(', ')}.`,
+    subresources &&
+      (subresources.includes(', ')
+        ? `Does not include its subresources ${subresources}. List them${all}.`
+        : `Does not include its subresource ${subresources}. List it${all}.`),
+    alsoInWords(resource),
+    timesInWords(resource, version),
+  )
+}
+
+function subresourceInWords(resource: ApiResource, name: string, form: ListForm, version: Minor): string {
+  const full = `${resource.resource}/${name}`
+  const subresource = resource.subresources.get(name)
+  const title = `${code(full)} · subresource of ${resource.resource}`
+  if (!subresource) return paragraphs(title, virtualInWords(resource.group, full) ?? 'Not a known subresource.')
+  return paragraphs(
+    title,
+    `Verbs: ${subresource.verbs.join(', ')}. Does not include ${code(resource.resource)} itself.`,
+    streamInWords(subresource, form),
+    timesInWords(subresource, version),
+  )
+}
+
+function streamInWords({ connect, name }: Subresource, { grants }: ListForm): string | undefined {
+  if (!grants)
+    return connect || name === 'log' ? 'Requests are long-running streams, whose data is never logged.' : undefined
+  return connect
+    ? 'Either get or create allows connecting. On pods/exec, pods/attach and pods/portforward, Kubernetes 1.35 and later always requires create.'
+    : undefined
+}
+
+/** "pods/attach, pods/exec, …" in this version. */
+const subresourcesInWords = ({ resource, subresources }: ApiResource, version: Minor): string =>
+  [...subresources.values()]
+    .filter(subresource => servedAt(subresource, version))
+    .map(({ name }) => code(`${resource}/${name}`))
+    .join(', ')
+
+/** Some objects are served in two groups, and a request is for only one of them. */
+function alsoInWords({ alsoIn }: ApiResource): string | undefined {
+  if (alsoIn.length === 0) return undefined
+  const others = alsoIn.map(({ group, resource }) => `${code(resource)} of ${groupInWords(group)}`)
+  return `Does not include ${others.join(' and ')}, where the same objects are also served.`
+}
+
+type Times = Pick<ApiResource, 'introduced' | 'removed'> & Partial<Pick<ApiResource, 'movedTo' | 'replacedBy'>>
+
+function timesInWords({ introduced, removed, movedTo, replacedBy }: Times, version: Minor): string | undefined {
+  const since = introduced > 0 ? `Served since Kubernetes ${formatMinor(introduced)}` : ''
+  const until =
+    removed === undefined ? '' : `${removed <= version ? 'removed in' : 'will be removed in'} ${formatMinor(removed)}`
+  const served = [since, until].filter(Boolean).join(', ')
+  const now = movedTo ? `Now ${code(movedTo.resource)} of ${groupInWords(movedTo.group)}.` : ''
+  const instead = replacedBy ? `Replacement: ${escapeMarkdown(replacedBy.text)}.` : ''
+  return [served && `${capital(served)}.`, now, instead].filter(Boolean).join(' ')
+}
+
+function virtualInWords(group: string, name: string): string | undefined {
+  const found = virtualResource(group, name)
+  return (
+    found &&
+    `${escapeMarkdown(found.what)}. Verbs: ${found.verbs.join(', ')}. Used only in authorization, not listed by discovery.`
+  )
+}
+
+/** Custom resources can have any name, but all resources of Kubernetes' own groups are known. */
+function unknownInWords(text: string, name: string, groups: readonly string[], version: Minor): string {
+  if (groups.some(hasHole)) return 'Its group is filled in by a template.'
+  for (const group of groups) {
+    const virtual = virtualInWords(group, text)
+    if (virtual !== undefined) return virtual
+  }
+  const elsewhere = servedNamed(name, version).map(({ group }) => groupInWords(group))
+  return elsewhere.length > 0
+    ? `Not in ${groupsInWords(groups)}. It is in ${listAnd(elsewhere)}.`
+    : 'Compared literally with the lowercase plural in the request URL.'
+}
+
+/** What an item of `resourceNames` matches. */
+export function nameHover(name: string): string {
+  if (name === '') {
+    const requests = 'most list and watch requests, and create requests for objects'
+    return paragraphs(`${code('""')} · no name`, `Requests without an object name: ${requests}.`)
+  }
+  const rest = name.includes('*')
+    ? 'Compared literally: "*" is not a wildcard here.'
+    : 'Requests with this name in the URL, and list or watch requests that select it by metadata.name. Requests that create an object or delete a collection have no name in the URL.'
+  return paragraphs(`${code(name)} · object name`, rest)
+}

@@ -1,0 +1,65 @@
+import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { type Minor, minorOf } from '../../../kubernetes/version.ts'
+import { nonResourceURLs, type WellKnownUrl } from '../../../kubernetes/well-known.ts'
+import type { ValueSuggestion } from '../../editing.ts'
+import { pathMatches, urlPrefix, urlReach } from '../url-patterns.ts'
+
+/** What an entry in nonResourceURLs matches, and what kube-apiserver serves there. */
+export function urlHover(url: string, version: Minor): string {
+  return paragraphs(`${code(url)} · ${formInWords(url)}`, matchedInWords(url), servedInWords(url, version))
+}
+
+function formInWords(url: string): string {
+  if (url === '*') return 'any URL'
+  return urlPrefix(url) === undefined ? 'URL path' : 'URL path prefix'
+}
+
+function matchedInWords(url: string): string {
+  const reach = urlReach(url)
+  if (reach.kind === 'resources') {
+    return 'This is the path of a resource request, which is matched by `resources`, not by URL.'
+  }
+  if (url === '*') return `All non-resource requests. ${NO_RESOURCES}`
+  const prefix = urlPrefix(url)
+  if (prefix === undefined) return 'Only this path, not the paths below it. Query strings are ignored.'
+  const below = `Every path that starts with ${code(prefix)}${beyondSegment(prefix)}.`
+  return /^\/apis?(?:$|\/)/.test(prefix) || '/apis'.startsWith(prefix) ? `${below} ${NO_RESOURCES}` : below
+}
+
+const NO_RESOURCES =
+  'Resource requests, such as `/api/v1/pods` or `/apis/apps/v1/deployments`, are never matched by URL.'
+
+/** A prefix does not have to end at a slash. */
+const beyondSegment = (prefix: string): string =>
+  prefix.endsWith('/') || prefix === '' ? '' : `, including ${code(`${prefix}/x`)} and ${code(`${prefix}x`)}`
+
+const MOST = 8
+
+function servedInWords(url: string, version: Minor): string | undefined {
+  const served = nonResourceURLs.filter(known => isServed(known, version))
+  if (urlPrefix(url) === undefined) {
+    const exact = served.find(({ path }) => path === url)
+    return exact && `Served by kube-apiserver: ${escapeMarkdown(exact.what)}${sinceOf(exact)}.`
+  }
+  const matched = served.filter(({ path, ruleForm }) => !ruleForm && pathMatches(url, path))
+  if (matched.length === 0) return undefined
+  const lines = matched
+    .slice(0, MOST)
+    .map(known => `- ${code(known.path)}: ${escapeMarkdown(known.what)}${sinceOf(known)}`)
+  const more = matched.length > MOST ? [`- and ${matched.length - MOST} more`] : []
+  return ['Served by kube-apiserver:', ...lines, ...more].join('\n')
+}
+
+const sinceOf = ({ since }: WellKnownUrl): string => (since === undefined ? '' : ` (since ${since})`)
+
+const isServed = ({ since, removed, notKubeApiserver, path }: WellKnownUrl, version: Minor): boolean =>
+  !notKubeApiserver &&
+  (since === undefined || minorOf(since) <= version) &&
+  (removed === undefined || minorOf(removed) > version) &&
+  (path === '/' || !path.endsWith('/'))
+
+/** `first`, then the paths that kube-apiserver serves. */
+export function urlSuggestions(first: readonly string[], version: Minor): ValueSuggestion[] {
+  const served = nonResourceURLs.filter(url => isServed(url, version)).map(({ path }) => path)
+  return [...first, ...served, '*'].map(value => ({ value, documentation: () => urlHover(value, version) }))
+}

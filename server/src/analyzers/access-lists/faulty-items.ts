@@ -1,0 +1,101 @@
+import { memoize } from '../../base/memoize.ts'
+import { groupAbsence } from '../../kubernetes/api-groups.ts'
+import { type ResourceFault, resourceFault } from '../../kubernetes/resource-fault.ts'
+import { resourceIn } from '../../kubernetes/resources.ts'
+import type { Minor } from '../../kubernetes/version.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import { type AccessLists, plainName, type ResourceList } from './access-lists.ts'
+import { intendedGroups, servedGroups } from './dead-groups.ts'
+
+/** An item of `resources` that no group of its list has, and why. */
+export interface FaultyItem<List extends ResourceList = ResourceList, Fault = ResourceFault> {
+  list: List
+  index: number
+  item: string
+  fault: Fault
+}
+
+type ResourceFaultType = ResourceFault['fault']
+
+/** The order in which causes from several groups are preferred: the one closest to the written text first. */
+const TELLING: readonly ResourceFaultType[] = [
+  'word',
+  'subresource',
+  'not-served',
+  'wrong-group',
+  'unknown',
+  'upper-case',
+]
+
+/**
+ * Only items that are wrong themselves. Wrong groups and patterns have their own checks. Without a group that exists, the
+ * items are those of the intended one, so that all mistakes of an entry are reported at once.
+ */
+export function faultyItems<List extends ResourceList>(
+  { resources, live }: AccessLists<List>,
+  minor: Minor,
+): FaultyItem<List>[] {
+  const faultsIn = memoize((group: string) => memoize((item: string) => resourceFault(group, item, minor)))
+  return resources.flatMap(list => {
+    const served = servedGroups(list, minor)
+    const groups = (served.length > 0 ? served : intendedGroups(list)).map(faultsIn)
+    if (groups.length === 0) return []
+    return list.resources.flatMap((item, index) => {
+      if (hasHole(item) || !live.test(item) || list.reported?.has(plainName(item))) return []
+      const fault = isOfRemovedGroup(list, item, minor) ? undefined : faultOf(item, groups)
+      const isOfGroup = served.length === 0 && fault?.fault === 'wrong-group'
+      return fault && !isOfGroup ? [{ list, index, item, fault }] : []
+    })
+  })
+}
+
+/** The item is correct if one of the groups has it. */
+function faultOf(item: string, groups: readonly ((item: string) => ResourceFault | undefined)[]) {
+  let worst: ResourceFault | undefined
+  for (const faultIn of groups) {
+    const fault = faultIn(item)
+    if (!fault) return undefined
+    if (!worst || TELLING.indexOf(fault.fault) < TELLING.indexOf(worst.fault)) worst = fault
+  }
+  return worst
+}
+
+/** Whether a group of the list that is no longer served had the resource. */
+export const isOfRemovedGroup = ({ groups }: Pick<ResourceList, 'groups'>, item: string, minor: Minor): boolean =>
+  groups.some(group => groupAbsence(group, minor) && resourceIn(group, plainName(item)))
+
+type ItemsOf<List extends ResourceList, K extends ResourceFaultType> = [
+  FaultyItem<List, Extract<ResourceFault, { fault: K }>>,
+  ...FaultyItem<List, Extract<ResourceFault, { fault: K }>>[],
+]
+
+/** The items with one kind of mistake, grouped by list. */
+export function itemsByList<List extends ResourceList, K extends ResourceFaultType>(
+  items: readonly FaultyItem<List>[],
+  cause: K,
+): ItemsOf<List, K>[] {
+  const isOfCause = (item: FaultyItem<List>): item is ItemsOf<List, K>[0] => item.fault.fault === cause
+  const lists: ItemsOf<List, K>[] = []
+  for (const item of items.filter(isOfCause)) {
+    const last = lists.at(-1)
+    if (last && last[0].list === item.list) last.push(item)
+    else lists.push([item])
+  }
+  return lists
+}
+
+/** When a resource that a version does not serve existed, and its replacement in words or "". */
+export interface UnservedTime {
+  when: 'gone' | 'comes'
+  minor: Minor
+  instead: string
+}
+
+export function unservedTime(
+  { served, resource }: Extract<ResourceFault, { fault: 'not-served' }>,
+  minor: Minor,
+): UnservedTime {
+  if (served.introduced > minor) return { when: 'comes', minor: served.introduced, instead: '' }
+  const instead = served === resource ? (resource.replacedBy?.text ?? '') : ''
+  return { when: 'gone', minor: served.removed ?? minor, instead }
+}

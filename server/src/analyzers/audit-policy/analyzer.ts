@@ -1,0 +1,51 @@
+import { flatMapInSteps } from '../../base/task.ts'
+import { deref, fieldsOf } from '../../yaml/fields.ts'
+import { sizeOf } from '../../yaml/size.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
+import { defineKind } from '../analyzer.ts'
+import { policyRisks } from './cover/risks.ts'
+import { editing } from './editor/editing.ts'
+import { explainPolicy } from './explain.ts'
+import { findingsOf } from './loading/findings.ts'
+import { refusedBefore } from './loading/rejections.ts'
+import { validateFile } from './loading/validate-file.ts'
+import type { AuditPolicy } from './model.ts'
+import { rules } from './rules/index.ts'
+
+/** The file that --audit-policy-file names: which requests are logged, and in how much detail. */
+export default defineKind<AuditPolicy>({
+  id: 'audit-policy',
+  title: 'Audit',
+  group: 'audit.k8s.io',
+  kinds: ['Policy'],
+  words: ['level'],
+  rules,
+  editing,
+  looksLike,
+  read(object, { version, isVersionAssumed = false }) {
+    const examination = validateFile(object, version)
+    const findings = findingsOf(object, examination)
+    const { policy } = examination
+    return { model: policy, findings: isVersionAssumed ? [...findings, ...refusedBefore(policy, version)] : findings }
+  },
+  risks: (before, after, { version }) => policyRisks(before, after, version),
+  explain(objects, { version }) {
+    const policies = objects.map(object => ({ object, policy: validateFile(object, version).policy }))
+    const cost = objects.reduce((sum, { root }) => sum + 3 + sizeOf(root) / 100, 0)
+    return function* (request) {
+      if (!('verb' in request)) return []
+      yield cost
+      return yield* flatMapInSteps(policies, ({ object, policy }) => [explainPolicy(policy, object, request, version)])
+    }
+  },
+})
+
+/** `rules[].level`, which no other kind of Kubernetes has. */
+function looksLike(root: MappingNode): boolean {
+  const rules = deref(fieldsOf(root).get('rules')?.value)
+  if (rules?.type !== 'sequence') return false
+  return rules.items.some(item => {
+    const rule = deref(item.value)
+    return rule?.type === 'mapping' && fieldsOf(rule).get('level') !== undefined
+  })
+}

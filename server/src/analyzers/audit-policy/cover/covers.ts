@@ -1,0 +1,79 @@
+import type { Minor } from '../../../kubernetes/version.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { urlPrefix } from '../../access-lists/url-patterns.ts'
+import { isResourceRule, isUrlRule } from '../match/conditions.ts'
+import type { AuditRule } from '../model.ts'
+import { resourcesCover } from './resources-cover.ts'
+import { verbsOfRule } from './verbs-of.ts'
+
+/**
+ * Whether `a` also matches every request that `b` matches. True only if that is certain, whatever a template may fill
+ * in. False if no request at all matches `b`, unless `a` matches everything.
+ */
+export function auditRuleCovers(a: AuditRule, b: AuditRule, version: Minor): boolean {
+  if (a.partial) return false
+  if (isBare(a)) return true
+  if (b.partial || !textsCover(a.users, b.users) || !textsCover(a.userGroups, b.userGroups)) return false
+  const resourceVerbs = isUrlRule(b) ? [] : verbsOfRule('resource', b)
+  const urlVerbs = isResourceRule(b) ? [] : verbsOfRule('url', b)
+  if (hasNoVerbs(resourceVerbs) && hasNoVerbs(urlVerbs)) return false
+  return (
+    (hasNoVerbs(resourceVerbs) || (verbsCover(a, resourceVerbs) && coversResources(a, b, version))) &&
+    (hasNoVerbs(urlVerbs) || (verbsCover(a, urlVerbs) && coversUrls(a, b)))
+  )
+}
+
+/** No condition at all: matches every request. */
+const isBare = (rule: AuditRule): boolean =>
+  rule.users.length + rule.userGroups.length + rule.verbs.length + rule.nonResourceURLs.length === 0 &&
+  !isResourceRule(rule)
+
+type Verbs = ReturnType<typeof verbsOfRule>
+
+const hasNoVerbs = (verbs: Verbs): boolean => verbs !== 'any' && verbs.length === 0
+
+function verbsCover(a: AuditRule, verbs: Verbs): boolean {
+  if (a.verbs.length === 0) return true
+  return verbs !== 'any' && textsCover(a.verbs, verbs)
+}
+
+/** For the resource requests of `b`. */
+function coversResources(a: AuditRule, b: AuditRule, version: Minor): boolean {
+  return !isUrlRule(a) && textsCover(a.namespaces, b.namespaces) && resourcesCover(a.resources, b.resources, version)
+}
+
+/** For the non-resource requests of `b`. */
+function coversUrls(a: AuditRule, b: AuditRule): boolean {
+  if (isResourceRule(a)) return false
+  return !isUrlRule(a) || urlsCover(a.nonResourceURLs, isUrlRule(b) ? b.nonResourceURLs : ['*'])
+}
+
+/** Up to this number of pairs, comparing them is faster than creating a set. */
+const SMALL = 64
+
+/**
+ * For lists of which a request must have one string: whether `a` contains all of `b`. An empty list sets no condition.
+ */
+function textsCover(a: readonly string[], b: readonly string[]): boolean {
+  if (a.length === 0) return true
+  if (b.length === 0) return false
+  const known = a.length * b.length > SMALL ? new Set(a) : undefined
+  return b.every(text => (known ? known.has(text) : a.includes(text)) && !hasHole(text))
+}
+
+/** Whether each path that an entry of `b` matches is matched by one of `a`. */
+const urlsCover = (a: readonly string[], b: readonly string[]): boolean => b.every(coveredBy(a))
+
+/** The same for one entry after the other, in time that does not grow with `a`. */
+export function coveredBy(a: readonly string[]): (url: string) => boolean {
+  const paths = new Set(a)
+  const prefixes = new Set(a.flatMap(url => urlPrefix(url) ?? []))
+  const lengths = [...new Set([...prefixes].map(prefix => prefix.length))]
+  const hasPrefixOf = (text: string) =>
+    lengths.some(length => length <= text.length && prefixes.has(text.slice(0, length)))
+  return url => {
+    if (hasHole(url)) return prefixes.has('')
+    const prefix = urlPrefix(url)
+    return prefix === undefined ? paths.has(url) || hasPrefixOf(url) : hasPrefixOf(prefix)
+  }
+}

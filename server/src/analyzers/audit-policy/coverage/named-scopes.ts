@@ -1,0 +1,69 @@
+import { memoizeByObject, once } from '../../../base/memoize.ts'
+import { type IdentityList, identityMistake } from '../../access-lists/identities.ts'
+import type { AuditRule } from '../model.ts'
+import { type Operation, operations, type TypicalRequest, typicalRequest } from './operations.ts'
+
+/** A sender and a namespace that a rule with level None names. The typical requests only have a few of both. */
+export interface NamedScope {
+  rule: AuditRule
+  /** The user or group; undefined if the rule is for everyone. */
+  name: string | undefined
+  /** "--as alice --as-group developers" */
+  flags: string
+  namespace: string | undefined
+}
+
+/** Each scope is tried with all operations, so their number is limited. */
+const MOST = 40
+
+/** The users and groups of the administrator's kubeconfig in kubeadm, K3s, OpenShift and RKE. */
+export const isAdministrator = (name = ''): boolean =>
+  /^(?:kubernetes-admin|kube[:-]admin|system:(?:admin|masters)|(?:kubeadm|system):cluster-admins)$/.test(name)
+
+/** Kubernetes reserves "system:" for its components. Wildcards and misspelled system names have their own problems. */
+const isAssignable = (list: IdentityList, name: string): boolean =>
+  /^(?!system:)\w[\w@.:/-]*$/.test(name) && !identityMistake(list, name)
+
+export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedScope[] =>
+  rules
+    .filter(({ level, nonResourceURLs }) => level === 'None' && nonResourceURLs.length === 0)
+    .flatMap(rule => {
+      const [user, group] = (['users', 'userGroups'] as const).map(
+        list => rule[list].find(isAdministrator) ?? rule[list].find(name => isAssignable(list, name)),
+      )
+      const namespace = rule.namespaces.find(name => /^[a-z0-9][a-z0-9-]*$/.test(name))
+      const flags = `--as ${user ?? 'alice'}${group ? ` --as-group ${group}` : ''}`
+      const isForOthers = !user && rule.users.length > 0
+      return !isForOthers && (user || group || namespace) ? [{ rule, name: user ?? group, flags, namespace }] : []
+    })
+    .slice(0, MOST),
+)
+
+/** What a person does with resources in the operations, and the words around the namespace. */
+const actionsOfPerson = once(() =>
+  operations().flatMap(operation =>
+    operation.requests
+      .filter(({ sender, request }) => sender === 'person' && request.resource)
+      .map(({ action, request }) => ({ operation, action, request, words: action.split(/(?<=-n )\S+/) })),
+  ),
+)
+
+const actionsInOneNamespace = once(() =>
+  actionsOfPerson().filter(
+    ({ operation, words }, i, all) =>
+      all.findIndex(one => one.operation === operation && `${one.words}` === `${words}`) === i,
+  ),
+)
+
+/** These actions with the sender and the namespace of the scope. Only the sender is parsed: a file can have thousands. */
+export function requestsIn({ flags, namespace }: NamedScope): { operation: Operation; request: TypicalRequest }[] {
+  const [sample] = typicalRequest('list pods', 'person', flags)
+  if (!sample) return []
+  const { user, groups } = sample.request
+  return (namespace ? actionsInOneNamespace() : actionsOfPerson()).map(one => {
+    const moved = one.words.length > 1 ? namespace : undefined
+    const action = moved ? one.words.join(moved) : one.action
+    const request = { ...one.request, user, groups, namespace: moved ?? one.request.namespace }
+    return { operation: one.operation, request: { text: `${action} ${flags}`, action, sender: 'person', request } }
+  })
+}

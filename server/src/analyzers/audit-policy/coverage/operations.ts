@@ -1,0 +1,68 @@
+import { memoizeByObject, once } from '../../../base/memoize.ts'
+import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
+import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
+import rows from './operations.json' with { type: 'json' }
+
+/** Something that people search for in an audit log, with typical requests. */
+export interface Operation {
+  id: string
+  group: string
+  title: string
+  why: string
+  /** An audit log that never shows it is of little use. For the others, there are good reasons to leave them out. */
+  isBlindSpot: boolean
+  requests: readonly TypicalRequest[]
+}
+
+interface OperationRow extends Omit<Operation, 'requests'> {
+  requests: { action: string; senders: string[] }[]
+}
+
+export interface TypicalRequest {
+  /** "get secrets db -n shop --as alice" */
+  text: string
+  /** The same without the user. */
+  action: string
+  sender: SenderType
+  request: RequestAttributes
+}
+
+export type SenderType = keyof typeof SENDERS
+
+const SENDERS = {
+  person: '--as alice',
+  admin: '--as kubernetes-super-admin --as-group system:masters --as-group system:authenticated',
+  workload: '--as system:serviceaccount:shop:web',
+  anonymous: '--as system:anonymous',
+  'no-one': 'as nobody',
+}
+
+/** The operations, from the CIS benchmark (3.2.2), the audit rules of Falco, and experience. */
+export const operations = once((): readonly Operation[] =>
+  (rows as readonly OperationRow[]).map(({ requests, ...operation }) => ({
+    ...operation,
+    requests: requests.flatMap(({ action, senders }) =>
+      senders.flatMap(sender => typicalRequest(action, sender as SenderType)),
+    ),
+  })),
+)
+
+/** The same actions by the other authenticated senders, and in the other namespace. Policies often treat these differently. */
+export const variationsOf = memoizeByObject(({ requests }: Operation): TypicalRequest[] => {
+  const actions = requests.filter(({ sender }) => AUTHENTICATED.includes(sender)).map(({ action }) => action)
+  const moved = actions.map(action =>
+    action.replace(/-n (shop|kube-system)/, (_, name) => (name === 'shop' ? '-n kube-system' : '-n shop')),
+  )
+  return [...new Set([...actions, ...moved])].flatMap(action =>
+    AUTHENTICATED.flatMap(sender => typicalRequest(action, sender)),
+  )
+})
+
+const AUTHENTICATED: readonly SenderType[] = ['person', 'admin', 'workload']
+
+export function typicalRequest(action: string, sender: SenderType, flags = SENDERS[sender]): TypicalRequest[] {
+  const user = action.includes(' /') ? flags.replace('--as', 'as') : flags
+  const text = `${action} ${user}`
+  const request = mainRequest(parseRequest(text))
+  return request ? [{ text, action, sender, request: normalizeRequest(request) }] : []
+}

@@ -1,0 +1,96 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { memoizeByObject, once } from '../../../base/memoize.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import { normalizeRequest } from '../../../request/normalize.ts'
+import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
+import { isUncertain } from '../match/answer.ts'
+import { CONDITIONS } from '../match/conditions.ts'
+import { compileRules, type RuleOutcome } from '../match/evaluate.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+import { namedScopes, requestsIn } from './named-scopes.ts'
+import { type Operation, operations, type TypicalRequest } from './operations.ts'
+
+export interface RecordedOperation {
+  operation: Operation
+  request: TypicalRequest
+  outcome: RuleOutcome
+}
+
+const allRequests = once(() =>
+  operations().flatMap(operation => operation.requests.map(request => ({ operation, request }))),
+)
+
+/** What the policy records of each request of the operations. */
+function recordedOperations(policy: AuditPolicy, version: Minor): RecordedOperation[] {
+  const evaluate = compileRules(policy, version)
+  return allRequests().map(({ operation, request }) => ({ operation, request, outcome: evaluate(request.request) }))
+}
+
+const isCatchAll = (rule: AuditRule): boolean => CONDITIONS.every(({ name }) => rule[name].length === 0)
+
+/**
+ * Another problem explains why the rule drops requests: an unknown level, a misspelled condition, or no condition although
+ * rules follow.
+ */
+const isMistaken = (rule: AuditRule | undefined, last: number): boolean =>
+  rule !== undefined &&
+  (rule.level !== 'None' || rule.losesCondition === true || (rule.index < last && isCatchAll(rule)))
+
+/** The important requests of which the policy records nothing, by the rule that decides. */
+export function blindSpots(policy: AuditPolicy, version: Minor) {
+  const logsAll = policy.rules.some(isCatchAll) && policy.rules.every(({ level }) => level !== 'None')
+  const missing = (logsAll ? [] : recordedOperations(policy, version)).filter(
+    ({ operation, outcome: { level, ruleIndex } }) =>
+      operation.isBlindSpot && level === 'None' && !isMistaken(policy.rules[ruleIndex], policy.rules.length - 1),
+  )
+  return groupBy(
+    missing.filter(({ outcome }) => isCertain(policy, outcome)),
+    ({ outcome }) => outcome.ruleIndex,
+  )
+}
+
+/** What rules drop of the operations for the people and in the namespaces that they name. */
+export function droppedInScopes(policy: AuditPolicy, version: Minor) {
+  const evaluate = compileRules(policy, version)
+  return namedScopes(policy.rules).map(scope => ({
+    ...scope,
+    dropped: requestsIn(scope)
+      .map(({ operation, request }): RecordedOperation => ({ operation, request, outcome: evaluate(request.request) }))
+      .filter(({ outcome }) => outcome.ruleIndex === scope.rule.index && isCertain(policy, outcome)),
+  }))
+}
+
+const firstUncertain = memoizeByObject((rules: AuditPolicy['rules']): number => rules.findIndex(isUncertain))
+
+/** A rule that a template writes may match before. */
+function isCertain({ rules }: AuditPolicy, { ruleIndex }: RuleOutcome): boolean {
+  const firstUnknown = firstUncertain(rules)
+  return firstUnknown < 0 || (ruleIndex >= 0 && ruleIndex < firstUnknown)
+}
+
+/** Changes that mean an attack on the whole cluster if a credential of its components was stolen. */
+const SYSTEM_CHANGES = [
+  {
+    what: 'changes by service accounts in kube-system',
+    text: 'create clusterrolebindings.rbac.authorization.k8s.io --as system:serviceaccount:kube-system:default',
+  },
+  { what: 'changes by nodes', text: 'create serviceaccounts/token web -n shop --as system:node:worker-1' },
+]
+
+const systemChanges = once(() =>
+  SYSTEM_CHANGES.flatMap(change => {
+    const request = mainRequest(parseRequest(change.text))
+    return request ? [{ ...change, request: normalizeRequest(request) }] : []
+  }),
+)
+
+/** Rules that drop changes by components of the cluster, with one example for each. */
+export function droppedSystemChanges(policy: AuditPolicy, version: Minor) {
+  const evaluate = compileRules(policy, version)
+  const dropped = systemChanges().flatMap(change => {
+    const outcome = evaluate(change.request)
+    const rule = isCertain(policy, outcome) ? policy.rules[outcome.ruleIndex] : undefined
+    return rule?.level === 'None' && !isMistaken(rule, policy.rules.length - 1) ? [{ ...change, rule }] : []
+  })
+  return dropped.filter(({ rule }, i) => dropped.findIndex(other => other.rule === rule) === i)
+}

@@ -1,0 +1,112 @@
+import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { formatRequest } from '../../../request/format-request.ts'
+import { deref } from '../../../yaml/fields.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import type { Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { Spot } from '../../../yaml/spot.ts'
+import { groupHover } from '../../access-lists/editor/group-hover.ts'
+import { nameHover, resourceHover } from '../../access-lists/editor/resource-hover.ts'
+import { urlHover } from '../../access-lists/editor/url-hover.ts'
+import type { CheckContext } from '../../context.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { coveringFinder } from '../cover/first-covering.ts'
+import { uncoveredRequest } from '../cover/uncovered-request.ts'
+import { LEVEL_WORDS } from '../levels.ts'
+import { POLICY_FORM } from '../lists.ts'
+import { isUncertain } from '../match/answer.ts'
+import { levelOf } from '../match/evaluate.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+import { exampleFor } from '../sample/example-request.ts'
+import { isLikely } from './likely.ts'
+import { policyOf, ruleOf } from './policy-of.ts'
+import { recordedInWords } from './recorded.ts'
+import { type RuleField, type RulePlace, rulePlace } from './rule-field.ts'
+import { identityHover, namespaceHover, verbOfRuleHover } from './value-hover.ts'
+import { ruleInWords } from './words.ts'
+
+/** Details about the text under the pointer, in addition to the description of the field. */
+export function hover(
+  object: KubernetesObject,
+  { path, part }: Omit<Spot, 'span'>,
+  { version }: CheckContext,
+): string | undefined {
+  const [field, index, ...rest] = path.slice(object.path.length)
+  if (index === undefined) return field === 'kind' || field === 'apiVersion' ? POLICY_HOVER : undefined
+  if (field !== 'rules' || typeof index !== 'number') return undefined
+  const rule = ruleOf(object, index)
+  if (rule === undefined) return undefined
+  if (rest[0] === 'level' || (part === 'dash' && rest.length === 0)) {
+    const level = part === 'value' ? levelOf(rule) : undefined
+    const words = ruleHover(policyOf(object, index + 1), index, version)
+    return paragraphs(words, level && `${code(level)}: ${LEVEL_WORDS[level]}`)
+  }
+  const place = rulePlace(rule, rest)
+  const text = part === 'value' && place ? writtenValueAt(object, path) : undefined
+  return place && text !== undefined ? HOVERS[place.field]?.(text, place, version) : undefined
+}
+
+/** undefined for values that are not strings or that a template fills in. */
+function writtenValueAt({ document }: KubernetesObject, path: Path): string | undefined {
+  const node = deref(nodeAt(document.root, path))
+  return node?.type === 'scalar' && typeof node.value === 'string' && !hasHole(node.text) ? node.value : undefined
+}
+
+type ValueHover = (text: string, place: RulePlace, version: Minor) => string | undefined
+
+const HOVERS: Partial<Record<RuleField, ValueHover>> = {
+  users: name => identityHover(name, 'user'),
+  userGroups: name => identityHover(name, 'group'),
+  verbs: (verb, { rule }) => verbOfRuleHover(verb, rule),
+  namespaces: namespaceHover,
+  nonResourceURLs: (url, _, version) => urlHover(url, version),
+  group: (group, _, version) => groupHover(group, version, POLICY_FORM),
+  resources: (pattern, { entry }, version) => entry && resourceHover(pattern, [entry.group], POLICY_FORM, version),
+  resourceNames: nameHover,
+}
+
+const HOSTS: readonly [string, string][] = [
+  ['kubeadm', '`apiServer.extraArgs` and `apiServer.extraVolumes` of the ClusterConfiguration'],
+  ['kind', '`extraMounts` of the control-plane node and the same two in `kubeadmConfigPatches`'],
+  ['Talos', '`cluster.apiServer.auditPolicy` of the machine configuration'],
+  ['managed control planes (EKS, GKE, AKS)', 'the provider uses its own policy and does not read this file'],
+]
+
+/** What a policy is and how it takes effect, because many people look for it in the cluster. */
+const POLICY_HOVER = paragraphs(
+  '**Policy** of audit.k8s.io/v1',
+  `Not a cluster object, so ${code('kubectl apply')} does not work. kube-apiserver reads the file once, at startup, from ${code('--audit-policy-file')}. It must be on each control plane node and mounted into the kube-apiserver Pod. Changes need a restart.`,
+  `Events go to the file in ${code('--audit-log-path')} or the webhook in ${code('--audit-webhook-config-file')}. Without either, nothing is logged.`,
+  HOSTS.map(([host, how]) => `- **${host}**: ${how}`).join('\n'),
+)
+
+/** What a rule (0-based) matches, what is logged for it, and an example request. */
+function ruleHover(policy: AuditPolicy, index: number, version: Minor): string | undefined {
+  const rule = policy.rules[index]
+  if (rule === undefined) return undefined
+  return paragraphs(
+    `**${ruleTitle(rule)}**`,
+    escapeMarkdown(`${sentence(ruleInWords(rule, version))}.`),
+    paragraphs(escapeMarkdown(recordedInWords(policy, rule)), reachInWords(policy, rule, version)),
+  )
+}
+
+/** "Rule 6 · Metadata" */
+const ruleTitle = ({ index, level }: AuditRule): string =>
+  escapeMarkdown(`Rule ${index + 1}${level === '' ? '' : ` · ${quoteIfNeeded(level)}`}`)
+
+/** A verb stays in lowercase; other words begin a sentence. */
+const sentence = (text: string): string => text.replace(/^every /, 'Every ')
+
+/** An example, or why there is none; undefined if it depends on a template or an unreadable part. */
+function reachInWords(policy: AuditPolicy, rule: AuditRule, version: Minor): string | undefined {
+  if (policy.partial || isUncertain(rule) || levelOf(rule) === undefined) return undefined
+  const example = exampleFor(policy, rule.index, version, isLikely)
+  if (example !== undefined) return `Example: ${code(formatRequest(example))}`
+  if (uncoveredRequest(rule, version) === undefined) return 'No request matches this rule.'
+  const by = coveringFinder(policy, version)(rule)
+  if (by !== undefined) return `This rule never applies: rule ${by + 1} matches all of its requests first.`
+  return 'No common request reaches this rule.'
+}

@@ -1,0 +1,53 @@
+import type { AuditStage } from '../../../api/explanation.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { joined } from '../../quoting.ts'
+import { STAGES } from '../levels.ts'
+import { longRunningShare } from '../lint/stages/long-running-share.ts'
+import { isUrlRule } from '../match/conditions.ts'
+import { levelOf } from '../match/evaluate.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+
+/** The events and bodies that are logged for the requests of a rule. "" if a template fills in the level. */
+export function recordedInWords(policy: AuditPolicy, rule: AuditRule): string {
+  const level = levelOf(rule)
+  if (level === undefined) return hasHole(rule.level) ? '' : `kube-apiserver rejects ${rejected(rule)}.`
+  if (level === 'None') return 'Nothing is logged for these requests.'
+  const omitted = [...policy.omitStages, ...rule.omitStages]
+  if (omitted.some(hasHole)) return 'The logged stages depend on template values.'
+  const stages = STAGES.filter(stage => stage !== 'Panic' && !omitted.includes(stage))
+  const bodies = stages.includes('ResponseComplete') ? ` ${bodiesInWords(policy, rule)}.` : ''
+  return `${eventsInWords(stages, rule)}.${bodies}`
+}
+
+const rejected = ({ level }: AuditRule): string =>
+  level === '' ? 'a rule without a level' : `the policy, because "${level}" is not a level`
+
+/** Requests are regular or long-running; only the latter have the stage ResponseStarted. */
+function eventsInWords(stages: readonly AuditStage[], rule: AuditRule): string {
+  const share = longRunningShare(rule)
+  const ordinary = stages.filter(stage => stage !== 'ResponseStarted')
+  if (share === 'none' || (share === 'some' && ordinary.length === stages.length)) return writes(ordinary)
+  if (share === 'all') return `${writes(stages)} (long-running requests)`
+  return `${writes(ordinary)}; for ${longRunningInWords(rule)} ${ordinary.length > 0 ? 'also' : 'only'} ResponseStarted`
+}
+
+function longRunningInWords(rule: AuditRule): string {
+  if (isUrlRule(rule)) return 'profiles'
+  const streams = longRunningShare({ ...rule, verbs: ['get'] }) !== 'none'
+  if (rule.verbs.length > 0 && !rule.verbs.includes('watch')) return 'streams'
+  return streams ? 'watches and streams' : 'watches'
+}
+
+function writes(stages: readonly AuditStage[]): string {
+  if (stages.length === 0) return 'Logs no events, because their stages are omitted'
+  return `Logs ${stages.length === 1 ? '1 event' : `${stages.length} events`} per request: ${joined(stages, 'and')}`
+}
+
+function bodiesInWords(policy: AuditPolicy, rule: AuditRule): string {
+  const level = levelOf(rule)
+  if (level === 'Metadata') return 'Bodies are not logged'
+  if (isUrlRule(rule)) return 'Non-resource requests are logged without bodies'
+  if (longRunningShare(rule) === 'all') return 'Streams are logged without bodies'
+  const bodies = level === 'Request' ? 'The request body is logged' : 'The request and response bodies are logged'
+  return (rule.omitManagedFields ?? policy.omitManagedFields ?? false) ? `${bodies}, without managed fields` : bodies
+}

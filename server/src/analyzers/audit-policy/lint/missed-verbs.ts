@@ -1,0 +1,43 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { listAnd } from '../../../base/wording.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import { type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import type { RecordedOperation } from '../coverage/recorded.ts'
+import { compile } from '../match/evaluate.ts'
+import type { AuditPolicy } from '../model.ts'
+
+/** kubectl sends get for these, and create before Kubernetes 1.31. */
+const STREAMS: ReadonlySet<string | undefined> = new Set(['exec', 'attach', 'portforward'])
+
+/** The verb of a request that does the same, and that people think of first. */
+function betterKnownVerb({ verb, subresource }: RequestAttributes): string | undefined {
+  if (verb === 'deletecollection') return 'delete'
+  return verb === 'get' && STREAMS.has(subresource) ? 'create' : undefined
+}
+
+/** Adds verbs to the rules that log the same with another verb, if that is enough to log all of these requests. */
+export function addMissedVerbs(policy: AuditPolicy, missing: readonly RecordedOperation[], version: Minor): FixPlan[] {
+  if (!missing.every(({ request }) => betterKnownVerb(request.request))) return []
+  const evaluate = compile(policy, version)
+  const additions = missing.flatMap(({ request: { request }, outcome }) => {
+    const verb = betterKnownVerb(request)
+    const { level, ruleIndex } = verb === undefined ? outcome : evaluate(toApiRequest({ ...request, verb }))
+    const rule = policy.rules[ruleIndex]
+    const isBefore = outcome.ruleIndex < 0 || ruleIndex < outcome.ruleIndex
+    return rule && isBefore && level !== 'None' ? [{ rule, verb: request.verb }] : []
+  })
+  if (additions.length < missing.length) return []
+  const added = [...groupBy(additions, ({ rule }) => rule)].map(([rule, some]) => ({
+    rule,
+    verbs: [...new Set(some.map(({ verb }) => verb))],
+  }))
+  return [
+    {
+      title: `Add ${listAnd(added.map(({ rule, verbs }) => `${listAnd(verbs)} to rule ${rule.index + 1}`))}`,
+      changes: added.flatMap(({ rule, verbs }) =>
+        verbs.map(value => ({ op: 'append' as const, path: [...rule.path, 'verbs'], value })),
+      ),
+    },
+  ]
+}

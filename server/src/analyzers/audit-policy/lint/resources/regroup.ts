@@ -1,0 +1,75 @@
+import { listAnd } from '../../../../base/wording.ts'
+import { nameOfGroup } from '../../../../kubernetes/api-groups.ts'
+import type { Change, FixPlan } from '../../../../yaml/change.ts'
+import type { CorrectedResource } from '../../../access-lists/access-lists.ts'
+import type { GroupResources } from '../../model.ts'
+import type { RuleGroups } from './rule-groups.ts'
+
+/** The fix that moves items of an entry to the groups that have them. */
+export function moveToGroups(
+  groups: RuleGroups,
+  entry: GroupResources,
+  moves: readonly CorrectedResource[],
+): FixPlan[] {
+  const changes = regroup(groups, entry, moves)
+  if (!changes) return []
+  const names = [...new Set(moves.map(({ to }) => nameOfGroup(to.group)))]
+  const isCovered = changes.every(({ op }) => op === 'remove')
+  const title = isCovered ? 'Remove it (another entry covers it)' : `Move to ${listAnd(names)}`
+  return [{ title, preferred: true, changes }]
+}
+
+/**
+ * Moves items of an entry to the right groups, never its own: in place if the whole entry moves to one group, else to
+ * another entry of the rule. undefined if nothing would be left, because a rule without resources matches everything.
+ */
+export function regroup(
+  groups: RuleGroups,
+  entry: GroupResources,
+  moves: readonly PossibleMove[],
+): Change[] | undefined {
+  const wanted = moves.flatMap(({ index, to }) => (to && !groups.covers(to.group, to.resource) ? [{ index, to }] : []))
+  const whole = moves.length === entry.resources.length
+  const names = [...new Set(wanted.map(({ to }) => to.group))]
+  const [name] = names
+  if (whole && name === undefined && groups.rule.resources.length === 1) return undefined
+  if (whole && name !== undefined && names.length === 1 && wanted.length === moves.length)
+    return inPlace(entry, name, wanted)
+  const removal: Change[] = whole
+    ? [{ op: 'remove', path: entry.path }]
+    : moves.map(({ index }) => ({ op: 'remove', path: [...entry.path, 'resources', index] }))
+  return [...removal, ...names.flatMap(group => added(groups, entry, group, wanted))]
+}
+
+/** An item that is removed if no group has it. */
+interface PossibleMove {
+  index: number
+  to: CorrectedResource['to'] | undefined
+}
+
+function inPlace(entry: GroupResources, group: string, wanted: readonly CorrectedResource[]): Change[] {
+  const renamed = wanted.filter(({ index, to }) => entry.resources[index] !== to.resource)
+  return [
+    entry.groupGiven
+      ? { op: 'set', path: [...entry.path, 'group'], value: group }
+      : { op: 'insert', path: entry.path, key: 'group', value: group, before: 'resources' },
+    ...renamed.map(
+      ({ index, to }): Change => ({ op: 'set', path: [...entry.path, 'resources', index], value: to.resource }),
+    ),
+  ]
+}
+
+/** To the existing entry for this group, or to a new one after the others. */
+function added(
+  groups: RuleGroups,
+  entry: GroupResources,
+  group: string,
+  wanted: readonly CorrectedResource[],
+): Change[] {
+  const resources = [...new Set(wanted.filter(({ to }) => to.group === group).map(({ to }) => to.resource))]
+  const { resourceNames } = entry
+  const list = groups.listOf(group, resourceNames)
+  if (list) return resources.map(value => ({ op: 'append', path: [...list.path, 'resources'], value }))
+  const value = { group, resources, ...(resourceNames.length > 0 && { resourceNames }) }
+  return [{ op: 'append', path: [...groups.rule.path, 'resources'], value }]
+}

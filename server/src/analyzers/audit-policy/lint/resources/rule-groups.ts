@@ -1,0 +1,46 @@
+import { memoize } from '../../../../base/memoize.ts'
+import { resourceFault } from '../../../../kubernetes/resource-fault.ts'
+import type { Minor } from '../../../../kubernetes/version.ts'
+import { servedGroups } from '../../../access-lists/dead-groups.ts'
+import { LIVE_PATTERN } from '../../match/conditions.ts'
+import type { AuditRule, GroupResources } from '../../model.ts'
+
+/** The entries of one rule by group, collected once for all of its entries. */
+export interface RuleGroups {
+  rule: AuditRule
+  /** Whether an entry covers the resource with every name. */
+  covers(group: string, resource: string): boolean
+  /** The first entry with this group, these names and a list of resources. */
+  listOf(group: string, resourceNames: readonly string[]): GroupResources | undefined
+  /** How many entries some request can match. */
+  living: number
+}
+
+/** Caches the groups of each rule. */
+export const ruleGroups = (minor: Minor): ((rule: AuditRule) => RuleGroups) => memoize(rule => gather(rule, minor))
+
+function gather(rule: AuditRule, minor: Minor): RuleGroups {
+  const covered = new Set<string>()
+  const lists = new Map<string, GroupResources>()
+  for (const entry of rule.resources) {
+    const { group, resources, resourceNames } = entry
+    if (resourceNames.length === 0)
+      for (const name of resources.length > 0 ? resources : ['*']) covered.add(key(group, name))
+    const list = key(group, ...resourceNames)
+    if (resources.length > 0 && !lists.has(list)) lists.set(list, entry)
+  }
+  return {
+    rule,
+    covers: (group, resource) => covered.has(key(group, '*')) || covered.has(key(group, resource)),
+    listOf: (group, resourceNames) => lists.get(key(group, ...resourceNames)),
+    living: rule.resources.filter(entry => canMatch(entry, minor)).length,
+  }
+}
+
+const key = (...parts: string[]): string => parts.join('\n')
+
+/** Whether some request can match the entry, as far as groups and resources are known. */
+export function canMatch({ group, resources }: GroupResources, minor: Minor): boolean {
+  if (servedGroups({ groups: [group], resources }, minor).length === 0) return false
+  return resources.length === 0 || resources.some(item => LIVE_PATTERN.test(item) && !resourceFault(group, item, minor))
+}

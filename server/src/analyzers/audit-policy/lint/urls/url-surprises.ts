@@ -1,0 +1,151 @@
+import { memoize } from '../../../../base/memoize.ts'
+import { distance } from '../../../../kubernetes/nearest.ts'
+import { type Minor, minorOf } from '../../../../kubernetes/version.ts'
+import { nonResourceURLs } from '../../../../kubernetes/well-known.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { hasHole } from '../../../../yaml/placeholder.ts'
+import { pathMatches, urlPrefix, urlReach, urlReaches } from '../../../access-lists/url-patterns.ts'
+import { isListed, replaceItem, type TextList } from '../../../lists.ts'
+import { isUrlRule } from '../../match/conditions.ts'
+import type { AuditPolicy, AuditRule } from '../../model.ts'
+
+/** How an entry in nonResourceURLs differs from what it seems to match. */
+export type UrlSurprise =
+  /** The path of a request is compared without its query string. */
+  | { what: 'query'; instead: string }
+  /** Entry `by` of the list matches everything that this one does. */
+  | { what: 'covered'; by: number }
+  | { what: 'gone'; since: Minor }
+  /** The path is served without a trailing slash, and no entry matches that. */
+  | { what: 'slash' | 'below'; path: string; instead: string }
+  /** Nothing is served at the path itself, or only a list of the paths below it. */
+  | { what: 'parent' | 'alone'; instead: string }
+  | { what: 'misspelt'; path: string; instead: string }
+
+/** An entry in nonResourceURLs of a rule, and how it surprises. */
+export interface SurprisingUrl {
+  rule: AuditRule
+  list: TextList
+  index: number
+  surprise: UrlSurprise
+}
+
+/** Without lists that a template may change. */
+export const surprisingUrls = (policy: AuditPolicy, version: Minor): SurprisingUrl[] => {
+  const reachOf = urlReaches()
+  return policy.rules.filter(isUrlRule).flatMap(rule => {
+    const list = { path: [...rule.path, 'nonResourceURLs'], items: rule.nonResourceURLs }
+    if (rule.partial || list.items.some(hasHole)) return []
+    return urlSurprises(list.items, version, reachOf).flatMap((surprise, index) =>
+      surprise ? [{ rule, list, index, surprise }] : [],
+    )
+  })
+}
+
+/** Checks each entry of a list. Other rules report entries that can match no path at all. */
+export function urlSurprises(urls: readonly string[], version: Minor, reachOf = urlReach): (UrlSurprise | undefined)[] {
+  const coveredBy = coverings(urls)
+  // Caches the few paths that are compared with the whole list, which may be long.
+  const isMatched = memoize((path: string) => urls.some(url => pathMatches(url, path)))
+  return urls.map((url, index) => {
+    if (!isLoadable(url) || reachOf(url).kind !== 'urls') return undefined
+    const query = url.search(/[?#]/)
+    if (query > 0) return { what: 'query', instead: url.slice(0, query) }
+    const by = coveredBy(index)
+    return by === undefined ? surpriseOf(url, version, isMatched) : { what: 'covered', by }
+  })
+}
+
+export const changeUrl = (list: TextList, index: number, url: string): FixPlan => ({
+  title: `Change to "${url}"`,
+  preferred: true,
+  changes: replaceItem(list, index, isListed(list, url) ? [] : [url]),
+})
+
+/** kube-apiserver rejects other entries. */
+export const isLoadable = (url: string): boolean => url.startsWith('/') && !url.slice(0, -1).includes('*')
+
+function surpriseOf(url: string, version: Minor, isMatched: (path: string) => boolean): UrlSurprise | undefined {
+  const since = removedSince(url, version)
+  if (since !== undefined) return { what: 'gone', since }
+  const prefix = urlPrefix(url)
+  const stem = prefix ?? url
+  const star = prefix === undefined ? '' : '*'
+  const path = stem.endsWith('/') ? stem.slice(0, -1) : stem
+  if (path === '') return undefined
+  if (isOnlyParent(path)) return star || isMatched(`${path}/x`) ? undefined : { what: 'parent', instead: `${path}/*` }
+  if (!star && isDirectory(path) && !isMatched(`${path}/x`)) return { what: 'alone', instead: `${path}*` }
+  if (path !== stem && isKnownUrl(path) && !isMatched(path)) {
+    return { what: star ? 'below' : 'slash', path, instead: path + star }
+  }
+  const meant = misspeltUrl(path, prefix !== undefined, version)
+  return meant === undefined ? undefined : { what: 'misspelt', path: meant, instead: meant + star }
+}
+
+/** The number of another entry, a prefix, that matches every path that this entry matches. */
+function coverings(urls: readonly string[]): (index: number) => number | undefined {
+  const prefixes = new Map<string, number>()
+  urls.forEach((url, index) => {
+    const prefix = urlPrefix(url)
+    if (prefix !== undefined && !prefixes.has(prefix)) prefixes.set(prefix, index)
+  })
+  const lengths = [...new Set([...prefixes.keys()].map(prefix => prefix.length))].sort((a, b) => a - b)
+  return index => {
+    const url = urls[index] ?? ''
+    const prefix = urlPrefix(url)
+    const stem = prefix ?? url
+    const longest = prefix === undefined ? stem.length : stem.length - 1
+    for (const length of lengths) {
+      const by = length > longest ? undefined : prefixes.get(stem.slice(0, length))
+      if (by !== undefined) return by
+    }
+    return undefined
+  }
+}
+
+/** Paths that kube-apiserver serves or served before; with `subtree`, also everything below the path. */
+interface KnownUrl {
+  path: string
+  subtree: boolean
+  /** The first minor version without it. */
+  removed: Minor
+}
+
+const SUBTREES = new Set(nonResourceURLs.flatMap(({ path }) => (path.endsWith('/*') ? [path.slice(0, -2)] : [])))
+
+const KNOWN: readonly KnownUrl[] = nonResourceURLs
+  .filter(({ ruleForm, path }) => !ruleForm && (path === '/' || !path.endsWith('/')))
+  .map(({ path, removed }) => ({
+    path,
+    subtree: SUBTREES.has(path),
+    removed: removed === undefined ? Number.POSITIVE_INFINITY : minorOf(removed),
+  }))
+
+const PATHS = new Set(KNOWN.map(({ path }) => path))
+
+const isKnownUrl = (path: string): boolean => PATHS.has(path)
+
+/** The first minor version that serves nothing the entry matches; undefined for any other entry. */
+function removedSince(url: string, version: Minor): Minor | undefined {
+  const matched = KNOWN.filter(({ path }) => pathMatches(url, path))
+  if (matched.length === 0 || matched.some(({ removed }) => removed > version)) return undefined
+  return Math.max(...matched.map(({ removed }) => removed))
+}
+
+/** Nothing is served at such a path itself, only below it: /openapi, /debug. */
+const isOnlyParent = (path: string): boolean =>
+  path === '/openapi' || (!PATHS.has(path) && KNOWN.some(known => known.path.startsWith(`${path}/`)))
+
+/** The path serves only a list of the paths below it. */
+const isDirectory = (path: string): boolean => ['/api', '/apis', '/logs', '/debug/pprof'].includes(path)
+
+/** The intended path for one that kube-apiserver does not serve: /heatlhz gives /healthz. */
+function misspeltUrl(stem: string, isPrefix: boolean, version: Minor): string | undefined {
+  const served = KNOWN.filter(({ removed }) => removed > version)
+  const isServed = ({ path, subtree }: KnownUrl) =>
+    path === stem || (isPrefix && path.startsWith(stem)) || (subtree && stem.startsWith(`${path}/`))
+  if (served.some(isServed)) return undefined
+  const written = stem.toLowerCase()
+  const bound = stem.length < 9 ? 1 : 2
+  return served.find(({ path }) => distance(written, path, bound) !== undefined)?.path
+}

@@ -1,0 +1,41 @@
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { RequestKind } from '../../access-lists/access-lists.ts'
+import { isSent, type VerbMistake, verbMistake } from '../../access-lists/verb-mistakes.ts'
+import { isResourceRule, isUrlRule } from '../match/conditions.ts'
+import type { AuditRule } from '../model.ts'
+
+/** The kind of requests that the conditions of a rule can match. */
+export function requestKind(rule: AuditRule): RequestKind {
+  if (isResourceRule(rule)) return 'resource'
+  return isUrlRule(rule) ? 'url' : 'both'
+}
+
+/** A verb of a rule that no request has. */
+export interface UnsentVerb extends VerbMistake {
+  index: number
+  verb: string
+  /** The verbs to write instead; [] if the list already has them. */
+  instead: string[]
+  /** An earlier item of the list is replaced with some of the same verbs. */
+  repeats: boolean
+  /** No request that matches the other conditions has a verb of the rule, so it matches nothing. */
+  dead: boolean
+}
+
+/** The verbs of a rule that no request of its kind has, found one by one: a list can have more than anyone reports. */
+export function* unsentVerbs(rule: AuditRule): Generator<UnsentVerb> {
+  const kind = requestKind(rule)
+  const isVoid = (verb: string) => !hasHole(verb) && !isSent(verb, kind)
+  if (!rule.verbs.some(isVoid)) return
+  const dead = !rule.partial && rule.verbs.every(isVoid)
+  const listed = new Set(rule.verbs)
+  const taken = new Set<string>()
+  for (const [index, verb] of rule.verbs.entries()) {
+    if (!isVoid(verb)) continue
+    const mistake = verbMistake(verb, kind)
+    const instead = mistake.verbs.filter(word => !listed.has(word))
+    const repeats = instead.some(word => taken.has(word))
+    for (const word of instead) taken.add(word)
+    yield { ...mistake, index, verb, instead, repeats, dead }
+  }
+}

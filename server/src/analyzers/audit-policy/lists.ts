@@ -1,0 +1,84 @@
+import { isDns1123Subdomain } from '../../kubernetes/names.ts'
+import type { Minor } from '../../kubernetes/version.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import {
+  type AccessLists,
+  accessLists,
+  type Identity,
+  type ListForm,
+  type Repeatable,
+  type ResourceList,
+} from '../access-lists/access-lists.ts'
+import type { Meant } from '../access-lists/identities.ts'
+import { correctIdentityFix } from './lint/identities/identity-fixes.ts'
+import { moveToGroups } from './lint/resources/regroup.ts'
+import { ruleGroups } from './lint/resources/rule-groups.ts'
+import { ANY_GROUP_SINCE, LIVE_PATTERN } from './match/conditions.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
+
+/** An entry in the `resources` of a rule. */
+export interface EntryResources extends ResourceList {
+  rule: AuditRule
+  entry: GroupResources
+}
+
+export const POLICY_FORM: ListForm = { live: LIVE_PATTERN, grants: false, anyGroupSince: ANY_GROUP_SINCE }
+
+/** The lists of a policy, for the rules that audit policies and roles share. */
+export function listsOf(policy: AuditPolicy, minor: Minor): AccessLists<EntryResources> {
+  const { rules } = policy
+  const groupsOf = ruleGroups(minor)
+  const listOf = (rule: AuditRule, entry: GroupResources): EntryResources => ({
+    rule,
+    entry,
+    path: entry.path,
+    groups: rule.partial || !isGroup(entry.group) ? [] : [entry.group],
+    isGroupGiven: entry.groupGiven,
+    groupPath: () => [...entry.path, 'group'],
+    resources: entry.resources,
+    verbs: rule.verbs,
+    moveTo: moves => moveToGroups(groupsOf(rule), entry, moves),
+  })
+  const resources = rules.flatMap(rule => rule.resources.map(entry => listOf(rule, entry)))
+  const identities = rules.flatMap(identitiesOf)
+  return accessLists({ ...POLICY_FORM, resources, identities, repeatable: () => repeatable(policy) }, minor)
+}
+
+const identitiesOf = (rule: AuditRule): Identity[] =>
+  (['users', 'userGroups'] as const).flatMap(list =>
+    rule[list].flatMap((name, index) => {
+      // audit/literal-wildcard reports names with a star.
+      if (hasHole(name) || name.includes('*')) return []
+      const changeTo = (meant: Meant, preferred: boolean) => correctIdentityFix({ rule, list, index }, meant, preferred)
+      return [{ path: [...rule.path, list, index], list, name, changeTo }]
+    }),
+  )
+
+function* repeatable(policy: AuditPolicy): Generator<Repeatable> {
+  const { omitStages, path, partial } = policy
+  yield { path: [...path, 'omitStages'], items: omitStages, partial }
+  for (const rule of policy.rules) {
+    const { resources, partial } = rule
+    for (const list of RULE_LISTS) yield { path: [...rule.path, list], items: rule[list], partial }
+    const entries = resources.length > 1 ? resources.map(signature) : []
+    if (!partial) yield { path: [...rule.path, 'resources'], items: entries, of: 'entry', partial }
+    const seen = new Set<string>()
+    for (const [index, entry] of resources.entries()) {
+      // The lists of an entry that is a duplicate as a whole need no problems of their own.
+      const text = entries[index] ?? ''
+      if (seen.has(text)) continue
+      seen.add(text)
+      for (const list of ENTRY_LISTS) yield { path: [...entry.path, list], items: entry[list], partial }
+    }
+  }
+}
+
+const RULE_LISTS = ['users', 'userGroups', 'verbs', 'namespaces', 'nonResourceURLs', 'omitStages'] as const
+const ENTRY_LISTS = ['resources', 'resourceNames'] as const
+
+/** Equal for entries that match the same requests. */
+const signature = ({ group, resources, resourceNames }: GroupResources): string =>
+  JSON.stringify([group, [...new Set(resources)].sort(), [...new Set(resourceNames)].sort()])
+
+/** kube-apiserver rejects a policy with any other group. */
+const isGroup = (group: string): boolean => group === '' || group === '*' || isDns1123Subdomain(group)

@@ -1,0 +1,174 @@
+import { nearest } from '../../../kubernetes/nearest.ts'
+import type { Schema } from '../../../objects/schema-terms.ts'
+import type { Change, FixPlan } from '../../../yaml/change.ts'
+import { deref, fieldOf } from '../../../yaml/fields.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import { atKey, formatPath, type Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { MappingNode } from '../../../yaml/tree.ts'
+import type { Finding } from '../../finding.ts'
+import { fittingRename } from '../../validation/rename-field.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
+import { entryFields, policyFields, ruleFields } from '../schema.ts'
+
+const POLICY_FIELDS = Object.keys(policyFields)
+const RULE_FIELDS = Object.keys(ruleFields)
+const ENTRY_FIELDS = Object.keys(entryFields)
+
+const FIELDS: Record<string, Record<string, Schema>> = { policy: policyFields, rule: ruleFields, entry: entryFields }
+
+/** Common wrong names of fields, too different for the search by spelling. */
+const SYNONYMS: Record<string, string> = {
+  user: 'users',
+  username: 'users',
+  usernames: 'users',
+  groups: 'userGroups',
+  apiGroup: 'group',
+  apiGroups: 'group',
+  names: 'resourceNames',
+  urls: 'nonResourceURLs',
+  nonResourceUrl: 'nonResourceURLs',
+  omitStage: 'omitStages',
+}
+
+/** What a rule without this condition matches. */
+const WIDER: Record<string, string> = {
+  users: 'every user',
+  userGroups: 'every group',
+  verbs: 'every verb',
+  namespaces: 'every namespace',
+  resources: 'every resource',
+  nonResourceURLs: 'every URL and every resource',
+}
+
+/**
+ * A key that the lenient decoder of kube-apiserver ignores (k8s.io/apiserver/pkg/audit/policy/reader.go, 1.26 and later
+ * with a warning): what the rule matches without it, and where the key belongs.
+ */
+export function droppedField(root: MappingNode, policy: AuditPolicy, path: Path): Finding {
+  const key = String(path.at(-1))
+  const owner = ownerOf(policy, path)
+  const meant = meaning(owner, key)
+  const effect = consequence(owner, meant.field)
+  const advice = meant.field
+    ? meant.misplaced
+      ? ` "${meant.field}" belongs in the rule, not in "resources".`
+      : ` Did you mean "${meant.field}"?`
+    : ''
+  const full = [...policy.path, ...path]
+  return {
+    rule: 'apiserver/unknown-field',
+    severity: 'error',
+    message: `kube-apiserver ignores "${key}"${effect && `, so ${effect}`}.${advice}`,
+    at: atKey(full),
+    apiServer: {
+      type: 'UnknownField',
+      path: formatPath(path),
+      stage: 'strict',
+      message: `unknown field "${formatPath(path)}"`,
+      fatal: false,
+    },
+    fixes: fixesFor(root, policy, owner, full, meant),
+  }
+}
+
+type Owner =
+  | { in: 'policy'; policy: AuditPolicy }
+  | { in: 'rule'; rule: AuditRule }
+  | { in: 'entry'; rule: AuditRule; entry: GroupResources }
+  | { in: 'metadata' }
+
+function ownerOf(policy: AuditPolicy, path: Path): Owner {
+  const [first, index, second, entryIndex] = path
+  if (path.length === 1) return { in: 'policy', policy }
+  const rule = first === 'rules' ? policy.rules[Number(index)] : undefined
+  if (!rule) return { in: 'metadata' }
+  const entry = second === 'resources' ? rule.resources[Number(entryIndex)] : undefined
+  return entry && path.length === 5 ? { in: 'entry', rule, entry } : { in: 'rule', rule }
+}
+
+interface Meaning {
+  field: string | undefined
+  /** A field of the rule in one of its resource entries. */
+  misplaced: boolean
+}
+
+function meaning(owner: Owner, key: string): Meaning {
+  if (hasHole(key) || owner.in === 'metadata') return { field: undefined, misplaced: false }
+  if (owner.in === 'policy') return { field: pick(key, POLICY_FIELDS), misplaced: false }
+  if (owner.in === 'rule') return { field: pick(key, RULE_FIELDS), misplaced: false }
+  const own = pick(key, ENTRY_FIELDS)
+  if (own) return { field: own, misplaced: false }
+  const ofRule = RULE_FIELDS.includes(key) ? key : pick(key, RULE_FIELDS)
+  return { field: ofRule, misplaced: ofRule !== undefined }
+}
+
+function pick(key: string, fields: readonly string[]): string | undefined {
+  const synonym = SYNONYMS[key]
+  return synonym && fields.includes(synonym) ? synonym : nearest(key, fields)
+}
+
+/** "" when only the key itself has no effect. */
+function consequence(owner: Owner, field: string | undefined): string {
+  if (owner.in === 'policy') return field === 'rules' ? 'the policy has no rules' : ''
+  if (owner.in === 'metadata') return ''
+  const { rule } = owner
+  const wider = field && field in WIDER && isListEmpty(rule, field) ? `matches ${WIDER[field]}` : undefined
+  if (owner.in === 'entry' && owner.entry.resources.length === 0) {
+    const { group } = owner.entry
+    const covered = `this entry matches every resource of ${group === '' ? 'the core group' : `group "${group}"`}`
+    return wider ? `${covered}, and the rule ${wider}` : covered
+  }
+  if (field === 'level') return 'the rule has no level'
+  if (wider) return `this rule ${wider}`
+  if (!field && isBare(rule)) return `rule ${rule.index + 1} matches every request`
+  return ''
+}
+
+function isListEmpty(rule: AuditRule, field: string): boolean {
+  const value = rule[field as keyof AuditRule]
+  return Array.isArray(value) && value.length === 0
+}
+
+const isBare = (rule: AuditRule): boolean => Object.keys(WIDER).every(field => isListEmpty(rule, field))
+
+function fixesFor(
+  root: MappingNode,
+  policy: AuditPolicy,
+  owner: Owner,
+  path: Path,
+  { field, misplaced }: Meaning,
+): FixPlan[] {
+  if (!field || owner.in === 'metadata') return [removal(path)]
+  if (!misplaced) {
+    const written = nodeAt(root, path.slice(policy.path.length))
+    const rename: FixPlan = {
+      title: `Rename to "${field}"`,
+      preferred: true,
+      changes: [{ op: 'rename', path, to: field }],
+    }
+    return [...fittingRename(rename, written, FIELDS[owner.in]?.[field]), removal(path)]
+  }
+  if (owner.in !== 'entry') return [removal(path)]
+  const { rule } = owner
+  const entry = deref(nodeAt(root, path.slice(policy.path.length, -1)))
+  // An entry that is left empty would cover the whole core group.
+  const isLast = entry?.type === 'mapping' && entry.entries.length === 1
+  const emptied = rule.resources.length === 1 ? [...rule.path, 'resources'] : owner.entry.path
+  const cleanUp: Change[] = isLast ? [{ op: 'remove', path: emptied }] : []
+  const key = String(path.at(-1))
+  if (key === field) {
+    const changes: Change[] = [{ op: 'moveEntry', path, to: rule.path }, ...cleanUp]
+    return [{ title: `Move "${field}" up to the rule`, preferred: isListEmpty(rule, field), changes }, removal(path)]
+  }
+  const value = entry?.type === 'mapping' ? deref(fieldOf(entry, key)?.value) : undefined
+  if (!isListEmpty(rule, field) || value?.type !== 'scalar' || typeof value.value !== 'string') return [removal(path)]
+  const insertion: Change = { op: 'insert', path: rule.path, key: field, value: [value.value] }
+  const changes = [insertion, ...(isLast ? cleanUp : [{ op: 'remove' as const, path }])]
+  return [{ title: `Move "${key}" up to the rule as "${field}"`, preferred: true, changes }, removal(path)]
+}
+
+const removal = (path: Path): FixPlan => ({
+  title: `Remove "${String(path.at(-1))}" (no effect)`,
+  changes: [{ op: 'remove', path }],
+})

@@ -1,0 +1,98 @@
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { Change } from '../../../yaml/change.ts'
+import { deref, type Fields, fieldsOf } from '../../../yaml/fields.ts'
+import { locatorOf } from '../../../yaml/locate.ts'
+import { atKey, formatPath } from '../../../yaml/path.ts'
+import { type Finding, MOST_FINDINGS } from '../../finding.ts'
+import { decodeFinding } from '../../validation/decode-finding.ts'
+import { duplicateFinding } from '../../validation/duplicate-finding.ts'
+import type { StructureProblem } from '../../validation/structure.ts'
+import type { AuditPolicy } from '../model.ts'
+import { policyFields } from '../schema.ts'
+import { droppedField } from './dropped-field.ts'
+import { emptyFinding, headerFinding, missingKindFinding } from './header.ts'
+import { levelFixes } from './level-fixes.ts'
+import { refusalFinding } from './rejections.ts'
+import type { FileValidation } from './validate-file.ts'
+
+/** The problems that kube-apiserver has with a policy, one finding for each cause. */
+export function findingsOf(object: KubernetesObject, examination: FileValidation): Finding[] {
+  const { policy, header, kindGiven, rulesGiven, structure, errors } = examination
+  const empty = policy.rules.length === 0 && !policy.partial
+  const wrongTypes = new Set<string>()
+  for (const { type, path } of structure) if (type === 'Decode') wrongTypes.add(formatPath([...object.path, ...path]))
+  const top = fieldsOf(object.root)
+  const ofValues = [
+    ...structure.slice(0, MOST_FINDINGS).map(problem => structureFinding(object, policy, top, problem)),
+    ...errors
+      .filter(({ at }) => wrongTypes.size === 0 || !wrongTypes.has(formatPath(at.path)))
+      .slice(0, MOST_FINDINGS)
+      .map(refusalFinding),
+  ]
+  return [
+    ...(header ? [headerFinding(header, object.path, kindGiven)] : []),
+    ...readable(object, ofValues),
+    ...(empty ? [emptyFinding(object.path, rulesGiven)] : []),
+    ...(policy.kindLeftOut && !policy.partial ? [missingKindFinding(object.path)] : []),
+  ]
+}
+
+function structureFinding(
+  object: KubernetesObject,
+  policy: AuditPolicy,
+  top: Fields,
+  problem: StructureProblem,
+): Finding {
+  switch (problem.type) {
+    case 'Decode': {
+      const finding = decodeFinding(object, problem, 'file')
+      const isLevel = problem.path.length === 3 && problem.path[0] === 'rules' && problem.path[2] === 'level'
+      // Quotes would not help: the text is not a level.
+      return isLevel ? { ...finding, fixes: levelFixes(problem.node, finding.at.path) } : finding
+    }
+    case 'UnknownField':
+      return (
+        (problem.path.length === 1 && wrappedRules(policy, top, String(problem.path[0]))) ||
+        droppedField(object.root, policy, problem.path)
+      )
+    case 'DuplicateField':
+      return duplicateFinding(object, problem, { fatal: false })
+  }
+}
+
+/** Without findings on a line with a syntax error, where the parsed values are not the intended ones. */
+function readable({ document, toRange }: KubernetesObject, findings: Finding[]): Finding[] {
+  if (document.problems.length === 0) return findings
+  const broken = new Set(document.problems.map(problem => toRange(problem).start.line))
+  const locator = locatorOf(document.root)
+  return findings.filter(({ at }) => !broken.has(toRange(locator.spanOf(at)).start.line))
+}
+
+/** `spec: {rules: [...]}`, as in other kinds; undefined for any other unknown key. */
+function wrappedRules({ path, rules }: AuditPolicy, top: Fields, key: string): Finding | undefined {
+  const wrapper = deref(top.get(key)?.value)
+  if (wrapper?.type !== 'mapping' || rules.length > 0) return undefined
+  const fields = fieldsOf(wrapper)
+  if (fields.get('rules') === undefined) return undefined
+  const at = [...path, key]
+  const isMovable = fields.all.every(
+    field => Object.hasOwn(policyFields, field.key) && !field.merged && !top.get(field.key),
+  )
+  const moves = fields.all.map((field): Change => ({ op: 'moveEntry', path: [...at, field.key], to: path }))
+  return {
+    rule: 'apiserver/unknown-field',
+    severity: 'error',
+    message: `kube-apiserver ignores "${key}" and all rules in it. Move "rules" to the top level.`,
+    at: atKey(at),
+    apiServer: { type: 'UnknownField', path: key, stage: 'strict', message: `unknown field "${key}"`, fatal: false },
+    fixes: isMovable
+      ? [
+          {
+            title: 'Move "rules" to the top level',
+            preferred: true,
+            changes: [...moves, { op: 'remove', path: at }],
+          },
+        ]
+      : [],
+  }
+}

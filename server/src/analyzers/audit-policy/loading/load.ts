@@ -1,0 +1,109 @@
+import type { AuditPolicyFile } from '../../../api/audit-policy-file.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { YamlDocument } from '../../../yaml/document.ts'
+import { formatPath } from '../../../yaml/path.ts'
+import type { StructureProblem } from '../../validation/structure.ts'
+import { compile } from '../match/evaluate.ts'
+import { headerFinding } from './header.ts'
+import { type FileValidation, validateFile } from './validate-file.ts'
+
+type Loaded = Omit<AuditPolicyFile, 'problems'>
+
+/**
+ * The result of k8s.io/apiserver/pkg/audit/policy/reader.go for the first document: decoding, then the version, then
+ * validation, then whether there are rules. `object` is undefined if the document is not a mapping.
+ */
+export function load(document: YamlDocument, object: KubernetesObject | undefined, version: Minor): Loaded {
+  const [syntax] = document.problems
+  if (syntax) return refused('decode', [{ path: '', message: `failed decoding: ${syntax.message}` }])
+  if (!object)
+    return isFileEmpty(document) ? unknownVersion([]) : refused('decode', [{ path: '', message: NOT_A_MAPPING }])
+  const examination = validateFile(object, version)
+  const warnings = version >= 26 ? strictWarnings(object, examination) : []
+  return decodeRefusal(examination) ?? laterRefusal(examination, warnings) ?? accepted(examination, warnings, version)
+}
+
+const NOT_A_MAPPING = "failed decoding: couldn't get version/kind; json parse error"
+
+const isFileEmpty = ({ root }: YamlDocument): boolean =>
+  root === undefined || (root.type === 'scalar' && root.value === null)
+
+const refused = (stage: Loaded['stage'], errors: Loaded['errors'], warnings: string[] = []): Loaded => ({
+  ok: false,
+  stage,
+  errors,
+  warnings,
+  rules: 0,
+})
+
+function unknownVersion(warnings: string[]): Loaded {
+  const message = 'unknown group version field audit.k8s.io/__internal, Kind=Policy in policy'
+  return refused('version', [{ path: '', message }], warnings)
+}
+
+/** Wrong types, and a header with an unknown type; without apiVersion, the internal type is decoded. */
+function decodeRefusal({ header, structure, policy }: FileValidation): Loaded | undefined {
+  const finding = header && headerFinding(header, policy.path, true)
+  if (finding?.apiServer?.stage === 'decode') {
+    return refused('decode', [
+      { path: '', message: `failed decoding: ${finding.apiServer.message ?? finding.message}` },
+    ])
+  }
+  const wrong = structure.find(({ type }) => type === 'Decode')
+  if (!wrong || (finding && wrong.path[0] === 'rules')) return undefined
+  return refused('decode', [{ path: '', message: `failed decoding: wrong type at ${formatPath(wrong.path)}` }])
+}
+
+function laterRefusal({ header, errors, policy }: FileValidation, warnings: string[]): Loaded | undefined {
+  if (header) return unknownVersion(warnings)
+  if (errors.length > 0) {
+    const lines = new Map(errors.map(({ path, message }) => [`${path}: ${message}`, { path, message }]))
+    return refused('validation', [...lines.values()], warnings)
+  }
+  if (policy.rules.length > 0) return undefined
+  return refused('empty', [{ path: '', message: 'loaded illegal policy with 0 rules' }], warnings)
+}
+
+const accepted = ({ policy }: FileValidation, warnings: string[], version: Minor): Loaded => ({
+  ok: true,
+  stage: '',
+  errors: [],
+  warnings,
+  rules: policy.rules.length,
+  evaluate: compile(policy, version),
+})
+
+/** One warning for all duplicate keys in YAML, one for each in JSON, then one for each unknown field. */
+function strictWarnings(object: KubernetesObject, { structure, header }: FileValidation): string[] {
+  const duplicates = structure.filter(({ type }) => type === 'DuplicateField')
+  const unknown = header
+    ? unknownToInternal(object)
+    : structure.filter(({ type }) => type === 'UnknownField').map(problemPath)
+  return [...duplicateWarnings(object, duplicates), ...unknown.sort().map(path => `unknown field "${path}"`)]
+}
+
+const problemPath = ({ path }: StructureProblem): string => formatPath(path)
+
+function duplicateWarnings({ document }: KubernetesObject, duplicates: StructureProblem[]): string[] {
+  if (document.format === 'json') return duplicates.map(problem => `duplicate field "${problemPath(problem)}"`)
+  if (duplicates.length === 0) return []
+  const lines = duplicates.map(problem => `  key "${String(problem.path.at(-1))}" already set in map`)
+  return [`yaml: unmarshal errors:\n${lines.join('\n')}`]
+}
+
+/** Without apiVersion, the internal Go struct is decoded, in which only the fields of ObjectMeta have JSON names. */
+function unknownToInternal({ root }: KubernetesObject): string[] {
+  const known = [
+    'apiVersion',
+    'kind',
+    'Rules',
+    'OmitStages',
+    'OmitManagedFields',
+    'name',
+    'namespace',
+    'labels',
+    'annotations',
+  ]
+  return root.entries.flatMap(({ key }) => (key.type === 'scalar' && !known.includes(key.text) ? [key.text] : []))
+}

@@ -1,0 +1,48 @@
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { MatchResult } from '../../access-lists/url-patterns.ts'
+import type { AuditRule } from '../model.ts'
+import { CONDITIONS, type ConditionName, type RuleCondition, ruleMatches } from './conditions.ts'
+
+/** Whether a rule matches a request, as far as the file shows. */
+export function ruleAnswer(rule: AuditRule, request: RequestAttributes, version: Minor): MatchResult {
+  if (rule.partial) return 'depends'
+  if (ruleMatches(rule, request, version)) return 'yes'
+  return CONDITIONS.some(condition => conditionAnswer(condition, rule, request, version) === 'no') ? 'no' : 'depends'
+}
+
+/** Whether one condition matches; if it matches without the template values, it also matches with them. */
+export function conditionAnswer(
+  condition: RuleCondition,
+  rule: AuditRule,
+  request: RequestAttributes,
+  version: Minor,
+): MatchResult {
+  if (condition.holds(rule, request, version)) return 'yes'
+  if (cannotHold(condition.name, request)) return 'no'
+  return conditionValues(rule, condition.name).some(hasHole) ? 'depends' : 'no'
+}
+
+/** No value could make the condition match: there is no user, or the condition is for the other kind of request. */
+function cannotHold(name: ConditionName, request: RequestAttributes): boolean {
+  if (name === 'users' || name === 'userGroups') return request.user === undefined
+  return isScopeMismatch(name, request)
+}
+
+/** A condition on resources for a non-resource request, or the other way round. */
+export function isScopeMismatch(name: ConditionName, request: RequestAttributes): boolean {
+  if (name === 'nonResourceURLs') return request.resourceRequest
+  return (name === 'namespaces' || name === 'resources') && !request.resourceRequest
+}
+
+/** Every string of the rule that a condition compares. */
+export function conditionValues(rule: AuditRule, name: ConditionName): readonly string[] {
+  if (name !== 'resources') return rule[name]
+  return rule.resources.flatMap(entry => [entry.group, ...entry.resources, ...entry.resourceNames])
+}
+
+/** What the rule matches depends on template values. */
+export function isUncertain(rule: AuditRule): boolean {
+  return rule.partial || CONDITIONS.some(({ name }) => conditionValues(rule, name).some(hasHole))
+}

@@ -1,0 +1,119 @@
+import { groupBy } from '../../../../base/group-by.ts'
+import type { RequestAttributes } from '../../../../request/normalize.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { atEntry, atKey, type Path } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { isAdministrator } from '../../coverage/named-scopes.ts'
+import { operations, type SenderType } from '../../coverage/operations.ts'
+import { blindSpots, droppedInScopes, droppedSystemChanges, type RecordedOperation } from '../../coverage/recorded.ts'
+import { addMissedVerbs } from '../../lint/missed-verbs.ts'
+import { combinedResource } from '../../match/conditions.ts'
+import type { AuditPolicy, AuditRule } from '../../model.ts'
+
+const MAY_BE_INTENDED = { preset: 'security', severity: 'information' } as const
+
+export const operationsNotLogged = defineCheck<AuditPolicy>()({
+  messages: {
+    drops: 'Because of this rule, {what} are not logged, for example "{request}".',
+    unmatched:
+      'No rule matches {what}, for example "{request}", so they are not logged. Add a last rule without conditions.',
+  },
+  check(policy, { report, version, shared }) {
+    if (policy.partial || policy.rules.length === 0) return
+    const spots = new Map(shared(blindSpots))
+    // Only the author knows how important the team's own users and namespaces are.
+    const mayBeIntended = new Set<number>()
+    for (const { rule, name, namespace, dropped } of droppedInScopes(policy, version)) {
+      const missing = dropped.filter(({ operation }) => operation.isBlindSpot)
+      if (missing.length === 0 || rule.losesCondition) continue
+      const typical = spots.get(rule.index)
+      spots.set(rule.index, [...(typical ?? []), ...missing])
+      if (typical) continue
+      if (name ? !isAdministrator(name) : namespace !== 'kube-system') mayBeIntended.add(rule.index)
+    }
+    for (const { rule, what, text } of droppedSystemChanges(policy, version)) {
+      if (spots.has(rule.index)) continue
+      report('drops', atEntry(rule.path), { what, request: text }, { ...MAY_BE_INTENDED, fixes: dropReads(rule) })
+    }
+    for (const [index, missing] of spots) {
+      const [any] = missing
+      const first = missing.find(({ request }) => request.sender === 'person') ?? (any as RecordedOperation)
+      const { text, action } = first.request
+      const typical = shared(blindSpots).get(index) ?? []
+      const senders = sendersInWords(typical)
+      const data = { what: senders ?? operationsInWords(missing, typical), request: senders ? action : text }
+      const rules = [...policy.path, 'rules']
+      const rule = policy.rules[index]
+      const fixes = addMissedVerbs(policy, missing, version)
+      if (rule)
+        report('drops', atEntry(rule.path), data, {
+          ...(mayBeIntended.has(index) && MAY_BE_INTENDED),
+          fixes: [...fixes, logBefore(missing, rules, rule)],
+        })
+      else report('unmatched', atKey(rules), data, { fixes: [...fixes, logRest(rules)] })
+    }
+  },
+})
+
+const SENDERS: Partial<Record<SenderType, string>> = {
+  admin: 'requests of administrators',
+  workload: 'requests of service accounts',
+  anonymous: 'anonymous requests',
+}
+
+function sendersInWords(missing: readonly RecordedOperation[]): string | undefined {
+  const senders = new Set(missing.map(({ request }) => request.sender))
+  const [sender] = senders
+  return senders.size === 1 && sender ? SENDERS[sender] : undefined
+}
+
+function operationsInWords(missing: readonly RecordedOperation[], typical: readonly RecordedOperation[]): string {
+  const titles = [...new Set(missing.map(({ operation }) => operation.title))]
+  const isEverything = () =>
+    operations().every(
+      ({ isBlindSpot, title, requests }) =>
+        !isBlindSpot ||
+        typical.some(({ operation }) => operation.title === title) ||
+        requests.every(one => one.sender === 'anonymous'),
+    )
+  const isEveryone = ['person', 'workload'].every(sender => typical.some(({ request }) => request.sender === sender))
+  if (isEveryone && isEverything()) return 'requests of authenticated users'
+  const [title = ''] = titles
+  return titles.length === 1
+    ? `requests to ${title.charAt(0).toLowerCase()}${title.slice(1)}`
+    : `${titles.length} security-relevant operations`
+}
+
+/** Without these conditions, the new rule would also lower the level of requests that later rules log. */
+const KEPT = ['users', 'userGroups', 'verbs', 'namespaces'] as const
+
+function logBefore(missing: readonly RecordedOperation[], rules: Path, rule: AuditRule): FixPlan {
+  const { index } = rule
+  const kept = Object.fromEntries(KEPT.filter(name => rule[name].length > 0).map(name => [name, rule[name]]))
+  const byGroup = groupBy(missing, ({ request: { request } }) => request.apiGroup)
+  const resources = Array.from(byGroup, ([group, some]) => ({
+    group,
+    resources: [...new Set(some.map(({ request: { request } }) => patternFor(request)))],
+  }))
+  return {
+    title: `Log them at level Metadata (new rule before rule ${index + 1})`,
+    changes: [{ op: 'append', path: rules, index, value: { level: 'Metadata', ...kept, resources } }],
+  }
+}
+
+const patternFor = ({ resource, subresource }: RequestAttributes): string => combinedResource(resource, subresource)
+
+const dropReads = ({ path, verbs }: AuditRule): FixPlan[] =>
+  verbs.length > 0
+    ? []
+    : [
+        {
+          title: 'Drop only read requests',
+          changes: [{ op: 'insert', path, key: 'verbs', value: ['get', 'list', 'watch'] }],
+        },
+      ]
+
+const logRest = (rules: Path): FixPlan => ({
+  title: 'Append a rule that logs everything else at level Metadata',
+  changes: [{ op: 'append', path: rules, value: { level: 'Metadata' } }],
+})

@@ -1,0 +1,133 @@
+import type { ApiRequest } from '../../../../api/request.ts'
+import { groupBy } from '../../../../base/group-by.ts'
+import { listAnd } from '../../../../base/wording.ts'
+import type { Minor } from '../../../../kubernetes/version.ts'
+import { normalizeRequest } from '../../../../request/normalize.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import { identity, joined } from '../../../quoting.ts'
+import { defineCheck } from '../../../rule.ts'
+import { blindSpots } from '../../coverage/recorded.ts'
+import { isLogged } from '../../lint/stages/stages.ts'
+import { CONDITIONS, entryMatches, isUrlRule } from '../../match/conditions.ts'
+import { compile, type Evaluate } from '../../match/evaluate.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from '../../model.ts'
+
+export const subresources = defineCheck<AuditPolicy>()({
+  severity: 'information',
+  messages: {
+    missing:
+      '"{resource}" does not include its subresources, and no rule logs {missing}. Add {which} should be logged.',
+  },
+  check(policy, { report, version, shared }) {
+    if (policy.partial) return
+    const expected = EXPECTED.filter(one => canBeLost(policy.rules, one, version))
+    const spots = shared(blindSpots)
+    const evaluate = compile(policy, version)
+    const reported = new Set<ExpectedSubresource>()
+    for (const { rule, entry, resource, index } of policy.rules.filter(isLogged).flatMap(itemsOf)) {
+      const missing = expected.filter(
+        one =>
+          one.group === entry.group &&
+          one.resource === resource &&
+          !reported.has(one) &&
+          isLost(policy, evaluate, { rule, entry }, one, spots),
+      )
+      if (missing.length === 0) continue
+      for (const one of missing) reported.add(one)
+      const names = missing.map(({ subresource }) => `${resource}/${subresource}`)
+      const path = [...entry.path, 'resources']
+      const changes = names.map(value => ({ op: 'append' as const, path, value }))
+      const which = names.length > 1 ? 'those that' : 'it if it'
+      const fixes = [{ title: `Add ${listAnd(names)}`, preferred: true, changes }]
+      report(
+        'missing',
+        atValue([...path, index]),
+        { resource, missing: joined(names, 'and', identity), which },
+        { preset: 'security', fixes },
+      )
+    }
+  },
+})
+
+/** Resources with such subresources, each with the first entry that names it. */
+function itemsOf(rule: AuditRule) {
+  const items = rule.resources.flatMap(entry =>
+    RESOURCES.map(resource => ({ rule, entry, resource, index: entry.resources.indexOf(resource) })),
+  )
+  const named = groupBy(
+    items.filter(({ index }) => index >= 0),
+    ({ entry, resource }) => `${entry.group}/${resource}`,
+  )
+  return Array.from(named.values()).flatMap(([first]) => first ?? [])
+}
+
+/** Nothing is lost if a rule logs all requests, and no rule at level None matches the subresource. This is fast to find out. */
+function canBeLost(rules: readonly AuditRule[], one: ExpectedSubresource, version: Minor): boolean {
+  const request = normalizeRequest({
+    user: '',
+    verb: '',
+    apiGroup: one.group,
+    resource: one.resource,
+    subresource: one.subresource,
+  })
+  const isAbout = ({ resources }: AuditRule) =>
+    resources.length === 0 || resources.some(entry => entryMatches({ ...entry, resourceNames: [] }, request, version))
+  return (
+    !rules.some(rule => isLogged(rule) && CONDITIONS.every(({ given }) => !given(rule))) ||
+    rules.some(rule => !isLogged(rule) && !isUrlRule(rule) && isAbout(rule))
+  )
+}
+
+/**
+ * The rule logs the resource, but no rule logs the same request for the subresource. No rule at level None names it, or is
+ * a blind spot, which has its own problem.
+ */
+function isLost(
+  policy: AuditPolicy,
+  evaluate: Evaluate,
+  { rule, entry }: { rule: AuditRule; entry: GroupResources },
+  expected: ExpectedSubresource,
+  spots: ReadonlyMap<number, unknown>,
+): boolean {
+  const verb = expected.verbs.find(one => rule.verbs.length === 0 || rule.verbs.includes(one))
+  if (verb === undefined) return false
+  const request = witness(rule, entry, expected, verb)
+  const { resource, subresource } = expected
+  const outcome = evaluate({ ...request, subresource })
+  if (outcome.level !== 'None' || spots.has(outcome.ruleIndex) || evaluate(request).ruleIndex !== rule.index)
+    return false
+  const silencer = policy.rules[outcome.ruleIndex]
+  const names = [`${resource}/${subresource}`, `*/${subresource}`, `${resource}/*`]
+  return !silencer?.resources.some(other => names.some(name => other.resources.includes(name)))
+}
+
+/** A request for the resource that matches the conditions of the rule. */
+const witness = (rule: AuditRule, entry: GroupResources, expected: ExpectedSubresource, verb: string): ApiRequest => ({
+  user: rule.users[0] ?? 'alice',
+  groups: rule.userGroups.length > 0 ? rule.userGroups : ['system:authenticated'],
+  verb,
+  apiGroup: expected.group,
+  resource: expected.resource,
+  namespace: rule.namespaces[0] ?? 'shop',
+  name: entry.resourceNames[0] ?? 'web-0',
+})
+
+/** A subresource that readers expect to be part of its resource, and the verbs that matter. */
+interface ExpectedSubresource {
+  group: string
+  resource: string
+  subresource: string
+  /** The rule must have at least one of them. */
+  verbs: readonly string[]
+}
+
+/** Those that change a workload or show its logs. Others, such as pods/exec, are security-relevant operations. */
+const EXPECTED: readonly ExpectedSubresource[] = [
+  { group: '', resource: 'pods', subresource: 'log', verbs: ['get'] },
+  { group: '', resource: 'pods', subresource: 'eviction', verbs: ['create'] },
+  ...['deployments', 'statefulsets', 'replicasets'].map(resource => ({
+    ...{ group: 'apps', resource, subresource: 'scale', verbs: ['patch', 'update'] },
+  })),
+]
+
+const RESOURCES: readonly string[] = [...new Set(EXPECTED.map(({ resource }) => resource))]

@@ -1,0 +1,68 @@
+import { listAnd } from '../../../base/wording.ts'
+import { formatRequest } from '../../../request/format-request.ts'
+import { atValue, type Place } from '../../../yaml/path.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import type { RelatedPath } from '../../finding.ts'
+import { defineRule } from '../../rule.ts'
+import { isCertain, leakFixes } from '../lint/credentials/credential-fixes.ts'
+import { credentialLeaks, type Leak } from '../lint/credentials/credential-leaks.ts'
+import type { AuditPolicy } from '../model.ts'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/credentials-logged',
+  severity: 'warning',
+  docs: {
+    finds: 'A rule that logs the bodies of Secrets, service account tokens or token reviews.',
+    why: 'At level Request the log contains the request body; at RequestResponse, also the response body. Anyone who can read the log can then read Secret data, new service account tokens and the tokens in token reviews, for as long as the log is kept. At level Metadata the log still shows who requested which of them.',
+    ignores:
+      'Rules shielded by an earlier rule, and verbs whose bodies contain no credential: a problem is reported only if an example request reaches the rule and its events contain the body. ConfigMaps are reported as information, because passwords do not belong there, and not at all if the rule names them. Policies partly written by a template. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
+    fixes:
+      'Sets the level to Metadata if the rule covers nothing else. Otherwise adds what is missing to an earlier rule that keeps such bodies out of the log, moves a later rule up, or inserts a new one. ConfigMaps are never included automatically.',
+    bad: policyExample(
+      `level: RequestResponse
+verbs: ["create", "update", "patch"]
+resources:
+  - group: ""
+    resources: ["secrets"]`,
+      'level: Metadata',
+    ),
+    good: policyExample(
+      `level: Metadata
+resources:
+  - group: ""
+    resources: ["secrets", "configmaps", "serviceaccounts/token"]
+  - group: authentication.k8s.io
+    resources: ["tokenreviews"]`,
+      `level: Request
+verbs: ["create", "update", "patch", "delete"]`,
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    body: 'This rule logs "{request}" with its request body, so {what} ends up in the audit log{others}.',
+    answer: 'This rule logs "{request}" with its response body, so {what} ends up in the audit log{others}.',
+  },
+  check(policy, { report, version }) {
+    if (policy.partial) return
+    const leaks = credentialLeaks(policy, version)
+    const main = leaks.find(found => found.some(isCertain)) ?? leaks[0] ?? []
+    const [lead, ...more] = [...main.filter(isCertain), ...main.filter(leak => !isCertain(leak))]
+    if (!lead) return
+    const others = more.length === 0 ? '' : `, as do the bodies of ${namesOf(more)}`
+    const data = { request: formatRequest(lead.request), what: lead.credential.what, others }
+    report(lead.part, levelOf(lead), data, {
+      severity: isCertain(lead) ? 'warning' : 'information',
+      related: leaks.flatMap(found => (found === main ? [] : alsoLogged(found))),
+      fixes: leakFixes(policy, leaks),
+    })
+  },
+})
+
+const namesOf = (found: readonly Leak[]): string => listAnd(found.map(({ credential }) => credential.name))
+
+const levelOf = ({ rule }: Leak): Place => atValue([...rule.path, 'level'])
+
+const alsoLogged = (found: readonly Leak[]): RelatedPath[] =>
+  found
+    .slice(0, 1)
+    .map(leak => ({ at: levelOf(leak), message: `This rule also logs the bodies of ${namesOf(found)}.` }))

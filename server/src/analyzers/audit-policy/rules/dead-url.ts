@@ -1,0 +1,60 @@
+import { atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { urlReaches } from '../../access-lists/url-patterns.ts'
+import { defineRule } from '../../rule.ts'
+import { resourceUrlFixes } from '../lint/urls/resource-urls.ts'
+import { changeUrl, isLoadable, surprisingUrls } from '../lint/urls/url-surprises.ts'
+import { isUrlRule } from '../match/conditions.ts'
+import type { AuditPolicy } from '../model.ts'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/dead-url',
+  severity: 'warning',
+  docs: {
+    finds:
+      'An entry in nonResourceURLs that matches nothing: the URL of a resource, such as /api/v1/pods*, or a path with a query string.',
+    why: 'A request below /api/VERSION/ or /apis/GROUP/VERSION/ is a resource request. It is matched by "resources" and "namespaces", never by URL. Other requests are compared by their path, without the query string. Such an entry matches nothing, and a rule without other entries is never used.',
+    ignores: 'Patterns that match discovery requests: /api*, /api/v1, /apis/*, /apis/apps/v1.',
+    fixes: 'Replaces the URL with the resource, or removes the entry if the list has others. Removes the query string.',
+    bad: policyExample(
+      `level: None
+nonResourceURLs: ["/api/v1/events*"]`,
+      'level: None\nnonResourceURLs: ["/readyz?verbose"]',
+      'level: Metadata',
+    ),
+    good: policyExample(
+      `level: None
+resources:
+  - group: ""
+    resources: ["events"]`,
+      'level: None\nnonResourceURLs: ["/readyz"]',
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    query: '"{url}" matches nothing: paths are compared without the query string. Use "{instead}".',
+    resources: '"{url}" matches nothing: resource requests are matched by "resources", not by URL.',
+    'resources-below':
+      '"{url}" matches only "{path}" itself: the requests below it are resource requests, which are matched by "resources", not by URL.',
+  },
+  check(policy, { report, shared }) {
+    for (const { list, index, surprise } of shared(surprisingUrls)) {
+      if (surprise.what !== 'query') continue
+      const data = { url: list.items[index] ?? '', instead: surprise.instead }
+      report('query', atValue([...list.path, index]), data, { fixes: [changeUrl(list, index, surprise.instead)] })
+    }
+    const reachOf = shared(urlReaches)
+    for (const rule of policy.rules.filter(isUrlRule)) {
+      rule.nonResourceURLs.forEach((url, index) => {
+        if (hasHole(url) || !isLoadable(url)) return
+        const reach = reachOf(url)
+        if (reach.kind === 'urls') return
+        const data = { url, path: reach.kind === 'resources-below' ? reach.path : '' }
+        report(reach.kind, atValue([...rule.path, 'nonResourceURLs', index]), data, {
+          fixes: resourceUrlFixes(rule, index, reach),
+        })
+      })
+    }
+  },
+})

@@ -1,0 +1,117 @@
+import { listAnd } from '../../../base/wording.ts'
+import { isDns1123Label } from '../../../kubernetes/names.ts'
+import { isBuiltInGroup, resourceIn, resourcesInGroup } from '../../../kubernetes/resources.ts'
+import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { replaceItem } from '../../lists.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
+
+const invalidName = defineCheck<AuditPolicy>()({
+  messages: {
+    impossible:
+      '"{namespace}" is not a valid namespace name, so {effect}. Names have at most 63 lowercase letters, digits and "-".',
+  },
+  check(policy, { report }) {
+    for (const rule of policy.rules) {
+      if (!rule.namespaces.some(isImpossible)) continue
+      const dead = !rule.partial && rule.namespaces.every(isImpossible)
+      const effect = dead ? 'this rule matches nothing' : 'this entry matches nothing'
+      const list = { path: [...rule.path, 'namespaces'], items: rule.namespaces }
+      const taken = new Set(rule.namespaces)
+      rule.namespaces.forEach((namespace, index) => {
+        if (!isImpossible(namespace)) return
+        const meant = namespace.trim().toLowerCase().replaceAll('_', '-')
+        const isName = isDns1123Label(meant) && !taken.has(meant)
+        report(
+          'impossible',
+          atValue([...list.path, index]),
+          { namespace, effect },
+          { fixes: isName ? [{ title: `Change to "${meant}"`, changes: replaceItem(list, index, [meant]) }] : [] },
+        )
+      })
+    }
+  },
+})
+
+const isImpossible = (namespace: string): boolean =>
+  namespace !== '' && !namespace.includes('*') && !hasHole(namespace) && !isDns1123Label(namespace)
+
+const clusterScopedResource = defineCheck<AuditPolicy>()({
+  messages: {
+    all: 'Requests for {what} have no namespace, so this rule matches nothing. Remove "namespaces" to match them.',
+    some: 'Requests for {what} have no namespace, so this entry matches nothing unless "namespaces" contains "".',
+  },
+  check(policy, { report }) {
+    for (const rule of policy.rules.filter(isLimited)) {
+      const namespaces = [...rule.path, 'namespaces']
+      const found = rule.resources.map(entry => ({ entry, numbers: clusterScoped(entry) }))
+      if (found.every(({ numbers }) => numbers === 'all')) {
+        const title = 'Remove "namespaces" (the rule then matches every such request)'
+        const fixes = [{ title, changes: [{ op: 'remove' as const, path: namespaces }] }]
+        report('all', atKey(namespaces), { what: listAnd(rule.resources.map(nameOf)) }, { fixes })
+        continue
+      }
+      const title = 'Add "" to "namespaces" (requests without a namespace)'
+      const fixes = [{ title, changes: [{ op: 'append' as const, path: namespaces, value: '' }] }]
+      for (const { entry, numbers } of found) {
+        for (const [at, what] of placesOf(entry, numbers)) {
+          report('some', at, { what }, { severity: 'information', fixes })
+        }
+      }
+    }
+  },
+})
+
+const isLimited = ({ namespaces, resources, partial }: AuditRule): boolean =>
+  !partial && resources.length > 0 && namespaces.length > 0 && !namespaces.some(name => name === '' || hasHole(name))
+
+const nameOf = ({ group, resources }: GroupResources): string =>
+  resources.length > 0 ? resources.join(', ') : `everything in ${group}`
+
+function placesOf(entry: GroupResources, numbers: number[] | 'all') {
+  if (numbers === 'all' && entry.resources.length === 0) return [[atEntry(entry.path), nameOf(entry)] as const]
+  const each = numbers === 'all' ? entry.resources.keys() : numbers
+  return [...each].map(i => [atValue([...entry.path, 'resources', i]), entry.resources[i] ?? ''] as const)
+}
+
+/** The items of an entry whose requests have no namespace, by index; 'all' for a group with only such resources. */
+function clusterScoped({ group, resources }: GroupResources): number[] | 'all' {
+  if (resources.length > 0) {
+    const found = resources.flatMap((pattern, index) => (isClusterScoped(group, pattern) ? [index] : []))
+    return found.length === resources.length ? 'all' : found
+  }
+  const known = isBuiltInGroup(group) ? resourcesInGroup(group) : []
+  return known.length > 0 && known.every(resource => !resource.namespaced) ? 'all' : []
+}
+
+/** Requests for a Namespace are in that namespace: "get namespaces/shop" has the namespace shop (RequestInfo). */
+function isClusterScoped(group: string, pattern: string): boolean {
+  const [resource = ''] = pattern.split('/')
+  if (group === '' && resource === 'namespaces') return false
+  return resourceIn(group, resource)?.namespaced === false
+}
+
+const NODES = 'level: Request\nresources:\n  - group: ""\n    resources: ["nodes"]'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/impossible-namespace',
+  severity: 'warning',
+  docs: {
+    finds:
+      'An entry in "namespaces" that the requests cannot have: an invalid name, or any name for cluster-scoped resources such as nodes.',
+    why: 'Entries are compared literally. A namespace name has at most 63 lowercase letters, digits and "-", so "Prod" or "kube_system" matches nothing in any cluster. Requests for cluster-scoped resources have the namespace "", so they match no other name. kube-apiserver loads such a policy without a warning.',
+    ignores:
+      'Entries that a template fills in; entries with "*" (see audit/literal-wildcard); Namespaces themselves, whose requests have their own name as namespace. If a rule for cluster-scoped resources also covers namespaced ones, the severity is information.',
+    fixes:
+      'Corrects the name, removes "namespaces", or adds "" to it. These make the rule match more, so none is applied automatically.',
+    bad: policyExample(
+      'level: None\nnamespaces: ["Staging"]',
+      `${NODES}\nnamespaces: ["kube-system"]`,
+      'level: Metadata',
+    ),
+    good: policyExample('level: None\nnamespaces: ["staging"]', NODES, 'level: Metadata'),
+  },
+  checks: [invalidName, clusterScopedResource],
+})

@@ -1,0 +1,93 @@
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue, type Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { groupOfPattern } from '../../access-lists/identities.ts'
+import { defineRule } from '../../rule.ts'
+import { correctIdentityFix } from '../lint/identities/identity-fixes.ts'
+import { withoutCondition } from '../lint/without-condition.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+
+/** What the entries of each list are compared with. */
+const COMPARED = {
+  users: 'user',
+  userGroups: 'group',
+  namespaces: 'namespace',
+  resourceNames: 'name',
+}
+type ListName = keyof typeof COMPARED
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/literal-wildcard',
+  severity: 'warning',
+  docs: {
+    finds: '"*" in users, userGroups, namespaces or resourceNames.',
+    why: 'These four lists do not support wildcards: "kube-*" is compared literally, and nothing in a cluster has that name. If a list has only such entries, the rule matches nothing. A missing list sets no condition, which is what "*" usually means.',
+    ignores: '"*" in resources and nonResourceURLs, where it is a wildcard.',
+    fixes:
+      'Removes the list if an entry is just "*" (not automatically at level None, or if the rule would match more than intended). For all nodes, or all service accounts of the cluster or a namespace, uses their group.',
+    bad: policyExample(
+      `level: None
+users: ["system:serviceaccount:kube-system:*"]`,
+      'level: Metadata',
+    ),
+    good: policyExample(
+      `level: None
+userGroups: ["system:serviceaccounts:kube-system"]`,
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    all: '"*" is not a wildcard here, so no {what} matches. To match every {what}, remove "{list}".',
+    pattern: '"{entry}" matches no {what}: wildcards are not supported here.',
+    group: '"{entry}" matches no {what}: wildcards are not supported here. Use the group {group}.',
+  },
+  check(policy, { report }) {
+    for (const { rule, list, owner, items } of listsWithStars(policy)) {
+      items.forEach((entry, index) => {
+        if (!hasStar(entry)) return
+        const path = [...owner.path, list]
+        const group = isIdentity(list) && entry !== '*' ? groupOfPattern(entry) : undefined
+        const message = entry === '*' ? 'all' : group ? 'group' : 'pattern'
+        const data = { entry, list, what: COMPARED[list], group: group ?? '' }
+        report(message, atValue([...path, index]), data, {
+          fixes: [
+            ...(entry === '*' ? [withoutList(rule, list, path, items.length === 1)] : []),
+            ...(group && isIdentity(list)
+              ? correctIdentityFix({ rule, list, index }, { list: 'userGroups', name: group }, true)
+              : []),
+          ],
+        })
+      })
+    }
+  },
+})
+
+const isIdentity = (list: ListName): list is 'users' | 'userGroups' => list === 'users' || list === 'userGroups'
+
+interface ComparedList {
+  rule: AuditRule
+  list: ListName
+  owner: { path: Path }
+  items: readonly string[]
+}
+
+const LISTS = ['users', 'userGroups', 'namespaces'] as const
+
+function* listsWithStars({ rules }: AuditPolicy): Generator<ComparedList> {
+  for (const rule of rules) {
+    for (const list of LISTS) if (rule[list].some(hasStar)) yield { rule, list, owner: rule, items: rule[list] }
+    for (const entry of rule.resources) {
+      const items = entry.resourceNames
+      if (items.some(hasStar)) yield { rule, list: 'resourceNames', owner: entry, items }
+    }
+  }
+}
+
+const hasStar = (entry: string): boolean => entry.includes('*') && !hasHole(entry)
+
+function withoutList(rule: AuditRule, list: ListName, path: Path, isAlone: boolean): FixPlan {
+  const { matches, isMeant } = withoutCondition(rule, list)
+  const title = `Remove "${list}" (the rule then matches ${matches})`
+  return { title, preferred: isAlone && isMeant, changes: [{ op: 'remove', path }] }
+}

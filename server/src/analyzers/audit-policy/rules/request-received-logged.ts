@@ -1,0 +1,70 @@
+import { listAnd } from '../../../base/wording.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atKey, atValue } from '../../../yaml/path.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import { isLogged } from '../lint/stages/stages.ts'
+import { ruleOutcome } from '../match/evaluate.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/request-received-logged',
+  preset: 'tidy',
+  severity: 'hint',
+  docs: {
+    finds: 'RequestReceived is not omitted, so each request is logged twice.',
+    why: 'The RequestReceived event has neither a response code nor a body, and the later event repeats everything in it. It doubles the number of events.',
+    ignores:
+      'Policies that omit the stage at the top or in every rule that logs. With --audit-log-mode=blocking-strict the stage is useful: a request fails if this event cannot be logged.',
+    fixes: 'Adds omitStages: [RequestReceived] at the top of the policy.',
+    bad: `apiVersion: audit.k8s.io/v1
+kind: Policy
+rules:
+  - level: Metadata
+`,
+    good: policyExample('level: Metadata'),
+  },
+  messages: {
+    all: 'Each request is logged twice, when it arrives and when it completes. To log it once, add "omitStages: [RequestReceived]" at the top.',
+    some: '{rules} each request twice, when it arrives and when it completes. The other rules omit RequestReceived.',
+  },
+  check(policy, { report }) {
+    if (policy.partial || policy.isPart || policy.omitStages.includes('RequestReceived')) return
+    const logged = policy.rules.filter(isLogged)
+    const twice = logged.filter(rule => isTwice(policy, rule))
+    const [first] = twice
+    if (!first) return
+    if (twice.length === logged.length) {
+      return report('all', atKey([...policy.path, 'rules']), {}, { fixes: [omitEverywhere(policy)] })
+    }
+    const data = { rules: ruleNumbers(twice.map(rule => rule.index + 1)) }
+    const related = twice
+      .slice(1)
+      .map(rule => ({ at: atValue([...rule.path, 'level']), message: 'Also logged twice.' }))
+    report('some', atValue([...first.path, 'level']), data, {
+      related,
+      fixes: [omitEverywhere(policy)],
+    })
+  },
+})
+
+/** Never applied automatically, because it changes what is logged. */
+function omitEverywhere(policy: AuditPolicy): FixPlan {
+  const path = [...policy.path, 'omitStages']
+  const title = 'Omit RequestReceived in the whole policy'
+  if (policy.omitStages.length > 0) return { title, changes: [{ op: 'append', path, value: 'RequestReceived' }] }
+  const value = ['RequestReceived']
+  return { title, changes: [{ op: 'insert', path: policy.path, key: 'omitStages', value, before: 'rules' }] }
+}
+
+const isTwice = (policy: AuditPolicy, rule: AuditRule): boolean => {
+  const { omitStages } = ruleOutcome(policy, rule)
+  return !omitStages.includes('RequestReceived') && !omitStages.includes('ResponseComplete')
+}
+
+/** "Rule 2 logs", "Rules 1, 2 and 6 log", "12 rules log". */
+function ruleNumbers(numbers: number[]): string {
+  if (numbers.length === 1) return `Rule ${numbers[0]} logs`
+  if (numbers.length > 8) return `${numbers.length} rules log`
+  return `Rules ${listAnd(numbers.map(String))} log`
+}

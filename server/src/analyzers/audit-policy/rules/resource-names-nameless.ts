@@ -1,0 +1,84 @@
+import { quotedOr } from '../../../base/wording.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atKey } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { areOnlyObjects, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
+import { defineRule } from '../../rule.ts'
+import type { AuditPolicy, AuditRule, GroupResources } from '../model.ts'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/resource-names-nameless',
+  severity: 'warning',
+  docs: {
+    finds:
+      'resourceNames together with verbs whose requests have no object name: create, deletecollection, list, watch.',
+    why: 'Names are compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so no name matches. The exception is a list or watch with the field selector metadata.name=NAME, which kubelets use to watch single Secrets and ConfigMaps.',
+    ignores:
+      'Entries that contain "", which matches requests without a name; subresources, whose create requests have a name; rules without verbs. If the rule has other verbs too, the severity is information for create and deletecollection, and hint for list and watch.',
+    fixes:
+      'Removes resourceNames, or adds "" to it. Both make the rule match more, so neither is applied automatically.',
+    bad: policyExample(
+      `level: Request
+verbs: ["create"]
+resources:
+  - group: apps
+    resources: ["deployments"]
+    resourceNames: ["web"]`,
+      'level: Metadata',
+    ),
+    good: policyExample(
+      `level: Request
+verbs: ["update", "patch"]
+resources:
+  - group: apps
+    resources: ["deployments"]
+    resourceNames: ["web"]`,
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    never: 'A {verbs} request has no object name, so this entry matches nothing.',
+    neverOne: 'A {verbs} request has no object name, so resourceNames does not match it.',
+    rarely:
+      'A {verbs} request has an object name only with the field selector metadata.name=NAME, so resourceNames rarely matches.',
+  },
+  check(policy, { report }) {
+    for (const { verbs, resources } of policy.rules.filter(isCertain)) {
+      const never = verbs.filter(verb => NEVER_NAMED.includes(verb))
+      const rarely = verbs.filter(verb => RARELY_NAMED.includes(verb))
+      const found = finding(verbs.length, never, rarely)
+      if (!found) continue
+      const { message, severity } = found
+      for (const entry of resources.filter(isNamedOnly)) {
+        const data = { verbs: quotedOr(never.length > 0 ? never : rarely) }
+        report(message, atKey([...entry.path, 'resourceNames']), data, { severity, fixes: fixes(entry) })
+      }
+    }
+  },
+})
+
+const isCertain = ({ partial, verbs }: AuditRule): boolean => !partial && !verbs.some(hasHole)
+
+function finding(verbs: number, never: string[], rarely: string[]) {
+  const nameless = never.length + rarely.length
+  if (nameless === 0) return undefined
+  if (never.length === verbs) return { message: 'never', severity: 'warning' } as const
+  if (never.length > 0) return { message: 'neverOne', severity: 'information' } as const
+  return { message: 'rarely', severity: nameless === verbs ? 'information' : 'hint' } as const
+}
+
+/** Entries with only literal names and without subresources. */
+function isNamedOnly({ resources, resourceNames }: GroupResources): boolean {
+  const names =
+    resourceNames.length > 0 && !resourceNames.some(name => name === '' || name.includes('*') || hasHole(name))
+  return resources.length > 0 && areOnlyObjects(resources) && names
+}
+
+function fixes({ path }: GroupResources): FixPlan[] {
+  const names = [...path, 'resourceNames']
+  return [
+    { title: 'Remove resourceNames (the entry then matches every name)', changes: [{ op: 'remove', path: names }] },
+    { title: 'Add "" to resourceNames (requests without a name)', changes: [{ op: 'append', path: names, value: '' }] },
+  ]
+}

@@ -1,0 +1,120 @@
+import { groupAbsence } from '../../../kubernetes/api-groups.ts'
+import { formatMinor } from '../../../kubernetes/version.ts'
+import type { Change, FixPlan } from '../../../yaml/change.ts'
+import { atValue, type Path } from '../../../yaml/path.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { faultyItems, itemsByList, unservedTime } from '../../access-lists/faulty-items.ts'
+import { joined, quoteValue } from '../../quoting.ts'
+import { defineRule } from '../../rule.ts'
+import { newHomeInWords, replaceRemoved } from '../lint/resources/removed.ts'
+import { ruleGroups } from '../lint/resources/rule-groups.ts'
+import { type SurprisingUrl, surprisingUrls } from '../lint/urls/url-surprises.ts'
+import { listsOf } from '../lists.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/resource-not-served',
+  preset: 'tidy',
+  severity: 'hint',
+  docs: {
+    finds:
+      'A group, resource or URL that the selected Kubernetes version does not serve: extensions, podsecuritypolicies, /swagger*.',
+    why: 'No request for it can succeed in this version, so the entry has no effect. If a resource moved, rules must name its new group to keep matching it; copied policies often still name the old one.',
+    ignores: 'Alpha and beta resources count as served. All entries that can be removed are one problem.',
+    fixes: 'Changes the group to the one that the resource moved to, or removes what no longer exists.',
+    bad: policyExample(
+      `level: RequestResponse
+resources:
+  - group: extensions
+    resources: ["ingresses"]`,
+      'level: Metadata',
+    ),
+    good: policyExample(
+      `level: RequestResponse
+resources:
+  - group: networking.k8s.io
+    resources: ["ingresses"]`,
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    leftovers: '{names} {have} no effect: Kubernetes {minor} no longer serves {them}.',
+    'group-gone': 'This entry matches nothing: the group "{group}" was removed in Kubernetes {minor}.{moved}',
+    'group-comes': 'Before Kubernetes {minor} this entry matches nothing: the group "{group}" does not exist yet.',
+    gone: '"{item}" matches nothing: it was removed in Kubernetes {minor}.{instead}',
+    comes: 'Before Kubernetes {minor} "{item}" matches nothing: it does not exist yet.',
+  },
+  check(_policy, { report, version, shared }) {
+    const groupsOf = ruleGroups(version)
+    const lists = shared(listsOf)
+    const leftovers = removedUrls(shared(surprisingUrls))
+    for (const { rule, entry, groups } of lists.resources) {
+      const [group] = groups
+      const absence = group === undefined ? undefined : groupAbsence(group, version)
+      if (group === undefined || !absence) continue
+      const path = [...entry.path, 'group']
+      if ('comes' in absence) {
+        report('group-comes', atValue(path), { group, minor: formatMinor(absence.comes) })
+        continue
+      }
+      const fixes = replaceRemoved(groupsOf(rule), entry, undefined, version)
+      if (isRemoval(fixes)) {
+        leftovers.push({ rule, path, names: [group], changes: changesOf(fixes) })
+        continue
+      }
+      const data = { group, minor: formatMinor(absence.gone), moved: newHomeInWords(entry, version) }
+      report('group-gone', atValue(path), data, { fixes })
+    }
+    for (const items of itemsByList(lists.shared(faultyItems), 'not-served')) {
+      const { rule, entry } = items[0].list
+      const pathOf = (index: number) => [...entry.path, 'resources', index]
+      const unserved = items.map(({ index, item, fault }) => ({ index, item, ...unservedTime(fault, version) }))
+      for (const { index, item, minor } of unserved.filter(({ when }) => when === 'comes'))
+        report('comes', atValue(pathOf(index)), { item, minor: formatMinor(minor) })
+      const gone = unserved.filter(({ when }) => when === 'gone')
+      const [first] = gone
+      if (!first) continue
+      const indexes = gone.map(({ index }) => index)
+      const fixes = replaceRemoved(groupsOf(rule), entry, indexes, version)
+      if (isRemoval(fixes)) {
+        const names = gone.map(({ item }) => item)
+        leftovers.push({ rule, path: pathOf(first.index), names, changes: changesOf(fixes) })
+        continue
+      }
+      for (const { index, item, minor, instead } of gone) {
+        const data = { item, minor: formatMinor(minor), instead: instead === '' ? '' : ` Replacement: ${instead}.` }
+        report('gone', atValue(pathOf(index)), data, { fixes: index === first.index ? fixes : [] })
+      }
+    }
+    const [first] = leftovers.sort((a, b) => a.rule.index - b.rule.index)
+    if (!first) return
+    const names = [...new Set(leftovers.flatMap(({ names }) => names))]
+    const [have, them] = names.length > 1 ? ['have', 'them'] : ['has', 'it']
+    const changes = leftovers.flatMap(({ changes }) => changes)
+    const data = { names: joined(names, 'and', quoteValue), have, them, minor: formatMinor(version) }
+    const fixes = changes.length > 0 ? [{ title: `Remove ${them} (no effect)`, preferred: true, changes }] : []
+    report('leftovers', atValue(first.path), data, { tags: ['unnecessary'], fixes })
+  },
+})
+
+/** Entries that can be removed without any effect. All of them are one problem. */
+interface Leftover {
+  rule: AuditRule
+  path: Path
+  names: readonly string[]
+  changes: readonly Change[]
+}
+
+function removedUrls(urls: readonly SurprisingUrl[]): Leftover[] {
+  const gone = urls.filter(({ surprise }) => surprise.what === 'gone')
+  return gone.map(({ rule, list, index }) => {
+    // A rule without URLs would match every request.
+    const isAnyLeft = list.items.length > gone.filter(other => other.rule === rule).length
+    const path = [...list.path, index]
+    return { rule, path, names: [list.items[index] ?? ''], changes: isAnyLeft ? [{ op: 'remove', path }] : [] }
+  })
+}
+
+const changesOf = (fixes: readonly FixPlan[]): Change[] => fixes.flatMap(({ changes }) => changes)
+
+const isRemoval = ([fix]: readonly FixPlan[]): boolean => fix?.changes.every(({ op }) => op === 'remove') ?? false

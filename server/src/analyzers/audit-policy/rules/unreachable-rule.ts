@@ -1,0 +1,113 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { numbersOf } from '../../../base/wording.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { MOST_FINDINGS } from '../../finding.ts'
+import { defineRule } from '../../rule.ts'
+import { auditRuleCovers } from '../cover/covers.ts'
+import { firstCovering } from '../cover/first-covering.ts'
+import { STAGES } from '../levels.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/unreachable-rule',
+  severity: 'warning',
+  docs: {
+    finds: 'A rule that hides later rules, because it matches all of their requests first.',
+    why: 'Only the first rule that matches a request applies. A later rule for the same requests, or for some of them, has no effect. After a rule without conditions, no rule ever applies. Editors fade the rules that never apply.',
+    ignores:
+      'Rules whose requests are matched by several earlier rules together, and policies that a template can add rules to. At the rules that never apply, the severity is hint.',
+    fixes:
+      'Removes the rules that never apply, or moves them before the rule that hides them. Only the author knows which one is right.',
+    bad: policyExample(
+      'level: Metadata',
+      `level: None
+resources:
+  - group: ""
+    resources: ["events"]`,
+    ),
+    good: policyExample(
+      `level: None
+resources:
+  - group: ""
+    resources: ["events"]`,
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    one: 'Rule {rules} never applies, because this rule matches all of its requests first. Move this rule below it, or remove rule {rules}.',
+    many: 'Rules {rules} never apply, because this rule matches all of their requests first. Move this rule below them, or remove them.',
+    faded: 'This rule never applies: rule {by} matches all of its requests first{how}.',
+  },
+  check(policy, { report, version }) {
+    if (policy.partial) return
+    const covering = firstCovering(policy, version)
+    for (const [first, indices] of groupBy(covering.keys(), index => covering.get(index))) {
+      const by = policy.rules[first ?? -1]
+      const dead = indices.slice(0, MOST_FINDINGS).flatMap(index => policy.rules[index] ?? [])
+      // The misspelled key is the cause, and has its own problem.
+      if (!by || by.losesCondition) continue
+      // A rule that matches just as much would make this one unreachable.
+      const movable = new Set(dead.filter(rule => !recordsSame(rule, by) && !auditRuleCovers(rule, by, version)))
+      const isMoved = movable.size > 0 && movable.size <= MOST_MOVED && !hidesOthers(movable, dead, policy, version)
+      const fixes = [...(isMoved ? [moveBefore([...movable], by)] : []), removal(dead, by)]
+      report(
+        dead.length === 1 ? 'one' : 'many',
+        atEntry(by.path),
+        { rules: numbersOf(dead.map(({ index }) => index)) },
+        { fixes },
+      )
+      for (const rule of dead) {
+        const how = rule.level === by.level || by.level === '' ? '' : `, at level ${by.level}`
+        const own = movable.has(rule) ? [moveBefore([rule], by)] : []
+        report(
+          'faded',
+          atEntry(rule.path),
+          { by: by.index + 1, how },
+          {
+            severity: 'hint',
+            tags: ['unnecessary', 'consequence'],
+            related: [{ at: atEntry(by.path), message: 'This rule matches them.' }],
+            fixes: [...own, { ...removal([rule], by), preferred: false }],
+          },
+        )
+      }
+    }
+  },
+})
+
+/** More rules are not moved together: the file is read again after each move. */
+const MOST_MOVED = 100
+
+/** Whether one of the moved rules would then hide another of the rules that never apply. */
+function hidesOthers(
+  moved: ReadonlySet<AuditRule>,
+  dead: readonly AuditRule[],
+  policy: AuditPolicy,
+  version: Minor,
+): boolean {
+  const rules = Array.from(new Set([...moved, ...dead]), (rule, index) => ({ ...rule, index }))
+  return [...firstCovering({ ...policy, rules }, version).values()].some(first => first < moved.size)
+}
+
+const removal = (dead: readonly AuditRule[], by: AuditRule): FixPlan => ({
+  title: `Remove ${named(dead)} (never reached)`,
+  preferred: dead.every(rule => recordsSame(rule, by)),
+  changes: dead.map(({ path }) => ({ op: 'remove', path })),
+})
+
+/** The rules before the one that matches their requests: the others keep their order. */
+const moveBefore = (rules: readonly AuditRule[], { index }: AuditRule): FixPlan => ({
+  title: `Move ${named(rules)} before rule ${index + 1}`,
+  changes: rules.map(({ path }) => ({ op: 'move', path, before: index })),
+})
+
+const named = (rules: readonly AuditRule[]): string =>
+  `${rules.length === 1 ? 'rule' : 'rules'} ${numbersOf(rules.map(({ index }) => index))}`
+
+const recordsSame = (a: AuditRule, b: AuditRule): boolean =>
+  a.level === b.level &&
+  a.omitManagedFields === b.omitManagedFields &&
+  STAGES.every(stage => a.omitStages.includes(stage) === b.omitStages.includes(stage))

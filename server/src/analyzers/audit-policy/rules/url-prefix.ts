@@ -1,0 +1,64 @@
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { removeItem, type TextList } from '../../lists.ts'
+import { defineRule } from '../../rule.ts'
+import { changeUrl, surprisingUrls, type UrlSurprise } from '../lint/urls/url-surprises.ts'
+import type { AuditPolicy } from '../model.ts'
+
+/** audit/resource-not-served reports paths that no longer exist, and audit/dead-url query strings. */
+type Reported = Exclude<UrlSurprise, { what: 'gone' | 'query' }>
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/url-prefix',
+  preset: 'tidy',
+  severity: 'hint',
+  docs: {
+    finds:
+      'An entry in nonResourceURLs that matches less than it seems to: trailing slashes, paths without their subpaths, typos.',
+    why: 'An entry is compared literally with the path of the request. A "*" at the end makes it a prefix: "/healthz/*" matches everything below /healthz but not /healthz itself, "/healthz*" matches both. "/version" does not match /version/.',
+    ignores:
+      'Paths that do not resemble one that kube-apiserver serves, because an extension may serve them. Lists that contain both forms, such as "/api" and "/api/*".',
+    fixes:
+      'Changes the entry to the intended path or pattern, and removes an entry that another one covers. A change that makes a rule at level None match more is not applied automatically.',
+    bad: policyExample(
+      `level: None
+nonResourceURLs: ["/healthz/*", "/metrcs"]`,
+      'level: Metadata',
+    ),
+    good: policyExample(
+      `level: None
+nonResourceURLs: ["/healthz*", "/metrics"]`,
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    covered: '"{url}" has no effect: "{by}" already matches everything it does.',
+    slash: '"{url}" does not match {path}, which kube-apiserver serves without a trailing slash.',
+    below: '"{url}" matches everything below {path}, but not {path} itself. Use "{instead}" to match both.',
+    parent: 'kube-apiserver serves nothing at "{url}" itself, only below it. Use "{instead}".',
+    alone: '"{url}" matches only this path, not the paths below it. Use "{instead}" to match both.',
+    misspelt: 'kube-apiserver serves nothing at "{url}". Did you mean "{path}"?',
+  },
+  check(_policy, { report, shared }) {
+    for (const { list, index, surprise } of shared(surprisingUrls)) {
+      if (surprise.what === 'gone' || surprise.what === 'query') continue
+      const data = { url: list.items[index] ?? '', ...dataOf(surprise, list) }
+      report(surprise.what, atValue([...list.path, index]), data, {
+        ...(surprise.what === 'covered' && { tags: ['unnecessary'] }),
+        fixes: fixes(surprise, list, index),
+      })
+    }
+  },
+})
+
+function dataOf(surprise: Reported, { items }: TextList): Record<string, string> {
+  return surprise.what === 'covered' ? { by: items[surprise.by] ?? '' } : { ...surprise }
+}
+
+function fixes(surprise: Reported, list: TextList, index: number): FixPlan[] {
+  const url = list.items[index]
+  if ('instead' in surprise) return [changeUrl(list, index, surprise.instead)]
+  if (list.items.length === 1) return []
+  return [{ title: `Remove "${url}" (no effect)`, preferred: true, changes: removeItem(list, index) }]
+}

@@ -1,0 +1,110 @@
+import { quotedAnd, quotedOr } from '../../../base/wording.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { replaceItem } from '../../lists.ts'
+import { defineRule } from '../../rule.ts'
+import { requestKind, type UnsentVerb, unsentVerbs } from '../lint/verbs.ts'
+import { withoutCondition } from '../lint/without-condition.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/verb-never-sent',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A verb that no request has: "*", uppercase, HTTP methods for resources, list or create for URLs, kubectl commands, typos.',
+    why: 'Verbs are compared literally with the verb that kube-apiserver assigns to the request: get, list, watch, create, update, patch, delete or deletecollection for resources, and the lowercase HTTP method for other URLs. There is no wildcard. kube-apiserver loads any word, but a rule with only such verbs matches nothing.',
+    ignores:
+      'The verb "proxy" of the old proxy paths. The severity is information for post and put in a rule for both kinds of requests, and for list or create next to an HTTP method in a rule for URLs.',
+    fixes:
+      'Changes it to the verbs that requests have, or removes "verbs" if "*" meant all of them (not automatically at level None, or if no condition would be left).',
+    bad: policyExample(
+      `level: Request
+verbs: ["POST", "apply"]
+resources:
+  - group: apps
+    resources: ["deployments"]`,
+      'level: None\nverbs: ["list"]\nnonResourceURLs: ["/healthz*"]',
+      'level: Metadata',
+    ),
+    good: policyExample(
+      `level: Request
+verbs: ["create", "patch"]
+resources:
+  - group: apps
+    resources: ["deployments"]`,
+      'level: None\nverbs: ["get"]\nnonResourceURLs: ["/healthz*"]',
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    wildcard: '"{verb}" is not a wildcard here, so {effect}. To match every verb, remove "verbs".',
+    'other-word': 'No resource request has the verb "{verb}", so {effect}. Use {meant}.',
+    case: '"{verb}" matches nothing: verbs are case-sensitive. Use {meant}.',
+    several: '"{verb}" is one string and matches nothing. List each verb as a separate item.',
+    misspelt: 'No request has the verb "{verb}", so {effect}. Did you mean {meant}?',
+    permission: '"{verb}" is a verb for RBAC rules, but no request has it, so {effect}.',
+    unknown: 'No request has the verb "{verb}", so {effect}.',
+    'object-verb':
+      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so {effect}. Use {meant}.',
+    urlOnly: 'Only non-resource requests, such as /version, have the verb "{verb}". For resources, use {meant}.',
+  },
+  check(policy, { report }) {
+    for (const rule of policy.rules) {
+      for (const [index, verb, instead] of methodsForObjects(rule)) {
+        const list = { path: [...rule.path, 'verbs'], items: rule.verbs }
+        report(
+          'urlOnly',
+          atValue([...list.path, index]),
+          { verb, meant: quotedOr([instead]) },
+          {
+            severity: 'information',
+            fixes: [{ title: `Change to "${instead}"`, changes: replaceItem(list, index, [instead]) }],
+          },
+        )
+      }
+      for (const found of unsentVerbs(rule)) {
+        const { index, verb, why, verbs, on, dead } = found
+        const effect = dead ? 'this rule matches nothing' : 'this entry matches nothing'
+        report(
+          why,
+          atValue([...rule.path, 'verbs', index]),
+          { verb, effect, meant: quotedOr(verbs) + (on === undefined ? '' : ` on ${on}`) },
+          { fixes: fixes(rule, found), ...(why === 'object-verb' && !dead && { severity: 'information' }) },
+        )
+      }
+    }
+  },
+})
+
+const VERB_OF_METHOD: ReadonlyMap<string, string> = new Map([
+  ['post', 'create'],
+  ['put', 'update'],
+])
+
+/** HTTP methods in a rule for both kinds of requests, each with the equivalent verb for resources. */
+function methodsForObjects(rule: AuditRule): [number, string, string][] {
+  if (rule.partial || requestKind(rule) !== 'both') return []
+  const found = rule.verbs.flatMap((verb, index): [number, string, string][] => {
+    const instead = VERB_OF_METHOD.get(verb)
+    return instead === undefined ? [] : [[index, verb, instead]]
+  })
+  const named = new Set(found.length > 0 ? rule.verbs : [])
+  return found.filter(([, , instead]) => !named.has(instead))
+}
+
+function fixes(rule: AuditRule, { index, verb, why, verbs, instead, repeats, dead }: UnsentVerb): FixPlan[] {
+  const list = { path: [...rule.path, 'verbs'], items: rule.verbs }
+  if (why === 'wildcard') {
+    const { matches, isMeant } = withoutCondition(rule, 'verbs')
+    const title = `Remove "verbs" (the rule then matches ${matches})`
+    const preferred = rule.verbs.length === 1 && isMeant
+    return [{ title, preferred, changes: [{ op: 'remove', path: list.path }] }]
+  }
+  if (dead && verbs.length === 0) return []
+  const request = why === 'object-verb' ? 'non-resource request' : 'request'
+  const title = instead.length > 0 ? `Change to ${quotedAnd(instead)}` : `Remove "${verb}" (no ${request} has it)`
+  // If two fixes write the same verb, only the first is preferred; the other is computed again after it.
+  return [{ title, preferred: !repeats, changes: replaceItem(list, index, instead) }]
+}

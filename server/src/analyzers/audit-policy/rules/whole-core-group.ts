@@ -1,0 +1,53 @@
+import { listAnd } from '../../../base/wording.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import { policyExample } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import type { AuditPolicy } from '../model.ts'
+
+export default defineRule<AuditPolicy>()({
+  id: 'audit/whole-core-group',
+  severity: 'warning',
+  docs: {
+    finds: 'An empty entry in resources.',
+    why: 'A missing group means the core group, and missing resources mean all of them. The empty entry therefore covers pods, secrets, configmaps, nodes and everything else in the core group, and nothing outside it. It is easily mistaken for "everything" or "nothing".',
+    ignores: 'Entries with a group and no resources, which select a whole group; entries with resources and no group.',
+    fixes: 'Writes out what it means: group: "".',
+    bad: policyExample(
+      `level: Metadata
+verbs: [create, update, patch, delete]
+resources:
+  - {}`,
+      'level: None',
+    ),
+    good: policyExample(
+      `level: Metadata
+verbs: [create, update, patch, delete]
+resources:
+  - group: ""`,
+      'level: Metadata',
+    ),
+  },
+  messages: {
+    silent:
+      'An empty entry matches the whole core group, so requests for pods, secrets and other core resources that reach this rule are not logged. Name the group and the resources.',
+    silentFor:
+      'An empty entry matches the whole core group, so requests for core resources that match the {conditions} of this rule are not logged. Name the group and the resources.',
+    logged:
+      'An empty entry matches only the core group (pods, secrets, configmaps …), not everything. Name the group and the resources.',
+  },
+  check(policy, { report }) {
+    for (const rule of policy.rules) {
+      if (rule.partial) continue
+      const conditions = listAnd(CONDITIONS.filter(name => rule[name].length > 0))
+      const message = rule.level !== 'None' ? 'logged' : conditions === '' ? 'silent' : 'silentFor'
+      for (const entry of rule.resources) {
+        if (!entry.empty) continue
+        const changes = [{ op: 'set' as const, path: entry.path, value: { group: '' } }]
+        const fixes = [{ title: 'Write out group: ""', preferred: true, changes }]
+        report(message, atEntry(entry.path), { conditions }, { fixes })
+      }
+    }
+  },
+})
+
+const CONDITIONS = ['users', 'userGroups', 'verbs', 'namespaces'] as const

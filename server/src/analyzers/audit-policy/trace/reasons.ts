@@ -1,0 +1,62 @@
+import { formatShortList, groupInWords, quoteIfNeeded } from '../../quoting.ts'
+import type { Failed, FailureCause, Matched, MatchedCondition } from './evaluatement.ts'
+
+/** "verbs: get is not among create, update" */
+export function failureInWords(failed: Failed): string {
+  return `${failureLabel(failed)}: ${causeInWords(failed)}`
+}
+
+/** The field whose condition failed. */
+export const failureLabel = ({ condition, cause }: Failed): string =>
+  cause.type === 'name' ? 'resourceNames' : condition
+
+/** "get is not among create, update" */
+export function causeInWords({ answer, cause, condition }: Failed): string {
+  if (answer === 'depends') return 'depends on template values'
+  switch (cause.type) {
+    case 'no-user':
+      return 'authentication failed, so there is no user'
+    case 'not-a-resource-request':
+      return 'this is a non-resource request'
+    case 'a-resource-request':
+      return 'this is a resource request'
+    case 'none-listed':
+      return groupsInWords(cause)
+    case 'group':
+      return `group ${notIn(cause.had, cause.wanted, groupInWords)}`
+    case 'resource':
+      return cause.near
+        ? `${formatShortList(cause.wanted)} does not include ${quoteIfNeeded(cause.had)}`
+        : notIn(cause.had, cause.wanted)
+    case 'name':
+      return cause.had === ''
+        ? `${cause.why}, expected ${formatShortList(cause.wanted)}`
+        : notIn(cause.had, cause.wanted)
+    case 'not-listed':
+      if (condition === 'namespaces' && cause.had === '')
+        return `no namespace, expected ${formatShortList(cause.wanted)}`
+      return notIn(cause.had, cause.wanted)
+  }
+}
+
+function notIn(had: string, wanted: readonly string[], inWords = quoteIfNeeded): string {
+  return `${inWords(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, inWords)}`
+}
+
+function groupsInWords({ had, wanted }: Extract<FailureCause, { type: 'none-listed' }>): string {
+  const [only, ...others] = had
+  if (only === undefined) return `no groups, expected ${formatShortList(wanted)}`
+  if (others.length === 0) return notIn(only, wanted)
+  return `none of ${formatShortList(had)} is ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted)}`
+}
+
+/** The part of the rule that matched: "dev", "pods/log (core)". */
+export const matchInWords = ({ matched }: MatchedCondition): string => matchedInWords(matched)
+
+function matchedInWords(matched: Matched): string {
+  if ('text' in matched) return quoteIfNeeded(matched.text)
+  const { entry, pattern, name } = matched
+  const resource = pattern === undefined ? 'every resource' : quoteIfNeeded(pattern)
+  const group = entry.group === '' ? 'core' : quoteIfNeeded(entry.group)
+  return `${resource} (${group})${name === undefined ? '' : ` named ${quoteIfNeeded(name)}`}`
+}

@@ -1,0 +1,145 @@
+import type { AuditOutcome } from '../../../api/explanation.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { spanOf } from '../../../yaml/locate.ts'
+import { atEntry, atValue, type Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { PlacedStep } from '../../explanation.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { LEVELS } from '../levels.ts'
+import { isScopeMismatch, ruleAnswer } from '../match/answer.ts'
+import { levelOf } from '../match/evaluate.ts'
+import type { AuditRule } from '../model.ts'
+import { judgeConditions } from './evaluate.ts'
+import type { ConditionResult, Failed, FailureCause } from './evaluatement.ts'
+import { causeInWords, failureInWords, failureLabel, matchInWords } from './reasons.ts'
+import { eventsInWords } from './writes.ts'
+
+/** The step of a rule that does not match, or may not match. Its place is the condition that fails. */
+export function otherStep(rule: AuditRule, request: RequestAttributes, version: Minor): PlacedStep {
+  const label = ruleLabel(rule)
+  const answer = ruleAnswer(rule, request, version)
+  const judgements = judgeConditions(rule, request, version)
+  const failures = judgements.filter(isFailed)
+  const failed = failures.find(one => one.answer === 'no') ?? failures[0]
+  if (failed === undefined || (answer === 'depends' && rule.partial)) {
+    return {
+      role: 'rule',
+      label,
+      result: 'depends',
+      reason: 'depends on template values or an unreadable part',
+      at: atEntry(rule.path),
+    }
+  }
+  const step: PlacedStep = {
+    role: 'rule',
+    label,
+    result: answer === 'depends' ? 'depends' : 'no-match',
+    reason: failureInWords(failed),
+    at: atValue(failed.at),
+  }
+  if (!isNearMiss(failures, judgements, request)) return step
+  const steps = judgements.length > 1 ? { steps: judgements.map(conditionStep) } : {}
+  const fix = fixForNearMiss(rule, failed)
+  return { ...step, reason: `${step.reason} (near miss)`, near: true, ...(fix && { fix }), ...steps }
+}
+
+/** The step of the rule that decides: why each condition matches, and what is logged. */
+export function matchStep(
+  rule: AuditRule,
+  outcome: AuditOutcome,
+  request: RequestAttributes,
+  version: Minor,
+): PlacedStep {
+  const conditions = judgeConditions(rule, request, version).map(conditionStep)
+  const written = levelOf(rule) === undefined ? [] : [writesStep(rule, outcome)]
+  return {
+    role: 'rule',
+    label: ruleLabel(rule),
+    result: 'match',
+    reason: levelInWords(rule),
+    at: atEntry(rule.path),
+    steps: [...conditions, ...written],
+  }
+}
+
+function levelInWords({ level }: AuditRule): string {
+  if (hasHole(level)) return 'at a level from the template'
+  return LEVELS.some(known => known === level) ? level : `without a known level (${quoteIfNeeded(level)})`
+}
+
+/** One step for all rules after the one that decides. Its range extends from the first to the last of them. */
+export function unreachedSteps(rules: readonly AuditRule[], { document }: KubernetesObject): PlacedStep[] {
+  const [first] = rules
+  const last = rules.at(-1)
+  if (first === undefined || last === undefined) return []
+  const until = last.index - first.index > 1 ? 'to' : 'and'
+  const label = first === last ? ruleLabel(first) : `rules ${first.index + 1} ${until} ${last.index + 1}`
+  const { start } = spanOf(document.root, atEntry(first.path))
+  const { end } = spanOf(document.root, atEntry(last.path))
+  // With aliases, the last rule can be above the first.
+  const at = start < end ? { ...atEntry(first.path), span: { start, end } } : atEntry(first.path)
+  return [{ role: 'rule', label, result: 'not-reached', reason: 'not reached', at }]
+}
+
+const ruleLabel = (rule: AuditRule): string => `rule ${rule.index + 1}`
+
+function writesStep(rule: AuditRule, outcome: AuditOutcome): PlacedStep {
+  const reason = outcome.level === 'None' ? 'nothing' : eventsInWords(outcome.events ?? [])
+  return { label: 'writes', result: 'match', reason, at: atValue([...rule.path, 'level']) }
+}
+
+function conditionStep(judgement: ConditionResult): PlacedStep {
+  const at = atValue(judgement.at)
+  if (isFailed(judgement)) {
+    const result = judgement.answer === 'no' ? 'no-match' : 'depends'
+    return { label: failureLabel(judgement), result, reason: causeInWords(judgement), at }
+  }
+  return { label: judgement.condition, result: 'match', reason: matchInWords(judgement), at }
+}
+
+const isFailed = (judgement: ConditionResult): judgement is Failed => judgement.answer !== 'yes'
+
+/** Only one condition keeps the rule from matching, and a request of the same kind could meet it. */
+function isNearMiss(failures: readonly Failed[], all: readonly ConditionResult[], request: RequestAttributes): boolean {
+  const [only, ...others] = failures
+  if (only?.answer !== 'no' || others.length > 0 || isScopeMismatch(only.condition, request)) return false
+  // A rule for other resources or URLs is about something else, even if its verbs and users match.
+  const isTarget = only.condition === 'resources' || only.condition === 'nonResourceURLs'
+  return isNear(only) || (all.length > 1 && !isTarget)
+}
+
+/** Only the subresource, the group or the name of the resource differs, or the end of the URL. */
+function isNear({ condition, cause }: Failed): boolean {
+  if (condition === 'nonResourceURLs' && cause.type === 'not-listed')
+    return cause.wanted.some(url => url.split('/')[1] === cause.had.split('/')[1])
+  return cause.type === 'name' || ('near' in cause && cause.near)
+}
+
+/** Makes a rule match that fails only one condition; undefined if no single list entry can do that. */
+function fixForNearMiss(rule: AuditRule, { at, cause }: Failed): FixPlan | undefined {
+  const value = missing(cause)
+  const list = typeof at.at(-1) === 'number' ? at.slice(0, -1) : at
+  if (value === undefined || value === '' || holdsEntries(list, rule)) return undefined
+  return { title: `Add "${value}" to rule ${rule.index + 1}`, changes: [{ op: 'append', path: list, value }] }
+}
+
+function missing(cause: FailureCause): string | undefined {
+  switch (cause.type) {
+    case 'not-listed':
+    case 'resource':
+    case 'name':
+      return cause.had
+    case 'none-listed':
+      // System groups contain many more users than the one of the request.
+      return cause.had.find(group => !group.startsWith('system:'))
+    default:
+      return undefined
+  }
+}
+
+/** `resources` of the rule is a list of groups, each with its own list. */
+const holdsEntries = (list: Path, { path }: AuditRule): boolean =>
+  list.length === path.length + 1 && list.at(-1) === 'resources'

@@ -1,0 +1,28 @@
+import type { BucketPermission } from '../api/bucket-permission.ts'
+import type { ManifestCluster } from '../cluster/cluster.ts'
+import type { Minor } from '../kubernetes/version.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import type { RelatedObjects } from './deployed-objects.ts'
+
+export interface CheckContext {
+  version: Minor
+  /** Nothing names the cluster's version, so the newest one is assumed. */
+  isVersionAssumed?: boolean
+  /** The feature gates that were set, which override the defaults of the version. */
+  gates: Readonly<Record<string, boolean>>
+  /** The names that the label-permission webhook uses, if they are not those of SD-EWAN. */
+  bucketPermission?: Partial<BucketPermission> | undefined
+  /** The object before the change; undefined if it is new. */
+  old?: KubernetesObject | undefined
+  /** Another object before the change; undefined if there is no baseline. */
+  before?: ((object: KubernetesObject) => KubernetesObject | undefined) | undefined
+  /** What else is in the files that are checked together; undefined if a document is checked alone. */
+  around?: (() => RelatedObjects) | undefined
+}
+
+export interface ExplainContext extends CheckContext {
+  /** The workloads, Namespaces, Services and other objects in the files. */
+  cluster: ManifestCluster
+  /** Only the result is needed, so an answer can leave out policies that cannot change it. */
+  isBrief?: boolean
+}

@@ -1,0 +1,89 @@
+import type { ApiServerVerdict } from '../../api/problem.ts'
+import { CSIDriver } from '../../generated/validators.js'
+import { subdomainName } from '../../kubernetes/name-rules.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
+import type { CheckContext } from '../context.ts'
+import type { Finding } from '../finding.ts'
+import { schemaOf } from '../schemas.ts'
+import { objectMetaFinding } from '../validation/object-meta-rejections.ts'
+import { refusalOf } from '../validation/rejection.ts'
+import { outsideOf, type StructureProblem, structureProblems } from '../validation/structure.ts'
+import { structureFindings } from '../validation/structure-findings.ts'
+import type { DriverError } from './faults.ts'
+import { type Serving, withoutCleared } from './gated-fields.ts'
+import { driverHeaderFindings, unknownVerdict } from './header.ts'
+import { misplaced } from './misplaced.ts'
+import type { CsiDriver } from './model.ts'
+import { readDriver } from './read.ts'
+import { hasNoOwnRule, refusalFinding } from './rejections.ts'
+import { validateDriver } from './validate.ts'
+import { driverWarnings } from './warnings.ts'
+
+/** What kubectl and the API server report for an object. */
+export interface Examined {
+  model: CsiDriver
+  serving: Serving
+  /** In the order in which the server checks. */
+  findings: Finding[]
+  /** Rejections that are reported by rules in `rules/`, under their own ids. */
+  errors: DriverError[]
+  /** Fields that only later versions have; a rule in `rules/` reports them. */
+  tooNew: string[]
+  /** Everything that kubectl and the server report, including what the rules in `rules/` report. */
+  verdicts: ApiServerVerdict[]
+  refused: boolean
+}
+
+export function examine(object: KubernetesObject, context: CheckContext): Examined {
+  const { version, gates } = context
+  const schema = schemaOf('csi-driver', version)
+  const structure = structureProblems(object.root, CSIDriver, schema)
+  const old = context.old && readDriver(context.old.root, context.old.path, context.old.document.problems.length === 0)
+  const serving: Serving = { version, gates, old }
+  const complete = structure.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
+  const model = readDriver(object.root, object.path, complete)
+  const tooNew = structure.filter(isTooNew)
+  const meta = { name: subdomainName, namespaced: false, version, ...(old && { old: old.metadata }) }
+  const errors = validateDriver(model, serving).filter(outsideOf(structure, object))
+  const invalid = validateObjectMeta(model.metadata, meta).map(error => objectMetaFinding(error, 'CSIDriver'))
+  const findings = [
+    ...driverHeaderFindings(object),
+    ...structure
+      .filter(problem => !isTooNew(problem))
+      .flatMap(problem => structureFindings(object, problem, schema, misplaced)),
+    ...invalid.filter(outsideOf(structure, object)),
+    ...errors.filter(hasNoOwnRule).map(error => refusalFinding(error, model)),
+  ]
+  const examined = {
+    model,
+    serving,
+    findings,
+    errors: errors.filter(error => !hasNoOwnRule(error)),
+    tooNew: tooNew.map(({ path }) => String(path.at(-1))),
+  }
+  const verdicts = verdictsOf(examined)
+  return { ...examined, verdicts, refused: verdicts.some(({ fatal }) => fatal) }
+}
+
+function verdictsOf({
+  model,
+  serving,
+  findings,
+  errors,
+  tooNew,
+}: Omit<Examined, 'verdicts' | 'refused'>): ApiServerVerdict[] {
+  const refusals = [
+    ...findings.flatMap(({ apiServer, message }) => (apiServer ? { message, ...apiServer } : [])),
+    ...tooNew.map(unknownVerdict),
+    ...errors.map(refusalOf),
+  ]
+  const isTaken = !refusals.some(({ fatal, stage }) => fatal && stage !== 'strict')
+  return [...refusals, ...(isTaken ? driverWarnings(withoutCleared(model, serving), serving) : [])]
+}
+
+/** Fields that have their own rule for versions without them. */
+const TOO_NEW: ReadonlySet<string> = new Set(['serviceAccountTokenInSecrets'])
+
+const isTooNew = ({ type, path }: StructureProblem): boolean =>
+  type === 'UnknownField' && path.length === 2 && path[0] === 'spec' && TOO_NEW.has(String(path[1]))

@@ -1,0 +1,66 @@
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { type Container, type PlacedText, type PodTexts, podTexts } from '../../../cluster/read-containers.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import type { Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+
+/** A workload that runs a driver, or part of one. */
+export interface Plugin {
+  workload: Workload
+  texts: PodTexts
+  /** What identifies the driver: an argument, a variable or a path on the node; for a registrar, its container. */
+  path: Path
+}
+
+export interface Plugins {
+  /** Workloads that contain the driver's directory on the node, or its name as a separate word. */
+  of(driver: string): readonly Plugin[]
+  /** Names in registration paths: "/var/lib/kubelet/plugins/NAME/csi.sock", or csi-plugins. */
+  registered: ReadonlySet<string>
+  /** DaemonSets with a node-driver-registrar, for any driver. */
+  registrars: readonly Plugin[]
+}
+
+export function pluginsIn({ workloads }: ManifestCluster): Plugins {
+  const byName = new Map<string, Plugin[]>()
+  const registered = new Set<string>()
+  const registrars: Plugin[] = []
+  for (const workload of workloads) {
+    const texts = podTexts(workload)
+    for (const { text, path } of placedTexts(texts)) {
+      if (hasHole(text)) continue
+      const directory = directoryIn(text)
+      if (directory !== undefined) registered.add(directory)
+      for (const name of new Set([...(directory === undefined ? [] : [directory]), ...namesIn(text)])) {
+        const known = byName.get(name)
+        if (!known) byName.set(name, [{ workload, texts, path }])
+        else if (known.at(-1)?.workload !== workload) known.push({ workload, texts, path })
+      }
+    }
+    const registrar = workload.kind === 'DaemonSet' && texts.containers.find(isRegistrar)
+    if (registrar) registrars.push({ workload, texts, path: registrar.path })
+  }
+  return { of: driver => byName.get(driver) ?? [], registered, registrars }
+}
+
+const placedTexts = ({ containers, hostPaths }: PodTexts): PlacedText[] => [
+  ...containers.flatMap(({ texts }) => texts),
+  ...hostPaths,
+]
+
+/** By the image of the node-driver-registrar, or by its flag. */
+const isRegistrar = ({ image, texts }: Container): boolean =>
+  image.includes('driver-registrar') || texts.some(({ text }) => text.includes('-kubelet-registration-path'))
+
+/** Longer texts are scripts, and are not searched. */
+const MAX_TEXT = 300
+
+const DIRECTORY = /\/(?:csi-)?plugins\/([a-z0-9][a-z0-9.-]*)(?:\/|$)/i
+
+function directoryIn(text: string): string | undefined {
+  return text.length > MAX_TEXT ? undefined : DIRECTORY.exec(text)?.[1]
+}
+
+/** The words of "--drivername=x", of "x" and of shell commands such as "exec driver --name x". */
+const namesIn = (text: string): string[] =>
+  text.length > MAX_TEXT ? [] : text.split(/[\s="']/).filter(word => word !== '')

@@ -1,0 +1,110 @@
+import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { schemaAt } from '../../../objects/schema-terms.ts'
+import type { Spot } from '../../../yaml/spot.ts'
+import type { CheckContext } from '../../context.ts'
+import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
+import { fieldDocs } from '../../schema-docs.ts'
+import { schemaOf } from '../../schemas.ts'
+import { driverContextOf, pluginsOf } from '../cluster/driver-context.ts'
+import { driverName, driverOf } from '../driver-of.ts'
+import { lifetimeOf } from '../served.ts'
+import { isImmutable } from '../validate-changes.ts'
+import { effectsOf } from './effects.ts'
+
+/** What hover shows in addition to the field's description in the schema. */
+export function hover(
+  object: KubernetesObject,
+  { path, part }: Omit<Spot, 'span'>,
+  context: CheckContext,
+): string | undefined {
+  const own = path.slice(object.path.length)
+  if (WHOLE.has(own.join('.'))) return driverHover(object, context)
+  const [spec, field, index, inner] = own
+  if (spec !== 'spec' || typeof field !== 'string') return undefined
+  if (field === 'tokenRequests' && typeof index === 'number') return tokenHover(object, index, inner, context)
+  // The schema describes listed values.
+  if (index !== undefined || (part === 'value' && field === 'fsGroupPolicy')) return undefined
+  return fieldHover(object, field, context)
+}
+
+const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'metadata.name', 'spec'])
+
+/** What the whole CSIDriver does. */
+function driverHover(object: KubernetesObject, context: CheckContext): string {
+  const found = driverOf(object, context)
+  const { name } = found.driver.metadata
+  const title = `**CSIDriver${name === '' ? '' : ` ${escapeMarkdown(quoteIfNeeded(name))}`}**`
+  const effects = effectsOf(found, context.version).map(({ words }) => `- ${escapeMarkdown(words)}`)
+  const open = object.document.template ? 'A template may add or change fields' : 'Part of it cannot be read'
+  return paragraphs(
+    title,
+    effects.join('\n'),
+    escapeMarkdown(aroundInWords(object, context)),
+    found.driver.partial ? `${open}. This is what is written here.` : '',
+  )
+}
+
+function fieldHover(object: KubernetesObject, field: string, context: CheckContext): string | undefined {
+  const { version } = context
+  const schema = schemaAt(schemaOf('csi-driver', version), ['spec', field])
+  if (!schema) return undefined
+  const found = driverOf(object, context)
+  const effect = effectsOf(found, version).find(({ fields }) => fields.includes(field))
+  const isCleared = found.cleared.has(field) && found.driver.given.has(field)
+  return paragraphs(
+    fieldDocs(field, schema),
+    isCleared ? `Here: kube-apiserver ${formatMinor(version)} drops it, because its feature gate is off.` : '',
+    effect && !isCleared ? `Here: ${escapeMarkdown(effect.words)}` : '',
+    changeInWords(field, version),
+  )
+}
+
+/** The schema says which fields are immutable. */
+const changeInWords = (field: string, version: Minor): string =>
+  isImmutable(field, version) ? 'To change it, delete and recreate the object.' : ''
+
+function tokenHover(
+  object: KubernetesObject,
+  index: number,
+  field: string | number | undefined,
+  context: CheckContext,
+): string | undefined {
+  const { driver, stored } = driverOf(object, context)
+  const request = driver.tokenRequests[index]
+  if (!request || request.partial) return undefined
+  const { audience = '' } = request
+  const who = audience === '' ? 'the API server' : code(audience)
+  const seconds = lifetimeOf(request)
+  const way = stored.serviceAccountTokenInSecrets === true ? 'secrets' : 'volume_context'
+  const schema =
+    typeof field === 'string'
+      ? schemaAt(schemaOf('csi-driver', context.version), ['spec', 'tokenRequests', 0, field])
+      : undefined
+  return paragraphs(
+    schema && fieldDocs(String(field), schema),
+    `A token for ${who}, valid for ${seconds} seconds (${minutes(seconds)}), passed in ${code(way)}: ${code(`{"${audience}": {"token": …, "expirationTimestamp": …}}`)}`,
+  )
+}
+
+/** "1 hour", "10 minutes", "90 minutes" */
+function minutes(seconds: number): string {
+  const hours = seconds / 3600
+  return Number.isInteger(hours) ? counted(hours, 'hour') : counted(Math.round(seconds / 60), 'minute')
+}
+
+const counted = (count: number, unit: string): string => `${count} ${unit}${count === 1 ? '' : 's'}`
+
+/** "In these files: run by DaemonSet vault-csi-node; used by Pod shop/web." "" if nothing is known. */
+function aroundInWords(object: KubernetesObject, { around }: CheckContext): string {
+  const surroundings = around?.().shared(driverContextOf)
+  if (!surroundings) return ''
+  const run = pluginsOf(object, surroundings).map(({ workload }) => `${workload.kind} ${workload.name}`)
+  const used = (surroundings.uses.get(driverName(object)) ?? []).map(({ title }) => title)
+  const parts = [
+    ...(run.length > 0 ? [`run by ${formatShortList([...new Set(run)], identity)}`] : []),
+    ...(used.length > 0 ? [`used by ${formatShortList([...new Set(used)], identity)}`] : []),
+  ]
+  return parts.length > 0 ? `In these files: ${parts.join('; ')}.` : ''
+}

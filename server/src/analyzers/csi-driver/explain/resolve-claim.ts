@@ -1,0 +1,111 @@
+import type { PodVolume } from '../../../cluster/pod-storage.ts'
+import type { ClaimSpec, PersistentVolume, Storage, StorageClass } from '../../../cluster/storage.ts'
+import { nearest } from '../../../kubernetes/nearest.ts'
+import { atEntry, atValue } from '../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import type { PlacedAt, Unresolved, VolumeFacts } from './facts.ts'
+
+type ClaimedVolume = Exclude<PodVolume, { source: 'csi' | 'other' }>
+
+/** A PVC-backed volume: the PersistentVolume bound to the claim, or what its class creates. `at`: in the pod. */
+export function claimedVolume(
+  volume: ClaimedVolume,
+  pod: { namespace: string; name: string },
+  at: PlacedAt,
+  storage: Storage,
+): VolumeFacts | Unresolved {
+  const name = claimName(volume, pod.name)
+  const claim = `${pod.namespace}/${name}`
+  const written = storage.claims.find(one => one.namespace === pod.namespace && one.name === name)
+  const spec = written?.spec ?? (volume.source === 'template' ? volume.spec : undefined)
+  const bound =
+    storage.volumes.find(one => one.claim === claim) ??
+    storage.volumes.find(one => spec !== undefined && spec.volumeName !== '' && one.name === spec.volumeName)
+  if (bound) return boundFacts(volume, bound)
+  if (!spec) return { problem: missingClaim(claim, storage), at }
+  const claimAt = written ? { object: written.object, place: atEntry(written.spec.path) } : at
+  const found = classOf(spec, storage)
+  if (!found) return { problem: missingClass(claim, spec, storage), at: claimAt }
+  return madeFacts(volume, spec, found)
+}
+
+/** Claims for generic ephemeral volumes are named POD-VOLUME, those of a StatefulSet VOLUME-POD. */
+function claimName(volume: ClaimedVolume, pod: string): string {
+  if (volume.source === 'claim') return volume.claim
+  return volume.of === 'pod' ? `${pod}-${volume.name}` : `${volume.name}-${pod}`
+}
+
+function boundFacts({ name, readOnly }: ClaimedVolume, bound: PersistentVolume): VolumeFacts | Unresolved {
+  const { csi, object } = bound
+  if (!csi) {
+    const problem = `PersistentVolume ${quoteIfNeeded(bound.name)} is not a CSI volume, so no CSI driver mounts it.`
+    return { problem, at: { object, place: atEntry(object.path) } }
+  }
+  return {
+    driver: csi.driver,
+    name,
+    inline: false,
+    pvName: bound.name,
+    handle: csi.handle,
+    fsType: csi.fsType,
+    accessModes: bound.accessModes,
+    isBlock: bound.isBlock,
+    readOnly,
+    attributes: csi.attributes,
+    mountOptions: bound.mountOptions,
+    secret: csi.secret === '' ? undefined : { name: csi.secret, data: new Map() },
+    dynamic: false,
+    at: { object, place: atEntry(csi.path) },
+  }
+}
+
+/** Parameters that the external-provisioner does not pass on (pkg/controller/controller.go), with their old names. */
+const isFsType = (key: string): boolean => key === 'csi.storage.k8s.io/fstype' || key.toLowerCase() === 'fstype'
+const isSecret = (key: string): boolean =>
+  key === 'csi.storage.k8s.io/node-publish-secret-name' || key === 'csiNodePublishSecretName'
+
+function madeFacts({ name, readOnly }: ClaimedVolume, spec: ClaimSpec, found: StorageClass): VolumeFacts {
+  const parameter = (is: (key: string) => boolean) => [...found.parameters].find(([key]) => is(key))?.[1] ?? ''
+  const secret = parameter(isSecret)
+  return {
+    driver: found.provisioner,
+    name,
+    inline: false,
+    pvName: undefined,
+    handle: undefined,
+    fsType: parameter(isFsType),
+    accessModes: spec.accessModes,
+    isBlock: spec.isBlock,
+    readOnly,
+    attributes: new Map(),
+    mountOptions: found.mountOptions,
+    secret: secret === '' ? undefined : { name: secret, data: new Map() },
+    dynamic: true,
+    at: { object: found.object, place: atValue([...found.path, 'provisioner']) },
+  }
+}
+
+const classOf = ({ className }: ClaimSpec, { classes }: Storage): StorageClass | undefined =>
+  className === undefined ? classes.find(one => one.isDefault) : classes.find(one => one.name === className)
+
+function missingClaim(claim: string, { claims }: Storage): string {
+  const near = nearest(
+    claim,
+    claims.map(({ namespace, name }) => `${namespace}/${name}`),
+  )
+  const rest = near === undefined ? '' : ` Did you mean ${quoteIfNeeded(near)}?`
+  return `These files have no claim ${quoteIfNeeded(claim)}, nor a PersistentVolume bound to it.${rest}`
+}
+
+function missingClass(claim: string, { className }: ClaimSpec, { classes }: Storage): string {
+  if (className === undefined)
+    return `Claim ${quoteIfNeeded(claim)} has no storage class, and these files have no default StorageClass.`
+  if (className === '')
+    return `Claim ${quoteIfNeeded(claim)} has storageClassName "", and these files have no PersistentVolume bound to it.`
+  const near = nearest(
+    className,
+    classes.map(({ name }) => name),
+  )
+  const rest = near === undefined ? '' : ` Did you mean ${quoteIfNeeded(near)}?`
+  return `Claim ${quoteIfNeeded(claim)} uses the storage class ${quoteIfNeeded(className)}, which is not in these files.${rest}`
+}

@@ -1,0 +1,118 @@
+import type { Mount } from '../../../api/request.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { workloadAt } from '../../../cluster/find-workload.ts'
+import type { PodStorage, PodVolume } from '../../../cluster/pod-storage.ts'
+import { podStorage } from '../../../cluster/read-pod-storage.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import { nearest } from '../../../kubernetes/nearest.ts'
+import { readerOf } from '../../../objects/struct-reader.ts'
+import { atEntry, atKey } from '../../../yaml/path.ts'
+import type { ExplainContext } from '../../context.ts'
+import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
+import type { MountFacts, PlacedAt, PodFacts, Unresolved, VolumeFacts } from './facts.ts'
+import { versionsOf } from './given.ts'
+import { claimedVolume } from './resolve-claim.ts'
+
+/** Finds the pod and the volume of a mount in the files; what is not there stays unknown. */
+export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainContext): MountFacts | Unresolved {
+  const { namespace, name } = mount.pod
+  const found = workloadAt(cluster.workloadsIn(namespace), name)
+  if (!found) return { problem: missingPod(namespace, name, cluster) }
+  const storage = podStorage(found.workload)
+  const volume = storage.volumes.find(one => one.name === mount.volume.name)
+  if (!volume) return missingVolume(mount, storage)
+  const named = found.isWholeWorkload ? { ...mount, pod: { ...mount.pod, name: podOf(found.workload) } } : mount
+  const facts = volumeFacts(volume, storage, named, cluster)
+  if ('problem' in facts) return facts
+  return {
+    pod: podFacts(named, storage),
+    volume: facts,
+    versions: versionsOf(mount, version, gates),
+    selinux: mount.node?.selinux,
+    capabilities: mount.driverCapabilities && new Set(mount.driverCapabilities),
+  }
+}
+
+/** The name of a workload's pod: the first one for a StatefulSet, a placeholder for others, as theirs are generated. */
+function podOf({ kind, name, object }: Workload): string {
+  if (kind !== 'StatefulSet') return '<pod name>'
+  const ordinals = readerOf(object.root, object.path).struct('spec')?.struct('ordinals')
+  return `${name}-${ordinals?.integer('start') ?? 0}`
+}
+
+function missingPod(namespace: string, name: string, cluster: ManifestCluster): string {
+  const asked = `${namespace}/${name}`
+  const names = cluster.workloads.map(podTitle)
+  const near = nearest(asked, names) ?? names.find(one => one.endsWith(`/${name}`))
+  if (near !== undefined)
+    return `There is no pod ${quoteIfNeeded(asked)} in these files. Did you mean ${quoteIfNeeded(near)}?`
+  const withVolumes = cluster.workloads.filter(workload => podStorage(workload).volumes.length > 0).map(podTitle)
+  const rest = withVolumes.length > 0 ? ` Pods with volumes: ${formatShortList(withVolumes)}.` : ''
+  return `There is no pod ${quoteIfNeeded(asked)} in these files.${rest}`
+}
+
+const podTitle = ({ namespace, name }: Workload): string => `${namespace}/${name}`
+
+function missingVolume({ volume }: Mount, { workload, volumes, path }: PodStorage): Unresolved {
+  const names = volumes.map(({ name }) => name)
+  const near = nearest(volume.name, names)
+  const rest =
+    near !== undefined
+      ? `Did you mean ${quoteIfNeeded(near)}?`
+      : names.length > 0
+        ? `Its volumes: ${formatShortList(names)}.`
+        : 'It has no volumes.'
+  return {
+    problem: `${workload.kind} ${podTitle(workload)} has no volume ${quoteIfNeeded(volume.name)}. ${rest}`,
+    at: { object: workload.object, place: atEntry(volumes.length > 0 ? [...path, 'volumes'] : path) },
+  }
+}
+
+/** Values in the request override those in the files. */
+function podFacts({ pod, volume }: Mount, storage: PodStorage): PodFacts {
+  const options = pod.seLinuxOptions && new Map(Object.entries(pod.seLinuxOptions))
+  return {
+    namespace: pod.namespace,
+    name: pod.name,
+    uid: pod.uid ?? (storage.uid || undefined),
+    serviceAccountName: pod.serviceAccountName ?? storage.serviceAccountName,
+    fsGroup: pod.fsGroup ?? storage.fsGroup,
+    seLinuxOptions: options ?? storage.seLinuxOptionsFor(volume.name),
+    seLinuxChangePolicy: pod.seLinuxChangePolicy ?? storage.seLinuxChangePolicy,
+    at: { object: storage.workload.object, place: atKey(storage.path) },
+  }
+}
+
+function volumeFacts(
+  volume: PodVolume,
+  storage: PodStorage,
+  { pod }: Mount,
+  cluster: ManifestCluster,
+): VolumeFacts | Unresolved {
+  const at: PlacedAt = { object: storage.workload.object, place: atEntry(volume.path) }
+  if (volume.source === 'csi') return inlineFacts(volume, at)
+  if (volume.source === 'other') {
+    return {
+      problem: `Volume ${quoteIfNeeded(volume.name)} of ${podTitle(storage.workload)} is neither a CSI volume nor a PersistentVolumeClaim, so no CSI driver mounts it.`,
+      at,
+    }
+  }
+  return claimedVolume(volume, pod, at, cluster.storage)
+}
+
+const inlineFacts = (volume: Extract<PodVolume, { source: 'csi' }>, at: PlacedAt): VolumeFacts => ({
+  driver: volume.driver,
+  name: volume.name,
+  inline: true,
+  pvName: undefined,
+  handle: undefined,
+  fsType: volume.fsType,
+  accessModes: [],
+  isBlock: false,
+  readOnly: volume.readOnly,
+  attributes: volume.attributes,
+  mountOptions: [],
+  secret: volume.secret === '' ? undefined : { name: volume.secret, data: new Map() },
+  dynamic: false,
+  at,
+})

@@ -1,0 +1,30 @@
+import { isEqual } from '../compare-lists.ts'
+import { beyondCorrection } from '../corrections.ts'
+import type { Risk } from '../risk.ts'
+import type { DriverReviewContext } from './driver-context.ts'
+import { type StoredDriver, storedDriver } from './served.ts'
+
+/**
+ * What a change grants to the driver, or to users of its volumes: tokens, tokens that drivers may log, pod info, inline
+ * volumes, and changed file ownership.
+ */
+export function driverRisks(before: DriverReviewContext, after: DriverReviewContext): Risk[] {
+  const at = before.driver.path
+  if (isEqual(before.driver, after.driver)) return []
+  if (before.refused) return beyondCorrection(before.object.root, after.object.root, at)
+  if (before.driver.partial || after.driver.partial) return [{ would: 'depend on a template', at }]
+  const [old, now] = [before, after].map(({ driver, serving }) => storedDriver(driver, serving))
+  return old && now && givesMore(old, now) ? [{ would: 'grant more', at }] : []
+}
+
+function givesMore(old: StoredDriver, now: StoredDriver): boolean {
+  const audiences = new Set(old.tokenRequests.map(({ audience }) => audience))
+  return (
+    old.name !== now.name ||
+    now.tokenRequests.some(({ audience }) => !audiences.has(audience)) ||
+    (now.tokenRequests.length > 0 && old.serviceAccountTokenInSecrets === true && !now.serviceAccountTokenInSecrets) ||
+    (now.podInfoOnMount && !old.podInfoOnMount) ||
+    now.volumeLifecycleModes.some(mode => !old.volumeLifecycleModes.includes(mode)) ||
+    now.fsGroupPolicy !== old.fsGroupPolicy
+  )
+}

@@ -1,0 +1,35 @@
+import { formatMinor } from '../../../kubernetes/version.ts'
+import type { Schema } from '../../../objects/schema-terms.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import { defineRule } from '../../rule.ts'
+import { guardsOf } from '../advice-parts.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { exampleDriver } from '../example.ts'
+import { fieldPath } from '../model.ts'
+import { specFields } from '../schema.ts'
+import { droppedFields } from '../stored.ts'
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/feature-gate-off',
+  severity: 'information',
+  docs: {
+    finds: 'A field that the API server drops, because its feature gate is off.',
+    why: 'The API server accepts the object without a warning, but does not store the field.',
+    ignores: 'Fields that are set to their default, and fields in a condition of a template.',
+    version: '1.34',
+    bad: exampleDriver('  nodeAllocatableUpdatePeriodSeconds: 60\n'),
+    good: exampleDriver('  attachRequired: false\n'),
+  },
+  messages: {
+    dropped:
+      'kube-apiserver {version} drops this field, because the feature gate {gate} is off. If the cluster has it on, set it in featureGates.',
+  },
+  check(review, { report, version }) {
+    const { driver, serving } = review
+    for (const field of droppedFields(driver, serving)) {
+      const { 'x-gate': gate, default: unset }: Schema = specFields[field]
+      if (!gate || driver[field] === unset || guardsOf(review, field).length > 0) continue
+      report('dropped', atEntry(fieldPath(driver, field)), { gate, version: formatMinor(version) })
+    }
+  },
+})

@@ -1,0 +1,69 @@
+import type { Change } from '../../../yaml/change.ts'
+import { defineRule } from '../../rule.ts'
+import { fieldOrSpecPlace, modesOf } from '../advice-parts.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { exampleDriver } from '../example.ts'
+import { fieldPath, specPath } from '../model.ts'
+
+const POD = `---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  namespace: shop
+spec:
+  containers:
+    - name: web
+      image: web
+  volumes:
+    - name: files
+      csi:
+        driver: files.csi.example.com
+`
+
+const spec = (modes: string): string => `  attachRequired: false
+  podInfoOnMount: true
+  fsGroupPolicy: File
+  volumeLifecycleModes: [${modes}]
+`
+
+const NAME = 'files.csi.example.com'
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/inline-mode-missing',
+  severity: 'warning',
+  docs: {
+    finds: 'A driver that does not support inline volumes, although a pod in the files has one.',
+    why: 'The kubelet rejects the volume, and the pod never starts: volume mode "Ephemeral" not supported by driver. Either add the mode, if the driver can mount inline volumes, or use a PersistentVolumeClaim in the pod. The modes of an existing CSIDriver are immutable.',
+    ignores:
+      'Modes that a template may add. Drivers for which another CSIDriver of the same name has the mode: the pod may be meant for that one.',
+    fixes: 'Adds the mode Ephemeral to a new object.',
+    bad: exampleDriver(spec('Persistent'), NAME) + POD,
+    good: exampleDriver(spec('Persistent, Ephemeral'), NAME) + POD,
+  },
+  messages: {
+    missing:
+      '{title} never starts: it has an inline volume, which this driver does not support. Use a PersistentVolumeClaim, or add the mode Ephemeral.',
+  },
+  check({ driver, surroundings, serving }, { report }) {
+    const modes = modesOf(driver)
+    if (!modes || modes.includes('Ephemeral') || !surroundings) return
+    if (surroundings.inlineDrivers.has(driver.metadata.name)) return
+    const [first, ...more] = (surroundings.uses.get(driver.metadata.name) ?? []).filter(use => use.by === 'inline')
+    if (!first) return
+    const related = [first, ...more.slice(0, MOST)].map(({ at, object }) => ({
+      at,
+      object,
+      message: 'An inline volume of this driver.',
+    }))
+    const change: Change = driver.given.has('volumeLifecycleModes')
+      ? { op: 'append', path: fieldPath(driver, 'volumeLifecycleModes'), value: 'Ephemeral' }
+      : { op: 'insert', path: specPath(driver), key: 'volumeLifecycleModes', value: [...modes, 'Ephemeral'] }
+    // kube-apiserver rejects this change in an existing object.
+    const fixes = serving.old ? [] : [{ title: 'Add the mode Ephemeral', changes: [change] }]
+    report('missing', fieldOrSpecPlace(driver, 'volumeLifecycleModes'), { title: first.title }, { related, fixes })
+  },
+})
+
+/** The maximum number of related places. */
+const MOST = 9

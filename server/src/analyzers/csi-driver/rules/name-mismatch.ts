@@ -1,0 +1,59 @@
+import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
+import { nearest } from '../../../kubernetes/nearest.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { defineRule } from '../../rule.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { exampleDriver } from '../example.ts'
+
+const CLASS = `---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: fast
+provisioner: disk.csi.example.com
+`
+
+const SPEC = `  attachRequired: true
+  fsGroupPolicy: File
+`
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/name-mismatch',
+  severity: 'warning',
+  docs: {
+    finds: 'A CSIDriver that nothing uses, while a StorageClass, volume or plugin uses a similar name.',
+    why: 'A CSIDriver applies to a driver only by its name. If the name differs, Kubernetes treats the volumes as if there were no CSIDriver: they are attached, the driver gets neither pod info nor tokens, and inline volumes are rejected.',
+    ignores: 'Names that are used in these files, and names without a similar one.',
+    fixes: 'Changes the name to the one that is used.',
+    bad: exampleDriver(SPEC, 'disks.csi.example.com') + CLASS,
+    good: exampleDriver(SPEC, 'disk.csi.example.com') + CLASS,
+  },
+  messages: {
+    near: 'This CSIDriver has no effect: nothing in these files uses the name {name}. Did you mean {meant}, as in {by}?',
+  },
+  check({ driver: { metadata }, surroundings }, { report }) {
+    const { name, path } = metadata
+    if (!surroundings || name === '' || hasHole(name)) return
+    const { uses, plugins, drivers } = surroundings
+    if (uses.has(name) || plugins.of(name).length > 0) return
+    const others = [...uses.keys(), ...plugins.registered].filter(
+      other => !drivers.has(other) && isDns1123Subdomain(other),
+    )
+    const meant = nearest(name, others)
+    if (meant === undefined) return
+    const [use] = uses.get(meant) ?? []
+    const [plugin] = plugins.of(meant)
+    const by =
+      use?.title ?? (plugin ? `${plugin.workload.kind} ${quoteIfNeeded(plugin.workload.name)}` : 'another object')
+    const other = use ?? (plugin && { object: plugin.workload.object, at: atValue(plugin.path) })
+    const at = atValue([...path, 'name'])
+    const fix = {
+      title: `Change to ${quoteIfNeeded(meant)}`,
+      changes: [{ op: 'set', path: at.path, value: meant } as const],
+    }
+    const related = other ? [{ at: other.at, object: other.object, message: 'The name in use.' }] : []
+    report('near', at, { name: quoteIfNeeded(name), by, meant: quoteIfNeeded(meant) }, { fixes: [fix], related })
+  },
+})

@@ -1,0 +1,78 @@
+import { type AccessRule, rolesOf } from '../../../cluster/access.ts'
+import { atEntry, atKey } from '../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { defineRule } from '../../rule.ts'
+import { pluginsOf } from '../cluster/driver-context.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { exampleDriver, examplePlugin, TOKEN_SPEC } from '../example.ts'
+import { fieldPath } from '../model.ts'
+
+const role = (resource: string, verb: string): string => `---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: vault-csi-node
+rules:
+  - apiGroups: [""]
+    resources: [${resource}]
+    verbs: [${verb}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: vault-csi-node
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: vault-csi-node
+subjects:
+  - kind: ServiceAccount
+    name: vault-csi-node
+    namespace: kube-system
+`
+
+const SPEC = TOKEN_SPEC.replace('  serviceAccountTokenInSecrets: true\n', '')
+
+const example = (resource: string, verb: string): string =>
+  exampleDriver(SPEC) + examplePlugin('vault.csi.example.com') + role(resource, verb)
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/rbac-token-create',
+  preset: 'security',
+  severity: 'warning',
+  docs: {
+    finds: 'A driver that gets tokens from the kubelet, although its service account can also create tokens.',
+    why: 'The driver runs on each node. With "create serviceaccounts/token" in every namespace, it can act as any service account of the cluster, and so can anyone who compromises a node. With tokenRequests the kubelet passes tokens only for the pods of its own node, so the driver no longer needs this permission.',
+    ignores: 'Drivers whose DaemonSet, role or binding is not in these files.',
+    bad: example('serviceaccounts/token', 'create'),
+    good: example('nodes', 'get'),
+  },
+  messages: {
+    allowed:
+      'Anyone who compromises a node can take over the cluster: service account {account} can create tokens for any other ({role}). Use tokenRequests instead.',
+  },
+  check({ object, driver, surroundings }, { report }) {
+    if (driver.tokenRequests.length === 0 || !surroundings) return
+    for (const { workload, texts } of pluginsOf(object, surroundings)) {
+      if (workload.kind !== 'DaemonSet') continue
+      const account = `${workload.namespace}/${texts.serviceAccountName}`
+      for (const { rules, kind, name, object: other } of rolesOf(account, surroundings.cluster.access)) {
+        const rule = rules.find(makesTokens)
+        if (!rule) continue
+        const related = [{ at: atEntry(rule.path), object: other, message: 'The rule that grants it.' }]
+        report(
+          'allowed',
+          atKey(fieldPath(driver, 'tokenRequests')),
+          { account: quoteIfNeeded(account), role: `${kind} ${quoteIfNeeded(name)}` },
+          { related },
+        )
+      }
+    }
+  },
+})
+
+/** Only an explicit entry: "*" has its own rule. */
+const makesTokens = ({ apiGroups, resources, verbs }: AccessRule): boolean =>
+  resources.includes('serviceaccounts/token') &&
+  (apiGroups.includes('') || apiGroups.includes('*')) &&
+  (verbs.includes('create') || verbs.includes('*'))

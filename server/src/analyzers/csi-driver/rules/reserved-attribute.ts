@@ -1,0 +1,81 @@
+import { atKey, atValue } from '../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { defineRule } from '../../rule.ts'
+import { isOff } from '../advice-parts.ts'
+import type { DriverUse } from '../cluster/uses.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { exampleDriver } from '../example.ts'
+import { OWN_KEYS, POD_INFO_KEYS, TOKENS_KEY } from '../explain/publish-parameters.ts'
+import type { CsiDriver } from '../model.ts'
+
+const pod = (attributes: string): string => `---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+  namespace: shop
+spec:
+  containers:
+    - name: web
+      image: web
+  volumes:
+    - name: files
+      csi:
+        driver: vault.csi.example.com
+        volumeAttributes:
+          ${attributes}
+`
+
+const SPEC = `  attachRequired: false
+  podInfoOnMount: true
+  volumeLifecycleModes: [Ephemeral]
+`
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/reserved-attribute',
+  severity: 'warning',
+  docs: {
+    finds: 'A volume with an attribute that only the kubelet should set (csi.storage.k8s.io/…).',
+    why: "With podInfoOnMount the kubelet overwrites the attribute. Without it, the driver receives the value that the pod's author wrote, and a driver that trusts it mistakes one pod for another. The same applies to the key for tokens if the real ones are passed in secrets.",
+    bad: exampleDriver(SPEC) + pod('csi.storage.k8s.io/pod.namespace: kube-system'),
+    good: exampleDriver(SPEC) + pod('role: web'),
+  },
+  messages: {
+    lost: '{key} in {title} has no effect: the kubelet overwrites it.',
+    forged:
+      'A pod may impersonate another one: {title} sets {key}, and the driver receives it unchecked. Remove it, or set podInfoOnMount: true.',
+    forgedAlways:
+      'A pod may impersonate another one: {title} sets {key}, and the driver receives it unchecked. Remove it.',
+  },
+  check({ driver, kept, surroundings }, { report }) {
+    const { name, path } = driver.metadata
+    for (const use of surroundings?.uses.get(name) ?? []) {
+      for (const key of use.attributes.keys()) {
+        if (!isReserved(key, use)) continue
+        const message = messageFor(key, driver, kept)
+        if (message === undefined) continue
+        const related = [{ at: atKey([...use.attributesPath, key]), object: use.object, message: 'The attribute.' }]
+        report(message, atValue([...path, 'name']), { title: use.title, key: quoteIfNeeded(key) }, { related })
+        break
+      }
+    }
+  },
+})
+
+/** Drivers copy keys of the external-provisioner, such as csi.storage.k8s.io/pvc/name, to the volumes that they create. */
+const isReserved = (key: string, { by }: DriverUse): boolean =>
+  by === 'inline' ? key.startsWith(OWN_KEYS) : WRITTEN.has(key)
+
+/** undefined: a template decides. */
+function messageFor(key: string, driver: CsiDriver, kept: CsiDriver): 'lost' | 'forged' | 'forgedAlways' | undefined {
+  if (key === TOKENS_KEY) {
+    if (kept.partial) return undefined
+    return kept.tokenRequests.length > 0 && !kept.serviceAccountTokenInSecrets ? 'lost' : 'forgedAlways'
+  }
+  if (!POD_INFO.has(key)) return 'forgedAlways'
+  if (driver.podInfoOnMount === true) return 'lost'
+  return isOff(driver, 'podInfoOnMount') ? 'forged' : undefined
+}
+
+const POD_INFO: ReadonlySet<string> = new Set(POD_INFO_KEYS)
+const WRITTEN: ReadonlySet<string> = new Set([...POD_INFO_KEYS, TOKENS_KEY])

@@ -1,0 +1,70 @@
+import { withPrereleases } from '../../../kubernetes/helm-prerelease.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import { findParts } from '../../../yaml/template/find-parts.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { defineRule } from '../../rule.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { exampleDriver, TOKEN_SPEC } from '../example.ts'
+
+const FIELD = '  serviceAccountTokenInSecrets: true\n'
+
+const guarded = (constraint: string): string =>
+  exampleDriver(
+    TOKEN_SPEC.replace(
+      FIELD,
+      `  {{- if and .Values.tokensInSecrets (semverCompare "${constraint}" .Capabilities.KubeVersion.Version) }}\n${FIELD}  {{- end }}\n`,
+    ),
+  )
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/semver-prerelease',
+  severity: 'warning',
+  docs: {
+    finds: 'A template that compares the Kubernetes version with a constraint that no managed cluster meets.',
+    why: 'GKE and EKS versions look like v1.35.2-gke.1000 and v1.35.0-eks-1a2b3c. Helm treats the part after the dash as a pre-release, and a constraint without one excludes all pre-releases: ">=1.35.0" is false there, and the guarded part is silently left out. ">=1.35.0-0" includes them.',
+    ignores:
+      'Constraints with a pre-release, and versions that do not come from .Capabilities.KubeVersion in the same file.',
+    fixes: 'Adds "-0" to the versions in the constraint.',
+    bad: guarded('>=1.35.0'),
+    good: guarded('>=1.35.0-0'),
+  },
+  messages: {
+    prerelease:
+      'This block is silently left out on GKE and EKS: {constraint} is false for versions such as v1.35.2-gke.1000. Use "{meant}".',
+  },
+  check({ object }, { report }) {
+    const { document, path } = object
+    if (!document.template) return
+    const variables = new Set<string>()
+    for (const { start, end } of findParts(document.text)) {
+      const part = document.text.slice(start, Math.min(end, start + MAX_PART))
+      if (!part.includes('.KubeVersion') && !part.match(VARIABLE)?.some(name => variables.has(name))) continue
+      const assigned = ASSIGNMENT.exec(part)?.[1]
+      if (assigned !== undefined) variables.add(assigned)
+      for (const { 0: match, 1: constraint = '', index } of part.matchAll(CONSTRAINT)) {
+        const meant = withPrereleases(constraint)
+        if (meant === undefined) continue
+        const at = start + index + match.length - constraint.length
+        const span = { start: at, end: at + constraint.length }
+        const fix = { title: `Change to "${meant}"`, preferred: true, changes: [], edits: [{ span, newText: meant }] }
+        report(
+          'prerelease',
+          { ...atEntry(path), span },
+          { constraint: quoteIfNeeded(constraint), meant },
+          { fixes: [fix] },
+        )
+      }
+    }
+  },
+})
+
+/** The length of the longest template action that is searched. */
+const MAX_PART = 2000
+
+const VARIABLE = /\$\w+/g
+
+/** Charts often assign the Kubernetes version to a variable first. */
+const ASSIGNMENT = /^\{\{-?\s*(\$\w+)\s*:?=/
+
+/** The constraint is between the last two quotes. */
+const CONSTRAINT = /semverCompare\s+["`]([^"`\n]{1,100})/g

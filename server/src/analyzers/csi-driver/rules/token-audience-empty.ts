@@ -1,0 +1,29 @@
+import { atEntry, atValue } from '../../../yaml/path.ts'
+import { defineRule } from '../../rule.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { exampleDriver, TOKEN_SPEC } from '../example.ts'
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/token-audience-empty',
+  preset: 'security',
+  severity: 'warning',
+  docs: {
+    finds: 'A token request for the API server (audience "" or missing).',
+    why: "With such a token, the driver and anyone who finds it in a log can do everything in the cluster that the pod's service account can do. If the driver uses the token for another system, it only needs a token for that system.",
+    ignores: 'Requests that a template may complete.',
+    bad: exampleDriver(TOKEN_SPEC.replace('vault', '""')),
+    good: exampleDriver(TOKEN_SPEC),
+  },
+  messages: {
+    empty:
+      "The driver can act as the pod's service account in the cluster: this token is for the API server. If it is for another system, set that as the audience.",
+    missing:
+      "The driver can act as the pod's service account in the cluster: without an audience, the token is for the API server. If it is for another system, set the audience.",
+  },
+  check({ driver }, { report }) {
+    for (const { audience, path, partial } of driver.tokenRequests) {
+      if (audience === '') report('empty', atValue([...path, 'audience']))
+      else if (audience === undefined && !partial) report('missing', atEntry(path))
+    }
+  },
+})

@@ -1,0 +1,69 @@
+import { podSpecOf } from '../../../cluster/read-pod-storage.ts'
+import { isOneRelease } from '../../../cluster/release.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import { atEntry, atValue } from '../../../yaml/path.ts'
+import { toValue } from '../../../yaml/value.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { defineRule } from '../../rule.ts'
+import { fieldOrSpecPlace, guardsOf } from '../advice-parts.ts'
+import { pluginsOf } from '../cluster/driver-context.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { exampleDriver, examplePlugin, TOKEN_SPEC } from '../example.ts'
+import { specPath } from '../model.ts'
+
+const FIELD = 'serviceAccountTokenInSecrets'
+
+const UNSET = TOKEN_SPEC.replace(`  ${FIELD}: true\n`, '')
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/token-in-secrets-two-step',
+  severity: 'warning',
+  docs: {
+    finds: 'serviceAccountTokenInSecrets: true in the same file or chart as the DaemonSet of the driver.',
+    why: 'The field takes effect immediately, while a DaemonSet is rolled out node by node. A node that still runs a driver that reads only volume_context finds no tokens, and mounts fail there. Use five steps: (1) API servers at 1.35 or later; (2) all kubelets at 1.35 or later; (3) a driver that reads secrets first, then volume_context; (4) its DaemonSet rolled out on all nodes; (5) the field set to true, in a second update. To go back, unset the field first.',
+    ignores:
+      "A field that was already true in the baseline, and one that a chart value sets. A DaemonSet is the driver's if it contains the driver's name or its directory below /var/lib/kubelet/plugins, or if it has a node-driver-registrar and there is no other CSIDriver in the file or chart.",
+    bad: exampleDriver(TOKEN_SPEC) + examplePlugin('vault.csi.example.com'),
+    good: exampleDriver(UNSET) + examplePlugin('vault.csi.example.com'),
+  },
+  messages: {
+    both: 'Mounts fail on nodes that still run the old driver, because it does not find the tokens. Roll out DaemonSet {name} first, then set this field.',
+  },
+  check(review, { report }) {
+    const { kept, serving, surroundings, object } = review
+    if (kept.serviceAccountTokenInSecrets !== true || serving.old?.serviceAccountTokenInSecrets === true) return
+    if (!surroundings || guardsOf(review, FIELD)[0]?.includes('.Values')) return
+    const plugins = pluginsOf(object, surroundings).filter(
+      ({ workload }) =>
+        workload.kind === 'DaemonSet' && isOneRelease(workload.object.uri, object.uri) && arrives(workload, review),
+    )
+    // Charts often have a second DaemonSet for Windows, which few clusters run.
+    const plugin = plugins.find(({ workload }) => !isForWindows(workload)) ?? plugins[0]
+    if (!plugin) return
+    const { workload, path } = plugin
+    const related = [
+      { at: atEntry(workload.object.path), object: workload.object, message: "The driver's DaemonSet." },
+      { at: atValue(path), object: workload.object, message: 'This identifies the driver.' },
+    ]
+    const at = kept.given.has(FIELD) ? fieldOrSpecPlace(kept, FIELD) : atEntry(specPath(kept))
+    report('both', at, { name: quoteIfNeeded(workload.name || '(no name)') }, { related })
+  },
+})
+
+/**
+ * False if there is a baseline and no node runs an older driver: the pods do not change, or are the first ones. For other
+ * files there may be no baseline.
+ */
+function arrives({ object }: Workload, { before, serving, object: driver }: DriverReviewContext): boolean {
+  if (!before) return true
+  if (!serving.old) return false
+  const old = before(object)
+  return old ? templateOf(old) !== templateOf(object) : object.uri !== driver.uri
+}
+
+const isForWindows = (workload: Workload): boolean =>
+  podSpecOf(workload).textMap('nodeSelector').get('kubernetes.io/os') === 'windows'
+
+const templateOf = ({ root }: KubernetesObject): string => JSON.stringify(toValue(nodeAt(root, ['spec', 'template'])))

@@ -1,0 +1,105 @@
+import { isInChart } from '../../../cluster/release.ts'
+import { meetsConstraint } from '../../../kubernetes/helm-constraint.ts'
+import { formatMinor, type Minor, OLDEST } from '../../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { locatorOf } from '../../../yaml/locate.ts'
+import { atEntry, atKey, atValue, type Path } from '../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { defineRule } from '../../rule.ts'
+import { guardsOf } from '../advice-parts.ts'
+import type { DriverReviewContext } from '../driver-context.ts'
+import { unknownVerdict } from '../header.ts'
+import { fieldPath } from '../model.ts'
+
+const HEAD = `apiVersion: storage.k8s.io/v1
+kind: CSIDriver
+metadata:
+  name: vault.csi.example.com
+spec:
+  attachRequired: false
+  podInfoOnMount: true
+  volumeLifecycleModes: [Ephemeral]
+  requiresRepublish: true
+  tokenRequests:
+    - audience: vault
+`
+
+const FIELD = 'serviceAccountTokenInSecrets'
+
+export default defineRule<DriverReviewContext>()({
+  id: 'csi/token-in-secrets-unknown',
+  severity: 'error',
+  docs: {
+    finds:
+      'serviceAccountTokenInSecrets for a cluster before Kubernetes 1.35, or in a chart that also supports such clusters.',
+    why: 'Such a cluster rejects kubectl apply. Helm and other clients that validate less get a warning or nothing: the field is dropped, and the tokens stay in volume_context, where a driver that reads only secrets does not find them.',
+    ignores: 'Chart fields that depend on the Kubernetes version, or on a value that tokenRequests does not depend on.',
+    fixes: 'Removes the field, or adds a condition on the version in a chart.',
+    version: '1.34',
+    bad: `${HEAD}  ${FIELD}: true
+`,
+    good: HEAD,
+  },
+  messages: {
+    unknown:
+      'kubectl rejects the object: serviceAccountTokenInSecrets needs Kubernetes 1.35 or later. With other clients the field is dropped and tokens stay in volume_context.',
+    chart:
+      'Kubernetes {oldest} drops this field, but chart {chart} supports that version ({kubeVersion}). Add the condition semverCompare ">=1.35.0-0".',
+  },
+  check(review, { report }) {
+    const { tooNew, driver, object } = review
+    const path = fieldPath(driver, FIELD)
+    if (tooNew.includes(FIELD)) {
+      const fixes = [{ title: `Remove ${FIELD}`, changes: [{ op: 'remove', path } as const] }]
+      return report('unknown', atKey(path), {}, { fixes, apiServer: unknownVerdict(FIELD) })
+    }
+    const chart = review.surroundings?.cluster.charts.find(({ folder }) => isInChart(object.uri, folder))
+    if (!chart || !driver.given.has(FIELD) || isGuarded(review)) return
+    const oldest = BEFORE.find(minor => meetsConstraint(minor, chart.kubeVersion))
+    if (oldest === undefined) return
+    const { name, kubeVersion } = chart
+    const at = atValue([...chart.object.path, 'kubeVersion'])
+    const related = [{ at, object: chart.object, message: 'The versions that the chart supports.' }]
+    const data = { chart: quoteIfNeeded(name), kubeVersion: quoteIfNeeded(kubeVersion), oldest: formatMinor(oldest) }
+    report('chart', atKey(path), data, { severity: 'warning', related, fixes: guards(object, path) })
+  },
+})
+
+/** Versions without the field. */
+const BEFORE: readonly Minor[] = Array.from({ length: 35 - OLDEST }, (_, i) => OLDEST + i)
+
+/** The cluster version decides, or a chart value that leaves out this field but keeps the tokens. */
+function isGuarded(review: DriverReviewContext): boolean {
+  const shared = guardsOf(review, 'tokenRequests')
+  return guardsOf(review, FIELD).some(
+    condition => condition.includes('.KubeVersion') || (condition.includes('.Values') && !shared.includes(condition)),
+  )
+}
+
+/** Adds template lines around the field, unless it shares its lines with others in a flow mapping. */
+function guards({ document }: KubernetesObject, path: Path): FixPlan[] {
+  const { text, root } = document
+  const { start, end } = locatorOf(root).spanOf(atEntry(path))
+  const lineStart = text.lastIndexOf('\n', start - 1) + 1
+  const newLine = text.includes('\r\n') ? '\r\n' : '\n'
+  const next = text.indexOf(newLine, end)
+  const lineEnd = next < 0 ? text.length : next
+  const indent = text.slice(lineStart, start)
+  if (!isAlone(indent, text.slice(end, lineEnd))) return []
+  const before = `${indent}{{- if semverCompare ">=1.35.0-0" .Capabilities.KubeVersion.Version }}${newLine}`
+  return [
+    {
+      title: 'Add a condition on Kubernetes 1.35',
+      preferred: true,
+      changes: [],
+      edits: [
+        { span: { start: lineStart, end: lineStart }, newText: before },
+        { span: { start: lineEnd, end: lineEnd }, newText: `${newLine}${indent}{{- end }}` },
+      ],
+    },
+  ]
+}
+
+/** Only spaces before it, and at most a comment after it. */
+const isAlone = (before: string, after: string): boolean => before.trim() === '' && /^[ \t]*(?:#.*)?$/.test(after)

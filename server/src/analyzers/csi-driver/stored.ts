@@ -1,0 +1,33 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import { isIn, type Schema } from '../../objects/schema-terms.ts'
+import { type DecodedObject, toDecodedJson } from '../validation/to-decoded-json.ts'
+import { clearedFields, type Serving } from './gated-fields.ts'
+import type { CsiDriver, SpecField } from './model.ts'
+import { specFields } from './schema.ts'
+import { storedDriver } from './served.ts'
+
+/** The object as stored: with defaults, without the fields that the strategy clears, and without a namespace. */
+export function servedDriver(
+  object: KubernetesObject,
+  driver: CsiDriver,
+  schema: Schema,
+  serving: Serving,
+): DecodedObject {
+  const value = (toDecodedJson(object.root, schema) ?? {}) as DecodedObject
+  const { namespace: _, ...metadata } = (value.metadata ?? {}) as DecodedObject
+  const { name: __, ...spec } = storedDriver(driver, serving)
+  return { ...value, metadata, spec: withoutNothing(spec) }
+}
+
+/** Fields that are set and exist in this version, but are cleared. */
+export const droppedFields = (driver: CsiDriver, serving: Serving): SpecField[] =>
+  clearedFields(serving).filter(field => isIn(serving.version, specFields[field]) && driver.given.has(field))
+
+function withoutNothing({ tokenRequests, ...spec }: Omit<ReturnType<typeof storedDriver>, 'name'>): DecodedObject {
+  const tokens = tokenRequests.map(({ audience, expirationSeconds }) => ({
+    audience,
+    ...(expirationSeconds !== undefined && { expirationSeconds }),
+  }))
+  const fields = Object.entries({ ...spec, ...(tokens.length > 0 && { tokenRequests: tokens }) })
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined))
+}

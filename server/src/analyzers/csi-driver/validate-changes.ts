@@ -1,0 +1,63 @@
+import type { Minor } from '../../kubernetes/version.ts'
+import { atEntry, atValue } from '../../yaml/path.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import type { ErrorOf, ImmutableField } from './faults.ts'
+import { type CsiDriver, fieldPath, specPath } from './model.ts'
+
+/** In this version and later, podInfoOnMount and fsGroupPolicy can be changed. */
+const MUTABLE_SINCE: Minor = 29
+
+interface Immutable {
+  field: ImmutableField
+  /** The path in the server's message, including its typo. */
+  path: string
+  until: Minor
+}
+
+/** The immutable fields, in the order of ValidateCSIDriverUpdate. */
+const IMMUTABLE: readonly Immutable[] = [
+  { field: 'attachRequired', path: 'spec.attachedRequired', until: Number.POSITIVE_INFINITY },
+  { field: 'podInfoOnMount', path: 'spec.podInfoOnMount', until: MUTABLE_SINCE },
+  { field: 'fsGroupPolicy', path: 'spec.fsGroupPolicy', until: MUTABLE_SINCE },
+  { field: 'volumeLifecycleModes', path: 'spec.volumeLifecycleModes', until: Number.POSITIVE_INFINITY },
+]
+
+export const isImmutable = (field: string, version: Minor): boolean =>
+  IMMUTABLE.some(one => one.field === field && version < one.until)
+
+export const validateChanges = (driver: CsiDriver, old: CsiDriver, version: Minor): ErrorOf<'changed'>[] =>
+  IMMUTABLE.filter(({ until }) => version < until).flatMap(({ field, path }) => {
+    const [before, after] = [fieldValue(old, field), fieldValue(driver, field)]
+    if (before === undefined || after === undefined || before === after) return []
+    const at = driver.given.has(field) ? atValue(fieldPath(driver, field)) : atEntry(specPath(driver))
+    const message =
+      field === 'volumeLifecycleModes' ? {} : { message: `Invalid value: ${quoted(after)}: field is immutable` }
+    return [{ fault: 'changed', field, before, after, type: 'Invalid', path, ...message, at }]
+  })
+
+const quoted = (value: string): string => (value === 'true' || value === 'false' ? value : `"${value}"`)
+
+/** The value after defaulting, for messages: "true", "File", "[Persistent]"; undefined if a template decides. */
+function fieldValue(driver: CsiDriver, field: ImmutableField): string | undefined {
+  if (!driver.given.has(field) && driver.partial) return undefined
+  const { volumeLifecycleModes: modes } = driver
+  switch (field) {
+    case 'attachRequired':
+    case 'podInfoOnMount':
+      return switchOf(driver, field)
+    case 'fsGroupPolicy':
+      return written(driver.fsGroupPolicy ?? 'ReadWriteOnceWithFSType')
+    case 'volumeLifecycleModes':
+      return modes.length === 0 && driver.given.has(field) && driver.partial
+        ? undefined
+        : written(`[${(modes.length > 0 ? modes : ['Persistent']).join(', ')}]`)
+  }
+}
+
+const switchOf = (driver: CsiDriver, field: 'attachRequired' | 'podInfoOnMount'): string | undefined => {
+  const value = driver[field]
+  if (value === undefined) return driver.given.has(field) ? undefined : String(field === 'attachRequired')
+  return String(value)
+}
+
+const written = (value: string): string | undefined => (hasHole(value) ? undefined : value)

@@ -1,0 +1,86 @@
+import { nearest } from '../kubernetes/nearest.ts'
+import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { fieldOf } from '../yaml/fields.ts'
+import type { Kind } from './analyzer.ts'
+import type { CheckContext } from './context.ts'
+import { HOST_PLACES } from './hosts.ts'
+
+/** What the detection of objects depends on, in addition to the objects. */
+export type DetectionSettings = Pick<CheckContext, 'bucketPermission'>
+
+/**
+ * The kind of an object, by its apiVersion and kind, even if they are misspelled, or omitted but clear from its fields.
+ * undefined: not a supported object, so it is ignored.
+ */
+export function detectKind(
+  object: KubernetesObject,
+  kinds: readonly Kind[],
+  settings: DetectionSettings = {},
+): Kind | undefined {
+  return kinds.find(kind => isOf(object, kind, settings))
+}
+
+/** Kinds with embedded objects that can omit apiVersion and kind. */
+const HOSTS = HOST_PLACES.flatMap(({ kind, implied }) => (kind !== undefined && implied ? [kind] : []))
+
+/** false if no object in the text can be supported. A quick search for words, for files with many documents. */
+export const mayContainSupportedObject = (
+  text: string,
+  kinds: readonly Kind[],
+  settings: DetectionSettings = {},
+): boolean =>
+  HOSTS.some(word => text.includes(word)) ||
+  kinds.some(
+    ({ group, kinds: names, serve, words, also = [], groupBesides }) =>
+      text.includes(group) ||
+      (serve && names.some(name => text.includes(name))) ||
+      words.some(word => text.includes(word)) ||
+      also.some(other => other.kinds.some(name => mentionsKind(text, name))) ||
+      (groupBesides !== undefined && text.includes(groupBesides(settings))),
+  )
+
+/** Another case only counts after "kind", because most workloads have a serviceAccountName. */
+const mentionsKind = (text: string, name: string): boolean =>
+  text.includes(name) || new RegExp(`kind["']?: *["']?${name}`, 'i').test(text)
+
+function isOf(object: KubernetesObject, kind: Kind, settings: DetectionSettings): boolean {
+  if (kind.isOwn) return kind.isOwn(object)
+  const { apiVersion, root } = object
+  const named = object.kind !== undefined && kind.kinds.includes(object.kind)
+  if (isOfOtherGroup(object, kind)) return true
+  if (apiVersion === undefined) return (object.kind === undefined || named) && kind.looksLike(root)
+  const group = groupOf(apiVersion)
+  if (kind.groupBesides?.(settings) === group) return object.kind !== undefined
+  if (group === kind.group || apiVersion === kind.group) {
+    return named || isMisspelt(object.kind, kind.kinds) || kind.looksLike(root)
+  }
+  return named && isWrongGroup(group, kind.group) && (isUnserved(apiVersion, group, kind) || kind.looksLike(root))
+}
+
+const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
+
+/** One of the kinds in `also`, in any case, unless its group can have a custom resource with that name. */
+function isOfOtherGroup({ apiVersion, kind: written, root }: KubernetesObject, { also, group: own }: Kind): boolean {
+  if (!also?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === written?.toLowerCase()))) return false
+  // Without metadata it can be a subject.
+  if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined
+  const group = groupOf(apiVersion)
+  return group === 'core' || isBuiltInGroup(group) || nearest(group, [own]) !== undefined
+}
+
+/**
+ * kubectl does not find this kind in this group, regardless of the rest of the object. Kinds that are only read from files
+ * have common names ("Policy"), which other programs also use.
+ */
+const isUnserved = (apiVersion: string, group: string, { serve, group: right }: Kind): boolean =>
+  serve !== undefined &&
+  (group === '' ? apiVersion === 'v1' : isBuiltInGroup(group) || nearest(group, [right]) !== undefined)
+
+/** "policy" for Policy, or no kind. */
+const isMisspelt = (written: string | undefined, kinds: readonly string[]): boolean =>
+  written === undefined || nearest(written, kinds) !== undefined
+
+/** A built-in group, or almost the right one. Otherwise it is a third-party kind with the same name. */
+const isWrongGroup = (group: string, right: string): boolean =>
+  isBuiltInGroup(group) || nearest(group, [right]) !== undefined || (group.endsWith('.k8s.io') && !isExtraGroup(group))

@@ -1,0 +1,51 @@
+import { flatMapInSteps } from '../../base/task.ts'
+import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import { defineKind } from '../analyzer.ts'
+import type { CheckContext } from '../context.ts'
+import { destinationsOf } from './destinations.ts'
+import { editing } from './editing.ts'
+import { isKubeconfig, readKubeconfig } from './kubeconfig.ts'
+import type { ApiServer } from './model.ts'
+import { kubeconfigsOf, reviewOf, serversUsing, serverVersionOf } from './named-files.ts'
+import { readFlags } from './read-flags.ts'
+import { fileReferences } from './references.ts'
+import type { ServerReview } from './review.ts'
+import { fileOf } from './review.ts'
+import { rules } from './rules/index.ts'
+import { serverOf } from './server-of.ts'
+import { withHoles } from './variables.ts'
+
+/** How kube-apiserver is started, as far as it concerns auditing. */
+export default defineKind<ServerReview>({
+  id: 'kube-apiserver',
+  title: 'API server',
+  group: 'kubeadm.k8s.io',
+  kinds: ['ClusterConfiguration'],
+  words: ['kube-apiserver', 'ClusterConfiguration', 'clusters:'],
+  isOwn: object => serverOf(object) !== undefined || isKubeconfig(object),
+  looksLike: () => false,
+  rules,
+  read: (object, context) => ({ model: object.shared(reviewOf) ?? readWebhook(object, context), findings: [] }),
+  neighbours: () => '',
+  risks: () => [],
+  editing,
+  versionFor: serverVersionOf,
+  references: fileReferences,
+  completes: destinationsOf,
+  explain: () => () => flatMapInSteps([], () => []),
+})
+
+/** A kubeconfig is only checked if a server names it. */
+function readWebhook(object: KubernetesObject, { around }: CheckContext): ServerReview {
+  const nothing = { server: NO_SERVER, flags: readFlags([]) }
+  const objects = around?.().objects ?? []
+  const [server] = serversUsing(object.uri, 'audit-webhook-config-file', objects)
+  if (!server || !kubeconfigsOf(server, objects).some(({ uri }) => uri === object.uri)) return nothing
+  const usedBy = server.shared(reviewOf)
+  const path = usedBy && fileOf(usedBy, 'audit-webhook-config-file')?.value
+  if (!usedBy || path === undefined || canDiffer(object) || hasHole(withHoles(object.document.text))) return nothing
+  return { ...nothing, webhook: { ...readKubeconfig(object), usedBy, folder: path.slice(0, path.lastIndexOf('/')) } }
+}
+
+const NO_SERVER: ApiServer = { arguments: [], mounts: [], misread: [], partial: true, path: [], add: () => [] }

@@ -1,0 +1,63 @@
+import { readerOf } from '../../objects/struct-reader.ts'
+import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
+import type { Path } from '../../yaml/path.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import type { Node } from '../../yaml/tree.ts'
+import type { ApiServer } from './model.ts'
+
+/** An argument of kubeadm. `at` is the path of its value. */
+interface ExtraArgument {
+  name: string
+  value: ReturnType<typeof deref>
+  path: Path
+  at: Path
+  /** It is written like a word of a command line. */
+  isWord?: boolean
+}
+
+/** Reads both forms, whatever the version, so that only the form is reported if it is the wrong one. */
+export function readExtraArgs(
+  all: Node | undefined,
+  path: Path,
+  asList: boolean,
+): Pick<ApiServer, 'arguments' | 'misread' | 'partial'> {
+  if (all?.type !== 'sequence' && all?.type !== 'mapping')
+    return { arguments: [], misread: [], partial: readerOf(all, path).partial() }
+  const entries: ExtraArgument[] =
+    all.type === 'sequence'
+      ? all.items.map(({ value }, i) => readItem(deref(value), [...path, i]))
+      : fieldsOf(all).all.map(({ key, value }) => ({
+          name: key,
+          value: deref(value),
+          path: [...path, key],
+          at: [...path, key],
+        }))
+  const misread: ApiServer['misread'] =
+    asList === (all.type === 'sequence')
+      ? entries
+          .filter(({ value, isWord }) => isWord || !isString(value))
+          .map(({ path, at, isWord }) => (isWord ? { path, wanted: 'entry' } : { path: at, wanted: 'string' }))
+      : [{ path, wanted: asList ? 'list' : 'mapping' }]
+  return {
+    arguments: entries.map(({ name, value, path, at }) => ({
+      text: `--${name}=${textOf(value)}`,
+      path,
+      withValue: value => ({ op: 'set', path: at, value }),
+    })),
+    misread,
+    partial: all.open || entries.some(({ name }) => name === ''),
+  }
+}
+
+function readItem(item: Node | undefined, path: Path): ExtraArgument {
+  const value = item?.type === 'mapping' ? deref(fieldOf(item, 'value')?.value) : undefined
+  const isWord = textOf(item) !== '' && !hasHole(textOf(item))
+  return { isWord, name: readerOf(item, path).text('name'), value, path, at: [...path, 'value'] }
+}
+
+const textOf = (node: Node | undefined): string =>
+  node?.type === 'scalar' && (node.value !== null || hasHole(node.text)) ? node.text : ''
+
+/** kubeadm reads null as "". */
+const isString = (node: Node | undefined): boolean =>
+  !node || (node.type === 'scalar' && (node.value === null || typeof node.value === 'string' || hasHole(node.text)))

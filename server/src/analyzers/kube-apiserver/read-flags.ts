@@ -1,0 +1,66 @@
+import type { Path } from '../../yaml/path.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import { definitionOf } from './flags.ts'
+import type { Argument } from './model.ts'
+import { parseValue } from './parse-value.ts'
+import { withHoles } from './variables.ts'
+
+/** A flag that is given for auditing. */
+export interface GivenFlag {
+  name: string
+  path: Path
+  text: string
+  value: string | number | boolean
+}
+
+/** A word that kube-apiserver does not accept. */
+export interface BadFlag {
+  path: Path
+  name: string
+  text: string
+  fault: 'unknown' | 'one-dash' | 'dashes' | 'no-value' | 'value'
+  /** What kube-apiserver prints. */
+  error: string
+}
+
+export interface Flags {
+  /** By name. If a flag is repeated, the last one counts. */
+  given: ReadonlyMap<string, GivenFlag>
+  bad: readonly BadFlag[]
+}
+
+/** Reads the flags for auditing like github.com/spf13/pflag. Others are not checked. */
+export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Flags {
+  const given = new Map<string, GivenFlag>()
+  const bad: BadFlag[] = []
+  for (let i = 0; i < words.length; i++) {
+    const { text: word, path } = words[i] as Argument
+    if (word === '--') break
+    const [, dashes = '', written = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(withHoles(word)) ?? []
+    const name = written.replaceAll('_', '-')
+    if (!name.startsWith('audit-') || hasHole(name)) continue
+    const definition = definitionOf(name)
+    const flag = { path, name }
+    if (dashes.length > 2) {
+      bad.push({ ...flag, text: '', fault: 'dashes', error: `bad flag syntax: ${word}` })
+      continue
+    }
+    if (dashes === '-' || !definition) {
+      const error = dashes === '-' ? `unknown shorthand flag: 'a' in ${word}` : `unknown flag: --${written}`
+      bad.push({ ...flag, text: '', fault: dashes === '-' ? 'one-dash' : 'unknown', error })
+      continue
+    }
+    const text = value ?? (definition.type === 'bool' ? 'true' : words[++i] && withHoles(words[i]?.text ?? ''))
+    if (text === undefined) {
+      bad.push({ ...flag, text: '', fault: 'no-value', error: `flag needs an argument: --${name}` })
+      continue
+    }
+    const parsed = hasHole(text) ? { value: text } : parseValue(definition.type, text)
+    if ('value' in parsed) given.set(name, { ...flag, text, value: parsed.value })
+    else bad.push({ ...flag, text, fault: 'value', error: invalidArgument(name, text, parsed.error) })
+  }
+  return { given, bad }
+}
+
+const invalidArgument = (name: string, text: string, error: string): string =>
+  `invalid argument ${JSON.stringify(text)} for "--${name}" flag: ${error}`

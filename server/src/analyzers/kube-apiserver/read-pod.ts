@@ -1,0 +1,92 @@
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import type { Change } from '../../yaml/change.ts'
+import type { Path } from '../../yaml/path.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
+import { appended, withFreeNames } from './appended.ts'
+import { sourceOfHostPath } from './host-path.ts'
+import type { ApiServer, Argument, Mount, NewMount, ServerParts } from './model.ts'
+
+/** The kube-apiserver of a static pod; undefined if the pod runs something else. */
+export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
+  const spec = readerOf(root, path).struct('spec')
+  const containers = spec ? structsOf(spec, 'containers') : []
+  const container = containers.find(isApiServer)
+  if (!spec || !container) return undefined
+  const volumes = new Map(structsOf(spec, 'volumes').map(volumeOf))
+  const names = [...volumes.keys(), ...structsOf(container, 'volumeMounts').map(one => one.text('name'))]
+  const others = [...containers.filter(one => one !== container), ...structsOf(spec, 'initContainers')]
+  const shared = new Set(others.flatMap(one => structsOf(one, 'volumeMounts')).map(one => one.text('name')))
+  const mounts = structsOf(container, 'volumeMounts').map(one => readMount(one, volumes, shared.has(one.text('name'))))
+  const words = [...wordsOf(container, 'command'), ...wordsOf(container, 'args')]
+  const list = container.given('args') ? 'args' : 'command'
+  return {
+    // Earlier words belong to a program that starts it, such as go-runner.
+    arguments: words.slice(words.findIndex(({ text }) => PROGRAM.test(text)) + 1),
+    mounts,
+    misread: [],
+    // A container without any command line is a patch.
+    partial: spec.partial() || container.partial() || words.length === 0 || names.some(hasHole),
+    path: [...container.path, list],
+    add: parts => addToPod(spec, container, list, parts),
+  }
+}
+
+const structsOf = (owner: StructReader, key: string): StructReader[] =>
+  owner.items(key).map(({ node, path }) => readerOf(node, path))
+
+const PROGRAM = /^(?:[^\s=]*\/)?kube-apiserver$/
+
+/** kubeadm and most guides call the program directly; a shell around it is not read. */
+const isApiServer = (container: StructReader): boolean =>
+  [...container.texts('command'), ...container.texts('args')].some(word => PROGRAM.test(word)) ||
+  (container.text('name') === 'kube-apiserver' && !container.given('command'))
+
+const wordsOf = (container: StructReader, key: string): Argument[] =>
+  container.texts(key).map((text, i) => {
+    const path = [...container.path, key, i]
+    return { text, path, withValue: value => ({ op: 'set', path, value: `${text.split('=')[0]}=${value}` }) }
+  })
+
+type Volume = Pick<Mount, 'source' | 'hostPath'> & { path?: Path }
+
+function volumeOf(volume: StructReader): [string, Volume] {
+  const host = volume.struct('hostPath')
+  const source = host ? sourceOfHostPath(host.text('type')) : volume.given('emptyDir') ? 'pod' : 'any'
+  return [volume.text('name'), { source, hostPath: host?.text('path'), path: volume.path }]
+}
+
+function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>, isShared: boolean): Mount {
+  const { source, hostPath, path }: Volume = volumes.get(mount.text('name')) ?? { source: 'none', hostPath: undefined }
+  const subPath = mount.text('subPath')
+  return {
+    mountPath: mount.text('mountPath'),
+    readOnly: mount.bool('readOnly') ?? false,
+    source: subPath !== '' && source === 'folder' ? 'any' : source,
+    hostPath: hostPath && subPath ? `${hostPath}/${subPath}` : hostPath,
+    path: mount.path,
+    isShared,
+    replace(other) {
+      const named = { ...other, name: mount.text('name') }
+      return path && !isShared
+        ? [
+            { op: 'set', path: mount.path, value: toMount(named) },
+            { op: 'set', path, value: toVolume(named) },
+          ]
+        : []
+    },
+  }
+}
+
+const toMount = ({ name, path, readOnly }: NewMount) => ({ name, mountPath: path, ...(readOnly && { readOnly }) })
+const toVolume = ({ name, path, type }: NewMount) => ({ name, hostPath: { path, type } })
+
+function addToPod(spec: StructReader, container: StructReader, list: string, parts: ServerParts): Change[] {
+  const words = Object.entries(parts.arguments).map(([name, value]) => `--${name}=${value}`)
+  const added = withFreeNames(parts.mounts, spec, 'volumes')
+  return [
+    ...words.map((value): Change => ({ op: 'append', path: [...container.path, list], value })),
+    ...appended(container, 'volumeMounts', added.map(toMount)),
+    ...appended(spec, 'volumes', added.map(toVolume)),
+  ]
+}

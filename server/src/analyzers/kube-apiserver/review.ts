@@ -1,0 +1,55 @@
+import type { Minor } from '../../kubernetes/version.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import { defaultOf, definitionOf } from './flags.ts'
+import type { Kubeconfig } from './kubeconfig.ts'
+import type { ApiServer, Mount } from './model.ts'
+import type { Flags, GivenFlag } from './read-flags.ts'
+
+/** A kube-apiserver with its flags for auditing. */
+export interface ServerReview {
+  server: ApiServer
+  flags: Flags
+  /** If the object is not a server, but the kubeconfig of one: its content, and its folder in the container. */
+  webhook?: Kubeconfig & { usedBy: ServerReview; folder: string }
+}
+
+/** Log paths that are not files, and what happens to the events. */
+export const STREAMS: ReadonlyMap<string, string> = new Map([
+  ['-', 'written to standard output'],
+  ['/dev/stdout', 'written to standard output'],
+  ['/dev/stderr', 'written to standard error'],
+  ['/dev/null', 'discarded in /dev/null'],
+])
+
+/** A flag with the path of a file; undefined if it has none, or one that a template fills in. */
+export function fileOf({ flags }: ServerReview, name: string): (GivenFlag & { value: string }) | undefined {
+  const flag = flags.given.get(name)
+  const isFile = flag?.text.startsWith('/') === true && !hasHole(flag.text) && !STREAMS.has(flag.text)
+  return isFile ? { ...flag, value: flag.text } : undefined
+}
+
+/** Whether a flag is set to something; "" switches a backend off. */
+export const isSet = ({ flags }: ServerReview, name: string): boolean => (flags.given.get(name)?.text ?? '') !== ''
+
+/** The value of a flag, or its default. */
+export function settingOf({ flags }: ServerReview, name: string, version: Minor): string {
+  const definition = definitionOf(name)
+  return flags.given.get(name)?.text ?? (definition ? defaultOf(definition, version) : '')
+}
+
+/** The mount that a path of the container belongs to. Shorter paths are mounted first, so the longest one counts. */
+export function mountOf(path: string, { server }: ServerReview): Mount | undefined {
+  const around = server.mounts.filter(({ mountPath }) => isWithin(path, mountPath))
+  return around.sort((a, b) => trimmed(b.mountPath).length - trimmed(a.mountPath).length)[0]
+}
+
+/** The path on the node of a file in the container; undefined if it is not from the node. */
+export const pathOnNode = (path: string, { mountPath, hostPath }: Mount): string | undefined =>
+  hostPath && trimmed(hostPath) + trimmed(path).slice(trimmed(mountPath).length)
+
+/** Whether exactly this path is mounted, not only a folder that contains it. */
+export const isMountedItself = (path: string, { mountPath }: Mount): boolean => trimmed(path) === trimmed(mountPath)
+
+export const isWithin = (path: string, folder: string): boolean => `${trimmed(path)}/`.startsWith(`${trimmed(folder)}/`)
+
+export const trimmed = (path: string): string => path.replace(/\/+$/, '')

@@ -1,0 +1,26 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import { embeddedKind } from './hosts.ts'
+import { inKindCluster } from './kind-cluster.ts'
+import type { ApiServer } from './model.ts'
+import { readKubeadm } from './read-kubeadm.ts'
+import { readPod } from './read-pod.ts'
+import { withHoles } from './variables.ts'
+
+/** The kube-apiserver that an object starts. */
+export function serverOf(object: KubernetesObject): ApiServer | undefined {
+  const server = readServer(object)
+  if (!server) return undefined
+  const names = [...server.mounts.map(one => one.mountPath), ...server.arguments.map(({ text }) => text.split('=')[0])]
+  return hasHole(withHoles(names.join(' '))) ? { ...server, partial: true } : server
+}
+
+function readServer(object: KubernetesObject): ApiServer | undefined {
+  const { root, path, apiVersion, kind } = object
+  if (kind === 'Pod' && apiVersion === 'v1') return readPod(root, path)
+  const isKubeadm = kind === embeddedKind && (apiVersion === undefined || apiVersion.startsWith('kubeadm.k8s.io/'))
+  if (!isKubeadm) return undefined
+  const around = readerOf(object.document.root, []).text('apiVersion')
+  return inKindCluster(readKubeadm(root, path, apiVersion, around === 'controlplane.cluster.x-k8s.io/v1beta2'), object)
+}

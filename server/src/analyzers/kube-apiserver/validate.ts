@@ -1,0 +1,97 @@
+import { listOr } from '../../base/wording.ts'
+import type { Minor } from '../../kubernetes/version.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import { defaultOf, definitionOf } from './flags.ts'
+import { parseValue } from './parse-value.ts'
+import type { GivenFlag } from './read-flags.ts'
+
+/** A value with which kube-apiserver does not start. */
+export interface Refusal {
+  /** The flag with the value, which can be a default. */
+  flag: string
+  /** What is wrong, after the name of the flag. */
+  problem: string
+  /** What kube-apiserver prints. */
+  error: string
+}
+
+const MODES = ['batch', 'blocking', 'blocking-strict']
+const FORMATS = ['legacy', 'json']
+const VERSION = 'audit.k8s.io/v1'
+
+/** AuditOptions.Validate (k8s.io/apiserver/pkg/server/options/audit.go), with its errors in the same order. */
+export function validateFlags(given: ReadonlyMap<string, GivenFlag>, version: Minor): Refusal[] {
+  const settingOf = (name: string) => {
+    const definition = definitionOf(name)
+    const found = given.get(name)?.value
+    if (found !== undefined || !definition) return found
+    const initial = parseValue(definition.type, defaultOf(definition, version))
+    return 'value' in initial ? initial.value : undefined
+  }
+  const text = (name: string) => String(settingOf(name) ?? '')
+  const number = (name: string) => (hasHole(text(name)) ? Number.NaN : Number(settingOf(name)))
+
+  const errorsOf = (backend: 'log' | 'webhook'): Refusal[] => {
+    const prefix = `audit-${backend}`
+    const positive = (option: string, words: string): Refusal[] => {
+      const flag = `${prefix}-${option}`
+      if (!(number(flag) <= 0)) return []
+      return [
+        refusal(flag, 'must be greater than 0', `invalid audit ${words} ${text(flag)}, must be a positive number`),
+      ]
+    }
+    const mode = text(`${prefix}-mode`)
+    const isThrottled = settingOf(`${prefix}-batch-throttle-enable`) === true
+    const batch = [
+      ...positive('batch-buffer-size', `batch ${backend} buffer size`),
+      ...positive('batch-max-size', `batch ${backend} max batch size`),
+      ...(isThrottled ? positive('batch-throttle-qps', `batch ${backend} throttle QPS`) : []),
+      ...(isThrottled ? positive('batch-throttle-burst', `batch ${backend} throttle burst`) : []),
+    ]
+    return [
+      ...oneOf(`${prefix}-mode`, mode, MODES, `invalid audit ${backend} mode ${mode}, allowed modes are`),
+      ...(mode === 'batch' ? batch.slice(0, 1) : []),
+      ...truncation(prefix, positive('truncate-max-event-size', `truncate ${backend} max event size`)),
+      ...apiVersion(`${prefix}-version`, text(`${prefix}-version`)),
+    ]
+  }
+
+  const truncation = (prefix: string, event: readonly Refusal[]): readonly Refusal[] => {
+    const [flag, largest] = [`${prefix}-truncate-max-batch-size`, `${prefix}-truncate-max-event-size`]
+    if (event.length > 0 || !(number(flag) < number(largest))) return event
+    const words = `invalid audit truncate ${prefix.slice('audit-'.length)} max batch size ${text(flag)}`
+    const size = given.get(largest)?.text ?? text(largest)
+    const problem = `must be at least --${largest} (${size})`
+    return [refusal(flag, problem, `${words}, must be greater than max event size (${size})`)]
+  }
+
+  const notNegative = (flag: string): Refusal[] =>
+    number(flag) < 0 ? [refusal(flag, 'cannot be negative', `--${flag} ${text(flag)} can't be a negative number`)] : []
+
+  const format = text('audit-log-format')
+  const log = () => [
+    ...errorsOf('log'),
+    ...oneOf('audit-log-format', format, FORMATS, `invalid audit log format ${format}, allowed formats are`),
+    ...['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize'].flatMap(notNegative),
+  ]
+  return [
+    ...(text('audit-log-path') === '' ? [] : log()),
+    ...(text('audit-webhook-config-file') === '' ? [] : errorsOf('webhook')),
+  ]
+}
+
+const refusal = (flag: string, problem: string, error: string): Refusal => ({ flag, problem, error })
+
+function oneOf(flag: string, value: string, words: readonly string[], error: string): Refusal[] {
+  if (words.includes(value) || hasHole(value)) return []
+  return [refusal(flag, `must be ${listOr(words)}`, `${error} "${words.join(',')}"`)]
+}
+
+function apiVersion(flag: string, value: string): Refusal[] {
+  if (value === VERSION || hasHole(value)) return []
+  const isTwo = value.split('/').length <= 2
+  const error = isTwo
+    ? `invalid group version, allowed versions are ["${VERSION}"]`
+    : `unexpected GroupVersion string: ${value}`
+  return [refusal(flag, `must be ${VERSION}`, error)]
+}

@@ -1,0 +1,76 @@
+import type { ManifestCluster } from '../../cluster/cluster.ts'
+import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
+import type { Caller, Route, Workload } from '../../cluster/workload.ts'
+import { type LabelSelector, selectsAll } from '../../objects/selectors.ts'
+import { opensPort } from './covers.ts'
+import { protocolOf } from './defaults.ts'
+import type { PodLookup } from './lookup.ts'
+import type { NetworkPolicyRule, Peer } from './model.ts'
+
+/** A port of a pod that requests are sent to. */
+export interface CalledPort {
+  protocol: string
+  number: number
+}
+
+export interface CallerContext {
+  caller: Caller
+  pod: Workload
+  port: CalledPort
+  /** The port of the Service. */
+  servicePort?: number
+  /** Whether to assume that the caller's pods are in the pod's namespace. */
+  inOwnNamespace: boolean
+  lookup: PodLookup
+}
+
+/** Whether a rule may allow the caller: usually pods in another namespace, or nodes. */
+export function admitsCaller(rule: NetworkPolicyRule, context: CallerContext): boolean {
+  if (rule.partial) return true
+  if (!opensTo(rule, context)) return false
+  return rule.peers.length === 0 || rule.peers.some(peer => mayMeanCaller(peer, context))
+}
+
+/** Other rules report the port of a Service, and names that no container has. */
+const opensTo = (rule: NetworkPolicyRule, { pod, port: { protocol, number }, servicePort }: CallerContext): boolean =>
+  opensPort(rule, protocol, number) ||
+  rule.ports.some(one => {
+    if (one.partial || one.port === servicePort) return true
+    if (typeof one.port !== 'string') return false
+    const named = pod.ports.filter(({ name }) => name === one.port)
+    return named.length === 0 || (protocolOf(one) === protocol && named.some(own => own.port === number))
+  })
+
+function mayMeanCaller(peer: Peer, { caller, pod, inOwnNamespace, lookup }: CallerContext): boolean {
+  const { ipBlock, namespaceSelector, podSelector, partial } = peer
+  if (partial || ipBlock) return true
+  if (caller === 'outside') return namespaceSelector !== undefined && selectsOpenShiftNodes(namespaceSelector)
+  if (inOwnNamespace || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace))) return true
+  if (!podSelector || selectsAll(podSelector)) return false
+  // Any pod can be a controller or Prometheus. Some control planes run in pods, which are then not among the workloads.
+  return caller !== 'apiServer' || lookup.workloads(pod.namespace, podSelector).length === 0
+}
+
+const isOnly = ({ matchLabels }: LabelSelector, namespace: string): boolean =>
+  matchLabels.get(NAMESPACE_NAME_LABEL) === namespace
+
+/** OpenShift defines labels with which a namespaceSelector matches traffic that comes through the nodes. */
+const selectsOpenShiftNodes = (selector: LabelSelector): boolean =>
+  isOnly(selector, 'openshift-host-network') || OPENSHIFT_LABELS.some(key => selector.matchLabels.has(key))
+
+const OPENSHIFT_LABELS = [
+  'network.openshift.io/policy-group',
+  'policy-group.network.openshift.io/ingress',
+  'policy-group.network.openshift.io/host-network',
+]
+
+/** The namespaces of the Prometheus objects, where the operator starts their pods. */
+export const prometheusNamespaces = ({ routes }: ManifestCluster): ReadonlySet<string> =>
+  new Set(routes.filter(({ kind }) => kind.startsWith('Prometheus')).map(({ namespace }) => namespace))
+
+/** Whether the files place the caller in this namespace. Files without a namespace may be applied to that of Prometheus. */
+export function isCallerInNamespace({ caller, gateways }: Route, namespace: string, cluster: ManifestCluster): boolean {
+  if (caller === 'apiServer') return namespace === 'kube-system'
+  if (caller !== 'prometheus') return gateways?.includes(namespace) ?? false
+  return namespace === 'default' || cluster.shared(prometheusNamespaces).has(namespace)
+}

@@ -1,0 +1,44 @@
+import { listAnd } from '../../base/wording.ts'
+import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
+import type { Change, FixPlan, Json } from '../../yaml/change.ts'
+import { atKey, type Place } from '../../yaml/path.ts'
+import { prometheusNamespaces } from './admits-caller.ts'
+import type { BlockedRoute } from './blocked-routes.ts'
+import { directionPlace, isSectionGiven, sectionPath, specPath } from './parts.ts'
+import type { PolicyContext } from './policy-context.ts'
+
+/** Where a missing ingress rule is reported. */
+export const ingressPlace = (review: PolicyContext): Place =>
+  isSectionGiven(review, 'Ingress')
+    ? atKey(sectionPath(review.policy, 'Ingress'))
+    : directionPlace(review.policy, 'Ingress')
+
+export const blockedPorts = ({ ports }: BlockedRoute): string =>
+  listAnd(ports.map(({ protocol, number }) => `${protocol} ${number}`))
+
+/** Not preferred: the author of the policy decides what it allows. */
+export function allowCaller(
+  { route: { caller }, ports: blocked, pod }: BlockedRoute,
+  review: PolicyContext,
+): FixPlan[] {
+  const ports = blocked.map(({ protocol, number }) => ({ protocol, port: number }))
+  const onPorts = `on port ${listAnd(ports.map(({ port }) => `${port}`))}`
+  const [namespace] = caller === 'prometheus' ? review.cluster.shared(prometheusNamespaces) : []
+  if (namespace === undefined || !isDns1123Label(namespace)) {
+    const isWide = review.lookup.workloads(pod.namespace, review.policy.podSelector).length > 1
+    const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
+    return [{ title, changes: [addIngressRule(review, { ports })] }]
+  }
+  const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
+  const title = `Allow namespace ${namespace} ${onPorts}`
+  return [{ title, changes: [addIngressRule(review, { from, ports })] }]
+}
+
+function addIngressRule(review: PolicyContext, value: Json): Change {
+  const { policy } = review
+  const path = sectionPath(policy, 'Ingress')
+  if (policy.ingress.length > 0) return { op: 'append', path, value }
+  if (isSectionGiven(review, 'Ingress')) return { op: 'set', path, value: [value] }
+  return { op: 'insert', path: specPath(policy), key: 'ingress', value: [value] }
+}

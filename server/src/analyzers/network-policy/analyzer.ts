@@ -1,0 +1,70 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import { deref, fieldOf } from '../../yaml/fields.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
+import { defineKind } from '../analyzer.ts'
+import type { Finding } from '../finding.ts'
+import { schemaOf } from '../schemas.ts'
+import { labelsWithoutValue } from '../validation/label-without-value.ts'
+import { examine } from './analyze.ts'
+import { editing } from './editor/editing.ts'
+import { connectionExplainer } from './explain/explain.ts'
+import { indexPolicies, namespaceIn, neighborKey, policiesByNamespace } from './explain/policies.ts'
+import type { NetworkPolicy } from './model.ts'
+import { allRules } from './parts.ts'
+import { type PolicyContext, policyContextOf, surroundingsOf } from './policy-context.ts'
+import { policyOf } from './policy-of.ts'
+import { reachIn } from './reach/reach.ts'
+import { selectorReferences } from './references.ts'
+import { networkRisks } from './risks.ts'
+import { rules } from './rules/index.ts'
+import { withoutPolicies } from './rules/unprotected-workloads.ts'
+import { servedPolicy } from './stored.ts'
+
+/** NetworkPolicies: which traffic pods accept and send. */
+export default defineKind<PolicyContext>({
+  id: 'network-policy',
+  title: 'Network',
+  group: 'networking.k8s.io',
+  kinds: ['NetworkPolicy'],
+  words: ['podSelector', 'policyTypes'],
+  rules,
+  looksLike,
+  read(object, context) {
+    const { model, findings } = examine(object, context)
+    return { model: policyContextOf(object, model, context), findings: [...findings, ...nullLabels(object, model)] }
+  },
+  checkWorkload: (workload, around, version) =>
+    withoutPolicies.run({ workload, ...around.shared(surroundingsOf) }, version),
+  risks: (before, after) => networkRisks(before.policy, after.policy),
+  serve(object, context) {
+    const { model, findings } = examine(object, context)
+    const schema = schemaOf('network-policy', context.version)
+    const isRefused = model.partial || findings.some(({ apiServer }) => apiServer?.fatal)
+    return schema && !isRefused ? servedPolicy(object, model, schema) : undefined
+  },
+  editing,
+  references: selectorReferences,
+  neighbours: object => neighborKey(namespaceIn(object)),
+  explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
+  reach: (objects, context, scope) => {
+    const index = indexPolicies(policiesByNamespace(objects), object => policyOf(object, context), context.cluster)
+    return reachIn(context.cluster, index, scope)
+  },
+})
+
+const nullLabels = (object: KubernetesObject, policy: NetworkPolicy): Finding[] => [
+  ...labelsWithoutValue(object, policy.podSelector, 'pods'),
+  ...allRules(policy)
+    .flatMap(({ peers }) => peers)
+    .flatMap(({ podSelector, namespaceSelector }) => [
+      ...(podSelector ? labelsWithoutValue(object, podSelector, 'pods') : []),
+      ...(namespaceSelector ? labelsWithoutValue(object, namespaceSelector, 'namespaces') : []),
+    ]),
+]
+
+/** No other built-in kind has `spec.podSelector` or `spec.policyTypes`. */
+function looksLike(root: MappingNode): boolean {
+  const spec = deref(fieldOf(root, 'spec')?.value)
+  if (spec?.type !== 'mapping') return false
+  return fieldOf(spec, 'podSelector') !== undefined || fieldOf(spec, 'policyTypes') !== undefined
+}

@@ -1,0 +1,64 @@
+import { groupBy } from '../../base/group-by.ts'
+import { memoize } from '../../base/memoize.ts'
+import type { Route, Workload } from '../../cluster/workload.ts'
+import { isSameObject } from '../../objects/object.ts'
+import { admitsCaller, isCallerInNamespace } from './admits-caller.ts'
+import type { PlacedPolicy } from './explain/policies.ts'
+import { isWrittenFor, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
+import { type RouteTarget, targetsIn } from './route-targets.ts'
+
+/** Connections that an object in the files needs, and that no policy allows. */
+export interface BlockedRoute extends RouteTarget {
+  /** The policy to report: the first one that isolates the pods and has rules, or else the first one that isolates them. */
+  by: PlacedPolicy
+  /** The ports that this policy has to open for the route, starting with `port`. */
+  ports: RouteTarget['port'][]
+  /** Other ports or pods of the route are open. */
+  isPartlyOpen: boolean
+  /** The port is open to the pods' own namespace, where the caller may run although no file shows it. */
+  isOpenInside: boolean
+}
+
+/** The blocked routes that are reported at this policy. */
+export type BlockedRoutes = (policy: Pick<PlacedPolicy, 'object'>, namespace: string) => BlockedRoute[]
+
+/** Evaluates the routes to a namespace on first use. */
+export function openBlockedRoutes(around: Surroundings): BlockedRoutes {
+  const foundIn = memoize((namespace: string) => groupBy(blockedIn(namespace, around), ({ by }) => by.object.outer))
+  return ({ object }, namespace) =>
+    (foundIn(namespace).get(object.outer) ?? []).filter(({ by }) => isSameObject(by.object, object))
+}
+
+/** Routes that need the same rule in the same policy are one finding. */
+function blockedIn(namespace: string, around: Surroundings): BlockedRoute[] {
+  const policiesOf = memoize((pod: Workload) => policiesOfWorkload(pod, 'Ingress', around) ?? [])
+  const isInside = memoize((route: Route) => isCallerInNamespace(route, namespace, around.cluster))
+  const open = new Set<Route>()
+  const seen = new Set<string>()
+  const blocked = targetsIn(namespace, around).flatMap(target => {
+    const { route, pod, port } = target
+    const all = policiesOf(pod)
+    const own = all.filter(one => one.namespace === namespace && isWrittenFor(one, pod))
+    const by = own.find(({ policy }) => policy.ingress.length > 0) ?? own[0]
+    const context = { ...target, caller: route.caller, lookup: around.lookup }
+    const admits = (inOwnNamespace: boolean) =>
+      all.some(({ policy }) => policy.ingress.some(rule => admitsCaller(rule, { ...context, inOwnNamespace })))
+    if (!by || admits(isInside(route))) {
+      open.add(route)
+      return []
+    }
+    const isOpenInside = route.caller !== 'apiServer' && admits(true)
+    const key = [by.number, isOpenInside, route.caller, port.protocol, port.number].join()
+    if (seen.has(key)) return []
+    seen.add(key)
+    return [{ ...target, by, isOpenInside }]
+  })
+  const groups = groupBy(blocked, ({ by, route, backend, isOpenInside }) =>
+    [by.number, isOpenInside, route.kind, route.name, backend.service].join(),
+  )
+  return [...groups.values()].flatMap(group =>
+    group
+      .slice(0, 1)
+      .map(first => ({ ...first, ports: group.map(one => one.port), isPartlyOpen: open.has(first.route) })),
+  )
+}

@@ -1,0 +1,95 @@
+import { shorten } from '../../base/wording.ts'
+import { type Cidr, networkText, parseCidr } from '../../kubernetes/cidr.ts'
+import { formatIp, parseIp } from '../../kubernetes/ip.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import type { Path } from '../../yaml/path.ts'
+import { replaceValueFix } from '../validation/rejection.ts'
+import type { NetworkPolicyError } from './faults.ts'
+
+type CidrError = Extract<NetworkPolicyError, { fault: 'cidr-invalid' | 'cidr-not-strict' | 'except-outside' }>
+
+const REJECTS = 'kube-apiserver rejects the policy'
+
+export function cidrMessage(error: CidrError): string {
+  switch (error.fault) {
+    case 'cidr-invalid':
+      return `${REJECTS}: "${shorten(error.cidr, 50)}" is not a CIDR range. ${form(error.cidr)}`
+    case 'cidr-not-strict':
+      return looseMessage(error)
+    case 'except-outside':
+      return outsideMessage(error)
+  }
+}
+
+function form(text: string): string {
+  const meant = meantCidr(text)
+  if (meant !== undefined) return `Did you mean ${meant}?`
+  if (/^[^/:]*[a-z]/i.test(text))
+    return 'Host names are not supported. Use an address range such as 192.0.2.0/24 or 2001:db8::/32.'
+  return 'Use an address, "/" and a prefix length, such as 192.0.2.0/24 or 2001:db8::/32.'
+}
+
+function looseMessage({ cidr, reason }: Extract<CidrError, { fault: 'cidr-not-strict' }>): string {
+  switch (reason) {
+    case 'zeros':
+      return `${REJECTS}: "${shorten(cidr.text, 50)}" has leading zeros, which some programs read as octal. Use ${networkText(cidr)}.`
+    case 'mapped':
+      return `${REJECTS}: "${shorten(cidr.text, 50)}" is an IPv4 range in IPv6 notation. Use ${networkText(cidr)}.`
+    case 'host-bits':
+      return `${REJECTS}: "${shorten(cidr.text, 50)}" is ambiguous. For the range, use ${networkText(cidr)}; for one address, ${singleText(cidr)}.`
+  }
+}
+
+function outsideMessage({ except, cidr }: Extract<CidrError, { fault: 'except-outside' }>): string {
+  const [inner, outer] = [networkText(except), networkText(cidr)]
+  if (inner === outer) return `${REJECTS}: the exception excludes all of ${outer}.`
+  if (except.family !== cidr.family)
+    return `${REJECTS}: ${inner} cannot be inside ${outer}, because one is IPv4 and the other IPv6.`
+  if (except.first <= cidr.first && cidr.last <= except.last) {
+    return `${REJECTS}: the exception ${inner} contains all of ${outer}. An exception must be a smaller range inside cidr.`
+  }
+  return `${REJECTS}: the exception ${inner} is not inside ${outer}. Remove it, because this peer does not allow those addresses anyway.`
+}
+
+/** "10.0.0.5/32" */
+export const singleText = ({ address }: Cidr): string => `${formatIp(address)}/${address.family === 4 ? 32 : 128}`
+
+export function cidrFixes(error: CidrError): FixPlan[] {
+  switch (error.fault) {
+    case 'cidr-invalid': {
+      const meant = meantCidr(error.cidr)
+      return meant === undefined ? [] : [replaceValueFix(error, meant)]
+    }
+    case 'cidr-not-strict':
+      return clearFixes(error.cidr, error.at.path)
+    case 'except-outside': {
+      const title = `Remove the exception ${networkText(error.except)}`
+      return [{ title, changes: [{ op: 'remove', path: error.at.path }] }]
+    }
+  }
+}
+
+/** The range as kube-apiserver reads it and, if one address may be meant, that address. */
+export function clearFixes(cidr: Cidr, path: Path): FixPlan[] {
+  const texts = [networkText(cidr), ...(cidr.address.value === cidr.first ? [] : [singleText(cidr)])]
+  return texts.map((value, i) => ({
+    title: `Change to ${value}`,
+    preferred: i === 0,
+    changes: [{ op: 'set', path, value }],
+  }))
+}
+
+/** "10.0.0.1" is one address, "10.0.0.0/255.0.0.0" contains a netmask, "10.0.0.0 / 8" has spaces. */
+function meantCidr(text: string): string | undefined {
+  const tight = text.replace(/\s+/g, '')
+  const [address = '', mask = ''] = tight.split('/')
+  const ip = parseIp(address)
+  if (!ip) return undefined
+  const bits = ip.family === 4 ? 32 : 128
+  if (!tight.includes('/')) return `${formatIp(ip)}/${bits}`
+  if (parseCidr(tight)) return tight
+  const ones = parseIp(mask)?.value.toString(2).padStart(bits, '0') ?? ''
+  return mask.includes('.') && /^1*0*$/.test(ones) && ones.length === 32
+    ? `${formatIp(ip)}/${ones.lastIndexOf('1') + 1}`
+    : undefined
+}

@@ -1,0 +1,96 @@
+import { groupBy } from '../../base/group-by.ts'
+import { folderOf } from '../../cluster/release.ts'
+import type { Workload } from '../../cluster/workload.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
+import { isKustomized, type KubernetesObject } from '../../objects/object.ts'
+import type { SelectorRequirement } from '../../objects/selectors.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import type { RelatedObjects } from '../deployed-objects.ts'
+import { isExclusion } from './covers.ts'
+import { isolates } from './defaults.ts'
+import { namespaceIn, type PlacedPolicy } from './explain/policies.ts'
+import type { Direction, NetworkPolicy } from './model.ts'
+import { isFinal, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
+import { serversOf } from './sensitive-ports.ts'
+
+/** The workloads of a namespace that certainly no policy isolates, by direction. */
+export interface NamespaceCoverage extends Record<Direction, Workload[]> {
+  total: number
+}
+
+/** The policy at which a namespace is reported. It does not depend on the order of the files. */
+export const leadingPolicy = (policies: readonly PlacedPolicy[]): PlacedPolicy | undefined =>
+  firstBy(policies, ({ policy, object, title }) => `${isolates(policy, 'Ingress') ? 0 : 1} ${object.uri} ${title}`)
+
+const isNamed = (namespace: string): boolean => namespace !== 'default' && !hasHole(namespace)
+
+const usesPolicies = (around: RelatedObjects): boolean => around.keys().some(isNamed)
+
+const hasMovablePolicy = ({ objects }: RelatedObjects): boolean =>
+  objects.some(one => one.isMovable && isNamed(namespaceIn(one)))
+
+export interface NamespaceWithoutPolicies {
+  coverage: NamespaceCoverage
+  /** The workload at which it is reported: a server, or else the first one with a port. */
+  leading: Workload
+}
+
+/** undefined if the namespace has policies or may get some, or if the project uses none at all. */
+export function namespaceWithoutPolicies(
+  name: string,
+  around: RelatedObjects,
+  known: Surroundings,
+): NamespaceWithoutPolicies | undefined {
+  // Files without a namespace can be applied to any.
+  if (!isNamed(name) || !isDns1123Label(name)) return undefined
+  if (around.neighbours(name).length > 0 || !around.shared(usesPolicies)) return undefined
+  const isUncertain = ({ object }: Workload) =>
+    object.isMovable || (isKustomized(object) && around.shared(hasMovablePolicy))
+  if (known.cluster.workloadsIn(name).some(isUncertain)) return undefined
+  const coverage = namespaceCoverage({ namespace: name }, known)
+  const leading = firstBy(
+    coverage.Ingress.filter(one => needsPolicy(one, 'Ingress')),
+    one => `${serversOf(one).length > 0 ? 0 : canListen(one) ? 1 : 2} ${one.object.uri} ${one.name}`,
+  )
+  return leading && { coverage, leading }
+}
+
+const firstBy = <T>(all: readonly T[], rank: (one: T) => string): T | undefined =>
+  all.reduce<T | undefined>((first, one) => (first && rank(first) <= rank(one) ? first : one), undefined)
+
+/** Unrelated files without a namespace all count as "default", so there only the folder of the policy counts. */
+export function namespaceCoverage(
+  { namespace, object }: { namespace: string; object?: KubernetesObject },
+  around: Surroundings,
+): NamespaceCoverage {
+  const all = around.cluster
+    .workloadsIn(namespace)
+    .filter(one => namespace !== 'default' || !object || folderOf(one.object) === folderOf(object))
+  const known = all.filter(one => isFinal(one.object) && !isHook(one))
+  // Generated install files repeat the workloads.
+  const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]
+  const unprotected = (direction: Direction) =>
+    copies.flatMap(
+      same => same.find(one => !isExempt(one) && policiesOfWorkload(one, direction, around)?.length === 0) ?? [],
+    )
+  return { total: copies.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
+}
+
+const canListen = (pod: Workload): boolean => pod.ports.length > 0
+
+/** Helm's hooks and tests only run for a moment. */
+const isHook = (pod: Workload): boolean => pod.metadata.annotations.has('helm.sh/hook') && !canListen(pod)
+
+/** The annotations with which a team tells kube-score, kube-linter and Polaris that a workload needs no policy. */
+const isExempt = ({ metadata: { annotations } }: Workload): boolean =>
+  annotations.get('kube-score/ignore')?.includes('pod-networkpolicy') ||
+  annotations.has('ignore-check.kube-linter.io/non-isolated-pod') ||
+  annotations.get('polaris.fairwinds.com/missingNetworkPolicy-exempt') === 'true'
+
+/** Nothing connects to a job without ports. */
+export const needsPolicy = (pod: Workload, direction: Direction): boolean =>
+  direction === 'Egress' || !pod.kind.endsWith('Job') || canListen(pod)
+
+/** The conditions of a policy that is for all pods, except those with certain labels. */
+export const optOutsOf = ({ podSelector: { matchLabels, matchExpressions } }: NetworkPolicy): SelectorRequirement[] =>
+  matchLabels.size === 0 && matchExpressions.every(isExclusion) ? matchExpressions : []

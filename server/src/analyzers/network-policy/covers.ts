@@ -1,0 +1,120 @@
+import { selectsAllNamespaces, withNameLabel } from '../../cluster/read-namespace.ts'
+import { type Cidr, parseCidr } from '../../kubernetes/cidr.ts'
+import { cidrSet, contains } from '../../kubernetes/cidr-set.ts'
+import {
+  type LabelSelector,
+  type Labels,
+  type SelectorRequirement,
+  selects,
+  selectsAll,
+} from '../../objects/selectors.ts'
+import { protocolOf } from './defaults.ts'
+import type { IPBlock, NetworkPolicyRule, Peer, PolicyPort } from './model.ts'
+import { bucketsBySelector } from './selector-index.ts'
+
+/** Whether rule `wide` allows everything that `narrow` allows in the same direction, whatever pods there are. */
+export const coversRule = (wide: NetworkPolicyRule, narrow: NetworkPolicyRule, namespace: string): boolean =>
+  coversPeers(wide.peers, narrow.peers, namespace) && coversPorts(wide.ports, narrow.ports)
+
+/** An empty list matches every peer. Long lists are indexed, instead of comparing each pair of peers. */
+function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], namespace: string): boolean {
+  if (wide.length === 0) return true
+  const [first] = narrow
+  if (!first || !wide.some(one => coversPeer(one, first, namespace))) return false
+  const blocks = wide.filter(({ ipBlock }) => ipBlock)
+  const networks = cidrSet(blocks.flatMap(peer => (peer.ipBlock?.except.length === 0 ? (networkOf(peer) ?? []) : [])))
+  const selectors = bucketsBySelector(
+    wide.filter(({ ipBlock }) => !ipBlock),
+    labelsOf,
+  )
+  return narrow.every(peer => {
+    const network = networkOf(peer)
+    if (network && networks.containsCidr(network)) return true
+    const others = peer.ipBlock ? blocks : selectors(labelsOf(peer))
+    return others.some(one => coversPeer(one, peer, namespace))
+  })
+}
+
+const labelsOf = ({ podSelector }: Peer): Labels => podSelector?.matchLabels ?? new Map()
+
+const networkOf = ({ ipBlock, partial }: Peer): Cidr | undefined =>
+  ipBlock && !partial && !ipBlock.partial ? parseCidr(ipBlock.cidr) : undefined
+
+export function coversPeer(wide: Peer, narrow: Peer, namespace: string): boolean {
+  if (wide.partial || narrow.partial) return false
+  if (wide.ipBlock || narrow.ipBlock) {
+    return wide.ipBlock !== undefined && narrow.ipBlock !== undefined && coversBlock(wide.ipBlock, narrow.ipBlock)
+  }
+  if (!coversNamespaces(wide, narrow, namespace)) return false
+  if (!wide.podSelector || selectsAll(wide.podSelector)) return true
+  return narrow.podSelector !== undefined && coversSelector(wide.podSelector, narrow.podSelector)
+}
+
+/** A peer without a namespaceSelector means the policy's own namespace. */
+function coversNamespaces(wide: Peer, narrow: Peer, namespace: string): boolean {
+  const [outer, inner] = [wide.namespaceSelector, narrow.namespaceSelector]
+  if (!outer) return !inner
+  return inner
+    ? (selectsAllNamespaces(outer) && !inner.partial) || coversSelector(outer, inner)
+    : selects(outer, withNameLabel(namespace))
+}
+
+/** Whether `narrow` has every condition of `wide`. */
+export function coversSelector(wide: LabelSelector, narrow: LabelSelector): boolean {
+  if (wide.partial || narrow.partial) return false
+  for (const [key, value] of wide.matchLabels) if (narrow.matchLabels.get(key) !== value) return false
+  const known = new Set(narrow.matchExpressions.map(signature))
+  return wide.matchExpressions.every(one => known.has(signature(one)))
+}
+
+const signature = ({ key, operator, values }: LabelSelector['matchExpressions'][number]): string =>
+  JSON.stringify([key, operator, [...values].sort()])
+
+function coversBlock(wide: IPBlock, narrow: IPBlock): boolean {
+  const [outer, inner] = [parseCidr(wide.cidr), parseCidr(narrow.cidr)]
+  if (!outer || !inner || !contains(outer, inner)) return false
+  const network = cidrSet([inner])
+  const excepted = cidrSet(narrow.except.flatMap(text => parseCidr(text) ?? []))
+  return wide.except.every(text => {
+    const hole = parseCidr(text)
+    return hole !== undefined && (!network.overlaps(hole) || excepted.containsCidr(hole))
+  })
+}
+
+/** Tells whether an ipBlock includes a whole range. The block is read once, for as many ranges as are asked about. */
+export function includesRange({ cidr, except, partial }: IPBlock): (range: Cidr) => boolean {
+  const outer = parseCidr(cidr)
+  const holes = except.flatMap(text => parseCidr(text) ?? [])
+  if (partial || !outer || holes.length < except.length) return () => false
+  const excepted = cidrSet(holes)
+  return range => contains(outer, range) && !excepted.overlaps(range)
+}
+
+/** An empty list matches every port. */
+export const coversPorts = (wide: readonly PolicyPort[], narrow: readonly PolicyPort[]): boolean =>
+  wide.length === 0 || (narrow.length > 0 && narrow.every(one => wide.some(other => coversPort(other, one))))
+
+function coversPort(wide: PolicyPort, narrow: PolicyPort): boolean {
+  if (wide.partial || narrow.partial || protocolOf(wide) !== protocolOf(narrow)) return false
+  if (wide.port === undefined) return true
+  if (typeof wide.port === 'string' || typeof narrow.port === 'string') return wide.port === narrow.port
+  if (narrow.port === undefined) return false
+  return wide.port <= narrow.port && (narrow.endPort ?? narrow.port) <= (wide.endPort ?? wide.port)
+}
+
+/** Whether a rule allows a port number, whatever its peers are. */
+export const opensPort = ({ ports }: NetworkPolicyRule, protocol: string, number: number): boolean =>
+  ports.length === 0 ||
+  ports.some(one => {
+    if (protocolOf(one) !== protocol || typeof one.port === 'string') return false
+    return one.port === undefined || (one.port <= number && number <= (one.endPort ?? one.port))
+  })
+
+export const isExclusion = ({ operator }: SelectorRequirement): boolean =>
+  operator === 'NotIn' || operator === 'DoesNotExist'
+
+/** Whether a peer leaves out addresses, namespaces or pods. */
+export const hasExclusions = ({ ipBlock, namespaceSelector, podSelector }: Peer): boolean =>
+  ipBlock
+    ? ipBlock.except.length > 0
+    : [namespaceSelector, podSelector].some(one => one?.matchExpressions.some(isExclusion))

@@ -1,0 +1,64 @@
+import { code, paragraphs } from '../../../base/markdown.ts'
+import { type Cidr, networkText, parseCidr } from '../../../kubernetes/cidr.ts'
+import { countAddresses, formatRange, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
+import { formatShortList, identity } from '../../quoting.ts'
+import type { IPBlock } from '../model.ts'
+import { partlyRead } from './partly-read.ts'
+
+/** At most this many ranges are shown. */
+const MOST = 16
+
+/** The addresses of an ipBlock; undefined if its cidr is not valid. */
+export function blockHover(block: IPBlock): string | undefined {
+  const { cidr: text, except } = block
+  const cidr = parseCidr(text)
+  if (!cidr) return undefined
+  const holes = except.flatMap(one => parseCidr(one) ?? [])
+  const title = `**${networkText(cidr)}**${holes.length > 0 ? ` except ${formatShortList(holes.map(networkText), identity)}` : ''}`
+  const ranges = rangesOfCidr(cidr, holes)
+  const limits =
+    holes.length > 0
+      ? 'An exception does not block: another rule or policy can still allow the excluded addresses.'
+      : undefined
+  const count = sentences(countInWords(ranges), otherFamily(cidr), limits)
+  return paragraphs(title, rangesInWords(ranges), count, partlyRead(block))
+}
+
+/** One range that an ipBlock excludes. */
+export function exceptHover(text: string): string | undefined {
+  const cidr = parseCidr(text)
+  if (!cidr) return undefined
+  const ranges = rangesOfCidr(cidr)
+  const meaning = 'This peer excludes them, but another rule or policy can still allow them.'
+  return paragraphs(`**${networkText(cidr)}**`, rangesInWords(ranges), sentences(countInWords(ranges), meaning))
+}
+
+function rangesInWords(ranges: readonly IpRange[]): string | undefined {
+  if (ranges.length === 0) return undefined
+  const listed = code(ranges.slice(0, MOST).map(formatRange).join(', '))
+  return ranges.length > MOST ? `${listed} and ${ranges.length - MOST} more ranges` : listed
+}
+
+const sentences = (...all: readonly (string | undefined)[]): string => all.filter(Boolean).join(' ')
+
+const otherFamily = ({ family, prefix }: Cidr): string | undefined => {
+  if (prefix > 0) return undefined
+  return family === 4
+    ? 'This does not include IPv6 addresses. Add ::/0 for those.'
+    : 'This does not include IPv4 addresses. Add 0.0.0.0/0 for those.'
+}
+
+/** Larger counts are rounded, because they have too many digits to read at a glance. */
+const EXACT = 1_000_000_000_000n
+
+/** "65,280 addresses.", "2^64 addresses.", "About 1.8 × 10^19 addresses." */
+function countInWords(ranges: readonly IpRange[]): string {
+  const count = countAddresses(ranges)
+  if (count === 0n) return 'All addresses are excluded.'
+  if (count === 1n) return 'One address.'
+  const digits = String(count)
+  if (count < EXACT) return `${digits.replaceAll(/\B(?=(?:\d{3})+$)/g, ',')} addresses.`
+  const bits = count.toString(2)
+  if (/^10*$/.test(bits)) return `2^${bits.length - 1} addresses.`
+  return `About ${digits[0]}.${digits[1]} × 10^${digits.length - 1} addresses.`
+}

@@ -1,0 +1,81 @@
+import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { readerOf } from '../../../objects/struct-reader.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { isolates, policyTypesOf } from '../defaults.ts'
+import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
+import { isSectionGiven, SECTIONS } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { peersInWords, portsInWords } from './peer-words.ts'
+
+const NOTHING: Readonly<Record<Direction, string>> = {
+  Ingress: 'all traffic to the selected pods is blocked.',
+  Egress: 'all traffic from the selected pods is blocked, including DNS.',
+}
+
+export const EVERYTHING: Readonly<Record<Direction, string>> = {
+  Ingress: 'all traffic to the selected pods is allowed',
+  Egress: 'all traffic from the selected pods is allowed',
+}
+
+const SOMETHING: Readonly<Record<Direction, string>> = {
+  Ingress: 'the selected pods accept traffic only from:',
+  Egress: 'the selected pods can connect only to:',
+}
+
+const ANYBODY: Readonly<Record<Direction, string>> = { Ingress: 'any source', Egress: 'any destination' }
+
+/** At most this many rules are shown; a policy may have thousands. */
+const MOST = 8
+
+/** Markdown: what the policy does to connections of its pods in one direction. */
+export function directionInWords(review: PolicyContext, direction: Direction): string {
+  const { policy } = review
+  if (isTypeUnknown(review, direction)) return titled(direction, 'depends on the template, which fills in policyTypes.')
+  if (!isolates(policy, direction)) return titled(direction, unlimited(review, direction))
+  const rules = rulesForDirection(policy, direction)
+  if (rules.length === 0) return titled(direction, NOTHING[direction])
+  const open = rules.find(allowsEverything)
+  if (open) return titled(direction, `${EVERYTHING[direction]} (rule ${open.index + 1}).`)
+  const lines = rules
+    .slice(0, MOST)
+    .map(rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, review))}`)
+    .join('\n')
+  const rest = rules.length > MOST ? `And ${rules.length - MOST} more rules.` : undefined
+  return paragraphs(titled(direction, SOMETHING[direction]), lines, rest)
+}
+
+const titled = (direction: Direction, text: string): string => `**${direction}** · ${text}`
+
+export const allowsEverything = ({ peers, ports, partial }: NetworkPolicyRule): boolean =>
+  peers.length === 0 && ports.length === 0 && !partial
+
+/** "pods with app=web in namespace shop: TCP 80" */
+function ruleLine(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
+  return `${peersInWords(rule, policy, ANYBODY[rule.direction])}: ${portsInWords(rule)}`
+}
+
+/** Whether a template decides if policyTypes lists the direction, or if it is set at all. */
+export function isTypeUnknown({ object, policy }: PolicyContext, direction: Direction): boolean {
+  if (policy.policyTypes.length > 0) return !isolates(policy, direction) && policy.policyTypes.some(hasHole)
+  return policy.partial && (readerOf(object.root, policy.path).struct('spec')?.given('policyTypes') ?? false)
+}
+
+function unlimited(review: PolicyContext, direction: Direction): string {
+  const { policyTypes } = review.policy
+  if (!isSectionGiven(review, direction)) return 'not restricted by this policy.'
+  return `not restricted by this policy: ${withoutEffect(direction, policyTypes)}`
+}
+
+/** Why an existing section has no effect. */
+const withoutEffect = (direction: Direction, policyTypes: readonly string[]): string =>
+  policyTypes.length === 0
+    ? `an empty ${SECTIONS[direction]} has no effect without policyTypes.`
+    : `policyTypes does not list ${direction}, so ${SECTIONS[direction]} has no effect.`
+
+/** The default of policyTypes, if the policy does not set it. */
+export function impliedTypes(review: PolicyContext): string | undefined {
+  const { policy } = review
+  if (policy.policyTypes.length > 0 || isTypeUnknown(review, 'Ingress')) return undefined
+  const reason = policy.egress.length > 0 ? ', because there are egress rules' : ''
+  return `policyTypes is not set and defaults to ${policyTypesOf(policy).join(' and ')}${reason}.`
+}

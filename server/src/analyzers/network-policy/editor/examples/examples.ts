@@ -1,0 +1,91 @@
+import type { Connection } from '../../../../api/request.ts'
+import { hasHole } from '../../../../yaml/placeholder.ts'
+import type { Editing } from '../../../editing.ts'
+import { isolates, namespaceOf, protocolOf } from '../../defaults.ts'
+import { endpointsOf } from '../../explain/endpoint.ts'
+import { evaluateSide } from '../../explain/evaluate-side.ts'
+import type { TrafficSide } from '../../explain/evaluatement.ts'
+import { type Direction, type NetworkPolicyRule, type PolicyPort, rulesForDirection } from '../../model.ts'
+import { DIRECTIONS } from '../../parts.ts'
+import { type PolicyContext, policyContextOf } from '../../policy-context.ts'
+import { policyOf } from '../../policy-of.ts'
+import { selectedWorkloads } from '../../selected-pods.ts'
+import {
+  endsOfPeer,
+  hasCertainName,
+  type PortAndProtocol,
+  similarEndpoint,
+  unrelatedEndpoints,
+  type WritableEnd,
+  writableEndOf,
+} from './other-endpoints.ts'
+
+/** For each direction an allowed and a denied connection, as far as the policies of the selected pods decide. */
+export const examples: Editing['examples'] = (object, context) => {
+  const review = policyContextOf(object, policyOf(object, context), context)
+  if (review.policy.partial) return []
+  return DIRECTIONS.filter(direction => isolates(review.policy, direction)).flatMap(direction =>
+    examplesOf(direction, review),
+  )
+}
+
+const SIDES: Readonly<Record<Direction, TrafficSide>> = { Ingress: 'ingress', Egress: 'egress' }
+
+function examplesOf(direction: Direction, review: PolicyContext): Connection[] {
+  const { policy, cluster, index } = review
+  const known = selectedWorkloads(review).find(hasCertainName)
+  const own = known ? writableEndOf(known) : similarEndpoint(policy.podSelector, namespaceOf(policy))
+  const found: { allowed?: Connection; denied?: Connection; depends?: Connection } = {}
+  for (const connection of connectionsOf(direction, own, review)) {
+    const asking = endpointsOf(connection, cluster)
+    found[evaluateSide(SIDES[direction], asking, index).verdict] ??= connection
+    // There can be thousands of policies to evaluate for each connection.
+    if (found.allowed && found.denied) break
+  }
+  return [found.allowed ?? [], found.denied ?? []].flat()
+}
+
+/** At most this many rules are tried, and as many peers of each. */
+const MOST = 5
+
+/** Connections with the peers of the rules, then with other pods and addresses. */
+function connectionsOf(direction: Direction, own: WritableEnd, review: PolicyContext): Connection[] {
+  const rules = rulesForDirection(review.policy, direction).slice(0, MOST)
+  const connection = (other: WritableEnd, rule: NetworkPolicyRule | undefined): Connection => {
+    const [from, to] = direction === 'Ingress' ? [other, own] : [own, other]
+    return { from: from.end, to: to.end, ...serviceOf(rule, to) }
+  }
+  const meant = rules.flatMap(rule =>
+    (rule.peers.length === 0
+      ? unrelatedEndpoints(review)
+      : rule.peers.slice(0, MOST).flatMap(peer => endsOfPeer(peer, review))
+    ).map(other => connection(other, rule)),
+  )
+  return [...meant, ...unrelatedEndpoints(review).map(other => connection(other, rules[0]))].filter(isBetweenTwo)
+}
+
+/** Between two different ends, and without template values, which a request cannot contain. */
+const isBetweenTwo = ({ from, to }: Connection): boolean => {
+  const [one, two] = [JSON.stringify(from), JSON.stringify(to)]
+  return one !== two && !hasHole(one + two)
+}
+
+/** A port of the rule, or else one of the pods. */
+function serviceOf(rule: NetworkPolicyRule | undefined, { workload }: WritableEnd): PortAndProtocol {
+  const ports = workload?.ports ?? []
+  for (const port of rule?.ports ?? []) {
+    const number = typeof port.port === 'number' ? port.port : ports.find(({ name }) => name === port.port)?.port
+    const protocol = known(protocolOf(port))
+    if (number !== undefined && protocol) return { protocol, port: number }
+  }
+  const first = ports[0]
+  const protocol = known(ruleProtocol(rule?.ports[0]) ?? first?.protocol ?? 'TCP') ?? 'TCP'
+  return { protocol, port: first?.port ?? 80 }
+}
+
+const ruleProtocol = (port: PolicyPort | undefined): string | undefined => port && protocolOf(port)
+
+const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
+
+const known = (protocol: string): Connection['protocol'] | undefined =>
+  Object.hasOwn(PROTOCOLS, protocol) ? PROTOCOLS[protocol] : undefined

@@ -1,0 +1,85 @@
+import type { Connection, End } from '../../../../api/request.ts'
+import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import type { Workload } from '../../../../cluster/workload.ts'
+import { parseCidr } from '../../../../kubernetes/cidr.ts'
+import { formatIp } from '../../../../kubernetes/ip.ts'
+import { rangesOfCidr } from '../../../../kubernetes/ip-ranges.ts'
+import { type LabelSelector, selects } from '../../../../objects/selectors.ts'
+import { hasHole } from '../../../../yaml/placeholder.ts'
+import { namespaceOf } from '../../defaults.ts'
+import type { IPBlock, Peer } from '../../model.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { labelsFor, podsMatchingPeer } from '../../selected-pods.ts'
+
+/** An end of a connection that fits on one line, and its workload if the files have it. */
+export interface WritableEnd {
+  end: End
+  workload?: Workload
+}
+
+/** The short form: the name of a workload means its pods. */
+export const writableEndOf = (workload: Workload): WritableEnd => ({
+  workload,
+  end: { namespace: workload.namespace, podName: workload.name },
+})
+
+/** A pod that the selector matches; any pod if it has no conditions. */
+export function similarEndpoint(selector: LabelSelector | undefined, namespace: string): WritableEnd {
+  const labels = selector ? labelsFor(selector) : new Map<string, string>()
+  const isEmpty = labels.size === 0
+  return { end: isEmpty ? { namespace, podName: 'any' } : { namespace, podLabels: Object.fromEntries(labels) } }
+}
+
+/** An end that the peer matches. */
+export function endsOfPeer(peer: Peer, review: PolicyContext): WritableEnd[] {
+  if (peer.partial) return []
+  if (peer.ipBlock) return addressIn(peer.ipBlock)
+  const picked = podsMatchingPeer(peer, review).filter(hasCertainName)
+  if (picked[0]) return [writableEndOf(picked[0])]
+  const namespace = namespaceFor(peer.namespaceSelector, review)
+  return namespace === undefined ? [] : [similarEndpoint(peer.podSelector, namespace)]
+}
+
+export const hasCertainName = ({ name, partial }: Workload): boolean => name !== '' && !partial && !hasHole(name)
+
+function namespaceFor(selector: LabelSelector | undefined, { policy, cluster }: PolicyContext): string | undefined {
+  if (!selector) return namespaceOf(policy)
+  const names = [selector.matchLabels.get(NAMESPACE_NAME_LABEL) ?? [], ...cluster.namespaces.keys(), 'team-b'].flat()
+  return names.find(name => selects(selector, cluster.namespaceLabels(name)))
+}
+
+/** The second address, because the first one usually identifies the network. */
+function addressIn({ cidr: text, except }: IPBlock): WritableEnd[] {
+  const cidr = parseCidr(text)
+  if (!cidr) return []
+  const [range] = rangesOfCidr(
+    cidr,
+    except.flatMap(one => parseCidr(one) ?? []),
+  )
+  if (!range) return []
+  const value = range.first < range.last ? range.first + 1n : range.first
+  return [{ end: { ip: formatIp({ family: cidr.family, value }) } }]
+}
+
+/** At most this many workloads are tried. */
+const MOST = 20
+
+/** Ends that possibly no rule allows: other workloads, a pod with another name, a documentation address (RFC 5737). */
+export function unrelatedEndpoints({ policy, cluster }: PolicyContext): WritableEnd[] {
+  const namespace = namespaceOf(policy)
+  return [
+    ...someOf(cluster, namespace).map(writableEndOf),
+    { end: { namespace, podName: 'any' } },
+    { end: { namespace: 'default', podName: 'any' } },
+    { end: { ip: '203.0.113.7' } },
+  ]
+}
+
+/** Workloads in other namespaces come first. */
+function someOf({ workloads, workloadsIn }: ManifestCluster, namespace: string): Workload[] {
+  const others = workloads.slice(0, MOST).filter(one => one.namespace !== namespace)
+  return [...others, ...workloadsIn(namespace).slice(0, MOST)].filter(hasCertainName)
+}
+
+export type PortAndProtocol = Pick<Connection, 'protocol' | 'port'>

@@ -1,0 +1,73 @@
+import type { Workload } from '../../../cluster/workload.ts'
+import { type LabelSelector, selects } from '../../../objects/selectors.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { namespaceOf } from '../defaults.ts'
+import type { Peer } from '../model.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { namespacesOfPeer, podsMatchingPeer } from '../selected-pods.ts'
+
+/** What a selector or peer matches in the files, as a sentence; undefined if the files do not have enough to tell. */
+type MatchesInWords = string | undefined
+
+/** Workloads in the policy's namespace. */
+export function podsFound(selector: LabelSelector, review: PolicyContext): MatchesInWords {
+  const namespace = namespaceOf(review.policy)
+  if (selector.partial || hasHole(namespace)) return undefined
+  const found = review.lookup.workloads(namespace, selector)
+  return workloadsInWords(found, [namespace], review, ownTitle)
+}
+
+/** Workloads that at least one of the peers selects. */
+export function peersFound(all: readonly Peer[], review: PolicyContext): MatchesInWords {
+  const peers = all.filter(
+    ({ podSelector, namespaceSelector, ipBlock }) => !ipBlock && (podSelector || namespaceSelector),
+  )
+  if (peers.length === 0 || peers.some(({ partial }) => partial) || hasHole(namespaceOf(review.policy)))
+    return undefined
+  const found = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, review)))]
+  const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, review))
+  const isHere = peers.every(({ namespaceSelector }) => !namespaceSelector)
+  return workloadsInWords(found, namespaces, review, isHere ? ownTitle : workloadTitle)
+}
+
+function workloadsInWords(
+  found: readonly Workload[],
+  namespaces: readonly string[],
+  { cluster, lookup }: PolicyContext,
+  title: (workload: Workload) => string,
+): MatchesInWords {
+  if (cluster.workloads.length === 0) return undefined
+  if (found.length > 0) return inTheseFiles(found.map(title))
+  return namespaces.some(lookup.hasPartial) ? undefined : inTheseFiles(['no workload'])
+}
+
+/** Namespaces that are defined in the files or have workloads there. */
+export function namespacesFound(selector: LabelSelector, { cluster, lookup }: PolicyContext): MatchesInWords {
+  if (selector.partial) return undefined
+  const names = [...new Set([...cluster.namespaces.keys(), ...lookup.namespaces])]
+  if (names.length === 0) return undefined
+  const found = names.filter(name => !hasHole(name) && selects(selector, cluster.namespaceLabels(name)))
+  if (found.length > 0) return inTheseFiles(found.map(name => `namespace ${quoteIfNeeded(name)}`))
+  return [...cluster.namespaces.values()].some(({ partial }) => partial) ? undefined : inTheseFiles(['no namespace'])
+}
+
+const MOST = 8
+const SHOWN = 6
+
+/** "In these files: Deployment web, Pod db and 7 more." */
+export function inTheseFiles(words: readonly string[]): string {
+  const listed =
+    words.length > MOST ? `${words.slice(0, SHOWN).join(', ')} and ${words.length - SHOWN} more` : words.join(', ')
+  return `In these files: ${listed}.`
+}
+
+/** "Deployment web" */
+export const ownTitle = ({ kind, name, metadata }: Workload): string =>
+  `${kind} ${quoteIfNeeded(name || (metadata.generateName && `${metadata.generateName}…`) || '(no name)')}`
+
+/** "Deployment shop/web" */
+export const workloadTitle = (workload: Workload): string => {
+  const { kind, namespace } = workload
+  return `${kind} ${quoteIfNeeded(namespace)}/${ownTitle(workload).slice(kind.length + 1)}`
+}

@@ -1,0 +1,122 @@
+import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { capital } from '../../../base/wording.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { Path } from '../../../yaml/path.ts'
+import type { Spot } from '../../../yaml/spot.ts'
+import type { CheckContext } from '../../context.ts'
+import { isolates } from '../defaults.ts'
+import { type Direction, type NetworkPolicyRule, type Peer, rulesForDirection } from '../model.ts'
+import { DIRECTIONS, SECTIONS } from '../parts.ts'
+import { type PolicyContext, policyContextOf } from '../policy-context.ts'
+import { policyOf } from '../policy-of.ts'
+import { blockHover, exceptHover } from './block-hover.ts'
+import { allowsEverything, EVERYTHING, impliedTypes, isTypeUnknown } from './direction-words.ts'
+import { peersFound } from './found.ts'
+import { partlyRead } from './partly-read.ts'
+import { peerHover, peersHover } from './peer-hover.ts'
+import { peersInWords, portsInWords } from './peer-words.ts'
+import { directionHover, policyHover } from './policy-hover.ts'
+import { portHover, portsHover } from './port-hover.ts'
+import { peerNamespacesHover, peerPodsHover, podSelectorHover } from './selector-hover.ts'
+
+type HoverText = string | undefined
+
+/** The effect of the part of the policy at `path`, in addition to the description in the schema. */
+export function hover(object: KubernetesObject, { path }: Omit<Spot, 'span'>, context: CheckContext): HoverText {
+  const own = path.slice(object.path.length)
+  const review = () => policyContextOf(object, policyOf(object, context), context)
+  if (WHOLE.has(own.join('.'))) return policyHover(review())
+  return own[0] === 'spec' ? specHover(own.slice(1), review()) : undefined
+}
+
+const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'metadata.name', 'spec'])
+
+function specHover([field, ...rest]: Path, review: PolicyContext): HoverText {
+  if (field === 'podSelector') return podSelectorHover(rest, review)
+  if (field === 'policyTypes') return typesHover(rest, review)
+  const direction = DIRECTIONS.find(one => SECTIONS[one] === field)
+  return direction && sectionHover(direction, rest, review)
+}
+
+function typesHover([index]: Path, review: PolicyContext): HoverText {
+  if (index === undefined) return paragraphs(impliedTypes(review), directionHover(review, DIRECTIONS))
+  const direction = DIRECTIONS.find(one => one === review.policy.policyTypes[Number(index)])
+  return direction && directionHover(review, [direction])
+}
+
+function sectionHover(direction: Direction, [index, list, at, ...rest]: Path, review: PolicyContext): HoverText {
+  if (index === undefined) return directionHover(review, [direction])
+  const rule = rulesForDirection(review.policy, direction)[Number(index)]
+  if (!rule) return undefined
+  if (list === undefined) return ruleHover(rule, review)
+  if (list === 'ports') return at === undefined ? portsHover(rule) : portAt(Number(at), rest, rule, review)
+  if (list !== (direction === 'Ingress' ? 'from' : 'to')) return undefined
+  if (at === undefined) return peersHover(rule, review)
+  const peer = rule.peers[Number(at)]
+  return peer && peerPartHover(rest, peer, rule, review)
+}
+
+const PORT_FIELDS: ReadonlySet<unknown> = new Set([undefined, 'port', 'protocol', 'endPort'])
+
+function portAt(index: number, [field]: Path, rule: NetworkPolicyRule, review: PolicyContext): HoverText {
+  const port = rule.ports[index]
+  return port && PORT_FIELDS.has(field) ? portHover(port, rule, review) : undefined
+}
+
+function peerPartHover([part, ...rest]: Path, peer: Peer, rule: NetworkPolicyRule, review: PolicyContext): HoverText {
+  switch (part) {
+    case undefined:
+      return peerHover(peer, rule, review)
+    case 'podSelector':
+      return peerPodsHover(rest, peer, rule, review)
+    case 'namespaceSelector':
+      return peerNamespacesHover(rest, peer, rule, review)
+    case 'ipBlock':
+      return blockPartHover(rest, peer)
+  }
+  return undefined
+}
+
+function blockPartHover([field, index]: Path, { ipBlock }: Peer): HoverText {
+  const except = field === 'except' && index !== undefined ? ipBlock?.except[Number(index)] : undefined
+  if (except !== undefined) return exceptHover(except)
+  return ipBlock && blockHover(ipBlock)
+}
+
+/** What a rule allows. */
+function ruleHover(rule: NetworkPolicyRule, review: PolicyContext): string {
+  const { direction, index, peers } = rule
+  const count = rulesForDirection(review.policy, direction).length
+  return paragraphs(
+    `**${direction} rule ${index + 1} of ${count}**`,
+    escapeMarkdown(allowedInWords(rule, review)),
+    escapeOf(peersFound(peers, review)),
+    effectOf(direction, review),
+    partlyRead(rule),
+  )
+}
+
+function allowedInWords(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
+  const { direction } = rule
+  if (allowsEverything(rule)) {
+    const forGood = isolates(policy, direction) ? ', and no other policy can block that' : ''
+    return `${capital(EVERYTHING[direction])}${forGood}.`
+  }
+  const peers = peersInWords(rule, policy, ANYWHERE[direction])
+  const who = direction === 'Ingress' && rule.peers.length > 1 ? `${peers},` : peers
+  return direction === 'Ingress'
+    ? `${capital(who)} can connect to the selected pods: ${portsInWords(rule)}.`
+    : `The selected pods can connect to ${who}: ${portsInWords(rule)}.`
+}
+
+const ANYWHERE: Readonly<Record<Direction, string>> = {
+  Ingress: 'everyone, inside and outside the cluster,',
+  Egress: 'everything, inside and outside the cluster',
+}
+
+function effectOf(direction: Direction, review: PolicyContext): string | undefined {
+  if (isolates(review.policy, direction) || isTypeUnknown(review, direction)) return undefined
+  return `No effect: policyTypes does not list ${direction}.`
+}
+
+const escapeOf = (text: string | undefined): string | undefined => text && escapeMarkdown(text)

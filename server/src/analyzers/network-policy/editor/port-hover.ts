@@ -1,0 +1,80 @@
+import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
+import { portNameProblem } from '../../../kubernetes/names.ts'
+import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
+import { protocolOf } from '../defaults.ts'
+import { portInWords } from '../explain/trace/port-words.ts'
+import type { Direction, NetworkPolicyRule, PolicyPort } from '../model.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { destinationsOf } from '../selected-pods.ts'
+import { inTheseFiles, ownTitle, workloadTitle } from './found.ts'
+import { portsInWords } from './peer-words.ts'
+
+const WHOSE: Readonly<Record<Direction, string>> = {
+  Ingress: 'of the selected pods',
+  Egress: 'of the destination',
+}
+
+/** All ports of a rule; undefined if a template fills them in. */
+export function portsHover(rule: NetworkPolicyRule): string | undefined {
+  const { ports, direction, partial } = rule
+  if (ports.length === 0) return partial ? undefined : '**ports** · empty: all ports and protocols.'
+  const or = ports.length > 1 ? ', any one of them is enough (OR)' : ''
+  return `**ports** ${WHOSE[direction]}${or}: ${escapeMarkdown(portsInWords(rule))}`
+}
+
+/** One port of a rule; undefined if it is not valid. */
+export function portHover(port: PolicyPort, rule: NetworkPolicyRule, review: PolicyContext): string | undefined {
+  if (!isPort(port)) return undefined
+  const title = `**${escapeMarkdown(portInWords(port))}** ${WHOSE[rule.direction]}`
+  const protocol = port.protocol === undefined ? 'The protocol defaults to TCP.' : undefined
+  const found = portFound(port, rule, review)
+  return paragraphs(title, rangeInWords(port), protocol, found && escapeMarkdown(found))
+}
+
+function isPort({ port, endPort }: PolicyPort): boolean {
+  if (typeof port === 'string') return portNameProblem(port) === undefined && endPort === undefined
+  if (port === undefined) return endPort === undefined
+  return port >= 1 && port <= (endPort ?? MAX_PORT) && (endPort ?? 1) <= MAX_PORT
+}
+
+const MAX_PORT = 65535
+
+function rangeInWords({ port, endPort }: PolicyPort): string | undefined {
+  if (typeof port !== 'number' || endPort === undefined) return undefined
+  return `${endPort - port + 1} ports. Not every network plugin supports port ranges.`
+}
+
+/** The numbers of a named port, or the names of a port number. */
+function portFound(port: PolicyPort, rule: NetworkPolicyRule, review: PolicyContext): string | undefined {
+  if (port.partial || rule.partial || port.port === undefined || port.endPort !== undefined) return undefined
+  const pods = destinationsOf(rule, review)
+  const title = rule.direction === 'Ingress' ? ownTitle : workloadTitle
+  return typeof port.port === 'string' ? numbersFound(port, pods, title) : namesFound(port, pods, title)
+}
+
+type Title = (pod: Workload) => string
+
+/** "In these files: port 8080 in Deployment web, port 9090 in Deployment api." */
+function numbersFound(port: PolicyPort, pods: readonly Workload[], title: Title): string | undefined {
+  if (pods.length === 0) return undefined
+  const known = pods.flatMap(pod => {
+    const numbers = portsOf(pod, port).flatMap(one => (one.name === port.port ? [String(one.port)] : []))
+    return numbers.length > 0 ? [`port ${formatShortList([...new Set(numbers)])} in ${title(pod)}`] : []
+  })
+  if (known.length > 0) return inTheseFiles(known)
+  if (pods.some(({ partial }) => partial)) return undefined
+  return inTheseFiles([`no ${quoteIfNeeded(protocolOf(port))} port with this name`])
+}
+
+/** "In these files: port http in Deployment web." */
+function namesFound(port: PolicyPort, pods: readonly Workload[], title: Title): string | undefined {
+  const known = pods.flatMap(pod => {
+    const named = portsOf(pod, port).find(one => one.port === port.port && one.name !== '')
+    return named ? [`port ${quoteIfNeeded(named.name)} in ${title(pod)}`] : []
+  })
+  return known.length > 0 ? inTheseFiles(known) : undefined
+}
+
+const portsOf = ({ ports }: Workload, port: PolicyPort): ContainerPort[] =>
+  ports.filter(({ protocol }) => protocol === protocolOf(port))

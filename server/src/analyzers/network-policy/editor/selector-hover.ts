@@ -1,0 +1,73 @@
+import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { capital } from '../../../base/wording.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
+import type { Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { NetworkPolicyRule, Peer } from '../model.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { namespacesFound, peersFound, podsFound } from './found.ts'
+import { orInWords, peerHover } from './peer-hover.ts'
+import { selectedPodsInWords } from './policy-hover.ts'
+import { conditionSentence, namespacesInWords, podsInWords } from './selector-words.ts'
+
+/** spec.podSelector; `rest` is the path inside it. */
+export function podSelectorHover(rest: Path, review: PolicyContext): string {
+  const one = conditionAt(review.policy.podSelector, rest)
+  return one ? told(conditionSentence(one), podsFound(only(one), review)) : escapeMarkdown(selectedPodsInWords(review))
+}
+
+/** The podSelector of a peer. */
+export function peerPodsHover(
+  rest: Path,
+  peer: Peer,
+  rule: NetworkPolicyRule,
+  review: PolicyContext,
+): string | undefined {
+  const one = peer.podSelector && conditionAt(peer.podSelector, rest)
+  if (!one) return peerHover(peer, rule, review)
+  return told(conditionSentence(one), peersFound([{ ...peer, podSelector: only(one) }], review))
+}
+
+/** The namespaceSelector of a peer. */
+export function peerNamespacesHover(
+  rest: Path,
+  peer: Peer,
+  rule: NetworkPolicyRule,
+  review: PolicyContext,
+): string | undefined {
+  const { namespaceSelector, podSelector } = peer
+  if (!namespaceSelector) return undefined
+  const one = conditionAt(namespaceSelector, rest)
+  if (one) {
+    const isName = one.key === NAMESPACE_NAME_LABEL
+    const name = isName ? 'Every namespace has this label; its value is the name of the namespace.' : undefined
+    return paragraphs(told(conditionSentence(one), namespacesFound(only(one), review)), name)
+  }
+  const pods = podSelector
+    ? `Together with the podSelector: ${podsInWords(podSelector)} in these namespaces (AND).`
+    : 'No podSelector: all pods in these namespaces.'
+  return paragraphs(
+    orInWords(peer, rule),
+    told(`${capital(namespacesInWords(namespaceSelector))}.`, namespacesFound(namespaceSelector, review)),
+    told(pods, peersFound([peer], review)),
+  )
+}
+
+const told = (words: string, found: string | undefined): string =>
+  escapeMarkdown(found === undefined ? words : `${words} ${found}`)
+
+/** The condition at a path inside a selector. */
+function conditionAt({ path, matchLabels, matchExpressions }: LabelSelector, [list, at]: Path) {
+  if (list === 'matchExpressions' && typeof at === 'number') return matchExpressions[at]
+  const value = list === 'matchLabels' && typeof at === 'string' ? matchLabels.get(at) : undefined
+  if (value === undefined) return undefined
+  return { path, key: String(at), operator: 'In', values: [value], partial: hasHole(value) }
+}
+
+const only = (condition: SelectorRequirement): LabelSelector => ({
+  path: condition.path,
+  matchLabels: new Map(),
+  matchExpressions: [condition],
+  partial: condition.partial,
+})

@@ -1,0 +1,87 @@
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
+import { formatShortList, joined, quoteIfNeeded } from '../../quoting.ts'
+
+/** "pods with app=web and a label tier", "every pod" */
+export function podsInWords(selector: LabelSelector): string {
+  const wanted = wordsOf(selector)
+  return wanted.length === 0 ? 'every pod' : `pods with ${allInWords(wanted)}`
+}
+
+/** "namespaces with team=ops", "namespace shop", "every namespace" */
+export function namespacesInWords(selector: LabelSelector): string {
+  const [first, ...others] = conditionsOf(selector)
+  const names = others.length === 0 && !selector.partial ? namespaceNames(first) : undefined
+  if (names) return `namespace${names.length > 1 ? 's' : ''} ${joined(names, 'and')}`
+  const wanted = wordsOf(selector)
+  return wanted.length === 0 ? 'every namespace' : `namespaces with ${allInWords(wanted)}`
+}
+
+/** One condition on one label, whichever way it is written. */
+export type LabelCondition = Pick<SelectorRequirement, 'key' | 'operator' | 'values'>
+
+const conditionsOf = ({ matchLabels, matchExpressions }: LabelSelector): LabelCondition[] => [
+  ...Array.from(matchLabels, ([key, value]) => ({ key, operator: 'In', values: [value] })),
+  ...matchExpressions,
+]
+
+/** Every namespace has a label with its name. */
+const namespaceNames = (condition: LabelCondition | undefined): readonly string[] | undefined =>
+  condition?.key === NAMESPACE_NAME_LABEL && condition.operator === 'In' && condition.values.length > 0
+    ? condition.values
+    : undefined
+
+/** "…" for conditions that a template fills in. */
+function wordsOf(selector: LabelSelector): string[] {
+  const words = conditionsOf(selector).map(conditionInWords)
+  return selector.partial && !words.some(hasMark) ? [...words, '…'] : words
+}
+
+const hasMark = (words: string): boolean => words.includes('{{…}}')
+
+const MOST = 6
+
+const allInWords = (wanted: readonly string[]): string => {
+  const words = wanted.length > MOST ? [...wanted.slice(0, MOST - 1), `${wanted.length - MOST + 1} more`] : wanted
+  return words.join(' and ')
+}
+
+/** Follows the word "with". */
+function conditionInWords({ key, operator, values }: LabelCondition): string {
+  const label = quoteIfNeeded(key)
+  switch (operator) {
+    case 'In':
+      return values.length === 1
+        ? `${label}=${quoteIfNeeded(values[0] ?? '')}`
+        : `${label} in (${formatShortList(values)})`
+    case 'NotIn':
+      return values.length === 1
+        ? `${label} other than ${quoteIfNeeded(values[0] ?? '')}`
+        : `${label} not in (${formatShortList(values)})`
+    case 'Exists':
+      return `a label ${label}`
+    case 'DoesNotExist':
+      return `no label ${label}`
+    default:
+      return `${label} ${quoteIfNeeded(operator)}`
+  }
+}
+
+/** One condition as a sentence: "The label app must be web." */
+export function conditionSentence({ key, operator, values }: LabelCondition): string {
+  const label = `The label ${quoteIfNeeded(key)}`
+  switch (operator) {
+    case 'In':
+      return `${label} must be ${joined(values, 'or')}.`
+    case 'NotIn':
+      return `${label} must not be ${joined(values, 'or')}. Objects without this label also match.`
+    case 'Exists':
+      return `${label} must exist, with any value.`
+    case 'DoesNotExist':
+      return `${label} must not exist.`
+    default:
+      return `${quoteIfNeeded(operator)} is not an operator, so nothing matches.`
+  }
+}
+
+/** For the start of a sentence; not for names from files. */

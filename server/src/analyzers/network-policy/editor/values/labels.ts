@@ -1,0 +1,96 @@
+import { code, escapeMarkdown } from '../../../../base/markdown.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import { hasHole } from '../../../../yaml/placeholder.ts'
+import type { KeySuggestion, ValueSuggestion } from '../../../editing.ts'
+import { formatShortList, identity } from '../../../quoting.ts'
+import type { LabeledObject, SelectorPlace } from './selectable-objects.ts'
+
+/** Labels that controllers set for a single pod or a single revision. */
+const UNSTABLE: ReadonlySet<string> = new Set([
+  'pod-template-hash',
+  'controller-revision-hash',
+  'pod-template-generation',
+  'controller-uid',
+  'batch.kubernetes.io/controller-uid',
+  'statefulset.kubernetes.io/pod-name',
+  'apps.kubernetes.io/pod-index',
+])
+
+/** Suggested if the files have no labels. */
+const USUAL: Readonly<Record<SelectorPlace['of'], readonly string[]>> = {
+  pods: ['app.kubernetes.io/name', 'app.kubernetes.io/component', 'app', 'k8s-app'],
+  namespaces: [NAMESPACE_NAME_LABEL],
+}
+
+/** At most this many values are shown for a label. */
+const MOST = 20
+
+/** Keys of existing labels, the most common ones first. */
+export function keySuggestions(carriers: readonly LabeledObject[], of: SelectorPlace['of']): KeySuggestion[] {
+  const byKey = new Map<string, LabeledObject[]>()
+  for (const carrier of carriers) {
+    for (const key of carrier.labels.keys()) {
+      if (!UNSTABLE.has(key) && !hasHole(key)) add(byKey, key, carrier)
+    }
+  }
+  const known = byCount(byKey).map(([key, with_]) => {
+    const values = byCount(valuesOf(with_, key))
+    return {
+      key,
+      values: values.slice(0, MOST).map(([value]) => value),
+      detail: formatShortList(values.map(([value]) => value)),
+      documentation: () => listed(values),
+    }
+  })
+  const first = known.filter(({ key }) => key === NAMESPACE_NAME_LABEL)
+  const usual = USUAL[of].filter(key => !byKey.has(key)).map(key => ({ key, values: [] }))
+  return [...first, ...known.filter(({ key }) => key !== NAMESPACE_NAME_LABEL), ...usual]
+}
+
+/** Existing values of a label. */
+export function labelValues(carriers: readonly LabeledObject[], key: string): ValueSuggestion[] {
+  const found = byCount(valuesOf(carriers, key))
+  const builtIn = key === NAMESPACE_NAME_LABEL ? ['kube-system', 'default'] : []
+  return [
+    ...found.map(([value, with_]) => ({
+      value,
+      detail: formatShortList(
+        with_.map(({ title }) => title),
+        identity,
+      ),
+    })),
+    ...builtIn.filter(value => found.every(([other]) => other !== value)).map(value => ({ value })),
+  ]
+}
+
+function valuesOf(carriers: readonly LabeledObject[], key: string): Map<string, LabeledObject[]> {
+  const byValue = new Map<string, LabeledObject[]>()
+  for (const carrier of carriers) {
+    const value = carrier.labels.get(key)
+    if (value !== undefined && !hasHole(value)) add(byValue, value, carrier)
+  }
+  return byValue
+}
+
+const listed = (values: readonly [string, readonly LabeledObject[]][]): string =>
+  values
+    .slice(0, MOST)
+    .map(
+      ([value, carriers]) =>
+        `- ${code(value)}: ${escapeMarkdown(
+          formatShortList(
+            carriers.map(({ title }) => title),
+            identity,
+          ),
+        )}`,
+    )
+    .join('\n')
+
+function add(groups: Map<string, LabeledObject[]>, key: string, carrier: LabeledObject): void {
+  const group = groups.get(key)
+  if (group) group.push(carrier)
+  else groups.set(key, [carrier])
+}
+
+const byCount = (groups: ReadonlyMap<string, LabeledObject[]>): [string, LabeledObject[]][] =>
+  [...groups].sort(([a, one], [b, two]) => two.length - one.length || (a < b ? -1 : 1))

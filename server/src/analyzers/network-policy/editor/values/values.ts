@@ -1,0 +1,95 @@
+import { parseCidr } from '../../../../kubernetes/cidr.ts'
+import { contains } from '../../../../kubernetes/cidr-set.ts'
+import type { KubernetesObject } from '../../../../objects/object.ts'
+import { deref } from '../../../../yaml/fields.ts'
+import { nodeAt } from '../../../../yaml/locate.ts'
+import type { Path } from '../../../../yaml/path.ts'
+import { hasHole } from '../../../../yaml/placeholder.ts'
+import type { Editing, ValueSuggestion } from '../../../editing.ts'
+import { type PolicyContext, policyContextOf } from '../../policy-context.ts'
+import { policyOf } from '../../policy-of.ts'
+import { keySuggestions, labelValues } from './labels.ts'
+import { portSuggestions } from './ports.ts'
+import { selectableObjects, selectorPlace } from './selectable-objects.ts'
+
+/** Suggested values, from the pods and namespaces in the files. */
+export const values: Editing['values'] = (object, { path }, context) => {
+  const own = path.slice(object.path.length)
+  const [first, second] = own
+  if (first !== 'spec' && !(first === 'metadata' && second === 'namespace')) return []
+  const review = policyContextOf(object, policyOf(object, context), context)
+  if (first === 'metadata') return namespaceSuggestions(review)
+  if (own.at(-1) === 'port' && own.at(-3) === 'ports') return portSuggestions(review, path)
+  if (own.at(-2) === 'ipBlock' && own.at(-1) === 'cidr') return CIDRS
+  if (own.at(-3) === 'ipBlock' && own.at(-2) === 'except')
+    return exceptions(writtenTextAt(object, [...path.slice(0, -2), 'cidr']))
+  return labelSuggestions(object, review, path)
+}
+
+/** Suggested label keys for matchLabels. */
+export const keys: Editing['keys'] = (object, { path }, context) => {
+  const review = policyContextOf(object, policyOf(object, context), context)
+  const place = selectorPlace(review.policy, path)
+  if (place?.rest.length !== 2 || place.rest[0] !== 'matchLabels') return []
+  return keySuggestions(selectableObjects(place, review), place.of)
+}
+
+function labelSuggestions(object: KubernetesObject, review: PolicyContext, path: Path): ValueSuggestion[] {
+  const place = selectorPlace(review.policy, path)
+  if (!place) return []
+  const [list, step, field] = place.rest
+  const carriers = selectableObjects(place, review)
+  if (list === 'matchLabels' && typeof step === 'string') return labelValues(carriers, step)
+  if (list !== 'matchExpressions') return []
+  if (field === 'key') {
+    return keySuggestions(carriers, place.of).map(({ key, ...about }) => ({ ...about, value: key }))
+  }
+  return field === 'values' ? labelValues(carriers, writtenTextAt(object, [...path.slice(0, -2), 'key'])) : []
+}
+
+function writtenTextAt({ document }: KubernetesObject, path: Path): string {
+  const node = deref(nodeAt(document.root, path))
+  return node?.type === 'scalar' ? node.text : ''
+}
+
+const PRIVATE: readonly ValueSuggestion[] = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', 'fc00::/7'].map(
+  value => ({
+    value,
+    detail: 'private addresses',
+  }),
+)
+
+/** Ranges that many policies use. */
+const CIDRS: ValueSuggestion[] = [
+  { value: '0.0.0.0/0', detail: 'every IPv4 address' },
+  { value: '::/0', detail: 'every IPv6 address' },
+  ...PRIVATE,
+]
+
+const EXCEPTIONS: readonly ValueSuggestion[] = [
+  { value: '169.254.169.254/32', detail: 'cloud metadata, including node credentials' },
+  ...PRIVATE,
+]
+
+/** Common exceptions inside a range. */
+function exceptions(cidr: string): ValueSuggestion[] {
+  const outer = parseCidr(cidr)
+  return EXCEPTIONS.filter(({ value }) => {
+    const inner = parseCidr(value)
+    return outer && inner && contains(outer, inner) && outer.prefix < inner.prefix
+  })
+}
+
+/** Namespaces in the files, those with the most workloads first. */
+function namespaceSuggestions({ cluster, lookup }: PolicyContext): ValueSuggestion[] {
+  const names = [...new Set([...lookup.namespaces, ...cluster.namespaces.keys()])].filter(name => !hasHole(name))
+  const known = names.map(name => ({ name, count: cluster.workloadsIn(name).length }))
+  known.sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1))
+  return [
+    ...known.map(({ name, count }) => ({
+      value: name,
+      ...(count > 0 && { detail: `${count} workload${count > 1 ? 's' : ''}` }),
+    })),
+    ...['default', 'kube-system'].filter(name => !names.includes(name)).map(value => ({ value })),
+  ]
+}

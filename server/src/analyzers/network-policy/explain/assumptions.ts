@@ -1,0 +1,65 @@
+import type { ConnectionOutcome } from '../../../api/explanation.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
+import type { IpAddress } from '../../../kubernetes/ip.ts'
+import { isSameAddress } from './endpoint.ts'
+import type { NetworkPolicyRuleJudgement, SideJudgement } from './evaluatement.ts'
+
+export type Assumption = ConnectionOutcome['assumes'][number]
+
+/** The assumptions of an answer about what network plugins do, each one once. */
+export function assumptionsOf(sides: readonly SideJudgement[], cluster: ManifestCluster): Assumption[] {
+  return [...new Set(sides.flatMap(side => assumptionsOfSide(side, cluster)))]
+}
+
+export function assumptionsOfSide(side: SideJudgement, cluster: ManifestCluster): Assumption[] {
+  return [
+    ...(restsOnPodIp(side) ? (['ipBlock-pod-ip'] as const) : []),
+    ...(restsOnNode(side) ? (['node-local'] as const) : []),
+    ...(side.why === 'loopback' ? (['loopback'] as const) : []),
+    ...(restsOnServiceIp(side, cluster) ? (['service-ip'] as const) : []),
+  ]
+}
+
+/** Whether the answer would change if ipBlocks matched pods differently. */
+function restsOnPodIp(side: SideJudgement): boolean {
+  if (side.why !== 'policies') return false
+  const isAnyFitting = (test: (rule: NetworkPolicyRuleJudgement) => boolean) =>
+    side.policies.some(({ rules }) => rules.some(rule => rule.portMatches !== false && test(rule)))
+  if (side.verdict === 'denied')
+    return isAnyFitting(({ peers }) => peers.some(({ cause }) => cause.type === 'no-pod-ip'))
+  const hasOther = ({ peers }: NetworkPolicyRuleJudgement) =>
+    peers.length === 0 || peers.some(({ matches, onPodIp }) => matches !== false && !onPodIp)
+  return !isAnyFitting(hasOther)
+}
+
+/** The address is that of the pod's own node, or the answer would change if it were another address of that node. */
+function restsOnNode({ subject, other, why, verdict }: SideJudgement): boolean {
+  if (why === 'node-local') return true
+  return verdict === 'denied' && subject.type === 'pod' && subject.hostIPs.length > 0 && other.type === 'address'
+}
+
+/** An ipBlock is compared with a Service address, while most plugins see the address of a pod. */
+function restsOnServiceIp({ other, policies }: SideJudgement, cluster: ManifestCluster): boolean {
+  const ip = other.type === 'address' ? other.ip : other.serviceIPs[0]
+  if (!ip || !isServiceAddress(ip, cluster)) return false
+  return policies.some(({ rules }) => rules.some(({ peers }) => peers.some(({ peer }) => peer.ipBlock)))
+}
+
+/** Default Service ranges: kubeadm, k3s, kubespray, EKS, OpenShift, GKE. */
+const SERVICE_RANGES = [
+  '10.96.0.0/12',
+  '10.43.0.0/16',
+  '10.233.0.0/18',
+  '10.100.0.0/16',
+  '172.20.0.0/16',
+  '172.30.0.0/16',
+  '34.118.224.0/20',
+].flatMap(text => parseCidr(text) ?? [])
+
+function isServiceAddress(ip: IpAddress, { services }: ManifestCluster): boolean {
+  return (
+    services.some(({ addresses }) => addresses.some(isSameAddress(ip))) ||
+    SERVICE_RANGES.some(range => containsIp(range, ip))
+  )
+}

@@ -1,0 +1,84 @@
+import type { Connection, End } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { listAnd } from '../../../base/wording.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+
+/** A connection that a request can mean. */
+export interface MeantConnection {
+  connection: Connection
+  /** "db is in shop"; "" if it is certain. */
+  condition: string
+}
+
+/**
+ * The connections that a request can mean: an end without a namespace can be in several. If both have none, they are in
+ * the same one, if possible. A name that no file has can also be in a namespace that no file names, which comes last.
+ */
+export function meantConnections(
+  connection: Connection,
+  cluster: ManifestCluster,
+  ofPolicies: readonly string[],
+): MeantConnection[] {
+  const ends = [connection.from, connection.to].map(end => asService(end, cluster, ofPolicies))
+  const known = ends.map(end => knownHomes(end, cluster))
+  const areFilesPlaced = cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, ofPolicies)
+  const anywhere = areFilesPlaced ? [...known.flatMap(homes => homes ?? []), ...ofPolicies, FILES_NAMESPACE] : []
+  const homes = known.map(one => one ?? (areFilesPlaced ? [...new Set(anywhere)] : [cluster.namespace]))
+  const open = new Set(homes.flatMap(one => (isAmbiguous(one) ? one : [])))
+  return (open.size > 0 ? [...open] : ['']).map(namespace => {
+    const placed = ends.map((end, i): End => {
+      const own = homes[i] ?? []
+      return own.length === 0 ? end : { ...end, namespace: own.includes(namespace) ? namespace : (own[0] ?? '') }
+    })
+    const [from = connection.from, to = connection.to] = placed
+    return {
+      connection: { ...connection, from, to },
+      condition: candidatesInWords(placed.filter((_, i) => isAmbiguous(homes[i]))),
+    }
+  })
+}
+
+const isAmbiguous = (homes: readonly string[] = []): boolean => homes.length > 1
+
+function candidatesInWords(placed: readonly End[]): string {
+  const named = groupBy(placed, end => ('namespace' in end && end.namespace) || '')
+  const parts = Array.from(named, ([namespace, ends]) => {
+    const names = ends.map(end => nameOf(end) ?? 'the pod')
+    return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${namespace}`
+  })
+  return listAnd(parts)
+}
+
+/** "db.shop" is a Service if the files know the namespace, unless a pod has this name. Other names with dots are hosts. */
+function asService(end: End, cluster: ManifestCluster, ofPolicies: readonly string[]): End {
+  if (!isHost(end, cluster)) return end
+  const [service = '', namespace = '', ...more] = end.podName.split('.')
+  const isKnown = cluster.namespaces.has(namespace) || hasObjects(namespace, cluster, ofPolicies)
+  return more.length === 0 && isKnown ? { service, namespace } : end
+}
+
+const isHost = (end: End, cluster: ManifestCluster): end is { podName: string } =>
+  'podName' in end &&
+  end.namespace === undefined &&
+  end.podName.includes('.') &&
+  !cluster.workloads.some(({ name }) => name === end.podName)
+
+const hasObjects = (namespace: string, cluster: ManifestCluster, ofPolicies: readonly string[]): boolean =>
+  ofPolicies.includes(namespace) ||
+  cluster.workloadsIn(namespace).length > 0 ||
+  cluster.servicesIn(namespace).length > 0
+
+/** The namespaces that an end can be in; none for addresses, undefined if no file has the name. */
+function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | undefined {
+  if ('ip' in end || isHost(end, cluster)) return []
+  if (end.namespace !== undefined) return [end.namespace]
+  const name = nameOf(end)
+  const lists = [cluster.workloads, cluster.services].map(all => all.filter(one => one.name === name))
+  const homes = new Set(lists.find(({ length }) => length > 0)?.map(({ namespace }) => namespace))
+  if (homes.size === 0) return undefined
+  return homes.has(cluster.namespace) ? [cluster.namespace] : [...homes]
+}
+
+const nameOf = (end: End): string | undefined =>
+  'workload' in end ? end.workload.name : 'podName' in end ? end.podName : undefined

@@ -1,0 +1,99 @@
+import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import { type LabelSelector, selects, selectsAll } from '../../../../objects/selectors.ts'
+import { formatShortList, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
+import type { Peer } from '../../model.ts'
+import { conditionsInWords, hasConditions } from '../answer.ts'
+import type { Endpoint } from '../endpoint.ts'
+import type { FailedRequirement, PeerJudgement } from '../evaluatement.ts'
+
+/** Why a peer matches the end, or does not: "the pod matches, but the namespace has no label "team", expected team=ops". */
+export function peerMatchInWords({ cause, peer, matches }: PeerJudgement, end: Endpoint): string {
+  switch (cause.type) {
+    case 'selected':
+      return `selects ${end.title}${hasConditions(matches) ? `, if ${conditionsInWords(matches)}` : ''}`
+    case 'in-block':
+      return `${cause.address} is in ${quoteIfNeeded(cause.cidr)}`
+    case 'not-a-pod':
+      return `selects pods, but ${end.title} is an address`
+    case 'other-namespace':
+      return asksAndFits(peer.podSelector, 'pod', end)
+        ? `the labels match, but the peer selects only pods in ${quoteIfNeeded(cause.wanted)}, the policy's namespace; this pod is in ${quoteIfNeeded(cause.had)}`
+        : `selects only pods in ${quoteIfNeeded(cause.wanted)}, the policy's namespace; this pod is in ${quoteIfNeeded(cause.had)}`
+    case 'namespace-labels':
+      return `${fitting('pod', peer, end)}the namespace has ${unmetInWords(cause.unmet)}${byNameInWords(cause.unmet, end)}`
+    case 'pod-labels':
+      return `${fitting('namespace', peer, end)}the pod has ${unmetInWords(cause.unmet)}`
+    case 'outside':
+      return `${cause.address} is not in ${quoteIfNeeded(cause.cidr)}`
+    case 'excepted':
+      return `${cause.address} is in ${quoteIfNeeded(cause.except)}, which is excluded`
+    case 'no-pod-ip':
+      return `the pod's address is unknown, so ${quoteIfNeeded(cause.cidr)} does not match`
+    case 'not-a-cidr':
+      return `${quoteIfNeeded(cause.cidr)} is not a CIDR range`
+    case 'not-an-address':
+      return `${quoteIfNeeded(cause.address)} is not an address`
+    case 'empty':
+      return 'is empty, which kube-apiserver rejects'
+  }
+}
+
+/** "app=web, expected app=api"; follows the word "has". */
+export function unmetInWords({ wanted, had }: FailedRequirement): string {
+  const { key } = wanted
+  const own = had === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(had)}`
+  if ('value' in wanted) return `${own}, expected ${quoteIfNeeded(key)}=${quoteIfNeeded(wanted.value)}`
+  switch (wanted.operator) {
+    case 'In':
+      return `${own}, expected ${wanted.values.length > 1 ? 'one of ' : ''}${formatShortList(wanted.values)}`
+    case 'NotIn':
+      return `${own}, expected any value except ${formatShortList(wanted.values)}`
+    case 'Exists':
+      return own
+    case 'DoesNotExist':
+      return `${own}, expected none`
+    default:
+      return `${own}; ${quoteIfNeeded(wanted.operator)} is not an operator`
+  }
+}
+
+/** "the pod matches, but " if the other selector has conditions, and all of them match. */
+const fitting = (what: 'pod' | 'namespace', peer: Peer, end: Endpoint): string =>
+  asksAndFits(what === 'pod' ? peer.podSelector : peer.namespaceSelector, what, end) ? `the ${what} matches, but ` : ''
+
+function asksAndFits(selector: LabelSelector | undefined, what: 'pod' | 'namespace', end: Endpoint): boolean {
+  if (!selector || selectsAll(selector) || end.type !== 'pod') return false
+  return selects(selector, what === 'pod' ? end.labels : end.namespaceLabels)
+}
+
+/** The selector expects the name of the namespace in a label that namespaces do not have by default. */
+function isByName({ wanted, had }: FailedRequirement, end: Endpoint): boolean {
+  if (end.type !== 'pod' || had !== undefined || wanted.key === NAMESPACE_NAME_LABEL) return false
+  return 'value' in wanted
+    ? wanted.value === end.namespace
+    : wanted.operator === 'In' && wanted.values.includes(end.namespace)
+}
+
+const byNameInWords = (unmet: FailedRequirement, end: Endpoint): string =>
+  isByName(unmet, end) ? `; its name is in the label ${NAMESPACE_NAME_LABEL}` : ''
+
+/** Whether the peer would match except for one condition. */
+export function isNearPeer({ cause, peer }: PeerJudgement, end: Endpoint): boolean {
+  switch (cause.type) {
+    case 'excepted':
+      return true
+    case 'other-namespace':
+      return asksAndFits(peer.podSelector, 'pod', end)
+    case 'pod-labels':
+      return cause.unmet.only || (cause.unmet.single && asksAndFits(peer.namespaceSelector, 'namespace', end))
+    case 'namespace-labels':
+      return cause.unmet.single && isNearNamespace(cause.unmet, peer, end)
+    default:
+      return false
+  }
+}
+
+function isNearNamespace(unmet: FailedRequirement, { podSelector }: Peer, end: Endpoint): boolean {
+  const asksForPods = podSelector !== undefined && !selectsAll(podSelector)
+  return asksForPods ? asksAndFits(podSelector, 'pod', end) : unmet.only || isByName(unmet, end)
+}

@@ -1,0 +1,62 @@
+import { formatShortList, quoteIfNeeded } from '../../../quoting.ts'
+import { protocolOf } from '../../defaults.ts'
+import type { PolicyPort } from '../../model.ts'
+import type { Endpoint } from '../endpoint.ts'
+import type { RequestedPort } from '../evaluate-port.ts'
+import type { PortCause, PortJudgement } from '../evaluatement.ts'
+
+/** "TCP 5432", "TCP 8000-8090", "TCP http", "every TCP port" */
+export function portInWords(port: PolicyPort): string {
+  const protocol = quoteIfNeeded(protocolOf(port))
+  if (port.port === undefined) return `every ${protocol} port`
+  const number = typeof port.port === 'string' ? quoteIfNeeded(port.port) : String(port.port)
+  return `${protocol} ${number}${port.endPort === undefined ? '' : `-${port.endPort}`}`
+}
+
+export const askedInWords = ({ protocol, port }: RequestedPort): string => `${protocol} ${port}`
+
+/** Why a port is the requested one, or is not: "TCP 5433, not TCP 5432". */
+export function portCauseInWords({ port, cause }: PortJudgement, asked: RequestedPort, destination: Endpoint): string {
+  const name = typeof port.port === 'string' ? quoteIfNeeded(port.port) : ''
+  const own = portInWords(port)
+  switch (cause.type) {
+    case 'same':
+    case 'within':
+      return own
+    case 'every':
+      return own
+    case 'named':
+      return `${own}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}`
+    case 'protocol':
+    case 'number':
+      return `${own}, not ${askedInWords(asked)}${nearnessInWords(cause)}`
+    case 'other-number':
+      return `${own}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${askedInWords(asked)}`
+    case 'other-protocol':
+      return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${quoteIfNeeded(protocolOf(port))}`
+    case 'no-such-name':
+      return `${destination.title} has no port named ${name}${cause.known.length > 0 ? `, only ${formatShortList(cause.known)}` : ''}`
+    case 'names-unknown':
+      return `the port named ${name} on ${destination.title} is unknown`
+    case 'name-of-address':
+      return `an address has no port named ${name}`
+  }
+}
+
+/** ": only the protocol differs", ": 1 above the range"; "" if the difference is greater. */
+function nearnessInWords(cause: PortCause): string {
+  if (cause.type === 'protocol') return cause.numberFits ? ': only the protocol differs' : ''
+  if (!isJustMissed(cause)) return ''
+  return cause.missedBy > 0 ? `: ${cause.missedBy} above the range` : `: ${-cause.missedBy} below the range`
+}
+
+/** A port at most this far from a range was probably meant to be in it. */
+const JUST = 100
+
+const isJustMissed = (cause: PortCause): cause is PortCause & { missedBy: number } =>
+  cause.type === 'number' && cause.missedBy !== undefined && Math.abs(cause.missedBy) <= JUST
+
+/** The port that would match except for its protocol or the end of its range. */
+export const nearestPort = (ports: readonly PortJudgement[]): PortJudgement | undefined =>
+  ports.find(({ cause }) => cause.type === 'protocol' && cause.numberFits) ??
+  ports.find(({ cause }) => isJustMissed(cause))

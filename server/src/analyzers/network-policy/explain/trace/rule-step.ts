@@ -1,0 +1,120 @@
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
+import type { PlacedStep } from '../../../explanation.ts'
+import { formatShortList, identity } from '../../../quoting.ts'
+import { type Answer, conditionsInWords, hasConditions } from '../answer.ts'
+import { isUnresolved } from '../evaluate-port.ts'
+import type { ResolvedConnection } from '../evaluate-side.ts'
+import type { NetworkPolicyRuleJudgement, PeerJudgement, PortJudgement, SideJudgement } from '../evaluatement.ts'
+import { isNearPeer, peerMatchInWords } from './peer-words.ts'
+import { askedInWords, nearestPort, portCauseInWords, portInWords } from './port-words.ts'
+
+/** A rule with its peers and ports. Its place is the part that decides. */
+export function ruleStep(
+  judgement: NetworkPolicyRuleJudgement,
+  side: SideJudgement,
+  asking: ResolvedConnection,
+): PlacedStep {
+  const { rule, peers, ports, matches } = judgement
+  const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
+  const { reason, ...told } =
+    matches === false ? marked(failureOf(judgement, side, asking)) : matchOf(judgement, side, asking)
+  return {
+    role: 'rule',
+    label: `rule ${rule.index + 1}`,
+    result: stepResult(matches),
+    reason: hasConditions(matches) ? `${reason}, if ${conditionsInWords(matches)}` : reason,
+    ...told,
+    ...(steps.length > 0 && { steps }),
+  }
+}
+
+type StepDetails = Pick<PlacedStep, 'reason' | 'at' | 'near' | 'fix'>
+
+const marked = ({ reason, near, at, fix }: RuleFailure): StepDetails =>
+  near ? { reason: `${reason} (near miss)`, at, near, ...(fix && { fix }) } : { reason, at }
+
+function matchOf(
+  { rule, peers, ports }: NetworkPolicyRuleJudgement,
+  side: SideJudgement,
+  asking: ResolvedConnection,
+): StepDetails {
+  const peer = peers.find(({ matches }) => matches !== false)
+  const port = ports.find(({ matches }) => matches !== false)
+  const colon = peer?.cause.type === 'in-block' ? ':' : ''
+  const who = peer ? `peer ${peer.peer.index + 1}${colon} ${peerMatchInWords(peer, side.other)}` : anyone(side)
+  const what = port ? portCauseInWords(port, asking.connection, asking.to) : 'every port'
+  return { reason: `allows it (${who}; ${what})`, at: atEntry(rule.path) }
+}
+
+const anyone = ({ side }: SideJudgement): string => (side === 'egress' ? 'any destination' : 'any source')
+
+/** Why a rule does not allow the connection; `near` if it would except for one condition. */
+export interface RuleFailure {
+  reason: string
+  near: boolean
+  at: Place
+  /** Makes the rule allow it. */
+  fix?: FixPlan
+}
+
+/** Expects a rule that does not match. */
+export function failureOf(
+  judgement: NetworkPolicyRuleJudgement,
+  side: SideJudgement,
+  asking: ResolvedConnection,
+): RuleFailure {
+  const { rule, peers, ports, peerMatches, portMatches } = judgement
+  if (peerMatches !== false) {
+    const who = peers.length > 0 ? 'matches the peer' : `is for ${anyone(side)}`
+    const at = atValue(placeOfPorts(judgement))
+    return { reason: `${who}, but ${portsMissed(ports, asking)}`, near: true, at, fix: portAdded(judgement, asking) }
+  }
+  if (portMatches === false)
+    return { reason: 'matches neither the peer nor the port', near: false, at: atEntry(rule.path) }
+  const near = peers.find(peer => isNearPeer(peer, side.other))
+  const told = near ?? (peers.length === 1 ? peers[0] : undefined)
+  if (!told) return { reason: `none of its ${peers.length} peers matches`, near: false, at: atEntry(rule.path) }
+  return { reason: peerMatchInWords(told, side.other), near: near !== undefined, at: atValue(told.at) }
+}
+
+function portAdded(
+  { rule }: NetworkPolicyRuleJudgement,
+  { connection: { protocol, port } }: ResolvedConnection,
+): FixPlan {
+  const changes: FixPlan['changes'] = [{ op: 'append', path: [...rule.path, 'ports'], value: { protocol, port } }]
+  return { title: `Also allow ${protocol} ${port} in rule ${rule.index + 1}`, changes }
+}
+
+/** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve. */
+function portsMissed(ports: readonly PortJudgement[], { connection, to }: ResolvedConnection): string {
+  const [only, ...others] = ports
+  if (only && others.length === 0) {
+    const words = portCauseInWords(only, connection, to)
+    return isUnresolved(only.cause) ? words : `allows ${words}`
+  }
+  const near = nearestPort(ports)
+  if (near) return `allows ${portCauseInWords(near, connection, to)}`
+  const allowed = ports.map(({ port }) => portInWords(port))
+  return `allows ${formatShortList(allowed, identity)}, not ${askedInWords(connection)}`
+}
+
+const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleJudgement) =>
+  (ports.length === 1 ? ports[0] : nearestPort(ports))?.at ?? [...rule.path, 'ports']
+
+const peerStep = (judgement: PeerJudgement, { other }: SideJudgement): PlacedStep => ({
+  label: `peer ${judgement.peer.index + 1}`,
+  result: stepResult(judgement.matches),
+  reason: peerMatchInWords(judgement, other),
+  at: atValue(judgement.at),
+})
+
+const portStep = (judgement: PortJudgement, { connection, to }: ResolvedConnection): PlacedStep => ({
+  label: `port ${judgement.port.index + 1}`,
+  result: stepResult(judgement.matches),
+  reason: portCauseInWords(judgement, connection, to),
+  at: atValue(judgement.at),
+})
+
+export const stepResult = (answer: Answer): PlacedStep['result'] =>
+  hasConditions(answer) ? 'depends' : answer ? 'match' : 'no-match'

@@ -1,0 +1,73 @@
+import { formatShortList, identity, joined } from '../../../quoting.ts'
+import type { Assumption } from '../assumptions.ts'
+import type { PolicyJudgement, SideJudgement } from '../evaluatement.ts'
+
+/** What decides on one end: "no policy isolates shop/web", "rule 2 of db/from-shop allows it". undefined: an address. */
+export function sideInWords(judged: SideJudgement): string | undefined {
+  const { side, subject, other, policies, conditions, likely, by } = judged
+  switch (judged.why) {
+    case 'address':
+      return undefined
+    case 'unselected':
+      return `no policy isolates ${subject.title} for ${side}`
+    case 'loopback':
+      return `${subject.title} can always reach itself`
+    case 'node-local':
+      return `${other.title} is the node of ${subject.title}; traffic between a pod and its node is always allowed`
+    case 'host-network':
+      return `${subject.title} uses hostNetwork, where the effect of policies is undefined`
+    case 'host-network-peer':
+      return `${other.title} uses hostNetwork, so the network plugin may see the pod or its node`
+    case 'other-engine':
+      return `${formatShortList(
+        conditions.map(({ on }) => on),
+        identity,
+      )}, which is not evaluated; NetworkPolicies ${likely === 'denied' ? 'deny' : 'allow'} it`
+    case 'policies': {
+      const allowing = allowingOn(judged).length
+      if (allowing > 0) return `${allowingRules(judged)} allow${allowing > 1 ? '' : 's'} it`
+      const certain = (by ? [by] : policies.filter(({ selects }) => selects === true)).map(({ placed }) => placed.title)
+      return certain.length > 1 ? `no rule of ${joined(certain, 'or', identity)} allows it` : certain.join()
+    }
+  }
+}
+
+/** "by db/from-shop", "because no rule of db/from-shop or db/deny allows it" */
+export const denialInWords = (judged: SideJudgement): string => {
+  const isBySeveral = !judged.by && judged.policies.filter(({ selects }) => selects === true).length > 1
+  return `${isBySeveral ? 'because' : 'by'} ${sideInWords(judged)}`
+}
+
+export const policyAllows = (judgement: PolicyJudgement): boolean => judgement.allows === true
+
+const allowingOn = ({ policies, likely, by }: SideJudgement): readonly PolicyJudgement[] => {
+  if (likely === 'denied') return []
+  return by ? [by] : policies.filter(policyAllows)
+}
+
+/** "rule 2 of db/from-shop" */
+export const allowingRules = (judged: SideJudgement): string =>
+  formatShortList([...new Set(allowingOn(judged).map(policyRuleInWords))], identity)
+
+function policyRuleInWords({ placed, rules }: PolicyJudgement): string {
+  const rule = rules.find(({ matches }) => matches === true) ?? rules.find(({ matches }) => matches !== false)
+  return rule ? `rule ${rule.rule.index + 1} of ${placed.title}` : placed.title
+}
+
+/** The text for an assumption. */
+export function assumptionInWords(assumption: Assumption, { verdict, why, subject, other }: SideJudgement): string {
+  switch (assumption) {
+    case 'ipBlock-pod-ip':
+      return verdict === 'allowed'
+        ? `the address of ${other.title} is assumed to match an ipBlock; some network plugins never match pods`
+        : `the address of ${other.title} is unknown and is assumed to match no ipBlock; some network plugins never match pods`
+    case 'node-local':
+      return why === 'node-local'
+        ? 'traffic between a pod and its node is always allowed'
+        : `traffic between a pod and its node is always allowed; ${other.title} is assumed not to be the node of ${subject.title}`
+    case 'loopback':
+      return 'connections through its Service depend on the network plugin'
+    case 'service-ip':
+      return `the address ${other.title} belongs to a Service; most network plugins compare ipBlocks with the pod's address instead`
+  }
+}

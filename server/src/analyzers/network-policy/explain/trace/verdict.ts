@@ -1,0 +1,84 @@
+import { capital, listAnd } from '../../../../base/wording.ts'
+import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import { conditionsInWords } from '../answer.ts'
+import { assumptionsOfSide } from '../assumptions.ts'
+import type { ResolvedConnection } from '../evaluate-side.ts'
+import type { SideJudgement } from '../evaluatement.ts'
+import type { JudgedConnection } from '../outcome.ts'
+import { failureOf } from './rule-step.ts'
+import { allowingRules, assumptionInWords, denialInWords, sideInWords } from './side-words.ts'
+
+/**
+ * "Denied at ingress by db/from-shop (rule 1: matches the peer, but allows TCP 5433, not TCP 5432)". With the condition
+ * under which this is the answer: "Denied if these files are applied to db: at ingress by db/from-shop …".
+ */
+export function verdictOf(
+  { asking, egress, ingress }: JudgedConnection,
+  cluster: ManifestCluster,
+  condition?: string,
+): string {
+  const sides = [egress, ingress]
+  const assumed = sides.flatMap(side => assumptionsOfSide(side, cluster).map(one => assumptionInWords(one, side)))
+  const isCertain = sides.every(({ verdict }) => verdict !== 'depends')
+  const notes = [...new Set(assumed)].map(capital)
+  return [answerInWords(sides, asking, condition), ...notes, ...(isCertain ? unseenInWords(sides) : [])].join('. ')
+}
+
+/** For pods that no file shows. */
+function unseenInWords(sides: readonly SideJudgement[]): string[] {
+  const unseen = sides.flatMap(({ subject }) =>
+    subject.type === 'pod' && subject.unknown && subject.podName !== undefined ? [subject.title] : [],
+  )
+  if (new Set(unseen).size > 1) return [`${listAnd(unseen)} are not in these files; their labels do not matter`]
+  return unseen.slice(0, 1).map(title => `${title} is not in these files; its labels do not matter`)
+}
+
+function answerInWords(
+  sides: readonly SideJudgement[],
+  asking: ResolvedConnection,
+  condition: string | undefined,
+): string {
+  const denied = sides.filter(({ verdict }) => verdict === 'denied')
+  const open = denied.length > 0 ? [] : sides.filter(({ verdict }) => verdict === 'depends')
+  const unread = open.find(({ why }) => why !== 'policies')
+  if (unread) return `Depends on ${unread.why === 'other-engine' ? '' : 'the network plugin: '}${sideInWords(unread)}`
+  const denying = open.find(({ likely }) => likely === 'denied')
+  const inner = (denying ? [denying] : open).flatMap(({ conditions }) => conditions)
+  const conditions = [...(condition ? [condition] : []), ...(inner.length > 0 ? [conditionsInWords(inner)] : [])]
+  const when = conditions.length > 0 ? ` if ${listAnd(conditions)}:` : ''
+  const refusing = denying ? [denying] : denied
+  if (refusing.length > 0) return `Denied${when} ${refusing.map(side => deniedInWords(side, asking)).join(', and ')}`
+  return `Allowed${when}${allowedInWords(open.length > 0 ? open : sides, when)}`
+}
+
+function allowedInWords(sides: readonly SideJudgement[], when: string): string {
+  const rules = sides.filter(({ why }) => why === 'policies')
+  const by = rules.map(side => `${allowingRules(side)}${rules.length > 1 ? ` (${side.side})` : ''}`).join(' and ')
+  const open = sides
+    .filter(({ why }) => why === 'unselected')
+    .map(({ side, subject }) => `${subject.title} for ${side}`)
+  const others = sides
+    .filter(({ why }) => why !== 'policies' && why !== 'unselected')
+    .flatMap(side => sideInWords(side) ?? [])
+  const reasons = [...new Set(others), ...(open.length > 0 ? [`no policy isolates ${open.join(' or ')}`] : [])].join(
+    ', ',
+  )
+  if (by !== '') return ` by ${by}${reasons === '' ? '' : `; ${reasons}`}`
+  return `${when === '' ? ':' : ''} ${reasons || 'policies apply only to pods, and both ends are addresses'}`
+}
+
+function deniedInWords(side: SideJudgement, asking: ResolvedConnection): string {
+  const where = side.side === 'egress' ? 'at egress' : 'at ingress'
+  return `${where} ${denialInWords(side)}${nearMiss(side, asking)}`
+}
+
+/** The first rule that almost allows the connection; a rule whose peers match comes first. */
+function nearMiss(side: SideJudgement, asking: ResolvedConnection): string {
+  const policies = side.by ? [side.by] : side.policies
+  const rules = policies.flatMap(({ placed, rules }) => rules.map(judgement => ({ placed, judgement })))
+  const failures = rules.map(one => ({ ...one, ...failureOf(one.judgement, side, asking) })).filter(({ near }) => near)
+  const found = failures.find(({ judgement }) => judgement.peerMatches === true) ?? failures[0]
+  if (!found) return ''
+  const of = policies.length > 1 ? ` of ${found.placed.title}` : ''
+  return ` (rule ${found.judgement.rule.index + 1}${of}: ${found.reason})`
+}

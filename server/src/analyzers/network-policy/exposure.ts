@@ -1,0 +1,61 @@
+import { selectsAllNamespaces } from '../../cluster/read-namespace.ts'
+import { parseCidr } from '../../kubernetes/cidr.ts'
+import { selectsAll } from '../../objects/selectors.ts'
+import { hasExclusions, opensPort } from './covers.ts'
+import { isolates, protocolOf } from './defaults.ts'
+import type { NetworkPolicyRule, Peer } from './model.ts'
+import { evidenceIn, pairOf } from './or-pair.ts'
+import { isElsewhereDecided, isFinal, isWrittenFor } from './pod-policies.ts'
+import type { PolicyContext } from './policy-context.ts'
+import { selectedPods } from './selected-pods.ts'
+import { type SensitivePort, sensitivePort, serversOf } from './sensitive-ports.ts'
+
+export interface Exposure extends SensitivePort {
+  audience: 'everyone' | 'internet' | 'cluster'
+  /** The peer that is too wide; undefined if the rule has none. */
+  peer: Peer | undefined
+}
+
+/** The ingress rules that open a sensitive port to everyone, each with the first such port. */
+export function exposuresOf(review: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
+  const { policy, object, cluster } = review
+  const found = new Map<NetworkPolicyRule, Exposure>()
+  const wide = policy.ingress.filter(rule => isWide(rule, review))
+  if (wide.length === 0 || policy.partial || !isFinal(object) || !isolates(policy, 'Ingress')) return found
+  const pods = selectedPods(review).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', cluster))
+  if (pods.length === 0) return found
+  const workloads = pods.flatMap(({ workload }) => (workload && isWrittenFor(review, workload) ? [workload] : []))
+  const declared = workloads.flatMap(({ ports }) => ports)
+  const named = new Map(declared.map(({ name, port }) => [name, port]))
+  const servers = new Map(workloads.flatMap(serversOf).map(one => [one.port, one]))
+  for (const rule of wide) {
+    const listed = rule.ports
+      .filter(one => protocolOf(one) === 'TCP')
+      .flatMap(({ port }) => (typeof port === 'string' ? named.get(port) : port) ?? [])
+    const [exposed] = [
+      ...listed.flatMap(port => sensitivePort(port) ?? []),
+      ...[...servers.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
+    ]
+    const peer = rule.peers.find(isInternet) ?? rule.peers.find(isEveryPod)
+    if (exposed)
+      found.set(rule, { ...exposed, peer, audience: peer ? (peer.ipBlock ? 'internet' : 'cluster') : 'everyone' })
+  }
+  return found
+}
+
+/** If a second dash or an undone exclusion is the cause, other rules report that. */
+function isWide(rule: NetworkPolicyRule, review: PolicyContext): boolean {
+  const { peers } = rule
+  if (peers.length === 0 || peers.some(isInternet)) return true
+  if (!peers.some(isEveryPod) || peers.some(peer => !peer.ipBlock && hasExclusions(peer))) return false
+  const pair = pairOf(rule)
+  return !pair || !evidenceIn(pair, review)
+}
+
+/** Two halves are a common way around checks for 0.0.0.0/0. */
+const isInternet = ({ ipBlock }: Peer): boolean => ipBlock !== undefined && (parseCidr(ipBlock.cidr)?.prefix ?? 2) <= 1
+
+const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
+  namespaceSelector !== undefined &&
+  selectsAllNamespaces(namespaceSelector) &&
+  (!podSelector || selectsAll(podSelector))

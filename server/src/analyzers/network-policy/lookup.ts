@@ -1,0 +1,71 @@
+import { memoize } from '../../base/memoize.ts'
+import type { ManifestCluster } from '../../cluster/cluster.ts'
+import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
+import type { Service, Workload } from '../../cluster/workload.ts'
+import { type LabelSelector, type Labels, selects } from '../../objects/selectors.ts'
+import { isFilledIn, type PlacedPolicy, type PolicyIndex } from './explain/policies.ts'
+import { bucketsBySelector, selectedBy } from './selector-index.ts'
+
+/** Advice compares a policy with no more others: a namespace can have thousands for the same pods. */
+export const MOST_COMPARED = 100
+
+/** Finds objects by label fast, even in large files. Results for labels are complete, but may contain more than requested. */
+export interface PodLookup extends ClusterLookup {
+  /** Policies that may select pods with these labels: all, or at least `most` of them. */
+  policies(namespace: string, labels: Labels, most?: number): readonly PlacedPolicy[]
+  policiesIn(namespace: string): readonly PlacedPolicy[]
+  /** Whether a template or a patch decides which pods a policy of the namespace selects. */
+  hasOpenSelectors(namespace: string): boolean
+}
+
+interface ClusterLookup {
+  /** Namespaces with workloads. */
+  namespaces: readonly string[]
+  /** Whether a template may add or change workloads in the namespace. */
+  hasPartial(namespace: string): boolean
+  /** Workloads whose pods the selector selects. */
+  workloads(namespace: string, selector: LabelSelector): readonly Workload[]
+  /** Workloads that the selector would select by their own labels, not those of their pods. */
+  owners(namespace: string, selector: LabelSelector): readonly Workload[]
+  /** Services that may send requests to pods with these labels. */
+  services(namespace: string, labels: Labels): readonly Service[]
+}
+
+export const lookupIn = (cluster: ManifestCluster, index: PolicyIndex): PodLookup => ({
+  ...cluster.shared(lookupInCluster),
+  policies: perNamespace(name =>
+    bucketsBySelector(index.inNamespace(name), ({ policy }) => policy.podSelector.matchLabels),
+  ),
+  hasOpenSelectors: memoize(name => index.inNamespace(name).some(({ policy }) => isFilledIn(policy.podSelector))),
+  policiesIn: name => index.inNamespace(name),
+})
+
+function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
+  const namespaces = [...new Set(cluster.workloads.map(({ namespace }) => namespace))]
+  const partial = new Set(cluster.workloads.flatMap(one => (one.partial ? [one.namespace] : [])))
+  return {
+    namespaces,
+    hasPartial: namespace => partial.has(namespace),
+    workloads: perNamespace(name => selectedBy(cluster.workloadsIn(name), ({ labels }) => labels)),
+    owners: perNamespace(name => selectedBy(cluster.workloadsIn(name), ({ metadata }) => metadata.labels)),
+    services: perNamespace(name => bucketsBySelector(cluster.servicesIn(name), ({ selector }) => selector)),
+  }
+}
+
+/** Builds the index of a namespace on first use. */
+function perNamespace<Asked extends unknown[], Answer>(open: (namespace: string) => (...asked: Asked) => Answer) {
+  const indexOf = memoize(open)
+  return (namespace: string, ...asked: Asked): Answer => indexOf(namespace)(...asked)
+}
+
+/** Namespaces with workloads that a namespaceSelector selects. */
+export function namespacesOf(
+  selector: LabelSelector,
+  { namespaces }: PodLookup,
+  cluster: ManifestCluster,
+): readonly string[] {
+  const isSelected = (name: string) => selects(selector, cluster.namespaceLabels(name))
+  const only = selector.matchLabels.get(NAMESPACE_NAME_LABEL)
+  if (only !== undefined) return cluster.workloadsIn(only).length > 0 && isSelected(only) ? [only] : []
+  return namespaces.filter(isSelected)
+}

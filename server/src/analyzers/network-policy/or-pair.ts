@@ -1,0 +1,62 @@
+import { selectsAllNamespaces } from '../../cluster/read-namespace.ts'
+import { selectsAll } from '../../objects/selectors.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import { namespaceOf } from './defaults.ts'
+import { isDnsSelector } from './dns.ts'
+import { namespacesOf } from './lookup.ts'
+import type { NetworkPolicyRule, Peer } from './model.ts'
+import type { PolicyContext } from './policy-context.ts'
+
+/** Two adjacent peers that may have been meant as one. */
+export interface OrPair {
+  namespaces: Peer
+  pods: Peer
+}
+
+/** Adjacent peers, one with only a namespaceSelector and one with only a podSelector that is not empty. */
+export const pairsIn = ({ peers, partial }: NetworkPolicyRule): OrPair[] =>
+  partial ? [] : peers.flatMap((peer, i) => pairOfTwo(peers[i - 1], peer) ?? [])
+
+export const pairOf = (rule: NetworkPolicyRule): OrPair | undefined => pairsIn(rule)[0]
+
+function pairOfTwo(one: Peer | undefined, two: Peer): OrPair | undefined {
+  if (!one) return undefined
+  if (isNamespaces(one) && isPods(two)) return { namespaces: one, pods: two }
+  return isPods(one) && isNamespaces(two) ? { namespaces: two, pods: one } : undefined
+}
+
+export function joinPair({ namespaces, pods }: OrPair): FixPlan {
+  const [first, second] = [namespaces.index, pods.index].sort((a, b) => a - b).map(index => index + 1)
+  return {
+    title: `Join items ${first} and ${second} (these pods in these namespaces)`,
+    changes: [{ op: 'join', path: pods.path, to: namespaces.path }],
+  }
+}
+
+const isNamespaces = ({ namespaceSelector, podSelector, ipBlock }: Peer): boolean =>
+  namespaceSelector !== undefined && !podSelector && !ipBlock
+
+const isPods = ({ namespaceSelector, podSelector, ipBlock }: Peer): boolean =>
+  podSelector !== undefined && !selectsAll(podSelector) && !namespaceSelector && !ipBlock
+
+/**
+ * The evidence that one item was meant: all namespaces are selected, or the pods exist only elsewhere.
+ * undefined: there is no evidence.
+ */
+export function evidenceIn(
+  { namespaces, pods }: OrPair,
+  { policy, cluster, lookup }: PolicyContext,
+): 'all' | 'elsewhere' | undefined {
+  const { namespaceSelector } = namespaces
+  const { podSelector } = pods
+  if (!namespaceSelector || !podSelector) return undefined
+  if (selectsAllNamespaces(namespaceSelector)) return 'all'
+  const own = namespaceOf(policy)
+  if (isDnsSelector(podSelector) && own !== 'kube-system') return 'elsewhere'
+  if (lookup.hasPartial(own)) return undefined
+  const hasPods = (name: string) => lookup.workloads(name, podSelector).length > 0
+  if (hasPods(own)) return undefined
+  const isElsewhere =
+    cluster.workloadsIn(own).length > 0 && namespacesOf(namespaceSelector, lookup, cluster).some(hasPods)
+  return isElsewhere ? 'elsewhere' : undefined
+}

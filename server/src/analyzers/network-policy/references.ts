@@ -1,0 +1,44 @@
+import type { ManifestCluster } from '../../cluster/cluster.ts'
+import { readNamespace } from '../../cluster/read-namespace.ts'
+import { readWorkload } from '../../cluster/read-workload.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type LabelSelector, type Labels, selects } from '../../objects/selectors.ts'
+import { atEntry } from '../../yaml/path.ts'
+import type { Reference } from '../reference.ts'
+import { namespaceOf } from './defaults.ts'
+import { allRules } from './parts.ts'
+import { readWhole } from './read.ts'
+
+/** The selectors of a policy, which lead to workloads and Namespaces. */
+export function selectorReferences(object: KubernetesObject, _: unknown, cluster: ManifestCluster): Reference[] {
+  if (object.kind !== 'NetworkPolicy' || !object.apiVersion?.startsWith('networking.k8s.io/')) return []
+  const policy = object.shared(readWhole)
+  const reference = (
+    selector: LabelSelector | undefined,
+    labelsOf: (target: KubernetesObject) => Labels | undefined,
+  ): Reference[] => {
+    if (!selector || selector.partial) return []
+    const leadsTo = (target: KubernetesObject) => {
+      const labels = labelsOf(target)
+      return labels !== undefined && selects(selector, labels)
+    }
+    return [{ object, at: atEntry(selector.path), leadsTo }]
+  }
+  const podsIn = (namespaces: LabelSelector | undefined) => (target: KubernetesObject) => {
+    const { namespace, labels } = target.shared(readWorkload) ?? {}
+    if (namespace === undefined) return undefined
+    const isThere = namespaces
+      ? selects(namespaces, cluster.namespaceLabels(namespace))
+      : namespace === namespaceOf(policy)
+    return isThere ? labels : undefined
+  }
+  return [
+    ...allRules(policy)
+      .flatMap(({ peers }) => peers)
+      .flatMap(({ podSelector, namespaceSelector }) => [
+        ...reference(podSelector, podsIn(namespaceSelector)),
+        ...reference(namespaceSelector, target => target.shared(readNamespace)?.labels),
+      ]),
+    ...reference(policy.podSelector, podsIn(undefined)),
+  ]
+}

@@ -1,0 +1,94 @@
+import { groupBy } from '../../base/group-by.ts'
+import type { ManifestCluster } from '../../cluster/cluster.ts'
+import { ANY_NAMESPACE } from '../../cluster/read-caller.ts'
+import type { Backend, Route, Service, ServicePort, Workload } from '../../cluster/workload.ts'
+import type { CalledPort } from './admits-caller.ts'
+import { isFinal, type Surroundings } from './pod-policies.ts'
+import { selectedBy } from './selector-index.ts'
+
+/** A port of a pod that an object in the files needs to be open. */
+export interface RouteTarget {
+  route: Route
+  backend: Backend
+  pod: Workload
+  port: CalledPort
+  /** The port of the Service in between, if there is one. */
+  servicePort?: number
+}
+
+/** At most this many monitors for all namespaces, Services of a monitor, and pods of a Service, are checked. */
+const ENOUGH = 20
+
+/** Empty if a template may add pods. */
+export function targetsIn(namespace: string, { cluster, lookup }: Surroundings): RouteTarget[] {
+  const sentTo = (name: string) => cluster.shared(sentByNamespace).get(name) ?? []
+  const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE).slice(0, ENOUGH)]
+  if (sent.length === 0 || lookup.hasPartial(namespace)) return []
+  const services = cluster
+    .servicesIn(namespace)
+    .filter(one => !one.partial && isFinal(one.object) && one.selector.size > 0)
+  const named = groupBy(services, ({ name }) => name)
+  const labeled = selectedBy(services, ({ metadata }) => metadata.labels)
+  return sent.flatMap(({ route, backend }) => {
+    const targetsOf = (pods: readonly Workload[], entry: Forwarding): RouteTarget[] =>
+      pods.slice(0, ENOUGH).flatMap(pod => {
+        const number = targetPortNumber(entry, pod)
+        return number
+          ? [{ route, backend, pod, port: { protocol: entry.protocol, number }, servicePort: entry.port }]
+          : []
+      })
+    if (backend.pods)
+      return targetsOf(lookup.workloads(namespace, backend.pods), {
+        port: 0,
+        targetPort: backend.port,
+        protocol: 'TCP',
+      })
+    const found = backend.services ? labeled(backend.services) : (named.get(backend.service) ?? [])
+    return found.slice(0, ENOUGH).flatMap(service => {
+      const selector = { path: [], matchLabels: service.selector, matchExpressions: [], partial: false }
+      const pods = lookup.workloads(namespace, selector)
+      return (route.caller === 'outside' ? service.ports : portsOf(service, backend)).flatMap(one =>
+        targetsOf(pods, one),
+      )
+    })
+  })
+}
+
+/** Routes without a Gateway receive no requests. Some controllers need a NodePort, which is then not meant for other clients. */
+function sentByNamespace({ routes, services }: ManifestCluster) {
+  const routed = new Set(
+    routes
+      .flatMap(one => (one.caller === 'controller' ? one.backends : []))
+      .map(one => `${one.namespace}/${one.service}`),
+  )
+  const exposed = services.filter(
+    ({ type, namespace, name }) =>
+      type === 'LoadBalancer' || (type === 'NodePort' && !routed.has(`${namespace}/${name}`)),
+  )
+  return groupBy(
+    [...routes, ...exposed.map(routeFromOutside)]
+      .filter(({ partial, gateways, object }) => !partial && !object.document.template && gateways?.length !== 0)
+      .flatMap(route => route.backends.map(backend => ({ route, backend }))),
+    ({ backend }) => backend.namespace,
+  )
+}
+
+function routeFromOutside({ object, type, name, namespace, partial }: Service): Route {
+  const backends = [{ path: [...object.path, 'spec', 'type'], namespace, service: name, port: undefined }]
+  return { object, kind: type, name, namespace, partial, caller: 'outside', gateways: undefined, backends }
+}
+
+/** kube-apiserver rejects a backend without a port, unless the Service has only one. */
+function portsOf({ ports }: Service, { port }: Backend): ServicePort[] {
+  if (port === undefined) return ports.length === 1 ? ports : []
+  const found = ports.find(one => (typeof port === 'number' ? one.port === port : one.name === port))
+  return found ? [found] : []
+}
+
+type Forwarding = Pick<ServicePort, 'port' | 'targetPort' | 'protocol'>
+
+/** undefined: the pod has no port with this name. */
+export function targetPortNumber({ port, targetPort, protocol }: Forwarding, { ports }: Workload): number | undefined {
+  if (typeof targetPort !== 'string' || targetPort === '') return Number(targetPort || port)
+  return ports.find(one => one.name === targetPort && one.protocol === protocol)?.port
+}

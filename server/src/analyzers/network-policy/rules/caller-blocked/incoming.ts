@@ -1,0 +1,47 @@
+import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import { atEntry } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { allowCaller, blockedPorts, ingressPlace } from '../../allow-caller.ts'
+import { namespaceOf } from '../../defaults.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    outside:
+      'Clients outside the cluster cannot connect to {kind} Service "{name}": no rule allows their addresses on {ports}.',
+    prometheus: '{kind} "{name}" gets no metrics from "{pod}": no rule allows Prometheus on {ports}.',
+    apiServer: '{kind} "{name}" fails: no rule allows kube-apiserver to reach "{pod}" on {ports}.',
+    controller:
+      '{kind} "{name}" fails for Service "{service}": no rule allows the ingress controller to reach these pods on {ports}.',
+    inside: '{kind} "{name}" only works if {caller} runs in this namespace: no rule allows other sources on {ports}.',
+  },
+  check(review, { report }) {
+    for (const blocked of review.blockedRoutes(review, namespaceOf(review.policy))) {
+      const { route, backend, pod, isOpenInside, isPartlyOpen } = blocked
+      const { caller, kind, name, object } = route
+      const data = {
+        kind,
+        name,
+        pod: pod.name,
+        service: backend.service,
+        ports: blockedPorts(blocked),
+        caller: caller === 'prometheus' ? 'Prometheus' : 'its controller',
+      }
+      const message =
+        caller === 'controller' ? `This sends requests to Service "${backend.service}".` : 'This needs the connection.'
+      const mayWork = isOpenInside
+        ? caller !== 'controller' || hasEntrance(review.cluster, pod.namespace)
+        : caller === 'outside' && isPartlyOpen
+      report(isOpenInside ? 'inside' : caller, ingressPlace(review), data, {
+        ...(mayWork && { severity: 'information' }),
+        related: [{ object, at: atEntry(backend.path), message }],
+        fixes: allowCaller(blocked, review),
+      })
+    }
+  },
+})
+
+/** An ingress controller is reached from outside. Without a way in, nothing hints at one in this namespace. */
+const hasEntrance = (cluster: ManifestCluster, namespace: string): boolean =>
+  cluster.servicesIn(namespace).some(({ type }) => type === 'LoadBalancer' || type === 'NodePort') ||
+  cluster.workloadsIn(namespace).some(({ hostNetwork }) => hostNetwork)

@@ -1,0 +1,91 @@
+import { isApiClient } from '../../../../cluster/api-client.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { atKey } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { coversSelector } from '../../covers.ts'
+import { isolates, namespaceOf } from '../../defaults.ts'
+import { allowDns, isDnsPort } from '../../dns.ts'
+import { canReachDns } from '../../dns-reach.ts'
+import { MOST_COMPARED } from '../../lookup.ts'
+import type { NetworkPolicyRule } from '../../model.ts'
+import { sectionPath } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { selectedPods } from '../../selected-pods.ts'
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    blocked:
+      'The selected pods cannot resolve DNS names: no egress rule allows the cluster DNS (port 53, UDP and TCP).',
+    some: 'Some selected pods, such as "{pod}", cannot resolve DNS names: no egress rule allows them to reach the cluster DNS.',
+    tcp: 'The selected pods cannot resolve DNS names: DNS uses UDP, and port 53 without "protocol: UDP" is TCP only.',
+  },
+  check(review, { report }) {
+    const { policy, hasAround } = review
+    if (policy.partial || policy.egress.length === 0 || !isolates(policy, 'Egress')) return
+    if (canReachDns(review, 'UDP')) return
+    const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
+    if (!overTcp && isReportedElsewhere(review)) return
+    const pods = selectedPods(review)
+    const blocked = pods.filter(pod => !review.asksDns(pod, 'UDP'))
+    const pod = !overTcp && blocked.length < pods.length ? blocked[0]?.workload?.name : undefined
+    // If most pods get DNS from other policies, the rest may not need it.
+    const isWarning =
+      blocked.length * 2 >= pods.length &&
+      hasAround &&
+      (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(review) && !isOnlyForApi(review)))
+    report(
+      overTcp ? 'tcp' : pod === undefined ? 'blocked' : 'some',
+      atKey(sectionPath(policy, 'Egress')),
+      { pod: pod ?? '' },
+      {
+        ...(!isWarning && { severity: 'information' }),
+        fixes: [overTcp ? addUdp(overTcp) : allowDns(policy, review.object)],
+      },
+    )
+  },
+})
+
+/** One rule for DNS is enough for the same pods, so only the first of their policies by name is reported. */
+const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
+  lookup
+    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MOST_COMPARED)
+    .some(
+      ({ policy: other }) =>
+        other.metadata.name < policy.metadata.name &&
+        !other.partial &&
+        isolates(other, 'Egress') &&
+        other.egress.some(needsNames) &&
+        coversSelector(other.podSelector, policy.podSelector) &&
+        coversSelector(policy.podSelector, other.podSelector),
+    )
+
+/** Whether the files have more of the namespace than this policy. If not, other policies may allow DNS. */
+function isShown({ policy, cluster, lookup }: PolicyContext): boolean {
+  const namespace = namespaceOf(policy)
+  return cluster.workloadsIn(namespace).length > 0 || lookup.policiesIn(namespace).length > 1
+}
+
+/** Addresses can be reached without DNS, and pods get that of kube-apiserver from their environment. */
+const needsNames = ({ peers, ports }: NetworkPolicyRule): boolean =>
+  peers.length === 0
+    ? !ports.some(({ port }) => port === 6443)
+    : peers.some(({ ipBlock }) => !ipBlock) && !(ports.length === 1 && ports[0]?.port === 6443)
+
+/** For a controller, a rule for port 443 alone is usually meant for kube-apiserver. */
+function isOnlyForApi(review: PolicyContext): boolean {
+  const isHttps = ({ peers, ports }: NetworkPolicyRule) =>
+    peers.length === 0 && ports.length === 1 && ports[0]?.port === 443
+  return (
+    review.policy.egress.filter(needsNames).every(isHttps) &&
+    selectedPods(review).every(({ workload }) => workload && isApiClient(workload, review.cluster))
+  )
+}
+
+/** Not preferred, like the other fix: the author of the policy decides what it allows. */
+function addUdp({ path, ports }: NetworkPolicyRule): FixPlan {
+  const port = ports.find(one => isDnsPort(one, 'TCP'))?.port ?? 53
+  return {
+    title: `Also allow UDP ${port}`,
+    changes: [{ op: 'append', path: [...path, 'ports'], value: { protocol: 'UDP', port } }],
+  }
+}

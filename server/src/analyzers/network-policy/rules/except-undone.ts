@@ -1,0 +1,95 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { memoize } from '../../../base/memoize.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import { joined, quoteValue } from '../../quoting.ts'
+import { defineRule } from '../../rule.ts'
+import { coversPorts, hasExclusions } from '../covers.ts'
+import { networkPolicyExample } from '../example.ts'
+import { exceptToo, exclusionsOf, rivals } from '../exclusions.ts'
+import type { Direction } from '../model.ts'
+import { allRules } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/except-undone',
+  severity: 'warning',
+  docs: {
+    finds:
+      'An "except" range in an ipBlock, or an exclusion with NotIn or DoesNotExist, that another peer, rule or policy allows.',
+    why: '"except" only removes addresses from its own ipBlock, and NotIn only pods from its own peer. They block nothing, because peers, rules and policies are additive: what another one allows stays allowed.',
+    ignores:
+      'Rules that allow only part of the excluded range, or fewer ports, and rules of the same policy that name exactly this range. These are usually intended.',
+    fixes:
+      'If another rule of the policy allows a wider range, adds the exception there too; removes a wider selector from the same list. Not applied automatically.',
+    bad: networkPolicyExample(
+      `podSelector:
+  matchLabels:
+    app: crawler
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - ipBlock:
+          cidr: 192.0.2.0/24
+          except: [192.0.2.128/25]
+  - from:
+      - ipBlock:
+          cidr: 192.0.0.0/16`,
+      'internet',
+    ),
+    good: networkPolicyExample(
+      `podSelector:
+  matchLabels:
+    app: crawler
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - ipBlock:
+          cidr: 192.0.0.0/16
+          except: [192.0.2.128/25]`,
+      'internet',
+    ),
+  },
+  messages: {
+    same: '{word} does not block {what}: {section} rule {by} of this policy allows it.',
+    peer: '{word} does not block {what}: item {by} of this list allows it, and one matching item is enough.',
+    other: '{word} does not block {what}: policy "{by}" allows it for the same pods.',
+  },
+  check(review, { report }) {
+    if (review.policy.partial) return
+    const rivalsIn = memoize((direction: Direction) => rivals(direction, review))
+    for (const rule of allRules(review.policy)) {
+      const undone = rule.peers
+        .filter(hasExclusions)
+        .flatMap(peer => exclusionsOf(peer, review))
+        .flatMap(exclusion => {
+          const by = rivalsIn(rule.direction).find(
+            one => exclusion.isAllowedBy(one) && (one.rule === rule || coversPorts(one.rule.ports, rule.ports)),
+          )
+          const isDeliberate = !by?.policy && by?.peer?.ipBlock?.cidr === exclusion.what
+          return by && !isDeliberate ? [{ ...exclusion, by }] : []
+        })
+      for (const [by, same] of groupBy(undone, one => one.by)) {
+        if (!same[0]) continue
+        const { at, word, range } = same[0]
+        const what = joined(
+          same.map(one => one.what),
+          'or',
+          range ? undefined : quoteValue,
+        )
+        const ranges = same.flatMap(one => one.range ?? [])
+        const { policy, peer } = by
+        const related = [
+          { at: atEntry(by.rule.path), message: 'This rule allows it.', ...(policy && { object: policy.object }) },
+        ]
+        const data = { word, what, section: rule.direction.toLowerCase() }
+        if (policy) report('other', at, { ...data, by: policy.title }, { related })
+        else if (peer && by.rule === rule && !range) {
+          const fix: FixPlan = { title: `Remove item ${peer.index + 1}`, changes: [{ op: 'remove', path: peer.path }] }
+          report('peer', at, { ...data, by: peer.index + 1 }, { fixes: [fix] })
+        } else
+          report('same', at, { ...data, by: by.rule.index + 1 }, { related, fixes: range ? exceptToo(by, ranges) : [] })
+      }
+    }
+  },
+})

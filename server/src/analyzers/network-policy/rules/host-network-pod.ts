@@ -1,0 +1,97 @@
+import type { Workload } from '../../../cluster/workload.ts'
+import { selectsAll } from '../../../objects/selectors.ts'
+import { atKey } from '../../../yaml/path.ts'
+import { joinDocuments } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
+import { allRules } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { podsMatchingPeer, selectedWorkloads } from '../selected-pods.ts'
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/host-network-pod',
+  preset: 'security',
+  severity: 'warning',
+  docs: {
+    finds: 'A podSelector that selects only pods with hostNetwork.',
+    why: "A pod with hostNetwork uses its node's addresses, and most network plugins cannot tell its traffic from the node's. Policies neither restrict such a pod nor recognize it as a peer. An ipBlock with the node addresses may work.",
+    ignores: 'Selectors for all pods, and selectors that also match other pods.',
+    bad: joinDocuments(
+      networkPolicyExample(`podSelector:
+  matchLabels:
+    app: agent
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - podSelector: {}`),
+      `apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: agent
+  namespace: shop
+spec:
+  selector:
+    matchLabels:
+      app: agent
+  template:
+    metadata:
+      labels:
+        app: agent
+    spec:
+      hostNetwork: true
+      containers:
+        - name: agent
+          image: agent
+`,
+    ),
+    good: joinDocuments(
+      networkPolicyExample(`podSelector:
+  matchLabels:
+    app: web
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - podSelector: {}`),
+      `apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: agent
+  namespace: shop
+spec:
+  selector:
+    matchLabels:
+      app: agent
+  template:
+    metadata:
+      labels:
+        app: agent
+    spec:
+      hostNetwork: true
+      containers:
+        - name: agent
+          image: agent
+`,
+      WEB_DEPLOYMENT,
+    ),
+  },
+  messages: {
+    selected:
+      'Most network plugins do not apply policies to the pods of {kind} "{name}", because they use hostNetwork.',
+    peer: 'Most network plugins do not match the pods of {kind} "{name}" by label, because they use hostNetwork. Try an ipBlock with the node addresses.',
+  },
+  check(review, { report }) {
+    const { policy } = review
+    const own = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(review))
+    if (own) report('selected', atKey(policy.podSelector.path), nameOf(own))
+    for (const peer of allRules(policy).flatMap(({ peers }) => peers)) {
+      const { podSelector } = peer
+      const other = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, review)) : undefined
+      if (other && podSelector) report('peer', atKey(podSelector.path), nameOf(other))
+    }
+  },
+})
+
+const hostOnly = (workloads: readonly Workload[]): Workload | undefined =>
+  workloads.every(({ hostNetwork, partial }) => hostNetwork && !partial) ? workloads[0] : undefined
+
+const nameOf = ({ kind, name }: Workload) => ({ kind, name })

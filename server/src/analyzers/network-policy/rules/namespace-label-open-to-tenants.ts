@@ -1,0 +1,82 @@
+import { NAMESPACE_NAME_LABEL, selectsAllNamespaces } from '../../../cluster/read-namespace.ts'
+import { isDns1123Label } from '../../../kubernetes/names.ts'
+import { selectsAll } from '../../../objects/selectors.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { defineRule } from '../../rule.ts'
+import { isolates, namespaceOf } from '../defaults.ts'
+import { networkPolicyExample } from '../example.ts'
+import type { Peer } from '../model.ts'
+import type { PolicyContext } from '../policy-context.ts'
+import { podsMatchingPeer } from '../selected-pods.ts'
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/namespace-label-open-to-tenants',
+  preset: 'security',
+  severity: 'information',
+  docs: {
+    finds: 'An ingress peer that selects pods by label in every namespace.',
+    why: 'Anyone who can create pods in any namespace can give them these labels and gain access. The namespace label kubernetes.io/metadata.name is set by the API server and cannot be chosen freely.',
+    ignores: 'Egress rules, and policies that do not isolate for ingress.',
+    fixes:
+      'If the checked files have such pods in only one namespace, limits the peer to it. Not applied automatically.',
+    bad: networkPolicyExample(
+      `podSelector:
+  matchLabels:
+    app: db
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - namespaceSelector: {}
+        podSelector:
+          matchLabels:
+            app: backup`,
+      'db',
+    ),
+    good: networkPolicyExample(
+      `podSelector:
+  matchLabels:
+    app: db
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - namespaceSelector:
+          matchLabels:
+            kubernetes.io/metadata.name: backup
+        podSelector:
+          matchLabels:
+            app: backup`,
+      'db',
+    ),
+  },
+  messages: {
+    open: 'This allows pods from every namespace: anyone who can create pods in the cluster can give them these labels.',
+  },
+  check(review, { report }) {
+    const { policy } = review
+    if (policy.partial || !isolates(policy, 'Ingress')) return
+    // A rule that allows everything is the larger problem.
+    if (policy.ingress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
+    for (const { peers } of policy.ingress) {
+      for (const peer of peers) {
+        const { path, namespaceSelector, podSelector } = peer
+        if (!namespaceSelector || !podSelector || !selectsAllNamespaces(namespaceSelector) || selectsAll(podSelector))
+          continue
+        report('open', atValue([...path, 'namespaceSelector']), {}, { fixes: onlyWhereTheyAre(peer, review) })
+      }
+    }
+  },
+})
+
+/** A fix only if the checked files have such pods in exactly one namespace. */
+function onlyWhereTheyAre(peer: Peer, review: PolicyContext): FixPlan[] {
+  const namespaces = [...new Set(podsMatchingPeer(peer, review).map(({ namespace }) => namespace))]
+  const [only] = namespaces
+  if (only === undefined || namespaces.length > 1 || !isDns1123Label(only)) return []
+  const path = [...peer.path, 'namespaceSelector']
+  if (only === namespaceOf(review.policy)) {
+    return [{ title: 'Allow only pods from this namespace', changes: [{ op: 'remove', path }] }]
+  }
+  const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: only } }
+  return [{ title: `Allow only pods from namespace ${only}`, changes: [{ op: 'set', path, value }] }]
+}

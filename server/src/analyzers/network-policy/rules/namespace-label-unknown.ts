@@ -1,0 +1,99 @@
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import type { LabelSelector } from '../../../objects/selectors.ts'
+import type { Change } from '../../../yaml/change.ts'
+import { atKey, atValue, type Place } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { defineRule } from '../../rule.ts'
+import { networkPolicyExample } from '../example.ts'
+import { allRules } from '../parts.ts'
+import type { PolicyContext } from '../policy-context.ts'
+
+/** Created by the API server and its controllers, with no label except the one that contains their name. */
+const BUILT_IN: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public', 'kube-node-lease'])
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/namespace-label-unknown',
+  severity: 'warning',
+  docs: {
+    finds: 'A namespaceSelector for the label "name", which namespaces do not have by default.',
+    why: 'Namespaces are selected by label. Every namespace has the label kubernetes.io/metadata.name, but "name" exists only if it was added. Without it, the peer selects nothing.',
+    ignores:
+      'Values that a namespace in the checked files has in this label. The warning is for namespaces that Kubernetes creates, and those in the files without the label. The preset tidy adds a hint for other namespaces, unless the selector has further labels.',
+    fixes: 'Selects by kubernetes.io/metadata.name.',
+    bad: networkPolicyExample(
+      `podSelector: {}
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - namespaceSelector:
+          matchLabels:
+            name: kube-system`,
+      'metrics',
+    ),
+    good: networkPolicyExample(
+      `podSelector: {}
+policyTypes: [Ingress]
+ingress:
+  - from:
+      - namespaceSelector:
+          matchLabels:
+            kubernetes.io/metadata.name: kube-system`,
+      'metrics',
+    ),
+  },
+  messages: {
+    none: 'Namespace "{value}" has no label "name" by default, so this only selects it if someone adds the label. Use kubernetes.io/metadata.name, which always exists.',
+    known:
+      'This does not select namespace "{value}", which has no label "name". Use kubernetes.io/metadata.name, which always exists.',
+  },
+  check({ policy, cluster }, { report }) {
+    const selectors = allRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
+    for (const { value, at, change, hasOthers } of selectors.flatMap(nameConditions)) {
+      if (hasHole(value) || isCarried(value, cluster)) continue
+      const isKnown = cluster.namespaces.has(value)
+      const isSure = isKnown || BUILT_IN.has(value)
+      // Next to other labels, "name" is part of a platform's own scheme.
+      if (!isSure && hasOthers) continue
+      const fix = { title: `Select by ${NAMESPACE_NAME_LABEL}`, preferred: isSure, changes: [change] }
+      const severity = isSure ? {} : ({ severity: 'hint', preset: 'tidy' } as const)
+      report(isKnown ? 'known' : 'none', at, { value }, { ...severity, fixes: [fix] })
+    }
+  },
+})
+
+interface UnknownLabelValue {
+  value: string
+  at: Place
+  change: Change
+  hasOthers?: boolean
+}
+
+function nameConditions({ path, matchLabels, matchExpressions, partial }: LabelSelector): UnknownLabelValue[] {
+  if (partial) return []
+  const label = matchLabels.get('name')
+  const own = [...path, 'matchLabels', 'name']
+  const labels: UnknownLabelValue[] =
+    label === undefined
+      ? []
+      : [
+          {
+            value: label,
+            hasOthers: matchLabels.size > 1,
+            at: atKey(own),
+            change: { op: 'rename', path: own, to: NAMESPACE_NAME_LABEL },
+          },
+        ]
+  const expressions = matchExpressions.flatMap((one): UnknownLabelValue[] => {
+    const [value] = one.values
+    if (one.key !== 'name' || one.operator !== 'In' || value === undefined) return []
+    const key = [...one.path, 'key']
+    return [{ value, at: atValue(key), change: { op: 'set', path: key, value: NAMESPACE_NAME_LABEL } }]
+  })
+  return [...labels, ...expressions]
+}
+
+function isCarried(value: string, { namespaces }: ManifestCluster): boolean {
+  for (const { labels, partial } of namespaces.values()) if (partial || labels.get('name') === value) return true
+  return false
+}

@@ -1,0 +1,37 @@
+import type { Namespace } from '../../../../cluster/workload.ts'
+import { type LabelSelector, selects, selectsAll } from '../../../../objects/selectors.ts'
+import { atKey } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { allRules } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { nearLabel } from '../../unmatched-selector.ts'
+
+export default defineCheck<PolicyContext>()({
+  severity: 'warning',
+  messages: {
+    near: 'This selects no namespace in these files. Did you mean "{meant}"?',
+  },
+  check({ policy, cluster }, { report }) {
+    const namespaces = [...cluster.namespaces.values()]
+    if (namespaces.length === 0 || namespaces.some(({ partial }) => partial)) return
+    const used = new Set(cluster.workloads.map(({ namespace }) => namespace))
+    for (const { namespaceSelector } of allRules(policy).flatMap(({ peers }) => peers)) {
+      if (!namespaceSelector || !isAsked(namespaceSelector)) continue
+      if (selectsSome(namespaceSelector, namespaces)) continue
+      if ([...used].some(name => selects(namespaceSelector, cluster.namespaceLabels(name)))) continue
+      const near = nearLabel(
+        namespaceSelector,
+        namespaces.map(({ labels }) => labels),
+      )
+      if (!near) continue
+      const fix = { title: `Select ${near.meant}`, preferred: true, changes: [near.change] }
+      report('near', atKey(near.at), { meant: near.meant }, { fixes: [fix] })
+    }
+  },
+})
+
+const isAsked = (selector: LabelSelector): boolean =>
+  !selector.partial && !selectsAll(selector) && !selector.matchLabels.has('name')
+
+const selectsSome = (selector: LabelSelector, namespaces: readonly Namespace[]): boolean =>
+  namespaces.some(({ labels }) => selects(selector, labels))

@@ -1,0 +1,61 @@
+import { memoize } from '../../../../base/memoize.ts'
+import type { Service } from '../../../../cluster/workload.ts'
+import { type Cidr, containsIp, parseCidr } from '../../../../kubernetes/cidr.ts'
+import type { Change, FixPlan, Json } from '../../../../yaml/change.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { namespaceOf, protocolOf } from '../../defaults.ts'
+import type { NetworkPolicyRule, Peer } from '../../model.ts'
+import { peerFor } from '../../peer-values.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+
+/** A range with this prefix length or a longer one was written for the addresses in it. */
+const NARROW = 24
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    endpoints:
+      '{cidr} contains the cluster IP of Service "{service}", which most network plugins never match. Allow the addresses and ports of its endpoints.',
+    service:
+      '{cidr} contains the cluster IP of Service "{service}", which most network plugins never match. Allow its pods with a podSelector.',
+  },
+  check({ policy, cluster }, { report }) {
+    const podsOf = memoize(({ selector, namespace }: Service) => peerFor(selector, namespace, namespaceOf(policy)))
+    const peers = policy.egress.flatMap(rule => rule.peers.map(peer => ({ rule, peer })))
+    for (const { rule, peer } of peers) {
+      const { ipBlock } = peer
+      const cidr = ipBlock && parseCidr(ipBlock.cidr)
+      if (!ipBlock || !cidr || !isNarrow(cidr)) continue
+      const found = cluster.services.find(({ clusterIPs }) => clusterIPs.some(ip => containsIp(cidr, ip)))
+      if (!found) continue
+      const data = { cidr: cidr.text, service: `${found.namespace}/${found.name}` }
+      const fixes = pickPods(found, rule, peer, podsOf)
+      report(found.selector.size > 0 ? 'service' : 'endpoints', atValue([...ipBlock.path, 'cidr']), data, { fixes })
+    }
+  },
+})
+
+const isNarrow = ({ family, prefix }: Cidr): boolean => prefix >= (family === 4 ? NARROW : 120)
+
+/** The ports of a rule apply to all of its peers, so they are changed only if this is the only peer. */
+function pickPods(
+  service: Service,
+  rule: NetworkPolicyRule,
+  { path }: Peer,
+  podsOf: (service: Service) => Json,
+): FixPlan[] {
+  const { selector, name, partial } = service
+  const ports = changedPorts(service, rule)
+  if (partial || rule.partial || selector.size === 0 || (ports.length > 0 && rule.peers.length > 1)) return []
+  const changes: Change[] = [{ op: 'set', path, value: podsOf(service) }, ...ports]
+  return [{ title: `Select the pods of Service ${name}`, changes }]
+}
+
+/** Replaces the Service's ports with those of its pods. */
+const changedPorts = ({ ports }: Service, rule: NetworkPolicyRule): Change[] =>
+  rule.ports.flatMap(port => {
+    const shown = ports.find(one => one.port === port.port && one.protocol === protocolOf(port))
+    const target = shown?.targetPort
+    if (target === undefined || target === port.port) return []
+    return [{ op: 'set', path: [...port.path, 'port'], value: target }]
+  })

@@ -1,0 +1,92 @@
+import type { Service, ServicePort, Workload } from '../../../../cluster/workload.ts'
+import { selectsAll } from '../../../../objects/selectors.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { opensPort } from '../../covers.ts'
+import { protocolOf } from '../../defaults.ts'
+import type { Peer, PolicyPort } from '../../model.ts'
+import { allRules } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { targetPortNumber } from '../../route-targets.ts'
+import { destinationsOf, selectsWholeNamespace } from '../../selected-pods.ts'
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    spare:
+      'Port {port} has no effect: it is the port of Service "{name}". This rule already allows {target}, the port of its pods.',
+    service: 'Port {port} never matches: it is the port of Service "{name}". Use {target}, the port of its pods.',
+  },
+  check(review, { report }) {
+    for (const rule of allRules(review.policy)) {
+      if (rule.partial || review.policy.podSelector.partial) continue
+      if (rule.direction === 'Egress' && rule.ports.length > 1 && rule.peers.some(isEveryPod)) continue
+      const wanted = rule.ports.filter(({ port, endPort }) => typeof port === 'number' && endPort === undefined)
+      if (wanted.length === 0) continue
+      const pods = destinationsOf(rule, review)
+      if (pods.some(({ partial }) => partial)) continue
+      const wide = selectsWholeNamespace(rule, review)
+      const forwarded = forwardedPorts(pods, review)
+      for (const port of wanted) {
+        const found = mapped(port, pods, forwarded)
+        // Other pods of the namespace may listen on the port.
+        if (!found || (wide && opensPort(rule, protocolOf(port), found.target))) continue
+        const path = [...port.path, 'port']
+        const fix = {
+          title: `Change to ${found.target}`,
+          preferred: !wide,
+          changes: [{ op: 'set' as const, path, value: found.target }],
+        }
+        const data = { port: Number(port.port), name: found.service.name, target: found.target }
+        if (opensPort(rule, protocolOf(port), found.target)) report('spare', atValue(path), data, { severity: 'hint' })
+        else report('service', atValue(path), data, { ...(wide && { severity: 'information' }), fixes: [fix] })
+      }
+    }
+  },
+})
+
+const isEveryPod = ({ namespaceSelector, podSelector }: Peer): boolean =>
+  namespaceSelector !== undefined && [namespaceSelector, podSelector].every(one => !one || selectsAll(one))
+
+interface Mapped {
+  service: Service
+  target: number
+}
+
+interface Forwarded {
+  service: Service
+  port: ServicePort
+  /** undefined: the pod has no port with this name. */
+  target: number | undefined
+}
+
+/** The ports of all Services that select one of the pods. Many policies are for the same pods. */
+function forwardedPorts(pods: readonly Workload[], { cluster, lookup }: PolicyContext): readonly Forwarded[] {
+  const known = cluster.shared(newForwarded)
+  const forwarded =
+    known.get(pods) ??
+    pods.flatMap(pod =>
+      lookup
+        .services(pod.namespace, pod.labels)
+        .filter(service => isBehind(pod, service))
+        .flatMap(service => service.ports.map(port => ({ service, port, target: targetPortNumber(port, pod) }))),
+    )
+  known.set(pods, forwarded)
+  return forwarded
+}
+
+const newForwarded = () => new WeakMap<readonly Workload[], readonly Forwarded[]>()
+
+function mapped(wanted: PolicyPort, pods: readonly Workload[], forwarded: readonly Forwarded[]): Mapped | undefined {
+  const protocol = protocolOf(wanted)
+  const isWanted = (one: { port: number; protocol: string }) => one.port === wanted.port && one.protocol === protocol
+  if (pods.some(({ ports }) => ports.some(isWanted))) return undefined
+  if (forwarded.some(({ target, port }) => target === wanted.port && port.protocol === protocol)) return undefined
+  const found = forwarded.find(({ port, target }) => isWanted(port) && target !== undefined)
+  return found?.target === undefined ? undefined : { service: found.service, target: found.target }
+}
+
+function isBehind({ labels }: Workload, { selector, partial }: Service): boolean {
+  if (partial || selector.size === 0) return false
+  for (const [key, value] of selector) if (labels.get(key) !== value) return false
+  return true
+}

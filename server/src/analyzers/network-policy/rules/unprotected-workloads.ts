@@ -1,0 +1,120 @@
+import { groupBy } from '../../../base/group-by.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import { isSameObject } from '../../../objects/object.ts'
+import { atKey, atValue, type Place } from '../../../yaml/path.ts'
+import { joinDocuments } from '../../access-lists/examples.ts'
+import { defineRule, type RuleContext } from '../../rule.ts'
+import { type NamespaceCoverage, namespaceCoverage, needsPolicy, optOutsOf } from '../coverage.ts'
+import { defaultDenyFixes, type Host } from '../default-deny.ts'
+import { namespaceOf } from '../defaults.ts'
+import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
+import { MOST_COMPARED } from '../lookup.ts'
+import type { Direction } from '../model.ts'
+import { DIRECTIONS, SECTIONS, specPath } from '../parts.ts'
+import { isFinal } from '../pod-policies.ts'
+import { type ClusterContext, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
+import { serversOf } from '../sensitive-ports.ts'
+import { findUnmatchedSelector } from '../unmatched-selector.ts'
+
+const example = (selector: string): string =>
+  joinDocuments(networkPolicyExample(`podSelector:${selector}\npolicyTypes: [Ingress]`, 'deny'), WEB_DEPLOYMENT)
+
+const DEFINITION = {
+  id: 'netpol/unprotected-workloads',
+  preset: 'security',
+  severity: 'information',
+  docs: {
+    finds: 'Workloads that no policy protects, in files that use policies.',
+    why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open, the severity is warning. Each namespace is reported once: at one of its policies, or else at one of its workloads.',
+    ignores:
+      'Namespaces without policies if they are "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Workloads that are exempt from this check of kube-score, kube-linter or Polaris, Helm hooks without ports, and the ingress of jobs without ports. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+    fixes:
+      'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet.',
+    bad: example('\n  matchLabels:\n    role: payments'),
+    good: example(' {}'),
+  },
+  messages: {
+    open: 'In {where}, no policy restricts {gaps}. Add a default deny.',
+    server: '{kind} "{name}" opens {server} to every pod: in {where}, no policy restricts {gaps}. Add a default deny.',
+  },
+} as const
+
+type Report = RuleContext<unknown, keyof typeof DEFINITION.messages>['report']
+
+export default defineRule<PolicyContext>()({
+  ...DEFINITION,
+  check(review, { report }) {
+    const { policy, object } = review
+    const namespace = namespaceOf(policy)
+    const leading = review.leadingPolicyIn(namespace)
+    if (!leading || isOtherPolicy(review, leading) || policy.partial) return
+    const coverage = namespaceCoverage({ namespace, object }, review)
+    if (DIRECTIONS.every(one => coverage[one].length === 0) || hasOtherCause(review)) return
+    reportGaps({ namespace, object, metadata: policy.metadata }, atKey(specPath(policy)), coverage, review, report)
+  },
+})
+
+/** The same rule for a namespace that has no policy to report it at. */
+export const withoutPolicies = defineRule<ClusterContext & { workload: Workload }>()({
+  ...DEFINITION,
+  check(review, { report }) {
+    const { workload } = review
+    const found = review.withoutPolicies(workload.namespace)
+    if (!found || !isSameObject(found.leading.object, workload.object)) return
+    reportGaps(workload, atValue([...workload.metadata.path, 'name']), found.coverage, review, report)
+  },
+})
+
+function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, review: ClusterContext, report: Report): void {
+  const { namespace } = host
+  const isIsolated = (one: Direction) => review.index.isolating(namespace, one).length > 0
+  const hasPolicies = DIRECTIONS.some(isIsolated)
+  const [exposed] = coverage.Ingress.flatMap(serversIn)
+  const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !hasPolicies)) || isIsolated(one)
+  const gaps = DIRECTIONS.filter(one => coverage[one].some(pod => needsPolicy(pod, one)) && isExpected(one))
+  if (gaps.length === 0) return
+  const byWorkloads = groupBy(
+    gaps,
+    one => `${coverage[one].length} of ${coverage.total} workloads in these files (${namesOf(coverage[one])})`,
+  )
+  const words = Array.from(
+    byWorkloads,
+    ([which, same]) => `${same.map(one => SECTIONS[one]).join(' or ')} for ${which}`,
+  )
+  const related = gaps.flatMap(one =>
+    coverage[one].slice(0, MOST_RELATED).map(({ object, metadata }) => ({
+      object,
+      at: atKey(metadata.path),
+      message: `No policy restricts its ${SECTIONS[one]}.`,
+    })),
+  )
+  const data = {
+    ...exposed,
+    where: hasPolicies ? 'this namespace' : `namespace "${namespace}"`,
+    gaps: words.join(' or '),
+  }
+  report(exposed ? 'server' : 'open', at, data, {
+    ...(exposed && { severity: 'warning' }),
+    related,
+    fixes: defaultDenyFixes(host, gaps, review.lookup),
+  })
+}
+
+const MOST_RELATED = 10
+
+const namesOf = (all: readonly { name: string }[]): string =>
+  [...all.slice(0, 2).map(({ name }) => name), ...(all.length > 2 ? ['…'] : [])].join(', ')
+
+const serversIn = (pod: Workload) => serversOf(pod).map(({ server }) => ({ kind: pod.kind, name: pod.name, server }))
+
+/** Other rules report a misspelled selector, and a label that avoids the default deny. A patch can change a selector. */
+const hasOtherCause = (review: PolicyContext): boolean =>
+  review.lookup
+    .policiesIn(namespaceOf(review.policy))
+    .slice(0, MOST_COMPARED)
+    .some(
+      ({ policy, namespace, object }) =>
+        !isFinal(object) ||
+        optOutsOf(policy).length > 0 ||
+        findUnmatchedSelector(policy.podSelector, [namespace], review),
+    )

@@ -1,0 +1,86 @@
+import type { Workload } from '../../cluster/workload.ts'
+import { type LabelSelector, type Labels, selectsAll } from '../../objects/selectors.ts'
+import { namespaceOf } from './defaults.ts'
+import type { PodEndpoint } from './explain/endpoint.ts'
+import { namespacesOf } from './lookup.ts'
+import type { NetworkPolicyRule, Peer } from './model.ts'
+import type { PolicyContext } from './policy-context.ts'
+
+/** At most this many workloads are checked. */
+const ENOUGH = 20
+
+/** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
+export function selectedPods(review: PolicyContext): PodEndpoint[] {
+  const { policy, cluster } = review
+  const namespace = namespaceOf(policy)
+  const known = selectedWorkloads(review)
+    .filter(({ partial }) => !partial)
+    .slice(0, ENOUGH)
+  const labels = known.length > 0 ? known.map(one => one.labels) : [labelsFor(policy.podSelector)]
+  return labels.map((own, i) => ({
+    type: 'pod',
+    title: namespace,
+    namespace,
+    namespaceLabels: cluster.namespaceLabels(namespace),
+    labels: own,
+    ports: known[i]?.ports ?? [],
+    portsKnown: known[i] !== undefined,
+    podIPs: [],
+    serviceIPs: [],
+    hostIPs: [],
+    hostNetwork: known[i]?.hostNetwork ?? false,
+    podName: undefined,
+    workload: known[i],
+    unknown: false,
+    partial: false,
+  }))
+}
+
+export const selectedWorkloads = ({ policy, lookup }: PolicyContext): readonly Workload[] =>
+  lookup.workloads(namespaceOf(policy), policy.podSelector)
+
+/** The smallest set of labels that a selector matches. */
+export function labelsFor({ matchLabels, matchExpressions }: LabelSelector): Labels {
+  const labels = new Map(matchLabels)
+  for (const { key, operator, values } of matchExpressions) {
+    if (operator === 'In' && values[0] !== undefined) labels.set(key, values[0])
+    if (operator === 'Exists' && !labels.has(key)) labels.set(key, '')
+  }
+  return labels
+}
+
+/** Namespaces with workloads that a peer applies to; none if it does not select pods. */
+export function namespacesOfPeer(
+  { podSelector, namespaceSelector, ipBlock }: Peer,
+  review: PolicyContext,
+): readonly string[] {
+  const { policy, cluster, lookup } = review
+  if (ipBlock || (!podSelector && !namespaceSelector)) return []
+  return namespaceSelector ? namespacesOf(namespaceSelector, lookup, cluster) : [namespaceOf(policy)]
+}
+
+/** Workloads in the files that a peer selects. */
+export function podsMatchingPeer(peer: Peer, review: PolicyContext): readonly Workload[] {
+  const { podSelector } = peer
+  const { lookup, cluster } = review
+  const [first = [], ...others] = namespacesOfPeer(peer, review).map(name =>
+    podSelector ? lookup.workloads(name, podSelector) : cluster.workloadsIn(name),
+  )
+  // Usually there is one namespace, and its list can be long.
+  return others.length === 0 ? first : [first, ...others].flat()
+}
+
+/** Workloads to which the ports of a rule apply: the selected ones for ingress, the peers for egress. */
+export function destinationsOf({ direction, peers }: NetworkPolicyRule, review: PolicyContext): readonly Workload[] {
+  if (direction === 'Ingress') return selectedWorkloads(review)
+  return [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, review)))]
+}
+
+/**
+ * Whether the ports of a rule apply to all pods of a namespace, not only to certain ones. The files may then not contain all
+ * of them.
+ */
+export function selectsWholeNamespace({ direction, peers }: NetworkPolicyRule, { policy }: PolicyContext): boolean {
+  if (direction === 'Ingress') return selectsAll(policy.podSelector)
+  return peers.some(({ ipBlock, podSelector }) => !ipBlock && (!podSelector || selectsAll(podSelector)))
+}

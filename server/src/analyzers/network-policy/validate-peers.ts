@@ -1,0 +1,94 @@
+import { type Cidr, hasHostBits, isStrictSubset, parseCidr } from '../../kubernetes/cidr.ts'
+import { forbidden, invalidValue, required } from '../../kubernetes/field-error.ts'
+import { type SelectorError, validateSelector } from '../../objects/validate-selector.ts'
+import { atEntry, atValue, type Place } from '../../yaml/path.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import type { NetworkPolicyError } from './faults.ts'
+import type { IPBlock, Peer } from './model.ts'
+
+export interface PeerValidationOptions {
+  /** Whether the values of matchExpressions are validated. */
+  selectorValues: boolean
+  /** StrictIPCIDRValidation. */
+  strictCidrs: boolean
+  /** Ranges that the object had before the change, which stay valid. */
+  oldCidrs: ReadonlySet<string>
+}
+
+/** ValidateNetworkPolicyPeer; `path` is the field path in messages of kube-apiserver. */
+export function peerErrors(
+  peer: Peer,
+  path: string,
+  options: PeerValidationOptions,
+): (NetworkPolicyError | SelectorError)[] {
+  const { podSelector, namespaceSelector, ipBlock } = peer
+  const { selectorValues: values } = options
+  const given = [podSelector, namespaceSelector, ipBlock].filter(part => part !== undefined)
+  const errors = [
+    ...(podSelector ? validateSelector(podSelector, `${path}.podSelector`, { values }) : []),
+    ...(namespaceSelector ? validateSelector(namespaceSelector, `${path}.namespaceSelector`, { values }) : []),
+    ...(ipBlock ? blockErrors(ipBlock, `${path}.ipBlock`, options) : []),
+  ]
+  const at = atEntry(peer.path)
+  if (given.length === 0 && !peer.partial) {
+    return [...errors, { fault: 'peer-empty', peer, ...required(path, at, 'must specify a peer') }]
+  }
+  if (given.length < 2 || !ipBlock) return errors
+  const error = forbidden(path, at, 'may not specify both ipBlock and another peer')
+  return [...errors, { fault: 'peer-mixed', peer, ...error }]
+}
+
+function blockErrors(block: IPBlock, path: string, options: PeerValidationOptions): NetworkPolicyError[] {
+  const at = atValue([...block.path, 'cidr'])
+  if (block.cidr === '') {
+    return block.partial ? [] : [{ fault: 'cidr-missing', block, ...required(`${path}.cidr`, atEntry(block.path)) }]
+  }
+  const cidr = parseCidr(block.cidr)
+  return [
+    ...cidrErrors(block.cidr, cidr, `${path}.cidr`, at, options),
+    ...(cidr || hasHole(block.cidr) ? exceptErrors(block, cidr, path, options) : []),
+  ]
+}
+
+/** `cidr` is undefined if a template fills it in. */
+const exceptErrors = (
+  block: IPBlock,
+  cidr: Cidr | undefined,
+  path: string,
+  options: PeerValidationOptions,
+): NetworkPolicyError[] =>
+  block.except.flatMap((text, i) => {
+    const own = `${path}.except[${i}]`
+    const at = atValue([...block.path, 'except', i])
+    const except = parseCidr(text)
+    const errors = cidrErrors(text, except, own, at, options)
+    if (!except || !cidr || isStrictSubset(except, cidr)) return errors
+    const error = invalidValue(own, at, text, 'must be a strict subset of `cidr`')
+    return [...errors, { fault: 'except-outside' as const, except, cidr, ...error }]
+  })
+
+/** IsValidCIDRForLegacyField of apimachinery, pkg/util/validation/ip.go. */
+function cidrErrors(
+  text: string,
+  cidr: Cidr | undefined,
+  path: string,
+  at: Place,
+  { strictCidrs, oldCidrs }: PeerValidationOptions,
+): NetworkPolicyError[] {
+  if (oldCidrs.has(text) || hasHole(text)) return []
+  if (!cidr) return [{ fault: 'cidr-invalid', cidr: text, type: 'Invalid', path, at }]
+  const reason = strictCidrs ? looseness(cidr) : undefined
+  return reason ? [{ fault: 'cidr-not-strict', cidr, reason, ...invalidValue(path, at, text, LOOSE[reason]) }] : []
+}
+
+const LOOSE = {
+  zeros: 'must not have leading 0s in IP or prefix length',
+  mapped: 'must not have an IPv4-mapped IPv6 address',
+  'host-bits': 'must not have bits set beyond the prefix length',
+} as const
+
+function looseness(cidr: Cidr): keyof typeof LOOSE | undefined {
+  if (!cidr.strict) return 'zeros'
+  if (cidr.mapped) return 'mapped'
+  return hasHostBits(cidr) ? 'host-bits' : undefined
+}

@@ -1,0 +1,240 @@
+import type { Range } from '../api/text.ts'
+import { type Minor, NEWEST } from '../kubernetes/version.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { remembering } from '../objects/object.ts'
+import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
+import { type Embedding, embeddedDocuments, embeddedRange } from '../yaml/embedded.ts'
+import { deref, fieldOf } from '../yaml/fields.ts'
+import { keyName } from '../yaml/key.ts'
+import { rangeOf } from '../yaml/lines.ts'
+import { locatorOf, type NodeLocator, nodeAt, pathAt } from '../yaml/locate.ts'
+import type { Path } from '../yaml/path.ts'
+import { HOLE } from '../yaml/placeholder.ts'
+import type { MappingNode, Node, ScalarNode, Span } from '../yaml/tree.ts'
+import { EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES } from './hosts.ts'
+
+/**
+ * The objects of a document, of any kind: the document itself, or the items of a List; then policies that it contains as a
+ * mapping, and the objects of documents that it contains in strings.
+ */
+export function objectsOf(uri: string, at: StreamDocument): KubernetesObject[] {
+  const own = objectsIn({
+    uri,
+    index: at.index,
+    outer: at.document,
+    document: at.document,
+    outerPath: [],
+    toRange: span => rangeOf(at, span),
+  })
+  return [...own, ...objectsInStrings(uri, at), ...ruleListsIn(uri, at)]
+}
+
+/** A document, and how it is embedded in another one. */
+interface DocumentInFile {
+  uri: string
+  index: number
+  outer: YamlDocument
+  document: YamlDocument
+  outerPath: Path
+  embedding?: Embedding
+  clusterVersion?: Minor | undefined
+  toRange(span: Span): Range
+}
+
+function objectsIn(place: DocumentInFile): KubernetesObject[] {
+  const root = deref(place.document.root)
+  if (root?.type !== 'mapping') return []
+  const top = itemsOf({ root, path: [] }, place, 0, new Set())
+  return top.flatMap(object => [object, ...heldBy(object)])
+}
+
+/** The maximum depth of Lists in Lists. kubectl has no limit, but they are rare. */
+const LIST_DEPTH = 4
+
+/** `typeMeta` is the apiVersion and kind of items without a kind, according to their list. */
+interface Candidate {
+  root: MappingNode
+  path: Path
+  typeMeta?: TypeMeta
+}
+
+interface TypeMeta {
+  apiVersion: string | undefined
+  kind: string | undefined
+}
+
+/** The object, or the objects in it if it is a List. Each mapping appears once, even if aliases refer to it. */
+function itemsOf(candidate: Candidate, place: DocumentInFile, depth: number, seen: Set<Node>): KubernetesObject[] {
+  const { root, path } = candidate
+  if (seen.has(root)) return []
+  seen.add(root)
+  const object = objectOf(candidate, place)
+  const items = deref(fieldOf(root, 'items')?.value)
+  if (!object.kind?.endsWith('List') || items?.type !== 'sequence' || depth === LIST_DEPTH) return [object]
+  const typeMeta = itemType(object)
+  return items.items.flatMap((item, i) => {
+    const node = deref(item.value)
+    return node?.type === 'mapping'
+      ? itemsOf({ root: node, path: [...path, 'items', i], typeMeta }, place, depth + 1, seen)
+      : []
+  })
+}
+
+/** The kind that kubectl assumes for items without one (apimachinery, unstructured.go, decodeToList): Pod in a PodList. */
+function itemType({ apiVersion, kind = '' }: TypeMeta): TypeMeta | undefined {
+  return kind === 'List' ? undefined : { apiVersion, kind: kind.slice(0, -'List'.length) }
+}
+
+/** If a condition chooses between Role and ClusterRole, the kind is as unknown as one that a value fills in. */
+function kindOf(root: MappingNode): string | undefined {
+  const kinds = textsAt(root, 'kind')
+  const isChosen = ['Role', 'RoleBinding'].some(kind => kinds.includes(kind) && kinds.includes(`Cluster${kind}`))
+  return isChosen ? HOLE : kinds.at(-1)
+}
+
+function objectOf({ root, path, typeMeta }: Candidate, place: DocumentInFile): KubernetesObject {
+  const kind = kindOf(root)
+  const isImplied = kind === undefined && (typeMeta !== undefined || isInDefinition(root, place.document))
+  const { uri, index, outer, document, outerPath, embedding, toRange } = place
+  return remembering({
+    uri,
+    index,
+    outer,
+    document,
+    outerPath,
+    embedding,
+    toRange,
+    root,
+    path,
+    apiVersion: apiVersionOf(root) ?? (isImplied ? typeMeta?.apiVersion : undefined),
+    kind: kind ?? typeMeta?.kind,
+    implied: isImplied,
+    clusterVersion: place.clusterVersion ?? (NAMING_VERSION.has(kind) ? versionIn(root) : undefined),
+  })
+}
+
+const NAMING_VERSION: ReadonlySet<string | undefined> = new Set(VERSION_PLACES.flatMap(({ kind }) => kind ?? []))
+
+const DEFINITION = /\{\{-?\s*define\s/
+
+/** The template that includes a definition of Helm can add the header. */
+const isInDefinition = ({ start }: MappingNode, { template, text }: YamlDocument): boolean =>
+  template && DEFINITION.test(text.slice(0, start))
+
+/** A chart can name several versions, for different clusters. Only old ones need a beta version, or one without a group. */
+function apiVersionOf(root: MappingNode): string | undefined {
+  const versions = textsAt(root, 'apiVersion')
+  const stable = versions.filter(version => !/(?:alpha|beta)\d+$/.test(version))
+  const isOneKind = stable.length > 1 && new Set(textsAt(root, 'kind')).size === 1
+  return stable.findLast(version => isOneKind && version !== 'v1') ?? stable.at(-1) ?? versions.at(-1)
+}
+
+/** Whether a condition can make it an object of another project, such as OpenShift or Cilium. */
+export const mayBeForeign = ({ root }: KubernetesObject): boolean =>
+  textsAt(root, 'apiVersion').some(version => version.includes('.') && !version.includes('.k8s.io/'))
+
+/** More than one if the key is in several branches of a template. */
+function textsAt(root: MappingNode, key: string): string[] {
+  const values = root.open
+    ? root.entries.flatMap(entry => (keyName(entry.key) === key ? [entry.value] : []))
+    : [fieldOf(root, key)?.value]
+  return values.map(deref).flatMap(node => {
+    const isText = node?.type === 'scalar' && typeof node.value === 'string' && node.value !== ''
+    return isText ? [String(node.value)] : []
+  })
+}
+
+/** Policies that an object contains as a mapping. */
+function heldBy(object: KubernetesObject): KubernetesObject[] {
+  return HOST_PLACES.flatMap(({ kind, path, implied }) => {
+    if (kind !== undefined && kind !== object.kind) return []
+    const root = deref(nodeAt(object.root, path))
+    if (root?.type !== 'mapping') return []
+    const place = { ...object, clusterVersion: versionIn(object.root) ?? object.clusterVersion }
+    return [objectOf({ root, path: [...object.path, ...path], typeMeta: implied }, place)]
+  })
+}
+
+/** "v1.34.2", "v1.27.5+rke2r1", "registry.k8s.io/kube-apiserver:v1.33.1" */
+const VERSION = /(?:^|:)v?1\.(\d{1,3})(?![\w])/
+
+/** The Kubernetes version that an object names for its cluster. */
+function versionIn(host: Node | undefined): Minor | undefined {
+  const root = deref(host)
+  if (root?.type !== 'mapping') return undefined
+  const kinds = textsAt(root, 'kind')
+  for (const { kind, path } of VERSION_PLACES) {
+    const node = kind === undefined || kinds.includes(kind) ? deref(nodeAt(root, path)) : undefined
+    const [, minor] = (node?.type === 'scalar' && VERSION.exec(node.text)) || []
+    if (minor !== undefined) return Math.min(Number(minor), NEWEST)
+  }
+  return undefined
+}
+
+/** kubectl's copy of the whole object. Its problems are also those of the object. */
+const COPY = 'kubectl.kubernetes.io/last-applied-configuration'
+
+/** Objects with an apiVersion in strings with one of the texts. Strings inside them are not searched. */
+function objectsInStrings(uri: string, at: StreamDocument): KubernetesObject[] {
+  const { text, root } = at.document
+  const locator = locatorOf(root)
+  const objects: KubernetesObject[][] = []
+  const seen = new Set<Node>()
+  for (const word of EMBEDDED_TEXTS) {
+    for (let offset = text.indexOf(word); offset >= 0; offset = text.indexOf(word, offset)) {
+      const path = pathAt(root, offset)
+      const node = stringAt(locator, path, offset)
+      offset = node?.end ?? offset + word.length
+      if (node && !seen.has(node) && path.at(-1) !== COPY) objects.push(objectsInString(uri, at, path, node))
+      if (node) seen.add(node)
+    }
+  }
+  return objects.flat()
+}
+
+/** The string at the offset; undefined for a key, a comment, and the first of two values of a key. */
+function stringAt(locator: NodeLocator, path: Path, offset: number): ScalarNode | undefined {
+  const node = locator.nodeAt(path)
+  const isThere = node?.type === 'scalar' && node.style !== 'plain' && node.start < offset && offset < node.end
+  return isThere ? node : undefined
+}
+
+const objectsInString = (uri: string, at: StreamDocument, outerPath: Path, node: ScalarNode): KubernetesObject[] =>
+  documentsInString(uri, at, outerPath, node).flatMap(place =>
+    objectsIn(place).filter(({ apiVersion, kind }) => apiVersion !== undefined || kind === EMBEDDED_KIND),
+  )
+
+function documentsInString(uri: string, at: StreamDocument, outerPath: Path, node: ScalarNode): DocumentInFile[] {
+  const { root } = at.document
+  const clusterVersion = versionIn(outerPath[0] === 'items' ? nodeAt(root, outerPath.slice(0, 2)) : root)
+  return embeddedDocuments(at, node).map(({ document, embedding }) => ({
+    uri,
+    index: at.index,
+    outer: at.document,
+    document,
+    outerPath,
+    embedding,
+    clusterVersion,
+    toRange: span => embeddedRange(embedding, span),
+  }))
+}
+
+/** Objects of which a string has only the rules. */
+function ruleListsIn(uri: string, at: StreamDocument): KubernetesObject[] {
+  return RULE_LISTS.flatMap(({ path, implied }) => {
+    if (!at.document.text.includes(String(path.at(-1)))) return []
+    const node = deref(nodeAt(at.document.root, path))
+    if (node?.type !== 'scalar') return []
+    return documentsInString(uri, at, path, node).flatMap(place => {
+      const rules = deref(place.document.root)
+      if (rules?.type !== 'sequence') return []
+      const { start, end } = rules
+      const key = { type: 'scalar', style: 'plain', text: 'rules', value: 'rules', start, end: start } as const
+      const root: MappingNode = {
+        ...{ type: 'mapping', flow: false, open: false, start, end },
+        entries: [{ key, value: rules, start, end }],
+      }
+      return [objectOf({ root, path: [], typeMeta: implied }, { ...place, document: { ...place.document, root } })]
+    })
+  })
+}

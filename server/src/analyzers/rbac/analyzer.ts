@@ -1,0 +1,57 @@
+import { defineKind } from '../analyzer.ts'
+import { schemaOf } from '../schemas.ts'
+import { examine } from './analyze.ts'
+import { indexUnguarded } from './deployed-index.ts'
+import { editing } from './editor/editing.ts'
+import { rbacExplainer } from './explain/explain.ts'
+import { looksLikeRbac, rbacKindOf } from './kind-of.ts'
+import { CLUSTER_SCOPED, RBAC_GROUP, RBAC_KINDS } from './names.ts'
+import { holdersOf } from './permissions/holders.ts'
+import { permissionsOf } from './permissions/permissions.ts'
+import { type RbacContext, rbacContextOf } from './rbac-context.ts'
+import { rbacReferences } from './references.ts'
+import { rbacRisks } from './risks.ts'
+import { annotationsOnWorkload } from './rules/annotation-without-effect.ts'
+import { rules } from './rules/index.ts'
+import { isGuarded, readGuarded } from './sdewan/guarded-object.ts'
+import { bucketNames } from './sdewan/names.ts'
+import { withoutSuperseded } from './sdewan/superseded.ts'
+import { servedRbac } from './stored.ts'
+
+/** Roles, bindings and service accounts. */
+export default defineKind<RbacContext>({
+  id: 'rbac',
+  title: 'RBAC',
+  group: RBAC_GROUP,
+  kinds: RBAC_KINDS,
+  also: [{ group: '', kinds: ['ServiceAccount'] }],
+  groupBesides: ({ bucketPermission }) => bucketNames(bucketPermission).group,
+  variantOf: object => (isGuarded(object) ? 'GuardedObject' : rbacKindOf(object)),
+  neighbours: () => '',
+  clusterScoped: CLUSTER_SCOPED,
+  words: ['roleRef', 'apiGroups', 'aggregationRule'],
+  rules,
+  looksLike: looksLikeRbac,
+  read(object, context) {
+    if (isGuarded(object, context.bucketPermission))
+      return { model: rbacContextOf(object, readGuarded(object), context), findings: [] }
+    const { model, findings: said } = examine(object, context)
+    const { findings, verdicts } = withoutSuperseded(said, object, context)
+    return { model: rbacContextOf(object, model, context, verdicts), findings }
+  },
+  checkWorkloadAlone: annotationsOnWorkload.run,
+  risks: rbacRisks,
+  serve(object, context) {
+    if (isGuarded(object, context.bucketPermission)) return undefined
+    const { model, findings } = examine(object, context)
+    const schema = schemaOf('rbac', context.version, model.kind)
+    const isRefused = model.partial || findings.some(({ apiServer }) => apiServer?.fatal)
+    return schema && !isRefused ? servedRbac(object, model, schema) : undefined
+  },
+  editing,
+  references: rbacReferences,
+  explain: rbacExplainer,
+  permissions: (objects, context, { user, groups }) =>
+    permissionsOf(user, groups, indexUnguarded(objects, context), context),
+  holders: (objects, context, request) => holdersOf(request, context, indexUnguarded(objects, context)),
+})

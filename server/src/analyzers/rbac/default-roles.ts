@@ -1,0 +1,79 @@
+import { memoize } from '../../base/memoize.ts'
+import { defaultRulesAt, defaultSubjectsOf } from '../../kubernetes/default-roles.ts'
+import { isBuiltInGroup } from '../../kubernetes/resources.ts'
+import type { Minor } from '../../kubernetes/version.ts'
+import type { RequestAttributes } from '../../request/normalize.ts'
+import type { AggregationRule, AnyRole } from './model.ts'
+
+/** A role that every cluster has, so that files need not contain it. */
+export interface DefaultRole {
+  model: AnyRole
+  /** Its subjects in every cluster: "User system:kube-proxy", "Group system:authenticated". */
+  subjects: readonly string[]
+}
+
+const AGGREGATE = 'rbac.authorization.k8s.io/aggregate-to-'
+
+/** The roles that have the rules of the ClusterRoles with their label, and the role that has theirs. */
+const AGGREGATED: ReadonlyMap<string, string | undefined> = new Map([
+  ['admin', undefined],
+  ['edit', 'admin'],
+  ['view', 'edit'],
+])
+
+/** By "ClusterRole NAME" or "Role NAMESPACE/NAME". */
+export const defaultRolesAt: (version: Minor) => ReadonlyMap<string, DefaultRole> = memoize(version => {
+  const roles = Array.from(AGGREGATED, ([name, above]) =>
+    defaultRole(name, above, version, { aggregationRule: aggregating(name) }),
+  )
+  for (const [name, rules] of defaultRulesAt(version)) {
+    const above = name.startsWith('system:aggregate-to-') ? name.slice('system:aggregate-to-'.length) : undefined
+    const withPlace = rules.map((rule, index) => ({ ...rule, index, path: [], partial: false }))
+    roles.push(defaultRole(name, above, version, { rules: withPlace }))
+  }
+  return new Map(roles)
+})
+
+function defaultRole(
+  title: string,
+  above: string | undefined,
+  version: Minor,
+  parts: Pick<Partial<AnyRole & { aggregationRule: AggregationRule }>, 'rules' | 'aggregationRule'>,
+): [string, DefaultRole] {
+  const [name = '', namespace = ''] = title.split('/').reverse()
+  const labels = new Map([['kubernetes.io/bootstrapping', 'rbac-defaults']])
+  if (above !== undefined) labels.set(`${AGGREGATE}${above}`, 'true')
+  const noMetadata = { path: [], generateName: '', uid: '', finalizers: [], ownerReferences: [], partial: false }
+  const metadata = { ...noMetadata, name, namespace, labels, annotations: new Map<string, string>() }
+  const common = { path: [], metadata, rules: [], partial: false }
+  const model: AnyRole =
+    namespace === ''
+      ? { ...common, kind: 'ClusterRole', aggregationRule: undefined, ...parts }
+      : { ...common, kind: 'Role', ...parts }
+  return [`${model.kind} ${title}`, { model, subjects: defaultSubjectsOf(title, version) }]
+}
+
+const aggregating = (name: string): AggregationRule => ({
+  path: [],
+  clusterRoleSelectors: [
+    { path: [], matchLabels: new Map([[`${AGGREGATE}${name}`, 'true']]), matchExpressions: [], partial: false },
+  ],
+  partial: false,
+})
+
+/**
+ * Whether installed operators usually add rules for such a request to a default role: those for their own resources to
+ * admin, edit and view.
+ */
+export const mayBeExtended = (title: string, { resourceRequest, apiGroup }: RequestAttributes): boolean =>
+  resourceRequest && !isBuiltInGroup(apiGroup) && title.startsWith('ClusterRole ') && AGGREGATED.has(title.slice(12))
+
+/** Whether every cluster creates a role with this name, in some version. */
+export const isDefaultName = (name: string): boolean =>
+  name.startsWith('system:') || name === 'cluster-admin' || AGGREGATED.has(name)
+
+/** The weakest default role that gets the rules of this one. The stronger ones include it. */
+export const aggregatedInto = ({ kind, metadata }: AnyRole): string | undefined =>
+  [...AGGREGATED.keys()].findLast(
+    name => kind === 'ClusterRole' && metadata.labels.get(`${AGGREGATE}${name}`) === 'true',
+  )

@@ -1,0 +1,100 @@
+import type { Path } from '../../../yaml/path.ts'
+import { knownUsers, userGroupSuggestions } from '../../access-lists/editor/identity-words.ts'
+import type { CheckContext } from '../../context.ts'
+import type { ValueSuggestion } from '../../editing.ts'
+import { namespaceOf } from '../defaults.ts'
+import type { AnyBinding, LocatedObject, Subject } from '../model.ts'
+import { RBAC_GROUP } from '../names.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { namespaceValues } from './namespace-values.ts'
+import { roleHover } from './role-hover.ts'
+import { userHover } from './subject-hover.ts'
+
+interface EditedBinding {
+  binding: AnyBinding
+  index: RbacIndex
+  /** Whether a value is neither incomplete nor filled in by a template. */
+  isWhole(text: string): boolean
+  context: CheckContext
+}
+
+/** Suggests roles, service accounts, users and groups from the files, and those of Kubernetes. */
+export function bindingValues([field, step, key]: Path, asked: EditedBinding): ValueSuggestion[] {
+  const { binding, isWhole } = asked
+  const found = field === 'roleRef' ? roleRefValues(step, asked) : []
+  const subject = field === 'subjects' ? binding.subjects[Number(step)] : undefined
+  const all = subject ? subjectValues(key, subject, asked) : found
+  return key === 'apiGroup' ? all : all.filter(({ value }) => isWhole(value))
+}
+
+/** The default roles of every cluster, from the least to the most permissions. */
+export const DEFAULT_ROLES: readonly ValueSuggestion[] = [
+  ['view', 'Read access to most objects in a namespace, but not to Secrets, roles or bindings.'],
+  ['edit', 'Read and write access to most objects in a namespace, including Secrets, but not to roles or bindings.'],
+  ['admin', 'Full access in a namespace, including roles and bindings, but not to its quota or the namespace itself.'],
+  ['cluster-admin', 'Full access to everything. In a RoleBinding, only in its namespace.'],
+].map(([value = '', words = '']) => ({ value, detail: 'default role of Kubernetes', documentation: () => words }))
+
+function roleRefValues(key: unknown, { binding, index }: EditedBinding): ValueSuggestion[] {
+  if (key === 'apiGroup') return [{ value: RBAC_GROUP }]
+  if (key !== 'name') return []
+  const isOfCluster = binding.kind === 'ClusterRoleBinding'
+  const kind = isOfCluster ? 'ClusterRole' : binding.roleRef.kind
+  const namespace = namespaceOf(binding)
+  const isMeant = (role: { namespace: string }) =>
+    role.namespace === '' ? kind !== 'Role' : kind !== 'ClusterRole' && role.namespace === namespace
+  const own = index.roles.filter(isMeant).map(role => ({
+    value: role.model.metadata.name,
+    detail: role.title,
+    documentation: () => roleHover(role, index),
+  }))
+  return [...own, ...(kind === 'Role' ? [] : DEFAULT_ROLES)]
+}
+
+function subjectValues(key: unknown, subject: Subject, asked: EditedBinding): ValueSuggestion[] {
+  if (key === 'apiGroup') return [{ value: subject.kind === 'ServiceAccount' ? '' : RBAC_GROUP }]
+  if (key === 'namespace') return namespacesFor(subject, asked)
+  if (key !== 'name') return []
+  return subject.kind === 'ServiceAccount' ? accounts(subject, asked) : people(subject, asked)
+}
+
+/** Users or groups that other bindings name, and those defined by Kubernetes. */
+function people({ kind }: Subject, { index }: EditedBinding): ValueSuggestion[] {
+  const isGroup = kind === 'Group'
+  const bound = index.bindings.flatMap(({ model, title }) =>
+    model.subjects.filter(one => one.kind === kind).map(({ name }) => ({ value: name, detail: title })),
+  )
+  return [...bound, ...(isGroup ? userGroupSuggestions() : knownUsers())]
+}
+
+/** Service accounts in the subject's namespace, if it is set, followed by those that other bindings name. */
+function accounts({ namespace }: Subject, { binding, index, isWhole, context }: EditedBinding): ValueSuggestion[] {
+  const isFit = (other: string) => !isWhole(namespace) || other === namespace
+  const own = index.serviceAccounts.filter(one => isFit(one.namespace)).map(one => accountOf(one, index, context))
+  const bound = index.bindings.flatMap(other =>
+    other.model.subjects
+      .filter(({ kind, namespace: of }) => kind === 'ServiceAccount' && isFit(of || other.namespace))
+      .map(({ name }) => ({ value: name, detail: other.title })),
+  )
+  const home = isWhole(namespace) ? namespace : namespaceOf(binding)
+  const usual = { value: 'default', detail: home === '' ? 'in every namespace' : `ServiceAccount ${home}/default` }
+  return [...own, ...bound, usual]
+}
+
+function accountOf(
+  { model, title, namespace }: LocatedObject,
+  index: RbacIndex,
+  { around }: CheckContext,
+): ValueSuggestion {
+  const { name } = model.metadata
+  const user = `system:serviceaccount:${namespace}:${name}`
+  const documentation = () => userHover(title, user, index, around !== undefined)
+  return { value: name, detail: title, documentation }
+}
+
+/** The namespaces of service accounts with that name; otherwise of all service accounts, and the binding's own. */
+function namespacesFor(subject: Subject, { binding, index, isWhole, context }: EditedBinding): ValueSuggestion[] {
+  const own = index.serviceAccounts.filter(({ model }) => model.metadata.name === subject.name)
+  const found = [...own, ...index.serviceAccounts].map(({ namespace }) => namespace)
+  return namespaceValues([...found, namespaceOf(binding)], index, context, isWhole)
+}

@@ -1,0 +1,119 @@
+import { paragraphs } from '../../../base/markdown.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { Spot } from '../../../yaml/spot.ts'
+import { plainName } from '../../access-lists/access-lists.ts'
+import { groupHover } from '../../access-lists/editor/group-hover.ts'
+import { nameHover, resourceHover } from '../../access-lists/editor/resource-hover.ts'
+import { urlHover } from '../../access-lists/editor/url-hover.ts'
+import { verbHover } from '../../access-lists/editor/verb-hover.ts'
+import type { CheckContext } from '../../context.ts'
+import { annotationKeyHover } from '../annotations/editing.ts'
+import { indexAround } from '../deployed-index.ts'
+import { isClusterScoped } from '../lint/cluster-scoped.ts'
+import { ROLE_FORM } from '../lists.ts'
+import { type AnyRole, isBinding, isRole, type LocatedObject, type PlacedBinding, type PolicyRule } from '../model.ts'
+import { type GrantedRole, placedRbac, type RbacIndex } from '../rbac-index.ts'
+import { bucketNameHover } from '../sdewan/editor/annotation-hover.ts'
+import { rbacObject } from './read-one.ts'
+import { bindingHover, givenInWords, roleHover, ruleHover } from './role-hover.ts'
+import { subjectHover, userHover } from './subject-hover.ts'
+import { requestKindOf, specialInWords } from './verbs-for.ts'
+
+type HoverText = string | undefined
+
+const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'metadata.name'])
+
+/** The hover for a place, in addition to the description of its field. */
+export function hover(object: KubernetesObject, spot: Omit<Spot, 'span'>, context: CheckContext): HoverText {
+  const bucket = bucketNameHover(object, spot, context) ?? annotationKeyHover(object, spot)
+  if (bucket !== undefined) return bucket
+  const model = rbacObject(object, context)
+  if (!model) return undefined
+  const own = spot.path.slice(object.path.length)
+  const isWhole = WHOLE.has(own.join('.'))
+  const placed = placedRbac(object, model)
+  if (isRole(model)) {
+    if (isWhole)
+      return roleHover(indexed({ ...placed, model }, indexAround(object, context)), indexAround(object, context))
+    return own[0] === 'rules' ? inRule(model, own.slice(1), spot, context) : undefined
+  }
+  if (isBinding(model)) return inBinding({ ...placed, model }, isWhole, own, object, context)
+  if (!isWhole) return undefined
+  const user = `system:serviceaccount:${placed.namespace}:${model.metadata.name}`
+  return userHover(placed.title, user, indexAround(object, context), context.around !== undefined)
+}
+
+/** The role's own place in the index, which the index's functions expect. */
+const indexed = (role: LocatedObject<AnyRole>, index: RbacIndex): LocatedObject<AnyRole> =>
+  index.role(role.namespace, role.model.metadata.name) ?? role
+
+function inRule(
+  role: AnyRole,
+  [number, list, item]: Path,
+  { part }: Omit<Spot, 'span'>,
+  { version }: CheckContext,
+): HoverText {
+  const rule = role.rules[Number(number)]
+  if (!rule || number === undefined) return undefined
+  if (list === undefined) return ruleHover(rule)
+  if (item === undefined || part === 'key') return undefined
+  return ruleValueHover(String(list), Number(item), rule, role, version)
+}
+
+function inBinding(
+  binding: PlacedBinding,
+  isWhole: boolean,
+  [field, part]: Path,
+  object: KubernetesObject,
+  context: CheckContext,
+): HoverText {
+  const index = indexAround(object, context)
+  const found = index.roleOf(binding)
+  // If a document is checked alone, the contents of other files are unknown.
+  const given = context.around || found.isDefault ? found : undefined
+  if (isWhole) return bindingHover(binding, index, given)
+  if (field === 'roleRef' && (part === undefined || part === 'name')) return given && roleRefHover(given, index)
+  const subject = field === 'subjects' && part !== undefined ? binding.model.subjects[Number(part)] : undefined
+  return subject && subjectHover(subject, binding, index, context.around !== undefined)
+}
+
+const roleRefHover = (given: GrantedRole, index: RbacIndex): string =>
+  given.role ? roleHover(given.role, index) : givenInWords(given)
+
+/** The meaning of an entry in one of a rule's lists; undefined if a template fills it in. */
+function ruleValueHover(
+  list: string,
+  index: number,
+  rule: PolicyRule,
+  role: AnyRole,
+  version: Minor,
+): string | undefined {
+  const text = isList(list) ? rule[list][index] : undefined
+  if (text === undefined || hasHole(text)) return undefined
+  switch (list) {
+    case 'verbs':
+      return verbHover(text, requestKindOf(rule), specialInWords(text))
+    case 'apiGroups':
+      return groupHover(text, version, ROLE_FORM)
+    case 'resources':
+      return paragraphs(resourceHover(text, rule.apiGroups, ROLE_FORM, version), lostInWords(text, rule, role))
+    case 'nonResourceURLs':
+      return urlHover(text, version)
+    default:
+      return nameHover(text)
+  }
+}
+
+const LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const
+
+const isList = (list: string): list is (typeof LISTS)[number] => LISTS.some(one => one === list)
+
+/** A Role only covers namespaced resources, and get, update, patch and delete of its own namespace. */
+function lostInWords(item: string, rule: PolicyRule, role: AnyRole): string | undefined {
+  return role.kind === 'Role' && plainName(item) !== 'namespaces' && isClusterScoped(rule, item)
+    ? 'Cluster-scoped, so a Role cannot grant it. Use a ClusterRole and a ClusterRoleBinding.'
+    : undefined
+}

@@ -1,0 +1,63 @@
+import { shorten } from '../../../base/wording.ts'
+import { groupsServedAt, resourceIn, resourcesServedAt } from '../../../kubernetes/resources.ts'
+import { type Minor, minorOf } from '../../../kubernetes/version.ts'
+import { virtualResources } from '../../../kubernetes/well-known.ts'
+import { resourceHover } from '../../access-lists/editor/resource-hover.ts'
+import { patternWords, resourceWords, type SuggestedValue } from '../../access-lists/editor/resource-values.ts'
+import type { ValueSuggestion } from '../../editing.ts'
+import { ROLE_FORM } from '../lists.ts'
+import type { AnyRole } from '../model.ts'
+import { bucketNames } from '../sdewan/names.ts'
+import type { EditedRule } from './edited-rule.ts'
+
+/**
+ * The resources in the groups of the rule, each followed by its subresources; known custom resources;
+ * names that only authorizers use; wildcards.
+ */
+export function resourceValues(asked: EditedRule): ValueSuggestion[] {
+  const { rule, role, isWhole, context } = asked
+  const { version } = context
+  const given = rule.apiGroups.filter(group => isWhole(group) || group === '')
+  const groups = given.length === 0 || given.includes('*') ? groupsServedAt(version) : given
+  const served = groups
+    .flatMap(group => resourcesServedAt(version, group))
+    .filter(({ namespaced }) => namespaced || role.kind === 'ClusterRole')
+  const words: SuggestedValue[] = [
+    ...resourceWords(served, ROLE_FORM, version),
+    ...groups.flatMap(group => [...guardedIn(group, asked), ...grantedIn(group, asked)]),
+    ...groups.flatMap(group => virtualIn(group, role, version)),
+    ...patternWords(served, version),
+  ]
+  return words.map(word => ({
+    ...word,
+    documentation: () => resourceHover(word.value, rule.apiGroups, ROLE_FORM, version),
+  }))
+}
+
+function guardedIn(group: string, { context }: EditedRule): SuggestedValue[] {
+  const names = bucketNames(context.bucketPermission)
+  if (group !== names.group) return []
+  return [
+    ...names.resources.map(value => ({ value, detail: 'guarded by label permissions' })),
+    ...names.unguarded.map(value => ({ value, detail: 'not guarded: the webhook is not called for it' })),
+  ]
+}
+
+/** Resources of a group that other roles in the files grant. */
+const grantedIn = (group: string, { index, isWhole }: EditedRule): SuggestedValue[] =>
+  index.roles.flatMap(({ model, title }) =>
+    model.rules
+      .filter(({ apiGroups }) => apiGroups.length === 1 && apiGroups[0] === group)
+      .flatMap(({ resources }) => resources.filter(one => isWhole(one) && !one.includes('*')))
+      .map(value => ({ value, detail: `in ${title}` })),
+  )
+
+/** Names without a variable part; in a Role, only namespaced ones. */
+const virtualIn = (group: string, { kind }: AnyRole, version: Minor): SuggestedValue[] =>
+  virtualResources
+    .filter(one => one.group === group && !one.resource.includes('<'))
+    .filter(({ since }) => since === undefined || minorOf(since) <= version)
+    .filter(({ resource }) => kind === 'ClusterRole' || resourceIn(group, resource.split('/')[0] ?? '')?.namespaced)
+    .map(({ resource, what }) => ({ value: resource, detail: shorten(what, LONGEST) }))
+
+const LONGEST = 60

@@ -1,0 +1,68 @@
+import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { capital } from '../../../base/wording.ts'
+import type { EffectiveRule } from '../aggregate.ts'
+import { unknownInWords } from '../explain/trace/binding-step.ts'
+import type { AnyRole, LocatedObject, PlacedBinding, PolicyRule } from '../model.ts'
+import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
+import { ruleInWords, subjectsInWords } from '../words.ts'
+
+const MOST = 10
+
+/** What a role grants in plain words, and the subjects of its bindings in the files. */
+export function roleHover(role: LocatedObject<AnyRole>, index: RbacIndex): string {
+  return paragraphs(
+    `**${escapeMarkdown(role.title)}**`,
+    aggregationInWords(role.model, index.rulesOf(role)),
+    rulesInWords(index.rulesOf(role), role.model.partial),
+    holdersInWords(index.bindingsOf(role)),
+  )
+}
+
+/** One rule of a role. */
+export const ruleHover = (rule: PolicyRule): string =>
+  paragraphs(`**Rule ${rule.index + 1}**`, escapeMarkdown(`${sentence(ruleInWords(rule))}.`))
+
+/** What a binding grants, where, and to which subjects; `given` is the role, if other files were checked. */
+export function bindingHover(binding: PlacedBinding, index: RbacIndex, given: GrantedRole | undefined): string {
+  const { model, namespace, title } = binding
+  const { title: role } = index.roleOf(binding)
+  const where = namespace === '' ? 'in the whole cluster' : `only in namespace ${namespace}`
+  const words = `Grants ${role} to ${subjectsInWords(model.subjects, namespace)}, ${where}.`
+  return paragraphs(`**${escapeMarkdown(title)}**`, escapeMarkdown(words), given && givenInWords(given))
+}
+
+/** The rules of a granted role, and what is unknown about it. */
+export function givenInWords(given: GrantedRole): string {
+  const unknown = given.complete ? undefined : `Unknown: ${given.title}, ${unknownInWords(given)}.`
+  const rules = given.rules.length > 0 ? rulesInWords(given.rules, false) : undefined
+  return paragraphs(rules, unknown && escapeMarkdown(unknown))
+}
+
+function rulesInWords(rules: readonly EffectiveRule[], partial: boolean): string {
+  if (rules.length === 0) return partial ? '' : 'It grants nothing.'
+  const lines = rules.slice(0, MOST).map(({ rule, from }) => {
+    const origin = from ? ` (from ${from.title})` : ''
+    return `- ${escapeMarkdown(`${ruleInWords(rule)}${origin}`)}`
+  })
+  const more = rules.length > MOST ? [`- and ${rules.length - MOST} more rules`] : []
+  return [...lines, ...more].join('\n')
+}
+
+function aggregationInWords(role: AnyRole, rules: readonly EffectiveRule[]): string | undefined {
+  if (role.kind === 'Role' || !role.aggregationRule) return undefined
+  const from = [...new Set(rules.flatMap(({ from: source }) => (source ? [source.title] : [])))]
+  const found = from.length === 0 ? ' These files have none of them.' : ''
+  return `Kubernetes replaces its rules with those of the ClusterRoles that ${code('aggregationRule')} selects.${found}`
+}
+
+function holdersInWords(bindings: readonly PlacedBinding[]): string | undefined {
+  if (bindings.length === 0) return undefined
+  const lines = bindings.slice(0, MOST).map(({ title, model, namespace }) => {
+    return `- ${escapeMarkdown(`${title}: ${subjectsInWords(model.subjects, namespace)}`)}`
+  })
+  const more = bindings.length > MOST ? [`- and ${bindings.length - MOST} more bindings`] : []
+  return ['Granted by', ...lines, ...more].join('\n')
+}
+
+/** Capitalizes "every verb" and "no verb" at the start, but not verbs, which are case-sensitive. */
+const sentence = (text: string): string => text.replace(/^(every|no) verb /, (_, word) => `${capital(word)} verb `)

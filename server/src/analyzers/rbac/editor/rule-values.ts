@@ -1,0 +1,113 @@
+import {
+  groupsServedAt,
+  isBuiltInGroup,
+  knownGroups,
+  resourcesNamed,
+  servedNamed,
+} from '../../../kubernetes/resources.ts'
+import { groupSuggestion } from '../../access-lists/editor/group-hover.ts'
+import { urlSuggestions } from '../../access-lists/editor/url-hover.ts'
+import { verbSuggestion } from '../../access-lists/editor/verb-hover.ts'
+import type { CheckContext } from '../../context.ts'
+import type { ValueSuggestion } from '../../editing.ts'
+import { ROLE_FORM } from '../lists.ts'
+import { RBAC_GROUP } from '../names.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { bucketNames, bucketResources } from '../sdewan/names.ts'
+import { DEFAULT_ROLES } from './binding-values.ts'
+import type { EditedRule } from './edited-rule.ts'
+import { resourceValues } from './resource-values.ts'
+import { requestKindOf, specialInWords, supportedVerbs } from './verbs-for.ts'
+
+/** Suggests values for an item in one of a rule's lists. */
+export function ruleValues(list: string, asked: EditedRule): ValueSuggestion[] {
+  const { rule, isWhole, context } = asked
+  switch (list) {
+    case 'verbs':
+      return supportedVerbs(rule, isWhole, context.version).map(verb =>
+        verbSuggestion(verb, requestKindOf(rule), specialInWords(verb)),
+      )
+    case 'apiGroups':
+      return groupValues(asked)
+    case 'resources':
+      return resourceValues(asked)
+    case 'resourceNames':
+      return resourceNameValues(asked)
+    case 'nonResourceURLs':
+      return urlSuggestions(['/metrics', '/healthz', '/healthz/*'], context.version)
+    default:
+      return []
+  }
+}
+
+/** Groups with the rule's resources; the core group; groups in this role and in others; groups that the version serves. */
+function groupValues({ rule, role, index, isWhole, context }: EditedRule): ValueSuggestion[] {
+  const { version } = context
+  const haveIt = resourcesByGroup(rule.resources.filter(isWhole), context)
+  const own = role.rules.flatMap(({ apiGroups }) => apiGroups.filter(isWhole))
+  const elsewhere = index.roles.flatMap(({ model }) => model.rules.flatMap(({ apiGroups }) => apiGroups))
+  const custom = elsewhere.filter(group => isWhole(group) && group !== '*')
+  const others = knownGroups.filter(group => !isBuiltInGroup(group))
+  return [...haveIt.keys(), '', ...own, ...custom, ...groupsServedAt(version), '*', ...others].map(group =>
+    groupSuggestion(group, version, ROLE_FORM, haveIt.get(group)),
+  )
+}
+
+/** Groups that have some of the resources, with these resources. */
+function resourcesByGroup(
+  resources: readonly string[],
+  { version, bucketPermission }: CheckContext,
+): Map<string, string[]> {
+  const names = bucketNames(bucketPermission)
+  const guarded = new Set(bucketResources(names))
+  const groups = new Map<string, string[]>()
+  for (const item of resources) {
+    const [plural = ''] = item.split('/')
+    const served = servedNamed(plural, version)
+    const known = served.length > 0 ? served : resourcesNamed(plural)
+    const found = [...known.map(({ group }) => group), ...(guarded.has(plural) ? [names.group] : [])]
+    for (const group of found) groups.set(group, [...(groups.get(group) ?? []), item])
+  }
+  return groups
+}
+
+/** Names of objects in the files, if the rule is for their kind, and names in other rules of the role. */
+function resourceNameValues({ rule, role, index, isWhole, context }: EditedRule): ValueSuggestion[] {
+  const [groups, resources] = [new Set(rule.apiGroups), new Set(rule.resources)]
+  const isNamed = ([group, resource]: (typeof NAMED)[number]) => groups.has(group) && resources.has(resource)
+  const known = NAMED.filter(isNamed).flatMap(([, , valuesOf]) => valuesOf(index))
+  const namespaces =
+    rule.resources.includes('namespaces') && rule.apiGroups.includes('')
+      ? [...(context.around?.().cluster.namespaces.keys() ?? [])].map(value => ({ value }))
+      : []
+  const own = role.rules.flatMap(({ resourceNames }) => resourceNames).map(value => ({ value }))
+  return [...known, ...namespaces, ...own].filter(({ value }) => isWhole(value))
+}
+
+const rolesOf =
+  (kind: 'Role' | 'ClusterRole') =>
+  ({ roles }: RbacIndex): ValueSuggestion[] =>
+    roles
+      .filter(({ model }) => model.kind === kind)
+      .map(({ model, title }) => ({ value: model.metadata.name, detail: title }))
+
+const clusterRoles = (index: RbacIndex): ValueSuggestion[] => [...rolesOf('ClusterRole')(index), ...DEFAULT_ROLES]
+
+const accounts = ({ serviceAccounts }: RbacIndex): ValueSuggestion[] =>
+  serviceAccounts.map(({ model, title }) => ({ value: model.metadata.name, detail: title }))
+
+const subjectsOf =
+  (kind: 'User' | 'Group') =>
+  ({ bindings }: RbacIndex): ValueSuggestion[] =>
+    bindings.flatMap(({ model, title }) =>
+      model.subjects.filter(one => one.kind === kind).map(({ name }) => ({ value: name, detail: title })),
+    )
+
+const NAMED: readonly (readonly [group: string, resource: string, (index: RbacIndex) => ValueSuggestion[]])[] = [
+  [RBAC_GROUP, 'roles', rolesOf('Role')],
+  [RBAC_GROUP, 'clusterroles', clusterRoles],
+  ['', 'serviceaccounts', accounts],
+  ['', 'serviceaccounts/token', accounts],
+  ['', 'users', subjectsOf('User')],
+  ['', 'groups', subjectsOf('Group')],
+]

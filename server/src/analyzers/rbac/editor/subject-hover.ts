@@ -1,0 +1,56 @@
+import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
+import { impliedGroups } from '../../../kubernetes/identities.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { membersInWords, userInWords } from '../../access-lists/editor/identity-words.ts'
+import { accountOf } from '../defaults.ts'
+import type { PlacedBinding, Subject } from '../model.ts'
+import { type Granted, grantsOf } from '../permissions/grants.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { ruleInWords, subjectInWords } from '../words.ts'
+
+const MOST = 12
+
+/** Who a subject is, and all its permissions in the files. */
+export function subjectHover(
+  subject: Subject,
+  binding: PlacedBinding,
+  index: RbacIndex,
+  hasAround: boolean,
+): string | undefined {
+  const { kind, name } = subject
+  if (name === '' || hasHole(name)) return undefined
+  const title = subjectInWords(subject, binding.namespace)
+  if (kind === 'Group')
+    return permissionsHover(title, membersInWords(name), known(grantsOf(undefined, [name], index), hasAround))
+  const user = kind === 'ServiceAccount' ? accountOf(subject, binding.model) : name
+  return user === undefined ? undefined : userHover(title, user, index, hasAround)
+}
+
+/** The same for a service account's own object. */
+export const userHover = (title: string, user: string, index: RbacIndex, hasAround: boolean): string =>
+  permissionsHover(title, userWords(title, user), known(grantsOf(user, impliedGroups(user), index), hasAround))
+
+/** If a document is checked alone, the contents of other files are unknown. */
+const known = ({ rules, unknown }: Granted, hasAround: boolean): Granted => ({
+  rules,
+  unknown: hasAround ? unknown.filter(({ given }) => !given.complete) : [],
+})
+
+function userWords(title: string, user: string): string | undefined {
+  return title.startsWith('ServiceAccount') ? `In requests it is the user ${code(user)}.` : userInWords(user)
+}
+
+function permissionsHover(title: string, who: string | undefined, { rules, unknown }: Granted): string {
+  const lines = rules.slice(0, MOST).map(({ effective, binding }) => {
+    const where = binding.namespace === '' ? '' : `in ${binding.namespace}: `
+    return `- ${escapeMarkdown(`${where}${ruleInWords(effective.rule)} (${binding.title})`)}`
+  })
+  const more = rules.length > MOST ? [`- and ${rules.length - MOST} more`] : []
+  const missing = [...new Set(unknown.map(({ given }) => given.title))]
+  return paragraphs(
+    `**${escapeMarkdown(title)}**`,
+    who,
+    lines.length > 0 ? ['Permissions in these files', ...lines, ...more].join('\n') : undefined,
+    missing.length > 0 ? escapeMarkdown(`The rules of ${missing.join(', ')} are not in these files.`) : undefined,
+  )
+}

@@ -1,0 +1,58 @@
+import { escapeMarkdown } from '../../../base/markdown.ts'
+import { isKnownGroup, lookUp, resourcesNamed } from '../../../kubernetes/resources.ts'
+import { type Minor, minorOf } from '../../../kubernetes/version.ts'
+import { specialVerbs, virtualResource } from '../../../kubernetes/well-known.ts'
+import type { RequestKind } from '../../access-lists/access-lists.ts'
+import { verbsOf } from '../../access-lists/editor/verb-hover.ts'
+import type { PolicyRule } from '../model.ts'
+
+/** The verbs that a rule's resources support, in the usual order; all verbs if that is unknown. */
+export function supportedVerbs(rule: PolicyRule, isWhole: (text: string) => boolean, version: Minor): string[] {
+  if (rule.nonResourceURLs.some(isWhole)) return [...verbsOf('url'), '*']
+  const usual = verbsOf('resource')
+  const resources = rule.resources.filter(isWhole)
+  const groups = [...new Set(rule.apiGroups)].filter(group => group === '*' || isKnownGroup(group))
+  const found = resources.map(resource => supported(resource, groups, version))
+  const known = new Set(found.flat())
+  const isOpen = found.every(verbs => verbs.length === 0)
+  const special = [...known].filter(verb => !usual.includes(verb) && verb !== OLD)
+  return [...usual.filter(verb => isOpen || known.has(verb)), ...special, '*']
+}
+
+/** A former verb, whose URLs no longer exist. */
+const OLD = 'proxy'
+
+export const requestKindOf = ({ nonResourceURLs }: PolicyRule): RequestKind =>
+  nonResourceURLs.length > 0 ? 'url' : 'resource'
+
+/** The meaning of "*" and of verbs that only authorizers use; undefined for any other verb. */
+export function specialInWords(verb: string): string | undefined {
+  if (verb === '*') return 'All verbs, including future ones.'
+  const known = specialVerbs.find(one => one.verb === verb)
+  if (!known) return undefined
+  const { what, resources, since } = known
+  const names = resources === 'any' ? [] : [...new Set(resources.map(({ resource }) => resource))]
+  const of = names.length === 0 ? '' : ` For ${names.join(', ')}.`
+  return `${escapeMarkdown(what)}.${of}${since === undefined ? '' : ` Kubernetes ${since} and later.`}`
+}
+
+/** Special verbs of the resources: bind and escalate on roles, impersonate on users, and similar. */
+const supported = (name: string, apiGroups: readonly string[], version: Minor): string[] =>
+  groupsWithResource(name, apiGroups).flatMap(group => {
+    const found = lookUp(group, name)
+    const own = found ? (found.subresource ?? found.resource).verbs : []
+    return [...own, ...(found ? [] : virtualVerbs(group, name)), ...specialFor(group, name, version)]
+  })
+
+const groupsWithResource = (name: string, apiGroups: readonly string[]): readonly string[] =>
+  apiGroups.includes('*') ? resourcesNamed(name.split('/')[0] ?? '').map(({ group }) => group) : apiGroups
+
+const virtualVerbs = (group: string, name: string): readonly string[] =>
+  name.endsWith('/finalizers') ? [] : (virtualResource(group, name)?.verbs ?? [])
+
+const specialFor = (group: string, resource: string, version: Minor): string[] =>
+  specialVerbs.flatMap(({ verb, resources, since }) => {
+    const isThere = since === undefined || minorOf(since) <= version
+    const isMeant = resources !== 'any' && resources.some(one => one.resource === resource && one.group === group)
+    return isThere && isMeant && !verb.includes('<') ? [verb] : []
+  })

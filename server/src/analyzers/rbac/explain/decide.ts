@@ -1,0 +1,182 @@
+import { memoize, once } from '../../../base/memoize.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { MatchResult } from '../../access-lists/url-patterns.ts'
+import type { EffectiveRule } from '../aggregate.ts'
+import { type DefaultRole, mayBeExtended } from '../default-roles.ts'
+import { ruleAllows } from '../match.ts'
+import type { PlacedBinding, PlacedRole, Subject } from '../model.ts'
+import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
+import { judgeRule } from './evaluate-rule.ts'
+import type { BindingJudgement, DefaultGrant, ListJudgement, NearRule, RbacDecision } from './evaluatement.ts'
+
+/** Its members bypass authorization (k8s.io/apiserver, privilegedGroupAuthorizer). */
+export const MASTERS = 'system:masters'
+
+/**
+ * The decision of RBAC: all ClusterRoleBindings, then the RoleBindings in the request's namespace. Near misses are
+ * searched only if nothing allows the request.
+ */
+export function authorize(request: RequestAttributes, index: RbacIndex): RbacDecision {
+  const none = { bindings: [], elsewhere: [], others: [], unbound: [] }
+  if (request.groups.includes(MASTERS)) return { allowed: true, bypass: true, ...none }
+  const judge = openJudge(request, index)
+  const meant = subjectsOf(request, index)
+  const reachable = [...meant].map(([binding, subject]) => judge(binding, subject))
+  const bindings = reachable.filter(({ scope }) => scope !== 'no').sort((a, b) => orderOf(index, a) - orderOf(index, b))
+  const allowed = bindings.some(({ answer }) => answer === 'yes')
+  if (allowed) return { ...none, allowed, bypass: false, bindings }
+  const [byDefault] = defaultGrants(index, { who: request, request })
+  if (byDefault) return { ...none, allowed: true, bypass: false, byDefault }
+  return { allowed, bypass: false, bindings, ...nearMisses(request, index, judge, meant, reachable) }
+}
+
+/**
+ * What every cluster grants with its own bindings, to one user or all, and for one request or all. kube-apiserver restores
+ * these bindings when it starts, whatever the files contain.
+ */
+export function defaultGrants(
+  index: RbacIndex,
+  { who, request }: { who?: Pick<RequestAttributes, 'user' | 'groups'>; request?: RequestAttributes },
+): DefaultGrant[] {
+  const names = who && [`User ${who.user}`, ...who.groups.map(group => `Group ${group}`)]
+  const isAllowing = ({ model }: DefaultRole): boolean =>
+    !request ||
+    ((model.kind === 'ClusterRole' || model.metadata.namespace === request.namespace) &&
+      firstAllowing(index.rulesOf({ model }), request).rule !== undefined)
+  return [...index.defaults].flatMap(([role, known]) => {
+    const subjects = known.subjects.filter(subject => !names || names.includes(subject))
+    return subjects.length > 0 && isAllowing(known) ? subjects.map(subject => ({ role, subject })) : []
+  })
+}
+
+type JudgeBinding = (binding: PlacedBinding, subject: Subject | undefined) => BindingJudgement
+
+function nearMisses(
+  request: RequestAttributes,
+  index: RbacIndex,
+  judge: JudgeBinding,
+  meant: ReadonlyMap<PlacedBinding, Subject>,
+  reachable: readonly BindingJudgement[],
+): Pick<RbacDecision, 'elsewhere' | 'others' | 'unbound'> {
+  const outside = reachable.filter(({ scope, rule }) => scope === 'no' && rule)
+  const inScope = index.bindings.filter(binding => !meant.has(binding) && matchNamespace(binding, request) !== 'no')
+  const strangers = inScope.map(binding => judge(binding, undefined))
+  const forOthers = strangers.filter(({ rule }) => rule)
+  const isBound = (role: PlacedRole): boolean => index.bindingsOf(role).length > 0
+  const unbound = index.roles.filter(
+    role =>
+      (role.namespace === '' || role.namespace === request.namespace) &&
+      !isBound(role) &&
+      firstAllowing(index.rulesOf(role), request).rule !== undefined,
+  )
+  return {
+    elsewhere: [...outside, ...forOthers],
+    others: strangers.filter(({ rule }) => !rule),
+    unbound,
+  }
+}
+
+type BindingOutcome = Pick<BindingJudgement, 'given' | 'answer' | 'rule' | 'nearest'>
+
+/** Each role is evaluated once, however many bindings grant it. */
+function openJudge(request: RequestAttributes, index: RbacIndex): JudgeBinding {
+  const known = new Map<PlacedRole | string, BindingOutcome>()
+  const answerOf = memoize((role: PlacedRole): MatchResult => {
+    const { answer } = firstAllowing(index.rulesOf(role), request)
+    return answer === 'no' && role.model.partial ? 'depends' : answer
+  })
+  /** A name that a template fills in can mean any role, unless the same code names roles of the chart. */
+  const isCertain = (binding: PlacedBinding, { given, answer }: BindingOutcome): boolean => {
+    if (!hasHole(binding.model.roleRef.name)) return answer !== 'no' || given.complete
+    const roles = index.rolesNamedLike(binding)
+    return roles.length > 0 && roles.every(role => answerOf(role) === answer)
+  }
+  const ask = (binding: PlacedBinding) => {
+    const given = grantedFor(request, index.roleOf(binding))
+    const role = given.role ?? given.title
+    const found = known.get(role)
+    if (found) return found
+    const { answer, rule } = firstAllowing(given.rules, request)
+    const nearest = once(() => (rule ? undefined : nearestRule(given.rules, request)))
+    const asked: BindingOutcome = { given, rule, nearest, answer }
+    known.set(role, asked)
+    return asked
+  }
+  return (binding, subject) => {
+    const asked = ask(binding)
+    const answer = isCertain(binding, asked) ? asked.answer : 'depends'
+    const scope = matchNamespace(binding, request)
+    const isSure = scope === 'yes' && subject !== undefined && !isOpen(subject)
+    return { ...asked, binding, subject, scope, answer: answer === 'yes' && !isSure ? 'depends' : answer }
+  }
+}
+
+/**
+ * Operators add rules for their own resources to admin, edit and view. Unless the files have such rules for the group, these
+ * roles are incomplete for the request.
+ */
+export function grantedFor(request: RequestAttributes, given: GrantedRole): GrantedRole {
+  if (!given.isDefault || !mayBeExtended(given.title, request)) return given
+  const isExtended = given.rules.some(({ rule }) => rule.apiGroups.includes(request.apiGroup))
+  return isExtended ? given : { ...given, complete: false }
+}
+
+const isOpen = ({ name, kind, namespace }: Subject): boolean => hasHole(name) || hasHole(kind) || hasHole(namespace)
+
+function firstAllowing(
+  rules: readonly EffectiveRule[],
+  request: RequestAttributes,
+): { answer: MatchResult; rule: EffectiveRule | undefined } {
+  let answer: MatchResult = 'no'
+  for (const effective of rules) {
+    const one = ruleAllows(effective.rule, request)
+    if (one === 'yes') return { answer: one, rule: effective }
+    if (one === 'depends') answer = one
+  }
+  return { answer, rule: undefined }
+}
+
+/** The bindings that match the user, each with its first matching subject. */
+function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): ReadonlyMap<PlacedBinding, Subject> {
+  const found = new Map<PlacedBinding, Subject>()
+  const take = (bound: readonly MatchedSubject[]): void => {
+    for (const { binding, subject } of bound) {
+      const known = found.get(binding)
+      if (!known || subject.index < known.index) found.set(binding, subject)
+    }
+  }
+  if (user === undefined) return found
+  take(index.boundUser(user))
+  for (const group of groups) take(index.boundGroup(group))
+  for (const { binding, subject } of index.possiblyBound(user, groups)) {
+    if (!found.has(binding)) found.set(binding, subject)
+  }
+  return found
+}
+
+/** A RoleBinding applies only to requests in its namespace, never to requests without one. */
+export function matchNamespace({ namespace, model, object }: PlacedBinding, request: RequestAttributes): MatchResult {
+  if (hasHole(object.kind ?? '') && (namespace === '' || namespace !== request.namespace)) return 'depends'
+  if (model.kind === 'ClusterRoleBinding' || namespace === request.namespace) return 'yes'
+  return hasHole(namespace) && request.namespace !== '' ? 'depends' : 'no'
+}
+
+const orderOf = ({ order }: RbacIndex, { binding }: BindingJudgement): number => order.get(binding) ?? 0
+
+/** The rule that fails because of only one list, with that list; of several, the most informative one. */
+function nearestRule(rules: readonly EffectiveRule[], request: RequestAttributes): NearRule | undefined {
+  let best: (NearRule & { rank: number }) | undefined
+  for (const effective of rules) {
+    const judged = judgeRule(effective, request)
+    const list = judged.near ? judged.lists.find(({ answer }) => answer === 'no') : undefined
+    if (list && (!best || rankOf(list) > best.rank)) best = { rule: judged, list, rank: rankOf(list) }
+  }
+  return best
+}
+
+/** A wrong verb on the right resource is more informative than the right verb on another resource. */
+function rankOf({ list, cause }: ListJudgement): number {
+  const isTelling = cause.type !== 'plain' ? 4 : 0
+  return isTelling + { resourceNames: 3, verbs: 2, nonResourceURLs: 1, apiGroups: 1, resources: 0 }[list]
+}

@@ -1,0 +1,147 @@
+import type { RbacOutcome } from '../../../api/explanation.ts'
+import type { ApiRequest, Request } from '../../../api/request.ts'
+import type { Steps } from '../../../base/task.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { authorizedRequest, type RequestAttributes } from '../../../request/normalize.ts'
+import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/user.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import type { CheckContext } from '../../context.ts'
+import type { PlacedExplanation } from '../../explanation.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { indexRbac, type RbacIndex } from '../rbac-index.ts'
+import { type JudgeBucket, openBucketJudge } from '../sdewan/explain/evaluate.ts'
+import type { BucketJudgement } from '../sdewan/explain/evaluatement.ts'
+import { bucketInWords, withBucket } from '../sdewan/explain/outcome.ts'
+import { isGuarded } from '../sdewan/guarded-object.ts'
+import { withCost } from './cost.ts'
+import { authorize, MASTERS } from './decide.ts'
+import { type BindingJudgement, numberOf, type RbacDecision } from './evaluatement.ts'
+import { furtherOf, grantingMore, impersonationOf, type Required } from './required.ts'
+import { traceOf } from './trace/trace.ts'
+import { verdictOf } from './trace/verdict.ts'
+
+/**
+ * Answers API requests, one at a time: RBAC first, then the label-permission webhook if it is called. Without any
+ * role or binding there is no answer.
+ */
+export function rbacExplainer(
+  objects: readonly KubernetesObject[],
+  context: CheckContext,
+): (request: Request) => Steps<PlacedExplanation[]> {
+  const isOfWebhook = (object: KubernetesObject) => isGuarded(object, context.bucketPermission)
+  const guarded = objects.filter(isOfWebhook)
+  const own = objects.filter(object => !isOfWebhook(object))
+  const { index, takeCost } = withCost(indexRbac(own, context.version))
+  const judgeBucket = openBucketJudge(index, guarded, context)
+  const fallback = index.bindings[0]?.object ?? index.roles[0]?.object
+  return function* (request) {
+    if (!fallback || !('verb' in request)) return []
+    const answer = explanationOf(request, index, judgeBucket, fallback, context)
+    yield takeCost()
+    const { fallbackVerb } = request
+    if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]
+    return [explanationOf({ ...request, verb: fallbackVerb }, index, judgeBucket, fallback, context)]
+  }
+}
+
+function explanationOf(
+  request: ApiRequest,
+  index: RbacIndex,
+  judgeBucket: JudgeBucket,
+  fallback: KubernetesObject,
+  context: CheckContext,
+): PlacedExplanation {
+  const attributes = authorizedRequest(request)
+  const decision = authorize(attributes, index)
+  const further = decision.allowed ? furtherOf(attributes, context) : undefined
+  const required = [...impersonationOf(request), ...(further ? [further] : [])]
+  const refused = refusedFor(required, index, fallback)
+  if (refused) return refused
+  const object = answering(decision) ?? fallback
+  const note = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
+  const listing = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
+  const bucket = judgeBucket({ ...request, ...identityOf(attributes) }, decision.allowed)
+  const more = decision.allowed ? grantingMore(attributes) : undefined
+  const user = quoteIfNeeded(attributes.user ?? '')
+  const limits =
+    more && !authorize(more, index).allowed ? [`${user} also needs the permissions that the role grants`] : []
+  const verdict = (condition?: string) =>
+    [...listing, ...verdictInWords(verdictOf(decision, attributes, condition), bucket), ...limits, ...note].join('. ')
+  return {
+    kind: 'rbac',
+    object,
+    verdict,
+    outcome: withBucket(outcomeOf(decision), bucket),
+    trace: () => [...traceOf(decision, attributes, object), ...(bucket?.steps ?? [])],
+  }
+}
+
+/** The answer to "kubectl auth can-i --list". */
+const LISTING_NOTE =
+  'This request lists permissions. To list those in these files, use "whichrule permissions --as USER" or "Show User Permissions..."'
+
+/** The webhook also sees the impersonated user, not the original one. */
+const identityOf = ({ user, groups }: RequestAttributes): Pick<ApiRequest, 'user'> => ({
+  user: user === undefined ? null : { name: user, groups: [...groups] },
+})
+
+/** The answer for the first required permission that the user does not have; undefined if there is none. */
+function refusedFor(
+  required: readonly Required[],
+  index: RbacIndex,
+  fallback: KubernetesObject,
+): PlacedExplanation | undefined {
+  for (const { asked, label, reason } of required) {
+    const decision = authorize(asked, index)
+    if (decision.allowed) continue
+    const object = answering(decision) ?? fallback
+    const { allowed, dependsOn } = outcomeOf(decision)
+    const [answer, result] = dependsOn ? (['Depends', 'depends'] as const) : (['Denied', 'no-match'] as const)
+    const verdict = (condition?: string) => `${answer}: ${reason}. ${verdictOf(decision, asked, condition)}`
+    return {
+      kind: 'rbac',
+      object,
+      verdict,
+      outcome: { allowed, ...(dependsOn && { dependsOn }) },
+      trace: () => [
+        { label, result, reason, at: atEntry(object.path), object, steps: traceOf(decision, asked, object) },
+      ],
+    }
+  }
+  return undefined
+}
+
+/** The part that decides comes first. */
+function verdictInWords(rbac: string, bucket: BucketJudgement | undefined): string[] {
+  const isDenied = bucket?.outcome.webhook === 'deny' || bucket?.outcome.webhook === 'error'
+  if (!isDenied && !bucket?.depends) return [rbac, ...bucketInWords(bucket)]
+  return [...bucketInWords(bucket), `RBAC: ${rbac.slice(0, 1).toLowerCase()}${rbac.slice(1)}`]
+}
+
+/** The binding that allows the request, or the closest near miss. */
+function answering({ bindings, elsewhere, unbound }: RbacDecision): KubernetesObject | undefined {
+  const allowing = bindings.find(({ answer }) => answer === 'yes')
+  return (allowing ?? bindings[0] ?? elsewhere[0])?.binding.object ?? unbound[0]?.object
+}
+
+/** The permission that decides, and the others. */
+function outcomeOf({ allowed, bypass, byDefault, bindings }: RbacDecision): RbacOutcome {
+  if (bypass) return { allowed, by: MASTERS }
+  if (byDefault) return { allowed, by: byDefault.role }
+  const open = allowed ? [] : bindings.filter(({ answer }) => answer === 'depends')
+  if (open.length > 0) return { allowed: 'depends', dependsOn: open.map(reasonOf) }
+  const [first, ...others] = bindings.filter(({ answer }) => answer === 'yes').map(grantOf)
+  return { allowed, ...first, ...(others.length > 0 && { alsoBy: others }) }
+}
+
+/** Either the rules of the role are unknown, or who has them. */
+const reasonOf = ({ given, rule, binding }: BindingJudgement): string =>
+  rule || given.role
+    ? `what a template fills in for ${rule ? binding.title : given.title}`
+    : `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : 'which are not in these files'}`
+
+function grantOf(judgement: BindingJudgement): { by: string; via: string } {
+  const { given, binding } = judgement
+  const number = numberOf(judgement)
+  return { by: `${given.title}${number === undefined ? '' : ` rules[${number}]`}`, via: binding.title }
+}

@@ -1,0 +1,119 @@
+import type { RequestAttributes } from '../../../../request/normalize.ts'
+import { atEntry, atKey, atValue } from '../../../../yaml/path.ts'
+import type { PlacedStep } from '../../../explanation.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import { type GrantedRole, UNNAMED_ROLE } from '../../rbac-index.ts'
+import { ruleInWords, subjectInWords, subjectsInWords } from '../../words.ts'
+import type { BindingJudgement, NearRule } from '../evaluatement.ts'
+import { listInWords } from './list-words.ts'
+import { ruleSteps } from './rule-step.ts'
+
+const RESULTS = { yes: 'match', no: 'no-match', depends: 'depends' } as const
+
+/** A binding that matches the user: its subject, its role, and the role's rules. */
+export function bindingStep(judgement: BindingJudgement, request: RequestAttributes): PlacedStep {
+  const { binding, answer, subject } = judgement
+  const { object, model, title } = binding
+  const near = answer === 'no' && judgement.nearest()
+  const subjectStep: PlacedStep[] = subject
+    ? [
+        {
+          // The lines of the subject decide together with those of the rule.
+          role: answer === 'yes' ? 'rule' : 'condition',
+          label: 'subject',
+          result: 'match',
+          reason: subjectInWords(subject, binding.namespace),
+          at: atEntry(subject.path),
+        },
+      ]
+    : []
+  const reason = bindingInWords(judgement, request)
+  return {
+    role: 'policy',
+    label: title,
+    result: RESULTS[answer],
+    reason: near ? `${reason} (near miss)` : reason,
+    at: atEntry([...model.path, 'roleRef']),
+    object,
+    ...(near && { near: true as const }),
+    steps: [...subjectStep, roleStep(judgement, request)],
+  }
+}
+
+/** "grants Role shop/pod-reader: rule 1 allows it" */
+export function bindingInWords(judgement: BindingJudgement, request: RequestAttributes): string {
+  const { given, rule, scope, subject } = judgement
+  if (rule) {
+    const start = `grants ${given.title}${given.role ? `: rule ${rule.index + 1} allows it` : ', which allows it'}`
+    if (scope === 'depends')
+      return `${start}, if the namespace that the template fills in is ${quoteIfNeeded(request.namespace)}`
+    return judgement.answer === 'yes' || !subject ? start : `${start}, if the template fills in this user`
+  }
+  if (!given.complete) return `grants ${given.title}, ${unknownInWords(given)}`
+  const near = judgement.nearest()
+  if (near) return `grants ${given.title}, which does not allow it (${nearInWords(near, given)})`
+  if (given.rules.length === 0) return `grants ${given.title}, which has no rules`
+  return `grants ${given.title}: ${given.rules.length === 1 ? 'its rule does not allow it' : `none of its ${given.rules.length} rules allows it`}`
+}
+
+/** "rule 1, verbs: watch is not among get, list" */
+const nearInWords = ({ rule, list }: NearRule, { role }: GrantedRole): string =>
+  `${role ? `rule ${rule.effective.index + 1}, ` : ''}${list.list}: ${listInWords(list)}`
+
+/** What is unknown about a role. */
+export function unknownInWords({ title, role, isDefault, sameName }: GrantedRole): string {
+  if (title === UNNAMED_ROLE) return 'which is not named in these files'
+  if (role) return 'which is partly filled in by a template or could not be read'
+  if (isDefault) return 'a default role, to which operators can add rules for their resources'
+  return `which is not in these files${sameName ? ` (${sameName.title} is)` : ''}`
+}
+
+function roleStep(judgement: BindingJudgement, request: RequestAttributes): PlacedStep {
+  const { given, binding, rule } = judgement
+  const { role, title, rules, complete } = given
+  const result = rule ? 'match' : complete ? 'no-match' : 'depends'
+  const reason = rule
+    ? role
+      ? `rule ${rule.index + 1} allows it`
+      : `allows ${ruleInWords(rule.rule)}`
+    : complete
+      ? 'no rule allows it'
+      : unknownInWords(given).replace(/^which is /, '')
+  if (!role)
+    return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }
+  const steps = ruleSteps(rules, request)
+  return {
+    role: 'policy',
+    label: title,
+    result,
+    reason,
+    at: rule ? atEntry(rule.rule.path) : atValue([...role.model.metadata.path, 'name']),
+    object: rule?.from ? rule.from.object : role.object,
+    ...(steps.length > 0 && { steps: steps.map(step => ({ object: role.object, ...step })) }),
+  }
+}
+
+/** A binding that would allow the request if it were for this user or namespace. */
+export function elsewhereStep(judgement: BindingJudgement, request: RequestAttributes): PlacedStep {
+  const { binding, subject } = judgement
+  const { model, object, title } = binding
+  return {
+    role: 'policy',
+    label: title,
+    result: 'no-match',
+    reason: `${elsewhereInWords(judgement, request)} (near miss)`,
+    near: true,
+    at: subject ? atKey([...model.metadata.path, 'namespace']) : atEntry([...model.path, 'subjects']),
+    object,
+    steps: [roleStep(judgement, request)],
+  }
+}
+
+/** "applies only in namespace billing", "is only for User bob" */
+export function elsewhereInWords({ binding, subject, given }: BindingJudgement, request: RequestAttributes): string {
+  const start = `would allow it with ${given.title}, but`
+  if (!subject) return `${start} is only for ${subjectsInWords(binding.model.subjects, binding.namespace)}`
+  if (!request.resourceRequest) return `${start} a RoleBinding cannot grant access to URLs`
+  const where = `${start} applies only in namespace ${quoteIfNeeded(binding.namespace)}`
+  return `${where} (${request.namespace === '' ? 'the request has no namespace' : `requested: ${quoteIfNeeded(request.namespace)}`})`
+}

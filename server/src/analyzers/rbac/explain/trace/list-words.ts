@@ -1,0 +1,42 @@
+import { formatShortList, groupInWords, quoteIfNeeded } from '../../../quoting.ts'
+import type { ListJudgement } from '../evaluatement.ts'
+
+/** Why a list of a rule does not match: "watch is not among get, list", "pods does not include pods/log". */
+export function listInWords({ list, answer, cause, wanted, had, item }: ListJudgement): string {
+  if (item !== undefined) return groupOrText(list, item)
+  if (answer === 'depends') return 'depends on what the template fills in'
+  switch (cause.type) {
+    case 'other-scope':
+      return list === 'nonResourceURLs'
+        ? 'this rule is for resources, not for URLs'
+        : 'this rule is for URLs, not for resources'
+    case 'case':
+      return `${quoteIfNeeded(cause.item)} does not match ${quoteIfNeeded(had)} (case-sensitive)`
+    case 'subresource':
+      return `${quoteIfNeeded(cause.item)} does not include ${quoteIfNeeded(had)}`
+    case 'no-pattern':
+      return noPattern(list, cause.item, had)
+    case 'group-spelling':
+      return `use ${groupInWords(had)} instead of ${quoteIfNeeded(cause.item)}`
+    case 'nameless':
+      return `${cause.why}, expected ${formatShortList(wanted)}`
+    case 'plain':
+      return notAmong(list, had, wanted)
+  }
+}
+
+function noPattern(list: ListJudgement['list'], item: string, had: string): string {
+  if (list === 'nonResourceURLs' && item.endsWith('*') && item.indexOf('*') === item.length - 1) {
+    return `${quoteIfNeeded(item)} does not include ${quoteIfNeeded(had)}`
+  }
+  return `${quoteIfNeeded(item)} is not a wildcard and does not match ${quoteIfNeeded(had)}`
+}
+
+function notAmong(list: ListJudgement['list'], had: string, wanted: readonly string[]): string {
+  const inWords = (text: string) => groupOrText(list, text)
+  if (wanted.length === 0) return 'nothing is listed'
+  return `${inWords(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, inWords)}`
+}
+
+const groupOrText = (list: ListJudgement['list'], text: string): string =>
+  list === 'apiGroups' ? groupInWords(text) : quoteIfNeeded(text)

@@ -1,0 +1,91 @@
+import type { KubernetesObject } from '../../../../objects/object.ts'
+import type { RequestAttributes } from '../../../../request/normalize.ts'
+import { atEntry, atValue } from '../../../../yaml/path.ts'
+import type { PlacedStep } from '../../../explanation.ts'
+import { subjectsInWords } from '../../words.ts'
+import type { BindingJudgement, RbacDecision } from '../evaluatement.ts'
+import { bindingStep, elsewhereStep } from './binding-step.ts'
+
+/** The number of steps of each type that are shown individually. */
+const MOST = 10
+
+/** One step for each binding that matches the user, then near misses; `fallback` is the object for steps without their own. */
+export function traceOf(decision: RbacDecision, request: RequestAttributes, fallback: KubernetesObject): PlacedStep[] {
+  const { bindings, elsewhere, others, unbound, allowed, bypass, byDefault } = decision
+  const at = atEntry(fallback.path)
+  if (bypass) {
+    return [{ label: 'system:masters', result: 'match', reason: 'bypasses authorization', at, object: fallback }]
+  }
+  if (byDefault) {
+    const reason = `allows it, and every cluster grants it to ${byDefault.subject}`
+    return [{ label: byDefault.role, result: 'match', reason, at, object: fallback }]
+  }
+  const meant = allowed ? grantingFirst(bindings) : bindings
+  return [
+    ...meant.slice(0, MOST).map(judgement => bindingStep(judgement, request)),
+    ...rest(meant, 'also for this user'),
+    ...elsewhere.slice(0, MOST).map(judgement => elsewhereStep(judgement, request)),
+    ...rest(elsewhere, 'for other subjects or namespaces'),
+    ...unbound.slice(0, MOST).map(
+      ({ title, model, object }): PlacedStep => ({
+        role: 'policy',
+        label: title,
+        result: 'no-match',
+        reason: 'allows it, but no binding grants this role (near miss)',
+        near: true,
+        at: atValue([...model.metadata.path, 'name']),
+        object,
+      }),
+    ),
+    ...(allowed ? [] : otherSteps(others)),
+    ...(allowed ? [] : notesFor(request)).map(
+      (reason): PlacedStep => ({ label: 'note', result: 'depends', reason, at, object: fallback }),
+    ),
+  ]
+}
+
+/** Puts the bindings that allow the request first. */
+const grantingFirst = (bindings: readonly BindingJudgement[]): BindingJudgement[] => [
+  ...bindings.filter(({ answer }) => answer === 'yes'),
+  ...bindings.filter(({ answer }) => answer !== 'yes'),
+]
+
+function rest(bindings: readonly BindingJudgement[], reason: string): PlacedStep[] {
+  const first = bindings[MOST]
+  if (!first) return []
+  const count = bindings.length - MOST
+  const { object, model } = first.binding
+  const label = `${count} more ${count === 1 ? 'binding' : 'bindings'}`
+  return [{ role: 'policy', label, result: 'not-reached', reason, at: atEntry([...model.path, 'roleRef']), object }]
+}
+
+/** Bindings that apply in the request's namespace, but to other subjects. */
+function otherSteps(others: readonly BindingJudgement[]): PlacedStep[] {
+  const [first] = others
+  if (!first) return []
+  const placeOf = ({ binding }: BindingJudgement) => atEntry([...binding.model.path, 'subjects'])
+  return [
+    {
+      role: 'group',
+      label: others.length === 1 ? '1 other binding' : `${others.length} other bindings`,
+      result: 'not-reached',
+      reason: 'for other subjects, and would not allow it either',
+      at: placeOf(first),
+      object: first.binding.object,
+      steps: others.slice(0, MOST).map(
+        (judgement): PlacedStep => ({
+          role: 'policy',
+          label: judgement.binding.title,
+          result: 'no-match',
+          reason: `grants ${judgement.given.title} to ${subjectsInWords(judgement.binding.model.subjects, judgement.binding.namespace)}`,
+          at: placeOf(judgement),
+          object: judgement.binding.object,
+        }),
+      ),
+    },
+  ]
+}
+
+/** What else may allow a request that the files deny. */
+const notesFor = ({ groups }: RequestAttributes): string[] =>
+  groups.includes('system:nodes') ? ['the Node authorizer also allows kubelets what their pods need'] : []

@@ -1,0 +1,42 @@
+import { isKnownGroup, resourceIn, resourcesNamed } from '../../../kubernetes/resources.ts'
+import { virtualResource } from '../../../kubernetes/well-known.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { plainName } from '../../access-lists/access-lists.ts'
+import type { PolicyRule } from '../model.ts'
+
+/** Names that only authorizers use. They are always checked without a namespace. */
+const VIRTUAL = new Set(['users', 'groups', 'uids', 'signers'])
+
+/** Whether requests for an item have no namespace, in every group of the rule that has it; false if that is not known. */
+export function isClusterScoped({ apiGroups }: PolicyRule, item: string): boolean {
+  const name = plainName(item)
+  if (name === '*' || hasHole(item)) return false
+  // system:basic-user grants these reviews to everyone, so their scope does not matter.
+  if (name.startsWith('selfsubject')) return false
+  const found = apiGroups.flatMap(group => scopesIn(group, item, name))
+  return found.length > 0 && found.every(namespaced => !namespaced)
+}
+
+function scopesIn(group: string, item: string, name: string): boolean[] {
+  if (group === '*') {
+    const all = resourcesNamed(name).map(({ namespaced }) => namespaced)
+    return all.length > 0 ? all : [true]
+  }
+  if (virtualResource(group, item) && (VIRTUAL.has(item) || item.startsWith('userextras/'))) return [false]
+  const resource = resourceIn(group, name)
+  if (resource) return [resource.namespaced]
+  return isKnownGroup(group) ? [] : [true]
+}
+
+const OBJECT_VERBS: ReadonlySet<string> = new Set(['get', 'update', 'patch', 'delete'])
+const BIND: ReadonlySet<string> = new Set(['bind'])
+const USE: ReadonlySet<string> = new Set(['use'])
+
+/** The verbs on a cluster-scoped item that are checked in a namespace nevertheless; undefined if there are none. */
+export function ownNamespaceVerbs({ apiGroups, verbs }: PolicyRule, item: string): ReadonlySet<string> | undefined {
+  // The request "get namespaces/shop" has the namespace shop (RequestInfo).
+  if (plainName(item) === 'namespaces' && (apiGroups.includes('') || apiGroups.includes('*'))) return OBJECT_VERBS
+  // "bind" is checked in the namespace of the RoleBinding that is written.
+  if (item === 'clusterroles' && verbs.includes('bind')) return BIND
+  return item === 'podsecuritypolicies' || item === 'securitycontextconstraints' ? USE : undefined
+}

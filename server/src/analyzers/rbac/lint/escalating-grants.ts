@@ -1,0 +1,95 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { releaseOf } from '../../../cluster/release.ts'
+import type { EffectiveRule } from '../aggregate.ts'
+import type { PlacedBinding, PlacedRole, Subject } from '../model.ts'
+import type { MatchedSubject, RbacIndex } from '../rbac-index.ts'
+import { codeOfName } from '../templated.ts'
+import { canGrant, type Escalating, type Escalation, escalatingIn, hasTrait } from './escalations.ts'
+import { limitToName, strongAccounts } from './strong-targets.ts'
+
+/** The subjects that include everyone, by kind and name. */
+export const EVERYBODY: ReadonlyMap<string, 'anonymous' | 'authenticated' | 'accounts'> = new Map([
+  ['User system:anonymous', 'anonymous'],
+  ['Group system:unauthenticated', 'anonymous'],
+  ['Group system:authenticated', 'authenticated'],
+  ['Group system:serviceaccounts', 'accounts'],
+])
+
+export const isDefaultAccount = ({ kind, name }: Subject): boolean => kind === 'ServiceAccount' && name === 'default'
+
+/** A subject that has an escalation. */
+export interface EscalatingGrant extends MatchedSubject {
+  /** Whether it reaches beyond one namespace, or lifts the limits of that namespace. */
+  isDangerous: boolean
+  /** Another service account that it leads to, and that has an escalation in all namespaces. */
+  stronger?: string
+}
+
+const escalatingInRules = memoizeByObject((index: RbacIndex) =>
+  memoizeByObject((rules: readonly EffectiveRule[]) =>
+    escalatingIn(
+      rules.map(({ rule }) => rule),
+      limitToName(index),
+    ),
+  ),
+)
+
+/** The escalations that a binding grants, the strongest first. */
+export const escalatingThrough = (binding: PlacedBinding, index: RbacIndex): Escalating[] =>
+  escalatingInRules(index)(index.grantedRules(binding)).filter(one => canGrant(binding.namespace, one.escalation))
+
+/** If a template writes the role's name, only bindings with the same code are known to grant it. */
+export const grantingBindings = (role: PlacedRole, index: RbacIndex): readonly PlacedBinding[] =>
+  codeOfName(role.object, 'metadata') === undefined ? index.bindingsOf(role) : nearestBindings(role, index)
+
+/** Projects repeat the names of roles, so bindings in the same file or chart come first. */
+export function nearestBindings(role: PlacedRole, index: RbacIndex): readonly PlacedBinding[] {
+  const all = index.bindingsOf(role)
+  const code = codeOfName(role.object, 'metadata')
+  return byOrigin(all).get(code ?? releaseOf(role.object.uri)) ?? (code === undefined ? all : [])
+}
+
+const byOrigin = memoizeByObject((bindings: readonly PlacedBinding[]) =>
+  groupBy(bindings, ({ object }) => codeOfName(object, 'roleRef') ?? releaseOf(object.uri)),
+)
+
+/**
+ * The most dangerous grant of an escalation by some bindings. "reported" if rbac/granted-to-everybody or
+ * rbac/default-service-account warns about all of its subjects. It is cached, because many roles can share the bindings.
+ */
+export const worstGrant = memoizeByObject((index: RbacIndex) =>
+  memoizeByObject((bindings: readonly PlacedBinding[]) =>
+    memoize((escalation: Escalation): EscalatingGrant | 'reported' | undefined => {
+      const all = bindings
+        .filter(({ namespace }) => canGrant(namespace, escalation))
+        .flatMap(binding => binding.model.subjects.map(subject => ({ binding, subject })))
+        .filter(({ subject }) => subject.name !== '')
+      const grants = all.filter(one => !isReported(one, index)).map(one => judge(one, escalation, index))
+      return grants.find(({ isDangerous }) => isDangerous) ?? grants[0] ?? (all.length > 0 ? 'reported' : undefined)
+    }),
+  ),
+)
+
+export const isDangerous = (grant: EscalatingGrant | 'reported' | undefined): boolean =>
+  typeof grant === 'object' && grant.isDangerous
+
+const isReported = ({ binding, subject }: MatchedSubject, index: RbacIndex): boolean =>
+  (EVERYBODY.has(`${subject.kind} ${subject.name}`) || isDefaultAccount(subject)) &&
+  escalatingThrough(binding, index).length > 0
+
+function judge(grant: MatchedSubject, escalation: Escalation, index: RbacIndex): EscalatingGrant {
+  if (grant.binding.namespace === '') return { ...grant, isDangerous: true }
+  const stronger = hasTrait(escalation, 'accounts') ? findStronger(grant, escalation, index) : undefined
+  return stronger
+    ? { ...grant, isDangerous: true, stronger }
+    : { ...grant, isDangerous: hasTrait(escalation, 'isolation') }
+}
+
+function findStronger({ binding, subject }: MatchedSubject, { account }: Escalation, index: RbacIndex) {
+  const { namespace } = binding.model.metadata
+  const names = strongAccounts(index).get(namespace)
+  const own = subject.kind === 'ServiceAccount' && (subject.namespace || namespace) === namespace && subject.name
+  for (const name of account ? [account.name] : (names ?? [])) if (name !== own && names?.has(name)) return name
+  return undefined
+}

@@ -1,0 +1,89 @@
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { subresourceOf } from '../../access-lists/access-lists.ts'
+import type { PolicyRule } from '../model.ts'
+import table from './escalations.json' with { type: 'json' }
+
+/** A permission that lets its holder gain others, which no rule lists. */
+export interface Escalation {
+  groups: readonly string[]
+  resources: readonly string[]
+  verbs: readonly string[]
+  /** A rule limited by resourceNames does not count, except with these names, which hardly limit it. */
+  names?: readonly string[]
+  /** What resourceNames refer to: a User, Group, ServiceAccount, Role or ClusterRole. A strong one does not limit the rule. */
+  target?: string
+  /** It only works together with the same verb on one of these resources. */
+  needs?: readonly string[]
+  traits: readonly string[]
+  /** What its holder can do, after "can". */
+  what: string
+  /** "CIS" is the CIS Kubernetes Benchmark. */
+  source: string
+  /** For a rule that names a service account: the name, and the namespaces in which such an account is strong. */
+  account?: { name: string; namespaces: ReadonlySet<string> }
+}
+
+type Trait =
+  /** Only a ClusterRoleBinding can grant it. */
+  | 'cluster'
+  /** It leads to the service accounts of a namespace. */
+  | 'accounts'
+  /** The default role "edit" can already do as much. */
+  | 'edit'
+  /** It lifts limits that others have set for a namespace. */
+  | 'isolation'
+
+export const hasTrait = ({ traits }: Escalation, trait: Trait): boolean => traits.includes(trait)
+
+/** Whether a binding in this namespace can grant it; "" for a ClusterRoleBinding. */
+export const canGrant = (namespace: string, escalation: Escalation): boolean =>
+  namespace === '' || (!hasTrait(escalation, 'cluster') && (escalation.account?.namespaces.has(namespace) ?? true))
+
+/** The strongest comes first. */
+export const ESCALATIONS: readonly Escalation[] = table
+
+/** An escalation, with the entries of the rule that grant it. */
+export interface Escalating {
+  escalation: Escalation
+  rule: PolicyRule
+  verb: string
+  resource: string
+}
+
+/** The escalation that remains of a row if a rule limits it to one name. */
+export type LimitToName = (row: Escalation, name: string) => Escalation | undefined
+
+/** Each escalation of the rules once, the strongest first. */
+export function escalatingIn(rules: readonly PolicyRule[], limit?: LimitToName): Escalating[] {
+  const found = new Map<Escalation, Escalating>()
+  const matches = rules.flatMap(matchRows)
+  for (const row of ESCALATIONS) {
+    const ofRow = matches.filter(({ escalation }) => escalation === row)
+    const { needs } = row
+    if (needs && ofRow.length > 0 && !rules.some(rule => match({ ...row, resources: needs }, rule))) continue
+    for (const one of ofRow) {
+      const names = one.rule.resourceNames
+      const isUnlimited = names.length === 0 || names.some(name => row.names?.includes(name))
+      for (const escalation of isUnlimited ? [row] : names.flatMap(name => limit?.(row, name) ?? []))
+        if (!found.has(escalation)) found.set(escalation, { ...one, escalation })
+    }
+  }
+  return [...found.values()]
+}
+
+const matchRows = memoizeByObject((rule: PolicyRule) => ESCALATIONS.flatMap(row => match(row, rule) ?? []))
+
+function match(escalation: Escalation, rule: PolicyRule): Escalating | undefined {
+  const verb = findEntry(rule.verbs, escalation.verbs)
+  if (verb === undefined || rule.partial || findEntry(rule.apiGroups, escalation.groups) === undefined) return undefined
+  const patterns = escalation.resources.flatMap(one => (one.includes('/') ? [one, `*/${subresourceOf(one)}`] : one))
+  const resource = findEntry(rule.resources, patterns)
+  return resource === undefined ? undefined : { escalation, rule, verb, resource }
+}
+
+const findEntry = (entries: readonly string[], wanted: readonly string[]): string | undefined =>
+  entries.find(entry => entry === '*' || wanted.includes(entry))
+
+/** "get on secrets" */
+export const describePermission = ({ verb, resource }: Pick<Escalating, 'verb' | 'resource'>): string =>
+  `${verb === '*' ? 'all verbs' : verb} on ${resource === '*' ? '"*"' : resource}`

@@ -1,0 +1,61 @@
+import { groupAbsence } from '../../../kubernetes/api-groups.ts'
+import { resourceFault } from '../../../kubernetes/resource-fault.ts'
+import { homeOf } from '../../../kubernetes/resource-home.ts'
+import type { GroupResource } from '../../../kubernetes/resource-table.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { AccessLists } from '../../access-lists/access-lists.ts'
+import { servedGroups } from '../../access-lists/dead-groups.ts'
+import { isOfRemovedGroup } from '../../access-lists/faulty-items.ts'
+import type { RuleOfRole, RuleResources } from './resource-rules.ts'
+
+/** An entry in `resources` whose group is not served in this minor version, and which no other group of the rule has. */
+export interface AbsentItem extends RuleOfRole {
+  index: number
+  item: string
+  /** The group of the rule that is not served. */
+  group: string
+  /** The group and resource that serve it now; undefined if none does. */
+  home: GroupResource | undefined
+}
+
+/** Leaves out items that another rule of the role grants in their new group: such roles are for old and new clusters. */
+export function absentItems({ resources, live }: AccessLists<RuleResources>, minor: Minor): AbsentItem[] {
+  const granted = grantedIn(resources)
+  return resources.flatMap(list => {
+    const { role, rule } = list
+    const gone = list.groups.filter(group => groupAbsence(group, minor))
+    const living = servedGroups(list, minor)
+    if (gone.length === 0 || living.length > MOST_GROUPS) return []
+    return rule.resources.flatMap((item, index) => {
+      if (hasHole(item) || !live.test(item) || item.startsWith('*')) return []
+      // Items that only the served groups could have are reported as faults of these groups.
+      if (living.length > 0 && !isOfRemovedGroup(list, item, minor)) return []
+      if (living.some(group => !resourceFault(group, item, minor))) return []
+      const homes = gone.map(group => ({ group, home: servedHome(group, item, minor) }))
+      const { group, home } = homes.find(one => one.home) ?? homes[0] ?? { group: '', home: undefined }
+      if (home && granted.has(`${home.group}/${home.resource}`)) return []
+      return [{ role, rule, index, item, group, home }]
+    })
+  })
+}
+
+/** The group that serves all of "deployments/rollback": the subresource may not have moved with its resource. */
+function servedHome(group: string, item: string, minor: Minor): GroupResource | undefined {
+  const home = homeOf(group, item, minor)
+  return home && !resourceFault(home.group, home.resource, minor) ? home : undefined
+}
+
+const MOST_GROUPS = 50
+const MOST_GRANTS = 100_000
+
+/** "apps/deployments" for every resource that a rule names. */
+function grantedIn([first]: readonly RuleResources[]): ReadonlySet<string> {
+  const granted = new Set<string>()
+  for (const { apiGroups, resources } of first?.role.rules ?? []) {
+    for (const group of apiGroups.slice(0, MOST_GROUPS)) {
+      for (const item of resources) if (granted.size < MOST_GRANTS) granted.add(`${group}/${item}`)
+    }
+  }
+  return granted
+}

@@ -1,0 +1,44 @@
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { isOpenShiftRole } from '../../../cluster/read-access.ts'
+import { HOLE, hasHole } from '../../../yaml/placeholder.ts'
+import type { RelatedObjects } from '../../deployed-objects.ts'
+import { isDefaultName } from '../default-roles.ts'
+import { indexRelatedObjects } from '../deployed-index.ts'
+import type { PlacedRole } from '../model.ts'
+
+/** The roles of every cluster and of kubeadm, which need not be in the files. */
+export const isBuiltInRole = (name: string): boolean =>
+  isDefaultName(name) || name.startsWith('kubeadm:') || name === 'extension-apiserver-authentication-reader'
+
+/** The roles in the files, by name, and the known parts of names that a template fills in. */
+export interface KnownRoles {
+  byName: ReadonlyMap<string, readonly PlacedRole[]>
+  /** Names that may have been intended, limited to as many as are compared with a missing one. */
+  candidates: readonly PlacedRole[]
+  /** The start and end of names that a template fills in. */
+  open: readonly { kind: string; start: string; end: string }[]
+}
+
+/** For `cluster.shared`. These roles are not checked, but bindings can grant them. */
+export const openShiftRoleNames = ({ access }: ManifestCluster): ReadonlySet<string> =>
+  new Set(access.filter(({ object }) => isOpenShiftRole(object)).map(({ name }) => name))
+
+const MOST_CANDIDATES = 500
+
+/** For `around.shared`. */
+export function knownRoles(around: RelatedObjects): KnownRoles {
+  const byName = new Map<string, PlacedRole[]>()
+  const open: KnownRoles['open'][number][] = []
+  for (const role of around.shared(indexRelatedObjects).roles) {
+    const { name } = role.model.metadata
+    const parts = name.split(HOLE)
+    const ofName = byName.get(name)
+    if (hasHole(name)) open.push({ kind: role.model.kind, start: parts[0] ?? '', end: parts.at(-1) ?? '' })
+    else if (ofName) ofName.push(role)
+    else byName.set(name, [role])
+  }
+  return { byName, candidates: [...byName.values()].flat().slice(0, MOST_CANDIDATES), open }
+}
+
+export const isTemplatedName = ({ open }: KnownRoles, kind: string, name: string): boolean =>
+  open.some(one => one.kind === kind && name.startsWith(one.start) && name.endsWith(one.end))

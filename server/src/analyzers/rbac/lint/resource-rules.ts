@@ -1,0 +1,40 @@
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { ResourceList } from '../../access-lists/access-lists.ts'
+import { type AnyRole, isRole, type PolicyRule } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+/**
+ * For the audience verb, each resource can be any text (KEP-4412). Calico's API server checks made-up resources and names,
+ * such as "tier.networkpolicies" and "default.*".
+ */
+const hasOwnSyntax = ({ verbs, apiGroups, resources }: PolicyRule): boolean =>
+  verbs.includes('request-serviceaccounts-token-audience') ||
+  (apiGroups.includes('projectcalico.org') && resources.some(item => item.startsWith('tier.')))
+
+export interface RuleOfRole {
+  role: AnyRole
+  rule: PolicyRule
+}
+
+/** The resources of a rule. */
+export interface RuleResources extends ResourceList, RuleOfRole {}
+
+/** The rules of a role that are not partly written by a template. */
+export const certainRules = ({ model }: RbacContext): RuleOfRole[] =>
+  isRole(model) ? model.rules.filter(({ partial }) => !partial).map(rule => ({ role: model, rule })) : []
+
+/** The maximum number of pairs of a group and a resource or verb that are checked. Real rules have far fewer. */
+const MOST_PAIRS = 5_000
+
+export const hasFewPairs = ({ apiGroups, resources, verbs }: PolicyRule): boolean =>
+  apiGroups.length * Math.max(resources.length, verbs.length) <= MOST_PAIRS
+
+/** The rules for resources whose groups are not filled in by a template. */
+export const resourceRules = (review: RbacContext): RuleOfRole[] =>
+  certainRules(review).filter(
+    ({ rule }) =>
+      rule.resources.length > 0 && hasFewPairs(rule) && !rule.apiGroups.some(hasHole) && !hasOwnSyntax(rule),
+  )
+
+export const urlRules = (review: RbacContext): RuleOfRole[] =>
+  certainRules(review).filter(({ rule }) => rule.resources.length === 0 && rule.nonResourceURLs.length > 0)

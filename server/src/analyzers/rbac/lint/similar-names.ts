@@ -1,0 +1,37 @@
+import { folderOf } from '../../../cluster/release.ts'
+import { distance } from '../../../kubernetes/nearest.ts'
+import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
+
+/** Shorter parts of a name usually distinguish different objects: team-a, team-b. */
+const SHORTEST = 3
+
+/** Whether one name is the other with a typo. Names that differ in a number or a single letter are different objects. */
+export function isTypo(written: string, meant: string): boolean {
+  if (written === meant || distance(written, meant, 1) === undefined || digits(written) !== digits(meant)) return false
+  const parts = written.split(SEPARATOR)
+  const others = meant.split(SEPARATOR)
+  const isTelling = (part: string, other: string | undefined) =>
+    part === other || (part.length >= SHORTEST && (other ?? '').length >= SHORTEST)
+  return parts.length !== others.length || parts.every((part, i) => isTelling(part, others[i]))
+}
+
+const SEPARATOR = /[-_.:]/
+
+const digits = (text: string): string => text.replaceAll(/[^0-9]/g, '')
+
+/**
+ * Whether an object next to a binding has the written name with or without a prefix or suffix, as after a renaming. Unrelated
+ * objects also share words, so other folders do not count. If a kustomization adds the prefix, the longer name is right.
+ */
+export const isRenamed = (
+  written: string,
+  name: string,
+  object: KubernetesObject,
+  binding: KubernetesObject,
+): boolean =>
+  (extendsName(name, written) || (extendsName(written, name) && !isKustomized(object))) &&
+  folderOf(object) === folderOf(binding)
+
+const extendsName = (long: string, short: string): boolean =>
+  (long.startsWith(short) && SEPARATOR.test(long.charAt(short.length))) ||
+  (long.endsWith(short) && SEPARATOR.test(long.charAt(long.length - short.length - 1)))

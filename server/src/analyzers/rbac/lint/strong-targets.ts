@@ -1,0 +1,88 @@
+import { groupBy } from '../../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { EffectiveRule } from '../aggregate.ts'
+import { namespaceOf } from '../defaults.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { canGrant, type Escalation, escalatingIn, hasTrait, type LimitToName } from './escalations.ts'
+
+/** A role or an identity that has escalations. */
+interface StrongTarget {
+  kind: string
+  name: string
+  /** That of a service account, otherwise "". */
+  namespace: string
+  isClusterWide: boolean
+  escalations: readonly Escalation[]
+}
+
+const escalationsOf = memoizeByObject((rules: readonly EffectiveRule[]) =>
+  escalatingIn(rules.map(({ rule }) => rule)).map(({ escalation }) => escalation),
+)
+
+/** Those of the files and those of every cluster, with one entry for each binding of an identity. */
+const strongTargets = memoizeByObject((index: RbacIndex): StrongTarget[] => {
+  const grant = (namespace: string, rules: readonly EffectiveRule[]) => ({
+    isClusterWide: namespace === '',
+    escalations: escalationsOf(rules).filter(escalation => canGrant(namespace, escalation)),
+  })
+  const defaults = [...index.defaults.values()]
+  const roles = [...index.roles, ...defaults].map(({ model }) => ({
+    kind: model.kind,
+    name: model.metadata.name,
+    namespace: '',
+    ...grant(namespaceOf(model), index.rulesOf({ model })),
+  }))
+  const bound = index.bindings.flatMap(binding => {
+    const granted = grant(binding.namespace, index.grantedRules(binding))
+    return binding.model.subjects.map(({ kind, name, namespace }) => ({
+      ...identity(kind, name, namespace || binding.namespace),
+      ...granted,
+    }))
+  })
+  const boundByDefault = defaults.flatMap(({ model, subjects }) =>
+    subjects.map(subject => {
+      const [kind = '', name = ''] = subject.split(' ')
+      return { ...identity(kind, name, ''), ...grant(namespaceOf(model), index.rulesOf({ model })) }
+    }),
+  )
+  return [...roles, ...bound, ...boundByDefault].filter(
+    ({ name, namespace, escalations }) => escalations.length > 0 && !hasHole(name + namespace),
+  )
+})
+
+function identity(kind: string, name: string, namespace: string) {
+  const account = kind === 'ServiceAccount' ? { name, namespace } : kind === 'User' && serviceAccountOf(name)
+  return account ? { kind: 'ServiceAccount', ...account } : { kind, name, namespace: '' }
+}
+
+/** The names of the service accounts that have an escalation in all namespaces, by their namespace. */
+export const strongAccounts = memoizeByObject((index: RbacIndex): ReadonlyMap<string, ReadonlySet<string>> => {
+  const accounts = strongTargets(index).filter(({ namespace, isClusterWide }) => namespace !== '' && isClusterWide)
+  const groups = groupBy(accounts, ({ namespace }) => namespace)
+  return new Map([...groups].map(([namespace, all]) => [namespace, new Set(all.map(({ name }) => name))]))
+})
+
+/** resourceNames do not make a rule harmless if they name a role or an identity that has an escalation itself. */
+export const limitToName = memoizeByObject((index: RbacIndex): LimitToName => {
+  const ofRow = memoize((row: Escalation) => {
+    const targets = strongTargets(index).filter(({ kind }) => kind === row.target)
+    const byName = groupBy(targets, ({ name }) => name)
+    return memoize((name: string) => limitToTargets(row, byName.get(name) ?? []))
+  })
+  return (row, name) => ofRow(row)(name)
+})
+
+function limitToTargets(row: Escalation, targets: readonly StrongTarget[]): Escalation | undefined {
+  const [first] = targets
+  if (!first) return undefined
+  const { kind, name, escalations } = first
+  const isRole = kind.endsWith('Role')
+  const local = escalations.filter(one => !hasTrait(one, 'cluster'))
+  const [strongest] = isRole && local.length > 0 ? local : escalations
+  const what = `${isRole ? 'grant' : 'act as'} ${kind} ${name}, and so ${strongest?.what}`
+  if (isRole) return { ...row, what, traits: strongest?.traits.filter(trait => trait !== 'edit') ?? [] }
+  const namespaces = new Set(targets.map(({ namespace }) => namespace))
+  return { ...row, what, ...(kind === 'ServiceAccount' && { account: { name, namespaces } }) }
+}

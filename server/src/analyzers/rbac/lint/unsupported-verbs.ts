@@ -1,0 +1,115 @@
+import { quotedOr } from '../../../base/wording.ts'
+import { groupAbsence } from '../../../kubernetes/api-groups.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue, type Place } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import type { AccessLists } from '../../access-lists/access-lists.ts'
+import { faultyItems } from '../../access-lists/faulty-items.ts'
+import { joined, quoteValue } from '../../quoting.ts'
+import { defineCheck } from '../../rule.ts'
+import { listsOf } from '../lists.ts'
+import type { PolicyRule } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import { removeItems } from './edit-rule.ts'
+import { absentItems } from './gone.ts'
+import type { RuleOfRole, RuleResources } from './resource-rules.ts'
+import { isKnownVerb, verbsOfResource } from './verbs.ts'
+
+/** Verbs that no resource of a rule supports, or a resource or a whole rule for which no verb is supported. */
+interface UnsupportedVerbs {
+  what: keyof typeof MESSAGES
+  at: Place
+  data: Record<string, string>
+  fixes: FixPlan[]
+  /** The whole rule grants nothing, and its verbs are not just the usual ones. */
+  isMistake: boolean
+}
+
+const MESSAGES = {
+  verb: '{verbs} {grants} nothing here: "{item}"{group} supports {has}.',
+  item: 'This rule grants nothing on "{item}"{group}, which supports {has}.',
+  rule: 'This rule grants nothing: "{item}"{group} supports {has}.',
+}
+
+/** The check for the mistakes among them, which are recommended, or for the rest, which is only untidy. */
+export const unsupportedVerbs = ({ isMistake }: { isMistake: boolean }) =>
+  defineCheck<RbacContext>()({
+    messages: MESSAGES,
+    check(_, { report, shared }) {
+      for (const found of shared(listsOf).shared(findUnsupportedVerbs)) {
+        if (found.isMistake === isMistake) report(found.what, found.at, found.data, { fixes: found.fixes })
+      }
+    },
+  })
+
+function findUnsupportedVerbs({ resources, shared }: AccessLists<RuleResources>, version: Minor): UnsupportedVerbs[] {
+  const all: UnsupportedVerbs[] = []
+  const faulty = shared(faultyItems).map(({ list, index }) => ({ rule: list.rule, index }))
+  const told = new Set([...faulty, ...shared(absentItems)].map(({ rule, index }) => `${rule.index} ${index}`))
+  for (const found of resources) {
+    const { rule } = found
+    if (
+      rule.verbs.some(verb => verb === '*' || hasHole(verb) || verb.startsWith('impersonate-on:')) ||
+      !rule.verbs.some(isKnownVerb)
+    )
+      continue
+    if (rule.verbs.length * rule.resources.length > MOST_PAIRS) continue
+    // No verb has a meaning in a group that is not served.
+    if (rule.apiGroups.every(group => groupAbsence(group, version))) continue
+    const items = rule.resources.flatMap((item, index) =>
+      told.has(`${rule.index} ${index}`) ? [] : [{ item, index, verbs: verbsOfResource(rule, item) }],
+    )
+    const [first] = items
+    if (!first?.verbs) continue
+    // The pods and nodes of the metrics API are easily taken for those of the core group.
+    const group = rule.apiGroups.join() === 'metrics.k8s.io' ? ' in metrics.k8s.io' : ''
+    // Proxies in front of Prometheus authorize a query that is sent with POST as "create" in the metrics API.
+    if (group !== '' && rule.verbs.includes('create')) continue
+    const dead = items.filter(({ verbs }) => verbs && !rule.verbs.some(verb => verbs.has(verb)))
+    const isWhole = dead.length === items.length
+    for (const { item, index, verbs } of isWhole ? dead.slice(0, 1) : dead) {
+      // Roles for reading list all that they know, as "view" does with "bindings".
+      const isCopied =
+        isCopiedToStatus(rule, item) || (rule.verbs.every(verb => READS.has(verb)) && rule.verbs.length === READS.size)
+      const at = atValue([...rule.path, 'resources', index])
+      const has = (verbs?.size ?? 0) < 4 ? supportedInWords(verbs) : `no ${quotedOr(rule.verbs)}`
+      const data = { item, group, has }
+      all.push({ what: isWhole ? 'rule' : 'item', at, data, fixes: [], isMistake: isWhole && !isCopied })
+    }
+    if (dead.length === items.length || items.some(({ verbs }) => !verbs)) continue
+    const idle = rule.verbs.filter(verb => isKnownVerb(verb) && !items.some(({ verbs }) => verbs?.has(verb)))
+    const [verb] = idle
+    if (verb === undefined) continue
+    const data = {
+      verbs: joined(idle, 'and', quoteValue),
+      grants: idle.length > 1 ? 'grant' : 'grants',
+      item: first.item,
+      group,
+      has: supportedInWords(first.verbs),
+    }
+    all.push({ what: 'verb', at: atVerb(rule, verb), data, fixes: removal(found, idle), isMistake: false })
+  }
+  return all
+}
+
+/** More pairs of verb and resource than a handwritten rule has. */
+const MOST_PAIRS = 20_000
+
+/** Many roles list them together out of habit. */
+const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
+
+/** Roles repeat an object's verbs for its status, as "view" does. Only "create" alone is a failed attempt to write it. */
+const isCopiedToStatus = ({ verbs }: PolicyRule, item: string): boolean =>
+  item.endsWith('/status') && (!verbs.includes('create') || verbs.includes('update') || verbs.includes('patch'))
+
+const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 'verbs', verbs.indexOf(verb)])
+
+const supportedInWords = (verbs: ReadonlySet<string> = new Set()): string =>
+  verbs.size < 4 ? `only ${joined([...verbs], 'and')}` : joined([...verbs], 'and')
+
+function removal(found: RuleOfRole, verbs: readonly string[]): FixPlan[] {
+  const indexes = found.rule.verbs.flatMap((verb, index) => (verbs.includes(verb) ? [index] : []))
+  const changes = removeItems(found, 'verbs', indexes)
+  return changes ? [{ title: `Remove ${joined(verbs, 'and')} (no effect)`, preferred: true, changes }] : []
+}

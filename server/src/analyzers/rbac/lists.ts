@@ -1,0 +1,119 @@
+import { once } from '../../base/memoize.ts'
+import type { Minor } from '../../kubernetes/version.ts'
+import {
+  type AccessLists,
+  accessLists,
+  type Identity,
+  type ListForm,
+  type Repeatable,
+  subresourceOf,
+} from '../access-lists/access-lists.ts'
+import type { Meant } from '../access-lists/identities.ts'
+import { faultyRules } from './lint/faulty-rules.ts'
+import { holderRules } from './lint/other-rules.ts'
+import { certainRules, type RuleResources, resourceRules } from './lint/resource-rules.ts'
+import { moveToGroups } from './lint/right-groups.ts'
+import {
+  identityList,
+  isCertainSubject,
+  isLiteralWildcard,
+  otherKind,
+  principalOf,
+  setSubject,
+} from './lint/set-subject.ts'
+import { isReadVerb } from './lint/verbs.ts'
+import { LIVE_PATTERN } from './match.ts'
+import { isBinding, isRole, itemPath, type PolicyRule } from './model.ts'
+import type { RbacContext } from './rbac-context.ts'
+import { annotationOf } from './sdewan/annotation.ts'
+import { bucketNames, bucketResources } from './sdewan/names.ts'
+import { hasLabelPermission } from './sdewan/review.ts'
+
+export const ROLE_FORM: ListForm = { live: LIVE_PATTERN, grants: true, anyGroupSince: 0 }
+
+/** The lists of a role, for the rules that audit policies and roles share. */
+export function listsOf(review: RbacContext, minor: Minor): AccessLists<RuleResources> {
+  const inCore = reportedAsCoreGroup(review)
+  const others = once(() => holderRules(review))
+  const resources = resourceRules(review).map(
+    ({ role, rule }): RuleResources => ({
+      role,
+      rule,
+      path: rule.path,
+      groups: rule.apiGroups,
+      isGroupGiven: true,
+      groupPath: index => itemPath(rule, 'apiGroups', index),
+      resources: rule.resources,
+      verbs: rule.verbs,
+      ...(rule.apiGroups.includes('') && { reported: inCore }),
+      isCovered: (group, resource, share = 1) =>
+        [() => role.rules.slice(0, MOST_COMPARED), others].some(rules =>
+          rules().some(one => grants(one, group, resource, rule, share)),
+        ),
+      moveTo: moves => moveToGroups({ role, rule }, moves, minor),
+    }),
+  )
+  const lists: AccessLists<RuleResources> = accessLists(
+    {
+      ...ROLE_FORM,
+      resources,
+      identities: identitiesOf(review),
+      repeatable: () => repeatable(review, lists.shared(faultyRules)),
+    },
+    minor,
+  )
+  return lists
+}
+
+const MOST_COMPARED = 50
+
+const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: PolicyRule, share: number): boolean =>
+  rule.resourceNames.length === 0 &&
+  rule.apiGroups.includes(group) &&
+  rule.resources.includes(resource) &&
+  (rule.verbs.includes('*') || verbs.filter(verb => rule.verbs.includes(verb)).length >= share * verbs.length) &&
+  (hasWrites(rule.verbs) || !hasWrites(verbs))
+
+const hasWrites = (verbs: readonly string[]): boolean => !verbs.every(isReadVerb)
+
+/** Without the lists of rules with mistakes, which have to be corrected first. */
+function* repeatable(review: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {
+  for (const { rule } of certainRules(review).filter(({ rule }) => !faulty.has(rule))) {
+    for (const list of RULE_LISTS) {
+      const patternsFor = (item: string) => [
+        ...(list === 'resourceNames' ? [] : ['*']),
+        ...(list === 'resources' && item.includes('/') ? [`*/${subresourceOf(item)}`] : []),
+      ]
+      yield { path: [...rule.path, list], items: rule[list], partial: false, patternsFor }
+    }
+  }
+  const { model } = review
+  if (!isBinding(model)) return
+  const items = model.subjects.map(subject => {
+    const { kind, name, namespace } = subject
+    return isCertainSubject(subject) && name !== ''
+      ? JSON.stringify([kind, name, kind === 'ServiceAccount' ? namespace : ''])
+      : ''
+  })
+  yield { path: [...model.path, 'subjects'], items, of: 'subject', partial: true }
+}
+
+const RULE_LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const
+
+/** The users and groups of a binding. rbac/wrong-subject-kind and rbac/literal-wildcard report the others. */
+const identitiesOf = ({ model }: RbacContext): Identity[] =>
+  (isBinding(model) ? model.subjects.filter(isCertainSubject) : []).flatMap(subject => {
+    const list = identityList(subject)
+    if (!list || otherKind(subject) || isLiteralWildcard(subject)) return []
+    const changeTo = (meant: Meant, preferred: boolean) => [{ ...setSubject(subject, principalOf(meant)), preferred }]
+    return [{ path: [...subject.path, 'name'], list, name: subject.name, changeTo }]
+  })
+
+/** The resources of the guarded group that sdewan/rules-disagree reports if a rule lists them in the core group. */
+function reportedAsCoreGroup(review: RbacContext): ReadonlySet<string> {
+  const names = bucketNames(review.context.bucketPermission)
+  const annotation = annotationOf(review.object, names.annotation)
+  return new Set(
+    isRole(review.model) && hasLabelPermission({ annotation, review, names }) ? bucketResources(names) : [],
+  )
+}

@@ -1,0 +1,28 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { CheckContext } from '../context.ts'
+import type { AnyObject } from './model.ts'
+import type { SupersededErrors } from './sdewan/superseded.ts'
+
+/** An object with everything that the advice rules check. */
+export interface RbacContext {
+  model: AnyObject
+  object: KubernetesObject
+  context: CheckContext
+  /** Errors of kube-apiserver that a rule reports instead, by their place. */
+  verdicts: SupersededErrors
+  /** Whether other objects in the files are known; false if only this object is checked. */
+  hasAround: boolean
+}
+
+export const rbacContextOf = (
+  object: KubernetesObject,
+  model: AnyObject,
+  context: CheckContext,
+  verdicts: SupersededErrors = new Map(),
+): RbacContext => ({
+  model,
+  object,
+  context,
+  verdicts,
+  hasAround: context.around !== undefined,
+})

@@ -1,0 +1,237 @@
+import { groupBy } from '../../base/group-by.ts'
+import { isInAnyChart, releaseOf } from '../../cluster/release.ts'
+import { type Minor, NEWEST } from '../../kubernetes/version.ts'
+import { titleIn } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { isSameObject } from '../../objects/object.ts'
+import { canBecome, hasHole, legible } from '../../yaml/placeholder.ts'
+import { type EffectiveRule, openAggregation } from './aggregate.ts'
+import { type DefaultRole, defaultRolesAt } from './default-roles.ts'
+import { accountOf, namespaceOf } from './defaults.ts'
+import {
+  type AnyBinding,
+  type AnyRole,
+  isBinding,
+  isRole,
+  type LocatedObject,
+  type PlacedBinding,
+  type PlacedRole,
+  type RbacObject,
+  type ServiceAccount,
+  type Subject,
+} from './model.ts'
+import { readRbac } from './read.ts'
+import { codeOfName, possibleSubjects } from './templated.ts'
+
+/** A subject of a binding that matches, or may match. */
+export interface MatchedSubject {
+  binding: PlacedBinding
+  subject: Subject
+}
+
+/** The role that a binding grants. */
+export interface GrantedRole {
+  /** Like `Placed.title`, also for a role that is not in the files. */
+  title: string
+  /** undefined if it is not in the files. */
+  role: PlacedRole | undefined
+  /** Whether it is a default role that every cluster has. */
+  isDefault: boolean
+  /** If it is not in the files, a role with the same name that this binding does not grant. */
+  sameName?: PlacedRole | undefined
+  rules: readonly EffectiveRule[]
+  /** false if it may have other rules than these. */
+  complete: boolean
+}
+
+/** An index of all RBAC objects in the files. */
+export interface RbacIndex {
+  /** ClusterRoleBindings before RoleBindings, each in the order of the files. */
+  bindings: readonly PlacedBinding[]
+  /** The index of each binding in that order. */
+  order: ReadonlyMap<PlacedBinding, number>
+  roles: readonly PlacedRole[]
+  /** The entry for an object. */
+  placeOf(object: KubernetesObject): LocatedObject | undefined
+  serviceAccounts: readonly LocatedObject<ServiceAccount>[]
+  /** A ClusterRole if namespace is "". */
+  role(namespace: string, name: string): PlacedRole | undefined
+  roleOf(binding: PlacedBinding): GrantedRole
+  /** The rules that a binding is known to grant: none if a template can choose any role. */
+  grantedRules(binding: PlacedBinding): readonly EffectiveRule[]
+  /** The roles whose name a template writes with the same code as that in the binding. */
+  rolesNamedLike(binding: PlacedBinding): readonly PlacedRole[]
+  /** The rules after aggregation. */
+  rulesOf(role: Pick<PlacedRole, 'model'>): readonly EffectiveRule[]
+  /** The roles that every cluster has, by title. */
+  defaults: ReadonlyMap<string, DefaultRole>
+  /** The bindings that grant a role. */
+  bindingsOf(role: PlacedRole): readonly PlacedBinding[]
+  /** The subjects with exactly that name, including service accounts by their user name, in the order of `bindings`. */
+  boundUser(name: string): readonly MatchedSubject[]
+  boundGroup(name: string): readonly MatchedSubject[]
+  /** The subjects that a template may fill in with the user or one of the groups. */
+  possiblyBound(user: string | undefined, groups: readonly string[]): readonly MatchedSubject[]
+}
+
+/** The title in messages: "Role shop/pod-reader", "ClusterRole {{…}}-viewer". */
+export const rbacObjectTitle = (kind: string, namespace: string, name: string): string =>
+  legible(`${kind} ${namespace === '' ? name : titleIn(namespace, name)}`)
+
+/** The key of an object in the index. */
+const objectKey = (kind: string, namespace: string, name: string): string =>
+  `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
+
+export function placedRbac<Model extends RbacObject>(object: KubernetesObject, model: Model): LocatedObject<Model> {
+  const namespace = namespaceOf(model)
+  const name = model.metadata.name || `${model.metadata.generateName}…`
+  return { object, model, title: rbacObjectTitle(model.kind, namespace, name), namespace }
+}
+
+const readPlaced = (object: KubernetesObject): LocatedObject => placedRbac(object, readRbac(object))
+
+/** The default roles are those of the version. */
+export function indexRbac(objects: readonly KubernetesObject[], version: Minor = NEWEST): RbacIndex {
+  const placed = objects.map(object => object.shared(readPlaced))
+  const roles = placed.filter(isPlacedRole)
+  const bound = placed.filter(isPlacedBinding)
+  const bindings = [...bound.filter(({ namespace }) => namespace === ''), ...bound.filter(one => one.namespace !== '')]
+  // If several have the same name, the last one counts, as with kubectl apply.
+  const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
+  const defaults = defaultRolesAt(version)
+  const rulesOf = openAggregation(roles, () =>
+    [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
+  )
+  const serviceAccounts = placed.filter(isPlacedAccount)
+  const subjects = indexSubjects(bindings, serviceAccounts)
+  const byName = new Map(roles.map(role => [role.model.metadata.name, role]))
+  const byDocument = groupBy(placed, ({ object }) => object.outer)
+  const byRole = groupBy(bindings, ({ model, namespace }) => roleKey(model, namespace))
+  const byCode = groupBy(roles, ({ object }) => codeOfName(object, 'metadata'))
+  const rolesNamedLike = ({ object }: PlacedBinding) => byCode.get(codeOfName(object, 'roleRef') ?? '') ?? []
+  const roleOf = (binding: PlacedBinding): GrantedRole => {
+    const { model, namespace } = binding
+    const key = roleKey(model, namespace)
+    const named = rolesNamedLike(binding).findLast(role => keyOfRole(role) === key)
+    const found = given(model, named ?? byKey.get(key) ?? defaults.get(key), namespace, rulesOf)
+    return found.role ? found : { ...found, sameName: byName.get(model.roleRef.name) }
+  }
+  return {
+    bindings,
+    rolesNamedLike,
+    order: new Map(bindings.map((binding, number) => [binding, number])),
+    roles,
+    placeOf: object => byDocument.get(object.outer)?.find(one => isSameObject(one.object, object)),
+    serviceAccounts,
+    role: (namespace, name) => byKey.get(objectKey(namespace === '' ? 'ClusterRole' : 'Role', namespace, name)),
+    rulesOf: role => rulesOf(role.model),
+    defaults,
+    bindingsOf: role => byRole.get(keyOfRole(role)) ?? [],
+    roleOf,
+    grantedRules(binding) {
+      const { role, rules } = roleOf(binding)
+      return hasHole(binding.model.roleRef.name) && !(role && rolesNamedLike(binding).includes(role)) ? [] : rules
+    },
+    ...subjects,
+  }
+}
+
+export const isPlacedRole = (one: LocatedObject): one is PlacedRole => isRole(one.model)
+export const isPlacedBinding = (one: LocatedObject): one is PlacedBinding => isBinding(one.model)
+const isPlacedAccount = (one: LocatedObject): one is LocatedObject<ServiceAccount> =>
+  one.model.kind === 'ServiceAccount'
+
+const keyOfRole = ({ model, namespace }: PlacedRole): string => objectKey(model.kind, namespace, model.metadata.name)
+
+/** A Role is in the binding's namespace; a ClusterRoleBinding has none. */
+const roleKey = ({ roleRef }: AnyBinding, namespace: string): string =>
+  objectKey(roleRef.kind, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
+
+/** The title of the role in a patch that only adds subjects, or if a template fills in its kind. */
+export const UNNAMED_ROLE = 'a role'
+
+function given(
+  { roleRef }: AnyBinding,
+  role: PlacedRole | DefaultRole | undefined,
+  namespace: string,
+  rulesOf: (role: AnyRole) => readonly EffectiveRule[],
+): GrantedRole {
+  const isNamed = roleRef.name !== '' && !hasHole(roleRef.kind)
+  const title = isNamed
+    ? rbacObjectTitle(roleRef.kind, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
+    : UNNAMED_ROLE
+  if (!role) return { title, role: undefined, isDefault: false, rules: [], complete: false }
+  const rules = rulesOf(role.model)
+  if (!('object' in role)) return { title, role: undefined, isDefault: true, rules, complete: true }
+  // If a template fills in the name, the role is unknown.
+  return { title: role.title, role, isDefault: false, rules, complete: !role.model.partial && !hasHole(roleRef.name) }
+}
+
+function indexSubjects(
+  bindings: readonly PlacedBinding[],
+  accounts: readonly LocatedObject<ServiceAccount>[],
+): Pick<RbacIndex, 'boundUser' | 'boundGroup' | 'possiblyBound'> {
+  const users = new Map<string, MatchedSubject[]>()
+  const groups = new Map<string, MatchedSubject[]>()
+  const open: { name: string; bound: MatchedSubject }[] = []
+  const isOutsideChart = openAccounts(accounts)
+  for (const binding of bindings) {
+    for (const subject of possibleSubjects(binding)) {
+      const name = subjectName(subject, binding.model)
+      if (name === undefined) continue
+      if (hasHole(name) || hasHole(subject.kind)) open.push({ name, bound: { binding, subject } })
+      else add(subject.kind === 'Group' ? groups : users, name, { binding, subject })
+    }
+  }
+  return {
+    boundUser: name => users.get(name) ?? [],
+    boundGroup: name => groups.get(name) ?? [],
+    possiblyBound: (user, groups) =>
+      open.flatMap(({ name, bound }) => {
+        const { kind } = bound.subject
+        const names = [
+          ...(kind === 'Group' || user === undefined ? [] : [user]),
+          ...(kind === 'Group' || hasHole(kind) ? groups : []),
+        ]
+        return names.some(one => canBecome(name, one) && !isOutsideChart(one, bound)) ? [bound] : []
+      }),
+  }
+}
+
+/**
+ * A template that fills in the name of a service account means one whose own name the same chart fills in, if there is any,
+ * and not one of other files.
+ */
+function openAccounts(accounts: readonly LocatedObject<ServiceAccount>[]) {
+  const charts = new Set(
+    accounts.flatMap(({ object: { uri }, model }) =>
+      isInAnyChart(uri) && hasHole(model.metadata.name) ? releaseOf(uri) : [],
+    ),
+  )
+  const named = groupBy(accounts, ({ model, namespace }) => `system:serviceaccount:${namespace}:${model.metadata.name}`)
+  return (user: string, { binding, subject }: MatchedSubject): boolean => {
+    const known = named.get(user) ?? []
+    const isOwn =
+      subject.kind === 'ServiceAccount' && hasHole(subject.name) && charts.has(releaseOf(binding.object.uri))
+    return isOwn && known.length > 0 && known.every(({ object }) => !isInAnyChart(object.uri))
+  }
+}
+
+/** The user or group name that matches the subject; undefined if none can. The subject's apiGroup is not compared. */
+function subjectName(subject: Subject, binding: AnyBinding): string | undefined {
+  switch (subject.kind) {
+    case 'User':
+    case 'Group':
+      return subject.name
+    case 'ServiceAccount':
+      return accountOf(subject, binding)
+    default:
+      return hasHole(subject.kind) ? subject.name : undefined
+  }
+}
+
+function add<T>(lists: Map<string, T[]>, key: string, item: T): void {
+  const list = lists.get(key)
+  if (list) list.push(item)
+  else lists.set(key, [item])
+}

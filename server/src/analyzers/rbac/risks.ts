@@ -1,0 +1,131 @@
+import type { Path } from '../../yaml/path.ts'
+import { comparedWith, compareLists, isEqual } from '../compare-lists.ts'
+import { beyondCorrection } from '../corrections.ts'
+import type { Risk } from '../risk.ts'
+import { isOnlyForAccounts, KNOWN_ANNOTATIONS } from './annotations/table.ts'
+import { accountOf, namespaceOf, roleGroupOf, subjectGroupOf } from './defaults.ts'
+import { roleRuleCovers } from './lint/covers.ts'
+import {
+  type AnyBinding,
+  type AnyObject,
+  type AnyRole,
+  isBinding,
+  isRole,
+  type PolicyRule,
+  type Subject,
+} from './model.ts'
+import type { RbacContext } from './rbac-context.ts'
+import { annotationOf } from './sdewan/annotation.ts'
+import { bucketNames } from './sdewan/names.ts'
+
+/** The rights that a subject would gain by the change, and the entries that a role would lose. */
+export function rbacRisks(before: RbacContext, after: RbacContext): Risk[] {
+  const [old, now] = [before.model, after.model]
+  if (isEqual(old, now)) return []
+  const isRejected = [...before.verdicts.values()].some(({ fatal }) => fatal)
+  if (isRejected) return beyondCorrection(before.object.root, after.object.root, old.path)
+  if (old.partial || now.partial) return [{ would: 'depend on a template', at: old.path }]
+  if (old.kind !== now.kind || !isSamePlace(old, now)) return [grantAt(old.path)]
+  return [
+    ...metadataRisks(before, after),
+    ...(isRole(old) && isRole(now) ? roleRisks(old, now) : []),
+    ...(isBinding(old) && isBinding(now) ? bindingRisks(old, now) : []),
+  ]
+}
+
+const grantAt = (at: Path): Risk => ({ would: 'grant more', at })
+
+/** A binding finds a role, and a subject an account, by name and namespace. */
+const isSamePlace = (a: AnyObject, b: AnyObject): boolean =>
+  a.metadata.name === b.metadata.name &&
+  (a.kind === 'GuardedObject' || b.kind === 'GuardedObject'
+    ? a.metadata.namespace === b.metadata.namespace
+    : namespaceOf(a) === namespaceOf(b))
+
+/**
+ * Annotations that give rights: those of service accounts alone name a role in a cloud, and the first one makes
+ * kube-apiserver add what its default roles and bindings lack.
+ */
+const GRANTING: ReadonlySet<string> = new Set([
+  'rbac.authorization.kubernetes.io/autoupdate',
+  ...KNOWN_ANNOTATIONS.filter(isOnlyForAccounts).map(({ key }) => key),
+])
+
+/** Labels aggregate a role into others, and say who can write a guarded object. */
+function metadataRisks(before: RbacContext, after: RbacContext): Risk[] {
+  const [old, now] = [before.model.metadata, after.model.metadata]
+  const hasNew = (a: ReadonlyMap<string, string>, b: ReadonlyMap<string, string>, keys?: ReadonlySet<string>) =>
+    [...b].some(([key, value]) => (keys?.has(key) ?? true) && a.get(key) !== value)
+  return [
+    ...(hasNew(old.labels, now.labels) ? [grantAt(old.path)] : []),
+    ...(hasNew(old.annotations, now.annotations, GRANTING) ? [grantAt(old.path)] : []),
+    ...(permitsMore(before, after) ? [grantAt(old.path)] : []),
+  ]
+}
+
+/** Whether the annotation for a label-permission webhook permits a bucket that it did not. */
+function permitsMore(before: RbacContext, after: RbacContext): boolean {
+  const { annotation } = bucketNames(before.context.bucketPermission)
+  const [old, now] = [before, after].map(({ object }) => annotationOf(object, annotation)?.grants)
+  return [...(now ?? [])].some(([key, values]) => values.some(value => !old?.get(key)?.includes(value)))
+}
+
+function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
+  const list = [...before.path, 'rules']
+  const { changed, moved } = compareLists(list, before.rules, after.rules, rule =>
+    JSON.stringify({ ...rule, ...NO_PLACE }),
+  )
+  const selectors = (role: AnyRole) => (role.kind === 'ClusterRole' ? role.aggregationRule?.clusterRoleSelectors : [])
+  return [
+    ...moved,
+    ...changed.flatMap(({ before: old, after: now }): Risk[] => {
+      if (!grantsAll(comparedWith(before.rules, old), now)) return [grantAt(old.path)]
+      // Even an entry that matches no request counts: anyone who creates a role or a binding with it must have it. The
+      // permission to create them can come from another role, so this applies to all roles.
+      return grantsAll(comparedWith(after.rules, now), old) ? [] : [{ would: 'grant less', at: old.path }]
+    }),
+    ...(isEqual(selectors(before), selectors(after)) ? [] : [grantAt(before.path)]),
+  ]
+}
+
+const NO_PLACE = { path: undefined, index: undefined }
+
+/** More single rights in one rule are not compared one by one: it would take too long to tell. */
+const MOST_RIGHTS = 2_000
+
+/** Covers of k8s.io/component-helpers (auth/rbac/validation): each right of the rule is one that some rule grants. */
+function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
+  if (rules.some(other => roleRuleCovers(other, rule))) return true
+  const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = rule
+  if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > MOST_RIGHTS) return false
+  const targets = [
+    ...nonResourceURLs.map(url => ({ apiGroups: [], resources: [], resourceNames: [], nonResourceURLs: [url] })),
+    ...apiGroups.flatMap(group =>
+      resources.map(resource => ({
+        apiGroups: [group],
+        resources: [resource],
+        resourceNames,
+        nonResourceURLs: [],
+      })),
+    ),
+  ]
+  return verbs.every(verb =>
+    targets.every(target => rules.some(other => roleRuleCovers(other, { ...rule, ...target, verbs: [verb] }))),
+  )
+}
+
+function bindingRisks(before: AnyBinding, after: AnyBinding): Risk[] {
+  const [old, now] = [before.roleRef, after.roleRef]
+  const isSameRole = old.kind === now.kind && old.name === now.name && roleGroupOf(old) === roleGroupOf(now)
+  const known = new Set(before.subjects.map(subject => subjectKey(subject, before)))
+  const gained = after.subjects.filter(subject => !known.has(subjectKey(subject, after)))
+  return [
+    ...(isSameRole ? [] : [grantAt(old.path)]),
+    ...gained.map(({ index }) => grantAt(before.subjects[index]?.path ?? [...before.path, 'subjects'])),
+  ]
+}
+
+const subjectKey = (subject: Subject, binding: AnyBinding): string =>
+  subject.kind === 'ServiceAccount'
+    ? `${subjectGroupOf(subject)} ${accountOf(subject, binding)}`
+    : JSON.stringify([subject.kind, subjectGroupOf(subject), subject.name])

@@ -1,0 +1,92 @@
+import { nearest } from '../../../kubernetes/nearest.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atKey, atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import type { RelatedObjects } from '../../deployed-objects.ts'
+import { defineRule } from '../../rule.ts'
+import { aggregatedInto } from '../default-roles.ts'
+import { indexRelatedObjects } from '../deployed-index.ts'
+import { isRole } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+const role = (label: string) =>
+  roleExample([ruleExample('[shop.example.com]', '[orders]', '[get]')]).replace(
+    'rules:',
+    `  labels:\n    ${label}\nrules:`,
+  )
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/aggregation-label',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A label meant to add a role to admin, edit or view that does not work: a typo, a value other than "true", a Role instead of a ClusterRole, or rules for URLs.',
+    why: 'The controller compares labels literally, and selects only ClusterRoles. A role that it does not select is not added to any other.',
+    ignores:
+      'The value "false"; labels that an aggregationRule in the files selects, and labels of other domains. URLs work through a ClusterRoleBinding, so for them the severity is information.',
+    fixes: 'Changes it to the label that the controller selects.',
+    bad: role('rbac.authorization.k8s.io/aggregate-to-veiw: "true"'),
+    good: role('rbac.authorization.k8s.io/aggregate-to-view: "true"'),
+  },
+  messages: {
+    role: 'This label has no effect on a Role: only ClusterRoles are aggregated.',
+    value: 'This role is not aggregated: the value must be "true", not {value}.',
+    urls: 'This adds URLs to the default role "{target}". RoleBindings do not grant them, and kube-apiserver rejects Roles that copy its rules.',
+    key: 'This label has no effect: no role aggregates it. Did you mean {meant}?',
+  },
+  check({ model, object, context }, { report }) {
+    if (!isRole(model)) return
+    const target = aggregatedInto(model)
+    const urls = target && model.rules.find(({ nonResourceURLs }) => nonResourceURLs.length > 0)
+    if (urls) report('urls', atKey([...urls.path, 'nonResourceURLs']), { target }, { severity: 'information' })
+    for (const [key, value] of model.metadata.labels) {
+      if (!key.includes(MARK) || hasHole(key) || hasHole(value)) continue
+      if (context.around?.().shared(aggregatedLabels).has(key)) continue
+      const path = [...model.metadata.path, 'labels', key]
+      const meant = labelMeant(key)
+      if (meant === undefined) continue
+      if (object.kind === 'Role') report('role', atKey(path))
+      else if (meant !== key) {
+        const fixes: FixPlan[] = [
+          { title: `Rename to "${meant}"`, preferred: true, changes: [{ op: 'rename', path, to: meant }] },
+        ]
+        report('key', atKey(path), { meant }, { fixes })
+      } else if (value !== 'true' && value !== 'false') {
+        const fixes: FixPlan[] = [
+          { title: 'Change to "true"', preferred: true, changes: [{ op: 'set', path, value: 'true' }] },
+        ]
+        report('value', atValue(path), { value: JSON.stringify(value) }, { fixes })
+      }
+    }
+  },
+})
+
+const MARK = '/aggregate-to-'
+const LABELS: readonly string[] = ['admin', 'edit', 'view', 'cluster-reader'].map(
+  name => `rbac.authorization.k8s.io${MARK}${name}`,
+)
+
+/** The label itself, or the one intended if its domain or the name of the role has a typo. */
+function labelMeant(key: string): string | undefined {
+  if (LABELS.includes(key)) return key
+  const [domain = ''] = key.split('/', 1)
+  const end = key.slice(domain.length)
+  if (domain !== 'rbac.authorization.k8s.io' && /^rbac\.auth/.test(domain)) {
+    return LABELS.find(label => label.endsWith(end)) ?? nearest(`rbac.authorization.k8s.io${end}`, LABELS)
+  }
+  return nearest(key, LABELS)
+}
+
+/** The labels that aggregationRules in the files select; for `around.shared`. */
+function aggregatedLabels(around: RelatedObjects): ReadonlySet<string> {
+  const labels = new Set<string>()
+  for (const { model } of around.shared(indexRelatedObjects).roles) {
+    const selectors = model.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
+    for (const { matchLabels, matchExpressions } of selectors) {
+      for (const key of matchLabels.keys()) labels.add(key)
+      for (const { key } of matchExpressions) labels.add(key)
+    }
+  }
+  return labels
+}

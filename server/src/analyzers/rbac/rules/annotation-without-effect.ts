@@ -1,0 +1,165 @@
+import { POD_PLACES } from '../../../cluster/pod-places.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import { nearest } from '../../../kubernetes/nearest.ts'
+import { readObjectMeta } from '../../../objects/object-meta.ts'
+import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
+import { deref, fieldOf } from '../../../yaml/fields.ts'
+import { atKey } from '../../../yaml/path.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { annotationsOf } from '../annotations/annotations-of.ts'
+import { accountExample, clusterRoleExample } from '../annotations/examples.ts'
+import { isOnlyForAccounts, KNOWN_ANNOTATIONS, knownAnnotation, MISTAKEN } from '../annotations/table.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import { moveTo } from '../sdewan/move-annotation.ts'
+
+const misspelled = defineCheck<RbacContext>()({
+  messages: {
+    found: '{key} has no effect. Did you mean {meant}?',
+  },
+  check({ model }, { report }) {
+    const all = annotationsOf(model)
+    for (const { key, path } of all) {
+      if (knownAnnotation(key) || OTHERS.has(key)) continue
+      const meant = MISTAKEN.get(key)?.key ?? nearest(key, NAMES)
+      if (meant === undefined) continue
+      const isThere = all.some(one => one.key === meant)
+      const changes = [{ op: 'rename' as const, path, to: meant }]
+      const fixes = isThere ? [] : [{ title: `Rename to ${meant}`, preferred: true, changes }]
+      report('found', atKey(path), { key, meant }, { fixes })
+    }
+  },
+})
+
+const NAMES = KNOWN_ANNOTATIONS.map(({ key }) => key).filter(key => !key.endsWith('.'))
+
+/** Correct names that resemble others. */
+const OTHERS: ReadonlySet<string> = new Set(['argocd.argoproj.io/hooks-enabled'])
+
+const wrongKind = defineCheck<RbacContext>()({
+  messages: {
+    found: '{key} has no effect on a {kind}. It belongs on {belongs}.',
+    use: 'azure.workload.identity/use has no effect here: version 1.0 and later of the webhook reads it on pods. It belongs in the pod template.',
+  },
+  check({ model }, { report }) {
+    for (const { key, path, holder } of annotationsOf(model)) {
+      const known = knownAnnotation(key)
+      if (!known || known.label || known.on.includes(holder)) continue
+      // On the account itself, it only repeats the name.
+      const isHarmless = key === 'kubernetes.io/service-account.name' && holder === 'ServiceAccount'
+      report(
+        'found',
+        atKey(path),
+        { key, belongs: known.belongs, kind: holder },
+        { severity: isHarmless ? 'hint' : 'warning' },
+      )
+    }
+    if (model.kind !== 'ServiceAccount' || !model.metadata.labels.has(USE)) return
+    report('use', atKey([...model.metadata.path, 'labels', USE]), {}, { severity: 'hint' })
+  },
+})
+
+const USE = 'azure.workload.identity/use'
+
+const labelAsAnnotation = defineCheck<RbacContext>()({
+  messages: {
+    found: '{key} has no effect as an annotation. It is a label and belongs on {belongs}.',
+  },
+  check({ model, object }, { report }) {
+    for (const { key, path, holder } of annotationsOf(model)) {
+      const known = knownAnnotation(key)
+      if (!known?.label) continue
+      const canMove = known.on.includes(holder) && !model.metadata.labels.has(key)
+      const fixes = canMove
+        ? [{ title: 'Move to metadata.labels', preferred: true, changes: moveTo(object, 'labels', path) }]
+        : []
+      report('found', atKey(path), { key, belongs: known.belongs }, { fixes })
+    }
+  },
+})
+
+const withoutPartner = defineCheck<RbacContext>()({
+  messages: {
+    partner: '{key} has no effect without {needs}.',
+    label: 'Helm cannot adopt this object: the label app.kubernetes.io/managed-by: Helm is missing.',
+    list: 'helm.sh/resource-policy has no effect here, because Helm does not read it inside a List.',
+  },
+  check({ model, object }, { report }) {
+    const { metadata } = model
+    if (metadata.partial) return
+    const all = annotationsOf(model)
+    for (const { key, path } of all) {
+      const needs = knownAnnotation(key)?.needs
+      if (needs === undefined || metadata.annotations.has(needs)) continue
+      report('partner', atKey(path), { key, needs }, { severity: needs === 'helm.sh/hook' ? 'information' : 'warning' })
+    }
+    const release = all.find(({ key }) => key === RELEASE)
+    if (release && metadata.annotations.has(RELEASE_NAMESPACE) && metadata.labels.get(MANAGED_BY) !== 'Helm') {
+      const labels = [...metadata.path, 'labels']
+      const isThere = metadata.labels.has(MANAGED_BY)
+      const changes = isThere
+        ? [{ op: 'set' as const, path: [...labels, MANAGED_BY], value: 'Helm' }]
+        : metadata.labels.size > 0
+          ? [{ op: 'insert' as const, path: labels, key: MANAGED_BY, value: 'Helm' }]
+          : [{ op: 'insert' as const, path: metadata.path, key: 'labels', value: { [MANAGED_BY]: 'Helm' } }]
+      report('label', atKey(release.path), {}, { fixes: [{ title: `Add ${MANAGED_BY}: Helm`, changes }] })
+    }
+    const policy = all.find(({ key }) => key === 'helm.sh/resource-policy')
+    const outer = deref(object.document.root)
+    const isInList = object.path.length > 0 && outer?.type === 'mapping' && fieldOf(outer, 'items') !== undefined
+    if (policy && isInList) report('list', atKey(policy.path))
+  },
+})
+
+const RELEASE = 'meta.helm.sh/release-name'
+const RELEASE_NAMESPACE = 'meta.helm.sh/release-namespace'
+const MANAGED_BY = 'app.kubernetes.io/managed-by'
+
+const rule = defineRule<RbacContext>()({
+  id: 'rbac/annotation-without-effect',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A well-known annotation that no tool reads: it is misspelled, on the wrong object, a label, or lacks its partner.',
+    why: 'kube-apiserver stores any annotation, but each tool reads an exact key on one kind of object. A cloud identity is read on the ServiceAccount, not on a role, a pod or its workload. Aggregation reads only labels. The settings of an AWS role, a Helm hook or a Helm release are read only together with the annotation that they belong to.',
+    ignores: 'Annotations that their tool also reads on pods, such as eks.amazonaws.com/token-expiration.',
+    fixes: 'Renames it, moves it to the labels, or adds the label that Helm needs.',
+    bad: [
+      accountExample(
+        'iam.gke.io/gcp-serviceaccount: uploads@shop.iam.gserviceaccount.com',
+        'eks.amazonaws.com/token-expiration: "86400"',
+      ),
+      clusterRoleExample('annotations:', '  rbac.authorization.k8s.io/aggregate-to-view: "true"'),
+    ].join('---\n'),
+    good: [
+      accountExample('iam.gke.io/gcp-service-account: uploads@shop.iam.gserviceaccount.com'),
+      clusterRoleExample('labels:', '  rbac.authorization.k8s.io/aggregate-to-view: "true"'),
+    ].join('---\n'),
+  },
+  checks: [misspelled, wrongKind, labelAsAnnotation, withoutPartner],
+})
+
+export default rule
+
+/** The same rule for the metadata of a workload, of its pods, and of the jobs of a CronJob. */
+export const annotationsOnWorkload = defineRule<Workload>()({
+  ...rule,
+  messages: {
+    found: '{key} has no effect on a {holder}. It belongs on {belongs}.',
+  },
+  check({ object, kind }, { report }) {
+    const steps = POD_PLACES[kind]?.path ?? []
+    let reader: StructReader | undefined = readerOf(object.root, object.path)
+    for (let depth = 0; reader; depth++) {
+      const step: string | undefined = steps[depth]
+      const isPod = step === undefined
+      const holder = depth === 0 ? kind : isPod ? 'pod template' : 'job template'
+      const { annotations, path } = readObjectMeta(reader)
+      for (const key of annotations.keys()) {
+        const known = knownAnnotation(key)
+        if (!known || known.label || (known.isReadOnPods ? isPod : !isOnlyForAccounts(known))) continue
+        report('found', atKey([...path, 'annotations', key]), { key, holder, belongs: known.belongs })
+      }
+      reader = isPod ? undefined : reader.struct(step)
+    }
+  },
+})

@@ -1,0 +1,107 @@
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atEntry, atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { plainName } from '../../access-lists/access-lists.ts'
+import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { joined } from '../../quoting.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { indexAround } from '../deployed-index.ts'
+import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
+import { roleRuleCovers } from '../lint/covers.ts'
+import { removeItems } from '../lint/edit-rule.ts'
+import { clusterWideRules } from '../lint/other-rules.ts'
+import { hasFewPairs, type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
+import type { PolicyRule } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+const inRole = defineCheck<RbacContext>()({
+  messages: {
+    found:
+      'A Role cannot grant access to cluster-scoped resources such as {item}. Use a ClusterRole and a ClusterRoleBinding.',
+    granted:
+      '"{item}" has no effect in a Role, because it is cluster-scoped. A ClusterRole in these files also lists it.',
+    namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
+  },
+  check(review, { report, shared }) {
+    // The model only guesses a kind that a template fills in.
+    if (review.object.kind !== 'Role') return
+    for (const found of resourceRules(review)) {
+      const { rule } = found
+      const listed = new Set(rule.resources)
+      rule.resources.forEach((item, index) => {
+        if (!isClusterScoped(rule, item)) return
+        const at = atValue([...rule.path, 'resources', index])
+        const own = ownNamespaceVerbs(rule, item)
+        const verbs = own ? rule.verbs.filter(verb => verb !== '*' && !own.has(verb)) : rule.verbs
+        // The problem of a resource also covers its subresources.
+        if (verbs.length === 0 || (item.includes('/') && (own || listed.has(plainName(item))))) return
+        const isWhole = verbs.length === rule.verbs.length
+        const fixes = own ? [] : removal(found, index)
+        if (shared(clusterWideRules).some(other => roleRuleCovers(other, { ...rule, verbs, resources: [item] }))) {
+          if (isWhole) report('granted', at, { item }, { fixes, severity: 'hint' })
+          return
+        }
+        const data = { item, verbs: joined(verbs, 'and') }
+        report(own ? 'namespaces' : 'found', at, data, { fixes, severity: isWhole ? 'warning' : 'information' })
+      })
+    }
+  },
+})
+
+function removal(found: RuleOfRole, index: number): FixPlan[] {
+  const changes = removeItems(found, 'resources', [index])
+  return changes ? [{ title: `Remove "${found.rule.resources[index]}" (grants nothing)`, changes }] : []
+}
+
+const throughRoleBinding = defineCheck<RbacContext>()({
+  messages: {
+    all: 'This grants nothing: {what} {are} not in a namespace, and a RoleBinding covers only its own. Use a ClusterRoleBinding.',
+    some: 'This RoleBinding does not grant access to {what}, which {are} not in a namespace. Use a ClusterRoleBinding.',
+  },
+  check({ model, object, context, hasAround }, { report }) {
+    if (!hasAround || model.kind !== 'RoleBinding' || model.roleRef.kind !== 'ClusterRole') return
+    if (object.kind !== model.kind || hasHole(model.roleRef.name)) return
+    const index = indexAround(object, context)
+    const role = index.role('', model.roleRef.name)
+    if (!role || role.model.partial) return
+    const rules = index.rulesOf(role).map(({ rule }) => rule)
+    const lost = rules.flatMap(rule => lostOf(rule).map(item => ({ rule, item })))
+    if (lost.length === 0) return
+    const isAll = rules.every(isLost)
+    const own = lost.find(({ rule }) => role.model.rules.includes(rule))?.rule
+    if (!isAll && (!own || index.bindingsOf(role).some(({ namespace }) => namespace === ''))) return
+    const what = joined([...new Set(lost.map(({ item }) => item))], 'and')
+    const are = new Set(lost.map(({ item }) => item)).size > 1 || !what.startsWith('/') ? 'are' : 'is'
+    const related = own ? [{ at: atEntry(own.path), message: 'The rule.', object: role.object }] : []
+    const at = atValue([...model.roleRef.path, 'name'])
+    const extra = { related, ...(!isAll && { severity: 'information' as const }) }
+    report(isAll ? 'all' : 'some', at, { what, are, role: role.model.metadata.name }, extra)
+  },
+})
+
+const isLost = (rule: PolicyRule): boolean =>
+  !rule.partial && lostOf(rule).length === rule.resources.length + rule.nonResourceURLs.length
+
+/** The resources and URLs of a rule that are not in a namespace. */
+const lostOf = (rule: PolicyRule): string[] => [
+  ...rule.nonResourceURLs,
+  ...(hasFewPairs(rule) ? rule.resources : []).filter(
+    item => isClusterScoped(rule, item) && !ownNamespaceVerbs(rule, item),
+  ),
+]
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/cluster-scoped-in-role',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A cluster-scoped resource or a URL that is granted only in a namespace: nodes in a Role, or in the ClusterRole of a RoleBinding.',
+    why: 'Roles and RoleBindings grant access only in their own namespace. Requests for nodes, persistentvolumes or URLs such as /metrics have no namespace, so they are denied. Use a ClusterRole with a ClusterRoleBinding.',
+    ignores:
+      'What is checked in a namespace: get, update, patch and delete of the Namespace itself, "use" of security policies, "bind" on clusterroles. Also selfsubjectrulesreviews and similar, which everyone can create, and unknown custom resources. The severity is hint if a related ClusterRole grants the same, and information if a RoleBinding loses only some rules of its role.',
+    fixes: 'Removes the resource from a Role. Not applied automatically, because the access may be needed.',
+    bad: roleExample([ruleExample('[""]', '[pods, nodes]', '[get, list]')], { kind: 'Role' }),
+    good: roleExample([ruleExample('[""]', '[pods]', '[get, list]')], { kind: 'Role' }),
+  },
+  checks: [inRole, throughRoleBinding],
+})

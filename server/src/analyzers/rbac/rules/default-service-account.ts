@@ -1,0 +1,32 @@
+import { atValue } from '../../../yaml/path.ts'
+import { bindingExample } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import { indexAround } from '../deployed-index.ts'
+import { escalatingThrough, isDefaultAccount } from '../lint/escalating-grants.ts'
+import { isBinding } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import { placedRbac } from '../rbac-index.ts'
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/default-service-account',
+  preset: 'security',
+  severity: 'information',
+  docs: {
+    finds: 'A binding for the "default" service account.',
+    why: 'Every pod that does not set a service account runs as "default" of its namespace, and so gets these permissions. A separate service account limits them to the pods that need them. For roles with a permission that rbac/escalating-grant lists, such as admin and edit, the severity is warning.',
+    bad: bindingExample('{kind: ServiceAccount, name: default, namespace: shop}'),
+    good: bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}'),
+  },
+  messages: {
+    found:
+      'This grants {role} to every pod in the namespace that does not set a service account. Create a service account for the pod that needs it.',
+  },
+  check({ model, object, context }, { report }) {
+    if (!isBinding(model)) return
+    for (const { path } of model.subjects.filter(isDefaultAccount)) {
+      const isStrong = escalatingThrough(placedRbac(object, model), indexAround(object, context)).length > 0
+      const role = model.roleRef.name === '' ? 'this role' : `the role ${model.roleRef.name}`
+      report('found', atValue([...path, 'name']), { role }, { severity: isStrong ? 'warning' : 'information' })
+    }
+  },
+})

@@ -1,0 +1,64 @@
+import { furtherVerb } from '../../../../kubernetes/further-verbs.ts'
+import { formatMinor } from '../../../../kubernetes/version.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import { subresourceOf } from '../../../access-lists/access-lists.ts'
+import { defineCheck } from '../../../rule.ts'
+import { indexAround } from '../../deployed-index.ts'
+import { grantingBindings, isDangerous, worstGrant } from '../../lint/escalating-grants.ts'
+import { escalatingIn } from '../../lint/escalations.ts'
+import { resourceRules } from '../../lint/resource-rules.ts'
+import { isRole, type PolicyRule } from '../../model.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import { placedRbac } from '../../rbac-index.ts'
+
+/** Clients connect with a POST (create) or a WebSocket (get), so "get" on pods/exec is not read access. */
+export default defineCheck<RbacContext>()({
+  severity: 'information',
+  messages: {
+    connects: '"get" on {item} is more than read access: it allows WebSocket connections, so {what}.',
+    'not-enough': '"get" alone does not allow {item}: Kubernetes {minor} and later also requires "create".',
+    either:
+      'Before Kubernetes {minor}, "get" on {item} is more than read access: {what}. Later versions also require "create".',
+  },
+  check(review, { report, version, shared }) {
+    const created = createdIn(review)
+    const { gates, isVersionAssumed } = review.context
+    for (const { rule } of resourceRules(review)) {
+      if (!rule.verbs.includes('get') || !rule.apiGroups.includes('')) continue
+      const [item, what] = [...CONNECTS].find(([name]) => rule.resources.includes(name) && !created.has(name)) ?? []
+      if (item === undefined || what === undefined) continue
+      const at = atValue([...rule.path, 'resources', rule.resources.indexOf(item)])
+      const further = furtherVerb('get', '', item, version, gates)
+      const data = { item, what, minor: formatMinor(further?.since ?? version) }
+      if (further && !isVersionAssumed) report('not-enough', at, data)
+      else {
+        const isGrave = !further && shared(openDangers)({ ...rule, resources: [item], verbs: ['create'] })
+        report(further ? 'either' : 'connects', at, data, { severity: isGrave ? 'warning' : 'information' })
+      }
+    }
+  },
+})
+
+/** Tells whether a rule would be a warning if the role had it. */
+function openDangers({ object, context, model }: RbacContext): (rule: PolicyRule) => boolean {
+  const index = indexAround(object, context)
+  const grantOf = worstGrant(index)(isRole(model) ? grantingBindings(placedRbac(object, model), index) : [])
+  return rule => escalatingIn([rule]).some(({ escalation }) => isDangerous(grantOf(escalation)))
+}
+
+const CONNECTS: ReadonlyMap<string, string> = new Map([
+  ['pods/exec', 'its holder can run commands in pods'],
+  ['pods/attach', 'its holder can attach to the main process of pods'],
+  ['pods/portforward', 'its holder can connect to every port of pods'],
+])
+
+/** The subresources for which some rule of the role also grants create. */
+function createdIn({ model }: RbacContext): ReadonlySet<string> {
+  const creating = isRole(model) ? model.rules.filter(isCreating) : []
+  const granted = new Set(creating.flatMap(({ resources }) => resources))
+  const isGranted = (item: string) => granted.has('*') || granted.has(item) || granted.has(`*/${subresourceOf(item)}`)
+  return new Set([...CONNECTS.keys()].filter(isGranted))
+}
+
+const isCreating = ({ verbs, apiGroups }: PolicyRule): boolean =>
+  (verbs.includes('create') || verbs.includes('*')) && (apiGroups.includes('') || apiGroups.includes('*'))

@@ -1,0 +1,41 @@
+import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../../access-lists/examples.ts'
+import { defineRule } from '../../../rule.ts'
+import { ESCALATIONS } from '../../lint/escalations.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import getConnects from './get-connects.ts'
+import strongPermission from './strong-permission.ts'
+
+const example = (...resources: string[]): string =>
+  joinDocuments(
+    roleExample([ruleExample('[""]', `[${resources.join(', ')}]`, '[get, list]')], { name: 'support' }),
+    bindingExample(
+      '{kind: Group, name: support}',
+      '{apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: support}',
+      { kind: 'ClusterRoleBinding' },
+    ),
+  )
+
+const ROWS = ESCALATIONS.map(({ verbs, resources, needs, what, source }) => {
+  const also = needs ? ` and on ${needs.join(' or ')}` : ''
+  return `With ${verbs.join(', ')} on ${resources.join(', ')}${also}, one can ${what} (${source}).`
+})
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/escalating-grant',
+  preset: 'security',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A permission that amounts to more than it says: cluster-admin, wildcards, Secrets, pods/exec, workloads, bind, escalate, impersonate.',
+    why: [
+      "Some permissions lead to others. Each role gets one problem, at its most dangerous permission. It is a warning if a binding grants the permission in all namespaces or in a namespace with a stronger service account, if it lifts a namespace's isolation, or if a label makes view, edit or admin stronger than they are meant to be. Otherwise it is information. Use a RoleBinding or resourceNames to limit the permission, or mark it with a comment if it is intended.",
+      '"get" on pods/exec, pods/attach or pods/portforward is not read access: before Kubernetes 1.35, it is enough for a WebSocket connection. Later versions also require "create".',
+      ...ROWS,
+    ].join('\n\n'),
+    ignores:
+      'Rules limited by resourceNames, unless they name a role or an identity that has one of these permissions, in the files or in every cluster. Bindings for everyone and for the "default" service account are left to rbac/granted-to-everybody and rbac/default-service-account.',
+    bad: example('pods', 'pods/exec', 'secrets'),
+    good: example('pods', 'pods/log'),
+  },
+  checks: [strongPermission, getConnects],
+})

@@ -1,0 +1,122 @@
+import { memoizeByObject, once } from '../../../../base/memoize.ts'
+import { capital } from '../../../../base/wording.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import { HOLE, legible } from '../../../../yaml/placeholder.ts'
+import { defineCheck, type RuleContext } from '../../../rule.ts'
+import type { EffectiveRule } from '../../aggregate.ts'
+import { aggregatedInto } from '../../default-roles.ts'
+import { indexAround } from '../../deployed-index.ts'
+import {
+  type EscalatingGrant,
+  escalatingThrough,
+  grantingBindings,
+  isDangerous,
+  worstGrant,
+} from '../../lint/escalating-grants.ts'
+import {
+  canGrant,
+  describePermission,
+  type Escalating,
+  escalatingIn,
+  hasTrait,
+  type LimitToName,
+} from '../../lint/escalations.ts'
+import { limitToName } from '../../lint/strong-targets.ts'
+import { type AnyBinding, type AnyRole, isBinding, isRole, itemPath } from '../../model.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import { placedRbac } from '../../rbac-index.ts'
+
+const messages = {
+  unbound: '{anyone} with {permission} can {what}.',
+  role: '{anyone} with {permission} can {what}. {binding} grants this to {subject}{stronger}.',
+  binding: '{Subject} can {what}. This binding grants {role} {where}{stronger}.',
+  aggregated: 'Anyone with {permission} can {what}. This role\'s label adds that to the default role "{target}".',
+}
+
+type Report = RuleContext<RbacContext, keyof typeof messages>['report']
+
+export default defineCheck<RbacContext>()({
+  messages,
+  check(review, { report }) {
+    if (isRole(review.model)) checkRole(review, review.model, report)
+    else if (isBinding(review.model)) checkBinding(review, review.model, report)
+  },
+})
+
+function checkRole({ object, context }: RbacContext, model: AnyRole, report: Report): void {
+  if (isReportedAtBindings(model)) return
+  // A role that does not read the other files is not checked again when they change.
+  const index = once(() => indexAround(object, context))
+  const role = placedRbac(object, model)
+  const namespace = object.kind === 'Role' ? role.namespace : ''
+  const limit: LimitToName = (row, name) => (row.target ? limitToName(index())(row, name) : undefined)
+  const all = escalatingIn(model.rules, limit).filter(one => canGrant(namespace, one.escalation))
+  if (all.length === 0) return
+  const target = aggregatedInto(model)
+  const added = target && all.find(one => exceeds(one, target))
+  if (added) {
+    report('aggregated', atResource(added), { ...describeEscalation(added), target })
+    return
+  }
+  const grantOf = worstGrant(index())(grantingBindings(role, index()))
+  const granted = all.map(one => ({ ...one, grant: grantOf(one.escalation) }))
+  const found = granted.find(({ grant }) => isDangerous(grant)) ?? granted.find(({ grant }) => grant) ?? granted[0]
+  if (!found || found.grant === 'reported') return
+  // If a template chooses the kind of the binding, the model only has the weaker one.
+  const grant = isDangerous(found.grant) || found.grant?.binding.object.kind !== HOLE ? found.grant : undefined
+  const related = grant && [
+    { at: atValue([...grant.subject.path, 'name']), message: grant.binding.title, object: grant.binding.object },
+  ]
+  const anyone = namespace || grant?.binding.namespace ? 'In the namespace, anyone' : 'Anyone'
+  const data = { anyone, ...describeEscalation(found), ...(grant && describeGrant(grant)) }
+  const severity = isDangerous(grant) ? 'warning' : 'information'
+  report(grant ? 'role' : 'unbound', atResource(found), data, { severity, ...(related && { related }) })
+}
+
+/** Default and aggregated roles have no rule in the files that could be changed, so the binding has the problem. */
+function checkBinding({ object, context }: RbacContext, model: AnyBinding, report: Report): void {
+  const index = indexAround(object, context)
+  const binding = placedRbac(object, model)
+  const { role, rules } = index.roleOf(binding)
+  if (role && !isReportedAtBindings(role.model)) return
+  // What the files add to a default role is reported where they add it.
+  const all = role
+    ? escalatingThrough(binding, index)
+    : escalatingInDefault(rules).filter(one => canGrant(binding.namespace, one.escalation))
+  const grantOf = worstGrant(index)([binding])
+  const found = all.find(({ escalation }) => isDangerous(grantOf(escalation))) ?? all[0]
+  const grant = found && grantOf(found.escalation)
+  if (!grant || grant === 'reported') return
+  const { name, path } = model.roleRef
+  const where = binding.namespace === '' ? 'in all namespaces' : 'in its namespace'
+  const data = { ...describeGrant(grant), what: found.escalation.what, role: `"${name}"`, where }
+  report('binding', atValue([...path, 'name']), data, { severity: grant.isDangerous ? 'warning' : 'information' })
+}
+
+const escalatingInDefault = memoizeByObject((rules: readonly EffectiveRule[]) =>
+  escalatingIn(rules.flatMap(({ rule, from }) => (from ? [] : rule))),
+)
+
+const isReportedAtBindings = (role: AnyRole): boolean =>
+  role.kind === 'ClusterRole' && (role.aggregationRule !== undefined || role.metadata.name === 'cluster-admin')
+
+/** "edit" and "admin" are meant for RoleBindings, which grant nothing that is cluster-scoped. */
+const exceeds = ({ escalation }: Escalating, target: string): boolean =>
+  target === 'view' || !(hasTrait(escalation, 'edit') || hasTrait(escalation, 'cluster'))
+
+const atResource = ({ rule, resource }: Escalating) =>
+  atValue(itemPath(rule, 'resources', rule.resources.indexOf(resource)))
+
+const describeEscalation = (found: Escalating) => ({
+  permission: describePermission(found),
+  what: found.escalation.what,
+})
+
+const describeNamed = (kind: string, name: string): string => legible(name === HOLE ? `a ${kind}` : `${kind} ${name}`)
+
+const describeGrant = ({ binding, subject, stronger }: EscalatingGrant) => ({
+  binding: capital(describeNamed(binding.model.kind, binding.model.metadata.name)),
+  subject: describeNamed(subject.kind, subject.name),
+  Subject: capital(describeNamed(subject.kind, subject.name)),
+  stronger: stronger ? `, which leads to the cluster-wide permissions of ${stronger}` : '',
+})

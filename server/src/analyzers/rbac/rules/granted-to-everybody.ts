@@ -1,0 +1,76 @@
+import { atValue } from '../../../yaml/path.ts'
+import { bindingExample } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import { indexAround } from '../deployed-index.ts'
+import { EVERYBODY, escalatingThrough } from '../lint/escalating-grants.ts'
+import { describePermission } from '../lint/escalations.ts'
+import { isBinding, type PlacedBinding } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import { placedRbac, type RbacIndex } from '../rbac-index.ts'
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/granted-to-everybody',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A strong permission or write access for everyone: system:anonymous, system:unauthenticated, system:authenticated, system:serviceaccounts.',
+    why: 'system:authenticated is every user and service account of the cluster; in some clouds, everyone with an account there. system:unauthenticated and system:anonymous are everyone who can reach the API server. By default, this rule reports roles that can write, or that have a permission that rbac/escalating-grant lists. The preset security adds all other roles: as a warning if users need no login, otherwise as information.',
+    ignores:
+      'The bindings that every cluster has, such as system:discovery for system:authenticated. Reviews of oneself, such as selfsubjectaccessreviews, do not count as write access.',
+    bad: bindingExample(
+      '{kind: Group, name: "system:authenticated", apiGroup: rbac.authorization.k8s.io}',
+      '{apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: edit}',
+    ),
+    good: bindingExample('{kind: Group, name: developers, apiGroup: rbac.authorization.k8s.io}'),
+  },
+  messages: {
+    anonymous:
+      'This grants the role {role}{where} to everyone who can reach the API server: {name} needs no login.{allows}',
+    authenticated:
+      'This grants the role {role}{where} to every user and service account in the cluster: all are in {name}.{allows}',
+    accounts:
+      'This grants the role {role}{where} to every pod in the cluster: {name} contains all service accounts.{allows}',
+  },
+  check({ model, object }, { report, shared }) {
+    if (!isBinding(model)) return
+    for (const { kind, name, path } of model.subjects) {
+      const who = EVERYBODY.get(`${kind} ${name}`)
+      if (!who) continue
+      const { strong, defaultSubjects } = shared(examineRole)
+      const at = atValue([...path, 'name'])
+      const data = { name, role: model.roleRef.name, where: object.kind === 'RoleBinding' ? ' in this namespace' : '' }
+      if (strong) report(who, at, { ...data, allows: ` It allows ${describePermission(strong)}.` })
+      else if (!defaultSubjects?.includes(`${kind} ${name}`)) {
+        const severity = who === 'anonymous' ? 'warning' : 'information'
+        report(who, at, { ...data, allows: '' }, { severity, preset: 'security' })
+      }
+    }
+  },
+})
+
+/** The strongest permission that a binding grants, and the subjects that have its role in every cluster. */
+function examineRole({ model, object, context }: RbacContext) {
+  if (!isBinding(model)) return {}
+  const index = indexAround(object, context)
+  const binding = placedRbac(object, model)
+  return {
+    strong: escalatingThrough(binding, index)[0] ?? findWrite(binding, index),
+    defaultSubjects: index.defaults.get(index.roleOf(binding).title)?.subjects,
+  }
+}
+
+const WRITES = ['*', 'create', 'update', 'patch', 'delete', 'deletecollection']
+const URL_WRITES = ['*', 'post', 'put', 'patch', 'delete']
+
+/** They store nothing, and every cluster lets its users create them. */
+const SELF_REVIEWS = ['selfsubjectaccessreviews', 'selfsubjectrulesreviews', 'selfsubjectreviews']
+
+function findWrite(binding: PlacedBinding, index: RbacIndex): { verb: string; resource: string } | undefined {
+  for (const { rule } of index.grantedRules(binding)) {
+    const [url] = binding.namespace === '' ? rule.nonResourceURLs : []
+    const resource = url ?? rule.resources.find(one => !SELF_REVIEWS.includes(one))
+    const verb = rule.verbs.find(one => (url === undefined ? WRITES : URL_WRITES).includes(one))
+    if (verb !== undefined && resource !== undefined) return { verb, resource }
+  }
+  return undefined
+}

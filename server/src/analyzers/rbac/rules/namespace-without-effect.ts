@@ -1,0 +1,49 @@
+import { atEntry } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { bindingExample } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import { accountMeant } from '../lint/known-accounts.ts'
+import { isCertainSubject } from '../lint/set-subject.ts'
+import { isBinding } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/namespace-without-effect',
+  preset: 'tidy',
+  severity: 'hint',
+  tags: ['unnecessary'],
+  docs: {
+    finds: 'A namespace that has no effect: of a user or group, or of a ClusterRoleBinding or ClusterRole itself.',
+    why: 'Users and groups are not in a namespace, and the API server silently drops the namespace of a cluster-scoped object. Such a binding grants access everywhere (or in its own namespace), not only where it seems to.',
+    ignores: 'A namespace that a template fills in.',
+    fixes: 'Removes the namespace.',
+    bad: bindingExample('{kind: User, name: alice, namespace: shop}'),
+    good: bindingExample('{kind: User, name: alice}'),
+  },
+  messages: {
+    subject: 'This namespace has no effect: a {kind} is not in a namespace.',
+    object: 'kube-apiserver drops this namespace, because a {kind} is cluster-scoped: {effect}.',
+  },
+  check(review, { report }) {
+    const { model } = review
+    const { kind, metadata } = model
+    const remove = (path: (string | number)[]) => [
+      { title: 'Remove the namespace', preferred: true, changes: [{ op: 'remove' as const, path }] },
+    ]
+    const isCluster = kind === 'ClusterRole' || kind === 'ClusterRoleBinding'
+    if (isCluster && metadata.namespace !== '' && !hasHole(metadata.namespace)) {
+      const path = [...metadata.path, 'namespace']
+      const effect =
+        kind === 'ClusterRole' ? 'the role exists for the whole cluster' : 'the binding grants access in all namespaces'
+      report('object', atEntry(path), { kind, effect }, { fixes: remove(path) })
+    }
+    for (const subject of isBinding(model) ? model.subjects.filter(isCertainSubject) : []) {
+      if (subject.kind === 'ServiceAccount' || subject.namespace === '' || hasHole(subject.namespace)) continue
+      if (subject.kind !== 'User' && subject.kind !== 'Group') continue
+      // The intended subject is a service account, which has a namespace: rbac/wrong-subject-kind reports it.
+      if (isBinding(model) && accountMeant(review, model, subject)) continue
+      const path = [...subject.path, 'namespace']
+      report('subject', atEntry(path), { kind: subject.kind }, { fixes: remove(path) })
+    }
+  },
+})

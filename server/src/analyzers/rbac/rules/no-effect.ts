@@ -1,0 +1,88 @@
+import { fieldOf } from '../../../yaml/fields.ts'
+import { atEntry, atKey } from '../../../yaml/path.ts'
+import { repeatedEntry } from '../../access-lists/checks/repeated-entry.ts'
+import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { roleRuleCovers } from '../lint/covers.ts'
+import { faultyRules } from '../lint/faulty-rules.ts'
+import { listsOf } from '../lists.ts'
+import { isBinding, isRole, type PolicyRule } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+const redundantRule = defineCheck<RbacContext>()({
+  tags: ['unnecessary'],
+  messages: {
+    found: 'This rule has no effect: rule {other} already grants all of this.',
+    same: 'This rule has no effect: it repeats rule {other}.',
+  },
+  check({ model }, { report, shared }) {
+    if (!isRole(model) || model.partial || costOf(model.rules) > MOST) return
+    const faulty = shared(listsOf).shared(faultyRules)
+    const gone = new Set<PolicyRule>()
+    for (const rule of model.rules) {
+      if (faulty.has(rule)) continue
+      const other = model.rules.find(
+        one => one !== rule && !gone.has(one) && roleRuleCovers(one, rule) && isKept(one, rule),
+      )
+      if (!other) continue
+      gone.add(rule)
+      const fixes = [
+        {
+          title: `Remove rule ${rule.index + 1}`,
+          preferred: true,
+          changes: [{ op: 'remove' as const, path: rule.path }],
+        },
+      ]
+      const related = [{ at: atEntry(other.path), message: 'This rule already grants it.' }]
+      const message = roleRuleCovers(rule, other) ? 'same' : 'found'
+      report(message, atEntry(rule.path), { other: other.index + 1 }, { fixes, related })
+    }
+  },
+})
+
+/** All pairs of rules are compared, item by item; no handwritten role needs more comparisons. */
+const MOST = 1_000_000
+
+function costOf(rules: readonly PolicyRule[]): number {
+  const items = rules.map(({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }) =>
+    Math.max(verbs.length, apiGroups.length, resources.length, resourceNames.length, nonResourceURLs.length),
+  )
+  return rules.length * items.reduce((sum, count) => sum + count, 0)
+}
+
+/** If two rules grant the same, the first one is kept. */
+const isKept = (one: PolicyRule, rule: PolicyRule): boolean => one.index < rule.index || !roleRuleCovers(rule, one)
+
+const noSubjects = defineCheck<RbacContext>()({
+  messages: {
+    found: 'This binding grants nothing because it has no subjects.',
+  },
+  check({ model, object }, { report }) {
+    if (!isBinding(model) || model.partial || object.isPatched || model.subjects.length > 0) return
+    if (model.metadata.name.startsWith('system:')) return
+    if (model.metadata.annotations.get('rbac.authorization.kubernetes.io/autoupdate') === 'false') return
+    if (fieldOf(object.root, 'subjects')?.value?.type === 'sequence') return
+    const path = [...object.path, 'subjects']
+    report('found', fieldOf(object.root, 'subjects') ? atEntry(path) : atKey([...object.path, 'roleRef']))
+  },
+})
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/no-effect',
+  preset: 'tidy',
+  severity: 'hint',
+  docs: {
+    finds:
+      'Text that grants nothing new: a rule that another rule covers, a repeated entry or subject, an entry next to "*", a binding without subjects.',
+    why: 'Permissions are additive: order does not matter and there are no deny rules. Such text is often a copy that was never edited.',
+    ignores:
+      'Permissions that other roles grant; rules with another problem; objects partly written by a template or a patch. Bindings that are empty on purpose: those of Kubernetes (system:node), those with autoupdate: "false", and an empty list, [], which a program usually fills in.',
+    fixes: 'Removes the rule or the entry. If "*" is the mistake, remove that instead.',
+    bad: roleExample([
+      ruleExample('[""]', '[pods, services, pods]', '[get, list]'),
+      ruleExample('[""]', '[pods]', '[get]'),
+    ]),
+    good: roleExample([ruleExample('[""]', '[pods, services]', '[get, list]')]),
+  },
+  checks: [noSubjects, redundantRule, repeatedEntry('rbac', listsOf)],
+})

@@ -1,0 +1,43 @@
+import { byId, type Rule } from '../../rule.ts'
+import { aboutDeadEntries } from '../lint/dead-entries.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import aggregatedRulesOverwritten from './aggregated-rules-overwritten.ts'
+import aggregationLabel from './aggregation-label.ts'
+import clusterScopedInRole from './cluster-scoped-in-role.ts'
+import deadUrl from './dead-url.ts'
+import defaultServiceAccount from './default-service-account.ts'
+import escalatingGrant from './escalating-grant/rule.ts'
+import grantedToEverybody from './granted-to-everybody.ts'
+import literalWildcard from './literal-wildcard.ts'
+import namespaceWithoutEffect from './namespace-without-effect.ts'
+import noEffect from './no-effect.ts'
+import resourceNamesNameless from './resource-names-nameless.ts'
+import resourceNotServed from './resource-not-served.ts'
+import roleNotFound from './role-not-found.ts'
+import serviceAccountNotFound from './service-account-not-found.ts'
+import unknownResource from './unknown-resource.ts'
+import unknownVerb from './unknown-verb.ts'
+import verbWithoutMeaning from './verb-without-meaning.ts'
+import wrongSubjectKind from './wrong-subject-kind.ts'
+
+/** Advice about what roles grant, and who gets it, in alphabetical order. */
+export const rbacRules: readonly Rule<RbacContext>[] = [
+  aggregatedRulesOverwritten,
+  aggregationLabel,
+  aboutDeadEntries(clusterScopedInRole),
+  aboutDeadEntries(deadUrl),
+  defaultServiceAccount,
+  escalatingGrant,
+  grantedToEverybody,
+  literalWildcard,
+  namespaceWithoutEffect,
+  noEffect,
+  resourceNamesNameless,
+  aboutDeadEntries(resourceNotServed),
+  roleNotFound,
+  serviceAccountNotFound,
+  aboutDeadEntries(unknownResource),
+  aboutDeadEntries(unknownVerb),
+  aboutDeadEntries(verbWithoutMeaning),
+  wrongSubjectKind,
+].sort(byId)

@@ -1,0 +1,102 @@
+import { quotedOr } from '../../../base/wording.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { areOnlyObjects, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
+import { defineRule } from '../../rule.ts'
+import { indexAround } from '../deployed-index.ts'
+import { grantsEveryName, roleRuleCovers } from '../lint/covers.ts'
+import { addRoleRule } from '../lint/edit-rule.ts'
+import { nearestBindings } from '../lint/escalating-grants.ts'
+import { holderRules } from '../lint/other-rules.ts'
+import { type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
+import { isRole, type PolicyRule } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import { placedRbac } from '../rbac-index.ts'
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/resource-names-nameless',
+  severity: 'warning',
+  docs: {
+    finds:
+      'resourceNames together with verbs whose requests have no object name: create, deletecollection, list, watch.',
+    why: 'resourceNames is compared with the name in the request URL. A create request has the name in its body, and deletecollection, list and watch are for many objects, so they are denied, although "kubectl auth can-i create configmap/x" says yes. Exceptions: a list or watch with the field selector metadata.name=NAME, and "create" when a server-side apply (a patch) creates the object.',
+    ignores:
+      'Subresources, whose create requests have a name (pods/exec); rules with only get and create for the gateways of Loki and Tempo; lists that contain ""; verbs that another rule of the role allows for every name; get and watch for service accounts, whose clients send the field selector. If a ClusterRole of the same service account allows the verb, the severity is hint. For list and watch it is hint, or information if the rule has no other verbs; for "create" together with "patch" it is hint, unless the other verbs show that the client does not use server-side apply.',
+    fixes:
+      'Moves the verb to a separate rule without resourceNames. This grants more, so it is not applied automatically.',
+    bad: roleExample([ruleExample('[""]', '[configmaps]', '[create, get]', '[leader]')]),
+    good: roleExample([
+      ruleExample('[""]', '[configmaps]', '[get]', '[leader]'),
+      ruleExample('[""]', '[configmaps]', '[create]'),
+    ]),
+  },
+  messages: {
+    never:
+      'A "{verb}" request is denied here: it has no object name for resourceNames to match. Move "{verb}" to a rule without resourceNames.',
+    granted:
+      'This "{verb}" is not limited to these names: a ClusterRole of the same service account allows every name.',
+    apply:
+      'With resourceNames, "create" works only for a server-side apply. A normal create has no object name and is denied.',
+    rarely: 'With resourceNames, {verbs} is denied unless the request has the field selector metadata.name=NAME.',
+  },
+  check(review, { report, shared }) {
+    for (const found of resourceRules(review).filter(isNamed)) {
+      const { rule, role } = found
+      const open = (verb: string) => rule.verbs.includes(verb) && !grantsEveryName(role, rule, verb)
+      for (const verb of NEVER_NAMED.filter(open)) {
+        if (verb === 'create' && (!areOnlyObjects(rule.resources) || isForGateway(rule))) continue
+        const isApply = verb === 'create' && rule.verbs.includes('patch')
+        // A client that updates does not use server-side apply, unless the rule just lists every verb.
+        const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list') && !rule.verbs.includes('delete')
+        const unnamed = { ...rule, verbs: [verb], resourceNames: [] }
+        const isGranted = shared(holderRules).some(other => roleRuleCovers(other, unnamed))
+        const extra = {
+          fixes: fixesFor(found, [verb]),
+          ...((isGranted || (isApply && !isNeeded)) && { severity: 'hint' as const }),
+        }
+        report(isGranted ? 'granted' : isApply ? 'apply' : 'never', atVerb(rule, verb), { verb }, extra)
+      }
+      const [first, ...more] = RARELY_NAMED.filter(open)
+      if (first === undefined || (open('watch') && rule.verbs.includes('get') && shared(isForPrograms))) continue
+      const severity = rule.verbs.length === more.length + 1 ? 'information' : 'hint'
+      const verbs = [first, ...more]
+      const data = { verbs: quotedOr(verbs) }
+      report('rarely', atVerb(rule, first), data, { severity, fixes: fixesFor(found, verbs) })
+    }
+  },
+})
+
+/** Client libraries watch a single object with the field selector. People who run "kubectl get" do not. */
+function isForPrograms({ object, context, model }: RbacContext): boolean {
+  const bindings = isRole(model) ? nearestBindings(placedRbac(object, model), indexAround(object, context)) : []
+  return bindings[0]?.model.subjects.every(({ kind }) => kind === 'ServiceAccount') ?? false
+}
+
+/** The gateways of Loki and Tempo check "get" and "create" with a name, on resources that do not exist. */
+const isForGateway = ({ apiGroups, verbs }: PolicyRule): boolean =>
+  apiGroups.every(group => group === 'loki.grafana.com' || group === 'tempo.grafana.com') &&
+  verbs.every(verb => verb === 'get' || verb === 'create')
+
+const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 'verbs', verbs.indexOf(verb)])
+
+const isNamed = ({ rule: { resourceNames, verbs } }: RuleOfRole): boolean =>
+  resourceNames.length > 0 && !verbs.includes('*') && !resourceNames.some(name => name === '' || hasHole(name))
+
+function fixesFor({ role, rule }: RuleOfRole, verbs: readonly string[]): FixPlan[] {
+  const { apiGroups, resources, path } = rule
+  if (verbs.length === rule.verbs.length)
+    return [
+      {
+        title: 'Remove resourceNames (grants every name)',
+        changes: [{ op: 'remove', path: [...path, 'resourceNames'] }],
+      },
+    ]
+  const plain = resources.filter(item => !item.includes('/'))
+  if (plain.length === 0) return []
+  const removals = verbs.map(verb => ({ op: 'remove' as const, path: [...path, 'verbs', rule.verbs.indexOf(verb)] }))
+  const value = { apiGroups, resources: plain, verbs: [...verbs] }
+  const title = `Move ${verbs.join(' and ')} to a separate rule (grants every name)`
+  return [{ title, changes: [...removals, addRoleRule(role, rule, value)] }]
+}

@@ -1,0 +1,89 @@
+import { isInAnyChart } from '../../../cluster/release.ts'
+import { groupAbsence } from '../../../kubernetes/api-groups.ts'
+import { lookUp, resourceIn } from '../../../kubernetes/resources.ts'
+import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { type AccessLists, plainName } from '../../access-lists/access-lists.ts'
+import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { type FaultyItem, faultyItems, type UnservedTime, unservedTime } from '../../access-lists/faulty-items.ts'
+import { defineRule } from '../../rule.ts'
+import { removeItems } from '../lint/edit-rule.ts'
+import { type AbsentItem, absentItems } from '../lint/gone.ts'
+import type { RuleOfRole, RuleResources } from '../lint/resource-rules.ts'
+import { listsOf } from '../lists.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/resource-not-served',
+  preset: 'tidy',
+  severity: 'hint',
+  docs: {
+    finds: 'A resource that the selected Kubernetes version does not serve: podsecuritypolicies.',
+    why: 'The resource no longer exists (or does not exist yet), so the rule grants less than it seems to.',
+    ignores:
+      'Resources that moved to another group (see rbac/unknown-resource). Alpha and beta resources count as served. Charts also support other versions, so they are only checked if a version is set. Roles that can create roles or bindings, which may need the entry to grant it to others.',
+    fixes:
+      'Removes resources that no longer exist. Not applied automatically, because anyone who creates a role with them needs them.',
+    bad: roleExample([
+      ruleExample('[policy]', '[podsecuritypolicies]', '[use]', '[restricted]'),
+      ruleExample('[policy]', '[poddisruptionbudgets]', '[get]'),
+    ]),
+    good: roleExample([ruleExample('[policy]', '[poddisruptionbudgets]', '[get]')]),
+  },
+  messages: {
+    gone: '"{item}" grants nothing: it was removed{from} in Kubernetes {minor}.{instead}',
+    group: '"{item}" grants nothing: group "{group}" was removed in Kubernetes {minor}.',
+    comes: 'Before Kubernetes {minor} "{item}" grants nothing: it does not exist yet.',
+  },
+  check({ object, context }, { report, shared }) {
+    if (context.isVersionAssumed && isInAnyChart(object.uri)) return
+    for (const found of shared(listsOf).shared(unservedItems)) {
+      const { rule, index, item, when, minor, group = '' } = found
+      const instead = found.instead === '' ? '' : ` Replacement: ${found.instead}.`
+      const at = atValue([...rule.path, 'resources', index])
+      const extra = when === 'comes' ? {} : { fixes: removal(found) }
+      report(
+        when === 'gone' && group && !resourceIn(group, plainName(item)) ? 'group' : when,
+        at,
+        { item, group, from: group ? ` from group "${group}"` : '', minor: formatMinor(minor), instead },
+        extra,
+      )
+    }
+  },
+})
+
+function removal(found: UnservedItem): FixPlan[] {
+  const changes = removeItems(found, 'resources', [found.index])
+  return changes ? [{ title: `Remove "${found.item}" (grants nothing)`, preferred: true, changes }] : []
+}
+
+/** An entry in `resources` that no longer exists, or does not exist yet. */
+interface UnservedItem extends RuleOfRole, UnservedTime {
+  index: number
+  item: string
+  /** Set if the whole group is absent. Another group may have had the resource for longer. */
+  group?: string
+}
+
+/** Leaves out resources that moved to another group; for `shared`. */
+const unservedItems = ({ shared }: AccessLists<RuleResources>, minor: Minor): UnservedItem[] => [
+  ...shared(faultyItems).flatMap(found => ofLivingGroup(found, minor)),
+  ...shared(absentItems).flatMap(found => (found.home ? [] : ofAbsentGroup(found, minor))),
+]
+
+function ofLivingGroup(
+  { fault, list: { role, rule }, index, item }: FaultyItem<RuleResources>,
+  minor: Minor,
+): UnservedItem[] {
+  return fault.fault === 'not-served' ? [{ role, rule, index, item, ...unservedTime(fault, minor) }] : []
+}
+
+function ofAbsentGroup({ role, rule, index, item, group }: AbsentItem, minor: Minor): UnservedItem[] {
+  const absence = groupAbsence(group, minor)
+  if (!absence) return []
+  const found = { role, rule, index, item, group, instead: '' }
+  if ('comes' in absence) return [{ ...found, when: 'comes', minor: absence.comes }]
+  const gone = lookUp(group, item)?.subresource?.removed ?? resourceIn(group, plainName(item))?.removed ?? absence.gone
+  return [{ ...found, when: 'gone', minor: gone }]
+}

@@ -1,0 +1,138 @@
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { isPathSegmentName } from '../../../kubernetes/names.ts'
+import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atKey, atValue, type Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
+import type { RelatedObjects } from '../../deployed-objects.ts'
+import { defineRule } from '../../rule.ts'
+import { aggregatedInto } from '../default-roles.ts'
+import { indexAround, indexRelatedObjects } from '../deployed-index.ts'
+import { isBuiltInRole, isTemplatedName, knownRoles, openShiftRoleNames } from '../lint/known-roles.ts'
+import { isRenamed, isTypo } from '../lint/similar-names.ts'
+import { type AnyBinding, isBinding, type PlacedRole } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { rbacObjectTitle } from '../rbac-index.ts'
+
+const PODS = ruleExample('[""]', '[pods]', '[get, list]')
+const ROLE = roleExample([PODS], { kind: 'Role', name: 'pod-reader' })
+const SUBJECT = '{kind: Group, name: developers, apiGroup: rbac.authorization.k8s.io}'
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/role-not-found',
+  severity: 'information',
+  docs: {
+    finds:
+      'A binding to a role that is not in the files, although others are: a typo, a renamed role, the wrong kind, or the wrong namespace.',
+    why: 'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
+    ignores:
+      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role whose name differs by a typo or, in the same folder, by a prefix or suffix, the severity is warning. Without a similar role, a missing ClusterRole is only reported if the same file has a role that nothing binds. In a kustomization, this also applies to Roles.',
+    fixes: 'Changes the name or kind to that of the existing role.',
+    bad: joinDocuments(
+      ROLE,
+      bindingExample(SUBJECT, '{apiGroup: rbac.authorization.k8s.io, kind: Role, name: pods-reader}'),
+    ),
+    good: joinDocuments(
+      ROLE,
+      bindingExample(SUBJECT, '{apiGroup: rbac.authorization.k8s.io, kind: Role, name: pod-reader}'),
+    ),
+  },
+  messages: {
+    kind: 'This binding grants nothing unless {title} exists. These files only have {other}.',
+    namespace:
+      'This binding grants nothing unless {title} exists: it uses the Role in its own namespace. These files only have {other}.',
+    near: 'This binding grants nothing unless {title} exists, and it is not in these files. Did you mean {other}?',
+    none: 'This binding grants nothing unless {title} exists, and it is not in these files.',
+  },
+  check({ model, object, context }, { report }) {
+    if (!context.around || !isBinding(model) || model.partial) return
+    const missing = missingRole(model, object, context.around())
+    if (!missing) return
+    const { name, kind, path } = model.roleRef
+    const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
+    if (missing.why === 'none') {
+      // Platforms and operators install ClusterRoles for others to bind, and a kustomization can have remote bases.
+      if (
+        (kind === 'Role' && !isKustomized(object)) ||
+        filesWithUnboundRole(indexAround(object, context)).has(object.uri)
+      )
+        report('none', atValue([...path, 'name']), { title })
+      return
+    }
+    const { why, other } = missing
+    const isSure = why === 'near' ? isUnbound(other, indexAround(object, context)) : other.object.uri === object.uri
+    const related = [
+      { at: atKey([...other.object.path, 'metadata', 'name']), message: other.title, object: other.object },
+    ]
+    const severity = isSure || why === 'kind' ? 'warning' : 'information'
+    const fixes = fixesFor(model, missing).map(fix => ({ ...fix, preferred: severity === 'warning' }))
+    const at = atValue([...path, why === 'kind' ? 'kind' : 'name'])
+    report(why, at, { title, other: other.title }, { severity, related, fixes })
+  },
+})
+
+/** In these files, a role may have been renamed without its binding. */
+const filesWithUnboundRole = memoizeByObject(
+  (index: RbacIndex) => new Set(index.roles.flatMap(role => (isUnbound(role, index) ? role.object.uri : []))),
+)
+
+const isUnbound = (role: PlacedRole, index: RbacIndex): boolean =>
+  index.bindingsOf(role).length === 0 && !aggregatedInto(role.model)
+
+function fixesFor({ kind, roleRef: { path } }: AnyBinding, missing: MissingRole): FixPlan[] {
+  if (missing.why === 'none' || missing.why === 'namespace') return []
+  const { model } = missing.other
+  if (missing.why === 'near') return [setTo([...path, 'name'], model.metadata.name)]
+  // A ClusterRoleBinding cannot grant a Role.
+  return kind === 'RoleBinding' || model.kind === 'ClusterRole' ? [setTo([...path, 'kind'], model.kind)] : []
+}
+
+const setTo = (path: Path, value: string): FixPlan => ({
+  title: `Change to "${value}"`,
+  changes: [{ op: 'set', path, value }],
+})
+
+/** Why the files do not have the role of a binding, and the similar role that they have. */
+type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: PlacedRole } | { why: 'none' }
+
+/** undefined if the role exists, may exist, or is a default role, or if the files have no role of its kind. */
+function missingRole(binding: AnyBinding, object: KubernetesObject, around: RelatedObjects): MissingRole | undefined {
+  const { name, kind } = binding.roleRef
+  if (name === '' || hasHole(name) || hasHole(kind) || isBuiltInRole(name)) return undefined
+  const known = around.shared(knownRoles)
+  const named = known.byName.get(name) ?? []
+  if (named.some(role => canGive(binding, role)) || isTemplatedName(known, kind, name)) return undefined
+  if (around.cluster.shared(openShiftRoleNames).has(name)) return undefined
+  const ofOtherKind = named.find(role => canGive(withKind(binding, role.model.kind), role))
+  if (ofOtherKind) return { why: 'kind', other: ofOtherKind }
+  const elsewhere = kind === 'Role' ? named.find(role => role.model.kind === 'Role') : undefined
+  if (elsewhere) return { why: 'namespace', other: elsewhere }
+  const given = known.candidates.filter(role => canGive(binding, role))
+  // A role that the API server rejects has to change its own name.
+  const valid = given.filter(({ model }) => isPathSegmentName(model.metadata.name))
+  const renamed = valid.filter(
+    role =>
+      isRenamed(name, role.model.metadata.name, role.object, object) &&
+      isUnbound(role, around.shared(indexRelatedObjects)),
+  )
+  // A name that is part of several others, such as "reader", does not point to one of them.
+  const near = valid.find(({ model }) => isTypo(name, model.metadata.name)) ?? (renamed.length === 1 && renamed[0])
+  if (near) return { why: 'near', other: near }
+  return given.length > 0 ? { why: 'none' } : undefined
+}
+
+const withKind = <Binding extends AnyBinding>(binding: Binding, kind: string): Binding => ({
+  ...binding,
+  roleRef: { ...binding.roleRef, kind },
+})
+
+/** Compares namespaces only if both are set: files that are applied with "-n" do not set them. */
+function canGive({ roleRef, metadata }: AnyBinding, { model }: PlacedRole): boolean {
+  if (model.kind !== roleRef.kind) return false
+  if (model.kind === 'ClusterRole') return true
+  const own = model.metadata.namespace
+  const wanted = metadata.namespace
+  return own === '' || wanted === '' || own === wanted || hasHole(own + wanted)
+}

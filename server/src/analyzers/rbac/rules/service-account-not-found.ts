@@ -1,0 +1,103 @@
+import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atKey, atValue, type Path } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { bindingExample, joinDocuments } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import { indexAround } from '../deployed-index.ts'
+import { type KnownAccount, knownAccounts } from '../lint/known-accounts.ts'
+import { isRenamed, isTypo } from '../lint/similar-names.ts'
+import { isBinding, type Subject } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+
+const ACCOUNT = `apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: shop-operator
+  namespace: shop
+`
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/service-account-not-found',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A binding for a missing service account, while one in another namespace or with nearly that name has no binding.',
+    why: 'Kubernetes accepts any name here. Pods that use the existing service account get no permissions, and their requests are denied.',
+    ignores:
+      'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; files that a patch changes; objects whose namespace is set by kubectl or differs between overlays; similar accounts that already have a binding.',
+    fixes: 'Changes the name or namespace to that of the existing service account.',
+    bad: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operators, namespace: shop}')),
+    good: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}')),
+  },
+  messages: {
+    namespace: 'This grants nothing to {name}: in these files that service account is in {other}, not in {namespace}.',
+    near: 'These files have no service account {name} in {namespace}. Did you mean {other}?',
+  },
+  check({ model, object, context }, { report }) {
+    if (!context.around || !isBinding(model) || object.isPatched) return
+    const known = context.around().shared(knownAccounts)
+    for (const subject of model.subjects) {
+      const { name, path } = subject
+      const namespace = subject.namespace || model.metadata.namespace
+      if (!isCertain(subject, namespace)) continue
+      const same = known.named(name)
+      if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace) || one.object.isMovable))
+        continue
+      const similar = [...same.slice(0, MOST), ...findSimilar(name, known.in(namespace), object)]
+      const [meant, second] = similar.filter(one => !isBound(one, indexAround(object, context)))
+      if (!meant) continue
+      const related = [
+        { at: atKey([...meant.object.path, 'metadata', 'name']), message: meant.title, object: meant.object },
+      ]
+      const isMoved = meant.name === name
+      const fix = isMoved ? setNamespace(subject, meant.namespace) : setTo([...path, 'name'], meant.name)
+      report(
+        isMoved ? 'namespace' : 'near',
+        atValue(isMoved ? namespacePath(subject) : [...path, 'name']),
+        { name, namespace, other: isMoved ? meant.namespace : meant.name },
+        { related, fixes: second ? [] : [{ ...fix, preferred: true }] },
+      )
+    }
+  },
+})
+
+/** Whether a binding already names it: then the name without an account is more likely that of another one. */
+const isBound = ({ name, namespace }: KnownAccount, { boundUser }: RbacIndex): boolean =>
+  boundUser(`system:serviceaccount:${namespace}:${name}`).length > 0
+
+const isUnknownText = (text: string): boolean => text === '' || hasHole(text)
+
+const isCertain = ({ kind, name, partial }: Subject, namespace: string): boolean =>
+  kind === 'ServiceAccount' && !partial && name !== 'default' && !isUnknownText(name) && !isUnknownText(namespace)
+
+/** The number of names that are compared with a missing one. */
+const MOST = 500
+
+/** The accounts of one program often share a prefix, so that only points to the one account of a namespace. */
+const findSimilar = (written: string, accounts: readonly KnownAccount[], binding: KubernetesObject): KnownAccount[] =>
+  accounts
+    .slice(0, MOST)
+    .filter(
+      ({ name, object }) =>
+        isTypo(written, name) || (accounts.length === 1 && isRenamed(written, name, object, binding)),
+    )
+    // An account that the API server rejects has to change its own name.
+    .filter(({ name }) => isDns1123Subdomain(name))
+
+const namespacePath = ({ path, namespace }: Subject): Path => [...path, namespace === '' ? 'name' : 'namespace']
+
+const setTo = (path: Path, value: string): FixPlan => ({
+  title: `Change to "${value}"`,
+  changes: [{ op: 'set', path, value }],
+})
+
+function setNamespace({ path, namespace }: Subject, value: string): FixPlan {
+  if (namespace !== '') return setTo([...path, 'namespace'], value)
+  return {
+    title: `Add namespace: ${value}`,
+    changes: [{ op: 'insert', path, key: 'namespace', value }],
+  }
+}

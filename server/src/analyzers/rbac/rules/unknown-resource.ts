@@ -1,0 +1,115 @@
+import { nameOfGroup } from '../../../kubernetes/api-groups.ts'
+import type { GroupResource } from '../../../kubernetes/resource-table.ts'
+import { groupGoneAt, resourceIn } from '../../../kubernetes/resources.ts'
+import { formatMinor } from '../../../kubernetes/version.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { plainName } from '../../access-lists/access-lists.ts'
+import { deadResourcePattern } from '../../access-lists/checks/dead-resource-pattern.ts'
+import { unknownGroup } from '../../access-lists/checks/unknown-group.ts'
+import { unknownResource } from '../../access-lists/checks/unknown-resource.ts'
+import { wrongGroup } from '../../access-lists/checks/wrong-group.ts'
+import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { type AbsentItem, absentItems } from '../lint/gone.ts'
+import { type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
+import { moveToGroups } from '../lint/right-groups.ts'
+import { isReadVerb } from '../lint/verbs.ts'
+import { listsOf } from '../lists.ts'
+import type { PolicyRule } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+const movedGroup = defineCheck<RbacContext>()({
+  messages: {
+    moved: '"{item}" grants nothing here: it was removed from group "{group}" in Kubernetes {minor}. Use {right}.',
+  },
+  check({ context }, { report, version, shared }) {
+    const byRule = new Map<RuleOfRole['rule'], Moved[]>()
+    for (const item of shared(listsOf).shared(absentItems).filter(isMoved)) {
+      byRule.set(item.rule, [...(byRule.get(item.rule) ?? []), item])
+    }
+    for (const [rule, items] of byRule) {
+      const [first] = items
+      if (!first) continue
+      // Many roles are copied from one for Prometheus, which rarely looks for Ingresses.
+      const isLeftover =
+        context.isVersionAssumed &&
+        rule.verbs.every(isReadVerb) &&
+        items.every(({ item }) => plainName(item) === 'ingresses') &&
+        byRule.size === 1 &&
+        first.role.rules.length > 1
+      const listed = new Set(rule.resources)
+      const moves = items.map(({ index, home }) => ({ index, to: home }))
+      const fixes = moveToGroups(first, moves, version)
+      for (const { index, item, home, group } of items) {
+        if (index !== first.index && item !== plainName(item) && listed.has(plainName(item))) continue
+        const gone = resourceIn(group, plainName(item))?.removed ?? groupGoneAt(group) ?? version
+        const data = { item, right: nameOfGroup(home.group), group, minor: formatMinor(gone) }
+        const at = atValue([...rule.path, 'resources', index])
+        report('moved', at, data, {
+          fixes: index === first.index ? fixes : [],
+          ...(isLeftover && { severity: 'information' }),
+        })
+      }
+    }
+  },
+})
+
+type Moved = AbsentItem & { home: GroupResource }
+
+const isMoved = (item: AbsentItem): item is Moved => item.home !== undefined
+
+const subresourceAsName = defineCheck<RbacContext>()({
+  messages: {
+    found: 'This covers only a pod named "{name}". For the subresource, add "pods/{name}" to "resources".',
+  },
+  check(review, { report }) {
+    for (const { rule } of resourceRules(review)) {
+      const isOfPods = rule.resources.every(item => item === 'pods') && rule.apiGroups.includes('')
+      if (!isOfPods) continue
+      rule.resourceNames.forEach((name, index) => {
+        if (!SUBRESOURCES?.has(name)) return
+        report('found', atValue([...rule.path, 'resourceNames', index]), { name }, { fixes: fixesFor(rule) })
+      })
+    }
+  },
+})
+
+const SUBRESOURCES = resourceIn('', 'pods')?.subresources
+
+function fixesFor(rule: PolicyRule): FixPlan[] {
+  if (!rule.resourceNames.every(name => SUBRESOURCES?.has(name))) return []
+  const value = rule.resourceNames.map(name => `pods/${name}`)
+  const changes: FixPlan['changes'] = [
+    { op: 'set', path: [...rule.path, 'resources'], value },
+    { op: 'remove', path: [...rule.path, 'resourceNames'] },
+  ]
+  return [{ title: `Grant ${value.join(', ')} for every pod`, changes }]
+}
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/unknown-resource',
+  severity: 'warning',
+  docs: {
+    finds:
+      'An API group, resource or pattern that no request has: group "core" or "apps/v1", "Pod", "pods/*", ingresses in extensions, exec in resourceNames.',
+    why: 'Groups and resources are compared literally with the URL of the request. A group has no version, and the core group is "". A resource is a lowercase plural, as "kubectl api-resources" lists it, and is granted only in the group that serves it now. A subresource follows a slash. The only patterns are "*" and "*/status". Kubernetes accepts anything else, but the intended requests are denied.',
+    ignores:
+      'Groups of custom resources, except for uppercase letters and typos in well-known ones; names that only authorizers use (nodes/metrics, signers, "…/finalizers"). The severity is hint or information if the entry is probably a leftover, for example because the role also grants what it means.',
+    fixes:
+      'Changes it to the intended group, name or pattern, or moves the resource to a rule for its group. This changes what the role grants, so it is not applied automatically.',
+    bad: roleExample([
+      ruleExample('[""]', '[Secret, pods/logs]', '[get]'),
+      ruleExample('[extensions]', '[deployments]', '[get]'),
+    ]),
+    good: roleExample([
+      ruleExample('[""]', '[secrets, pods/log]', '[get]'),
+      ruleExample('[apps]', '[deployments]', '[get]'),
+    ]),
+  },
+  checks: [
+    ...[deadResourcePattern, unknownGroup, unknownResource, wrongGroup].map(check => check('rbac', listsOf)),
+    movedGroup,
+    subresourceAsName,
+  ],
+})

@@ -1,0 +1,111 @@
+import { quotedAnd, quotedOr } from '../../../base/wording.ts'
+import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { atValue } from '../../../yaml/path.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { type VerbMistake, verbMistake } from '../../access-lists/verb-mistakes.ts'
+import { correctItemFix, isListed, replaceItem } from '../../lists.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
+import { editableList } from '../lint/edit-rule.ts'
+import { resourceRules, urlRules } from '../lint/resource-rules.ts'
+import { unsupportedVerbs } from '../lint/unsupported-verbs.ts'
+import { isKnownVerb, isUrlVerb } from '../lint/verbs.ts'
+import type { AnyRole, PolicyRule } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+const resourceVerb = defineCheck<RbacContext>()({
+  messages: {
+    case: '"{verb}" grants nothing: verbs are case-sensitive. Use {meant}.',
+    several: '"{verb}" is one string and grants nothing. List each verb as a separate item.',
+    wildcard: 'No request has the verb "{verb}", so it grants nothing. Use "*" for every verb.',
+    'other-word': 'No resource request has the verb "{verb}", so it grants nothing. Use {meant}.',
+    misspelt: 'No request has the verb "{verb}", so it grants nothing. Did you mean {meant}?',
+    unknown: 'No request has the verb "{verb}", so it grants nothing unless another program checks for it.',
+  },
+  check(review, { report }) {
+    // Verbs of its own on custom resources show that the role is for a program that checks such verbs.
+    const hasOwnVerbs = resourceRules(review).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
+    for (const { rule, role } of resourceRules(review)) {
+      rule.verbs.forEach((verb, index) => {
+        if (isKnownVerb(verb) || hasHole(verb)) return
+        const fault = verbMistake(verb, 'resource', isKnownVerb)
+        // "connect" is an admission operation, and no authorizer checks it.
+        // Programs name their own permissions like this.
+        const isOwnWord = isCustom(rule) && (verb === 'view' || verb === 'apply')
+        const why = fault.why === 'permission' || fault.why === 'object-verb' || isOwnWord ? 'unknown' : fault.why
+        const isGranted = why === 'other-word' && isMeantGranted(role, rule, fault, verb)
+        const severity = isGranted ? 'hint' : severityOf(why, rule)
+        if (why === 'unknown' && hasOwnVerbs) return
+        const meant = quotedOr(fault.verbs) + (fault.on === undefined ? '' : ` on ${fault.on}`)
+        const at = atValue([...rule.path, 'verbs', index])
+        const preferred = why !== 'wildcard' && severity !== 'hint'
+        const fixes = fault.on === undefined ? correctItemFix(editableList(rule, 'verbs'), index, fault.verbs) : []
+        report(why, at, { verb, meant }, { severity, fixes: fixes.map(fix => ({ ...fix, preferred })) })
+      })
+    }
+  },
+})
+
+const MOST_COMPARED = 100
+
+/** Whether the role also has what a word such as "describe" or "exec" means. */
+function isMeantGranted({ rules }: AnyRole, rule: PolicyRule, { verbs, on }: VerbMistake, word: string): boolean {
+  const candidates = on === undefined ? [rule] : rules.slice(0, MOST_COMPARED).filter(one => one.resources.includes(on))
+  const needed = word === 'describe' ? ['get'] : on === undefined ? verbs : verbs.slice(-1)
+  return candidates.some(one => needed.every(verb => one.verbs.includes(verb)))
+}
+
+const isCustom = ({ apiGroups }: PolicyRule): boolean => apiGroups.some(group => !isBuiltInGroup(group))
+
+function severityOf(why: VerbMistake['why'], rule: PolicyRule) {
+  const isWord = why === 'other-word' || why === 'wildcard'
+  return why === 'unknown' || (isWord && isCustom(rule)) ? ('hint' as const) : ('warning' as const)
+}
+
+const urlVerb = defineCheck<RbacContext>()({
+  messages: {
+    meant:
+      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing. Use {meant}.',
+    unclear: 'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing.',
+  },
+  check(review, { report }) {
+    for (const { rule } of urlRules(review)) {
+      const isDead = rule.verbs.every(verb => !isUrlVerb(verb) && !hasHole(verb))
+      rule.verbs.forEach((verb, index) => {
+        if (isUrlVerb(verb) || hasHole(verb)) return
+        const meant = verbMistake(verb, 'url', isUrlVerb).verbs
+        const severity = isDead || verb !== verb.toLowerCase() ? 'warning' : 'hint'
+        const at = atValue([...rule.path, 'verbs', index])
+        const data = { verb, meant: quotedOr(meant) }
+        report(meant.length > 0 ? 'meant' : 'unclear', at, data, { severity, fixes: fixesFor(rule, index, meant) })
+      })
+    }
+  },
+})
+
+function fixesFor(rule: PolicyRule, index: number, meant: readonly string[]): FixPlan[] {
+  const list = editableList(rule, 'verbs')
+  const missing = meant.filter(verb => !isListed(list, verb))
+  const isLast = rule.verbs.length === 1
+  if (missing.length === 0 && isLast) return []
+  const verb = rule.verbs[index] ?? ''
+  const title = missing.length > 0 ? `Change to ${quotedAnd(missing)}` : `Remove "${verb}"`
+  return [{ title, preferred: !meant.includes('*'), changes: replaceItem(list, index, missing) }]
+}
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/unknown-verb',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A verb that the requests of a rule never have: uppercase, typos, kubectl commands, post for resources, list for URLs, only delete for pods/eviction.',
+    why: 'Verbs are compared literally with the verb of the request. For resources, that is get, list, watch, create, update, patch, delete or deletecollection, and most subresources support only one or two of them. For URLs such as /healthz, it is the lowercase HTTP method. Kubernetes accepts any other word but grants nothing for it.',
+    ignores:
+      'Verbs that only authorizers use (bind, escalate, impersonate, use, approve, sign, attest). Other programs may check verbs of their own, so for an unknown word the severity is hint, and in roles with such verbs on custom resources it is not reported. It is also hint next to the verbs that the word means.',
+    fixes: 'Changes it to the verbs that such requests have, or removes it.',
+    bad: roleExample([ruleExample('[""]', '[pods]', '[GET, lsit]'), 'nonResourceURLs: [/metrics]\nverbs: [list]']),
+    good: roleExample([ruleExample('[""]', '[pods]', '[get, list]'), 'nonResourceURLs: [/metrics]\nverbs: [get]']),
+  },
+  checks: [resourceVerb, urlVerb, unsupportedVerbs({ isMistake: true })],
+})

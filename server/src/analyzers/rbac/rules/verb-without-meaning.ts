@@ -1,0 +1,21 @@
+import { roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { defineRule } from '../../rule.ts'
+import { unsupportedVerbs } from '../lint/unsupported-verbs.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/verb-without-meaning',
+  preset: 'tidy',
+  severity: 'hint',
+  docs: {
+    finds:
+      'A verb that no resource in the rule supports, or a resource that supports none of the verbs: list on pods/log, get on pods/eviction.',
+    why: 'Some resources and most subresources support few verbs: pods/log only get, pods/eviction and serviceaccounts/token only create, pods/exec get and create, a status get, update and patch. No request has the other verbs, so the rule grants less than it seems to.',
+    ignores:
+      'Lists of verbs for several resources, if each verb is supported by one of them; custom resources; rules with create in metrics.k8s.io, which proxies check; "*"; roles that can create roles or bindings, which may need the verb to grant it to others. For a rule that grants nothing at all, see rbac/unknown-verb.',
+    fixes: 'Removes the verbs. Not applied automatically, because anyone who creates a role with them needs them.',
+    bad: roleExample([ruleExample('[""]', '[pods/log]', '[get, list]')]),
+    good: roleExample([ruleExample('[""]', '[pods/log]', '[get]')]),
+  },
+  checks: [unsupportedVerbs({ isMistake: false })],
+})

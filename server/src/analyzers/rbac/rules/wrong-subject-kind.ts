@@ -1,0 +1,85 @@
+import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { atKey, atValue } from '../../../yaml/path.ts'
+import { malformedIdentity } from '../../access-lists/checks/malformed-identity.ts'
+import { bindingExample } from '../../access-lists/examples.ts'
+import { defineCheck, defineRule, type ReportExtra } from '../../rule.ts'
+import { indexAround } from '../deployed-index.ts'
+import { accountMeant, type KnownAccount } from '../lint/known-accounts.ts'
+import { isCertainSubject, otherKind, setSubject } from '../lint/set-subject.ts'
+import { listsOf } from '../lists.ts'
+import { isBinding, type Subject } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+
+const wrongKind = defineCheck<RbacContext>()({
+  messages: {
+    group: 'This grants nothing: "{name}" is a group, not a user. Use kind: Group.',
+    user: 'This grants nothing: "{name}" is a user, not a group. Use kind: User.',
+    account: 'This grants nothing: "{name}" is a service account, not a group. Use kind: ServiceAccount.',
+    long: 'This is the user name of service account {account}. Use kind: ServiceAccount, which is easier to find.',
+    both: '"{name}" is a {other} elsewhere in these files. A user and a group with the same name are unrelated.',
+    named: 'This is not the service account "{name}" in these files. To bind it, use kind: ServiceAccount.',
+  },
+  check(review, { report }) {
+    const { model } = review
+    for (const subject of isBinding(model) ? model.subjects.filter(isCertainSubject) : []) {
+      const { kind, name, path } = subject
+      const at = atValue([...path, 'kind'])
+      const meant = otherKind(subject)
+      const account = kind === 'User' ? serviceAccountOf(name) : undefined
+      if (meant) {
+        const message = ({ Group: 'group', User: 'user', ServiceAccount: 'account' } as const)[meant.kind]
+        report(message, at, { name }, { fixes: [setSubject(subject, meant)] })
+      } else if (account) {
+        const fixes = [{ ...setSubject(subject, { kind: 'ServiceAccount', ...account }), preferred: false }]
+        report('long', at, { account: `${account.namespace}/${account.name}` }, { severity: 'hint', fixes })
+      } else if (isBinding(model) && (kind === 'User' || kind === 'Group')) {
+        const known = accountMeant(review, model, subject)
+        const isBound =
+          known &&
+          model.subjects.some(
+            one => one.kind === 'ServiceAccount' && one.name === name && one.namespace === known.namespace,
+          )
+        if (isBound) continue
+        if (known) report('named', at, { name }, aboutAccount(subject, known))
+        else if (isRarer(review, subject))
+          report('both', at, { name, other: kind === 'User' ? 'group' : 'user' }, { severity: 'hint' })
+      }
+    }
+  },
+})
+
+const aboutAccount = (subject: Subject, { name, namespace, title, object }: KnownAccount): ReportExtra => ({
+  // A user has no namespace, so a subject with one is meant as a service account.
+  severity: subject.namespace === '' ? 'information' : 'warning',
+  related: [{ at: atKey([...object.path, 'metadata', 'name']), message: title, object }],
+  fixes: [{ ...setSubject(subject, { kind: 'ServiceAccount', name, namespace }), preferred: subject.namespace !== '' }],
+})
+
+/** Whether other bindings use the name more often for the other kind; if equally often, the group is the mistake. */
+function isRarer({ object, context }: RbacContext, { kind, name }: Subject): boolean {
+  if (!context.around) return false
+  const index = indexAround(object, context)
+  const users = index.boundUser(name).length
+  const groups = index.boundGroup(name).length
+  return kind === 'Group' ? users >= groups && users > 0 : groups > users
+}
+
+export default defineRule<RbacContext>()({
+  id: 'rbac/wrong-subject-kind',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A subject whose kind and name do not fit: a group listed as a user, a service account listed as a group, a misspelled or incomplete system name.',
+    why: 'A User matches only user names, and a Group only group names, literally and without wildcards. A service account is the user system:serviceaccount:NAMESPACE:NAME, and in the groups system:serviceaccounts and system:serviceaccounts:NAMESPACE. Other forms match no one.',
+    ignores:
+      "Names that the cluster's own authenticators do not assign, because they may be either. If the files have a service account with that name, the severity is information. A service account under its user name works, and a user and a group can share a name, so for these the severity is hint.",
+    fixes: 'Changes it to the intended user, group or service account.',
+    bad: bindingExample(
+      '{kind: User, name: "system:serviceaccounts:shop"}\n  - {kind: User, name: "system:serviceaccount:dev:*"}',
+    ),
+    good: bindingExample(
+      '{kind: Group, name: "system:serviceaccounts:shop"}\n  - {kind: Group, name: "system:serviceaccounts:dev"}',
+    ),
+  },
+  checks: [malformedIdentity('rbac', listsOf), wrongKind],
+})

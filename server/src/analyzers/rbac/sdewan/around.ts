@@ -1,0 +1,82 @@
+import { memoize } from '../../../base/memoize.ts'
+import type { RelatedObjects } from '../../deployed-objects.ts'
+import { indexAround, indexRelatedObjects } from '../deployed-index.ts'
+import type { PlacedBinding, PlacedRole } from '../model.ts'
+import type { RbacContext } from '../rbac-context.ts'
+import { isPlacedBinding, isPlacedRole, type RbacIndex } from '../rbac-index.ts'
+import { type Annotation, annotationOf } from './annotation.ts'
+import { bucketNames } from './names.ts'
+import { isPattern, matches } from './pattern.ts'
+
+/** The roles, bindings and guarded objects in the files that are checked together. */
+export interface BucketAround extends Annotated {
+  index: RbacIndex
+}
+
+/** The roles with the annotation, indexed. */
+interface Annotated {
+  /** Whether there are any. */
+  isUsed: boolean
+  /** By `Placed.title`; if several have the same name, the last one counts. */
+  annotatedRole(title: string): AnnotatedRole | undefined
+  /** The buckets of a resource that they allow by name, in the order of the files. */
+  permitted(resource: string): readonly string[]
+}
+
+export interface AnnotatedRole {
+  role: PlacedRole
+  annotation: Annotation
+}
+
+/**
+ * The objects in the same files; undefined if the object is checked alone. They are only read when they are needed,
+ * because a check that did not need them is not repeated when they change.
+ */
+export function bucketAround(review: RbacContext): BucketAround | undefined {
+  const { around, bucketPermission } = review.context
+  if (!around) return undefined
+  const { annotation } = bucketNames(bucketPermission)
+  const annotated = () => around().shared(annotatedRoles)(annotation)
+  return {
+    get index() {
+      return indexAround(review.object, review.context)
+    },
+    get isUsed() {
+      return annotated().isUsed
+    },
+    annotatedRole: title => annotated().annotatedRole(title),
+    permitted: resource => annotated().permitted(resource),
+  }
+}
+
+/** The index for the files, by the name of the annotation. */
+const annotatedRoles = (around: RelatedObjects): ((key: string) => Annotated) =>
+  memoize(key => {
+    const roles = around.shared(indexRelatedObjects).roles.flatMap(role => {
+      const annotation = role.model.metadata.annotations.has(key) ? annotationOf(role.object, key) : undefined
+      return annotation ? [{ role, annotation }] : []
+    })
+    const byTitle = new Map(roles.map(one => [one.role.title, one]))
+    return {
+      isUsed: roles.length > 0,
+      annotatedRole: title => byTitle.get(title),
+      permitted: memoize(resource => permittedBuckets(roles, resource)),
+    }
+  })
+
+function permittedBuckets(roles: readonly AnnotatedRole[], resource: string): string[] {
+  const grants = roles.flatMap(({ annotation }) => [...(annotation.grants ?? [])])
+  const values = grants.filter(([key]) => matches(key, resource)).flatMap(([, listed]) => listed)
+  return [...new Set(values)].filter(value => value !== '' && !isPattern(value))
+}
+
+/** The object's own place in the index. */
+export function placedRole({ index }: BucketAround, { object }: RbacContext): PlacedRole | undefined {
+  const placed = index.placeOf(object)
+  return placed && isPlacedRole(placed) ? placed : undefined
+}
+
+export function placedBinding({ index }: BucketAround, { object }: RbacContext): PlacedBinding | undefined {
+  const placed = index.placeOf(object)
+  return placed && isPlacedBinding(placed) ? placed : undefined
+}

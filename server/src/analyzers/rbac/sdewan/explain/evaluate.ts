@@ -1,0 +1,158 @@
+import type { ApiRequest } from '../../../../api/request.ts'
+import type { KubernetesObject } from '../../../../objects/object.ts'
+import { normalizeRequest, type RequestAttributes } from '../../../../request/normalize.ts'
+import type { CheckContext } from '../../../context.ts'
+import type { PlacedRole } from '../../model.ts'
+import type { RbacIndex } from '../../rbac-index.ts'
+import { type Annotation, annotationOf } from '../annotation.ts'
+import { type BucketNames, bucketNames, SDEWAN } from '../names.ts'
+import { allowedPatterns } from '../writable.ts'
+import { type GuardedWrite, judgeBinding } from './evaluate-binding.ts'
+import type { BucketJudgement, JudgedBinding } from './evaluatement.ts'
+import { allowedSteps, bindingSteps, plainStep } from './steps.ts'
+import { type LabelsOf, openLabels } from './stored-labels.ts'
+
+/** undefined if nothing indicates such a webhook: neither a role with the annotation nor a request for its group. */
+export type JudgeBucket = (request: ApiRequest, rbacAllows: boolean) => BucketJudgement | undefined
+
+/**
+ * Returns the label-permission webhook's decision for requests that RBAC allows or denies. `guarded` are objects of its
+ * group, which provide the labels of the requested object.
+ */
+export function openBucketJudge(
+  index: RbacIndex,
+  guarded: readonly KubernetesObject[],
+  { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
+): JudgeBucket {
+  const names = bucketNames(bucketPermission)
+  const known = new Map<PlacedRole, Annotation | undefined>()
+  const read = (role: PlacedRole): Annotation | undefined => {
+    if (!known.has(role)) known.set(role, annotationOf(role.object, names.annotation))
+    return known.get(role)
+  }
+  const isUsed = index.roles.some(role => read(role) !== undefined)
+  const labelsOf = openLabels(guarded, names)
+  return (given, rbacAllows) => {
+    const request = normalizeRequest(given)
+    if (!isUsed && (request.apiGroup !== names.group || !request.resourceRequest)) return undefined
+    const early = beforeLabels(request, rbacAllows, names)
+    if (early) return early
+    // The object's name counts even if it is only in the body of a create request.
+    const labels = given.labels ?? labelsOf({ ...request, name: given.name ?? '' })
+    const bucket = labels?.[names.label] ?? ''
+    const before = formerBucket(given, labelsOf, names)
+    const { user = '', groups, resource, namespace } = request
+    const write: GuardedWrite = { user, groups, resource, namespace, bucket, names }
+    const bindings = index.bindings.flatMap(binding => judgeBinding(binding, write, index, read) ?? [])
+    const forAll = !labels && bindings.find(one => allowedPatterns(one).includes('*'))
+    if (forAll) return plain(forAll.roleTitle, 'allow', true, `${forAll.roleTitle} allows every bucket of ${resource}`)
+    if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
+    return withFormer(judgeWrite(write, bindings), bucket, before)
+  }
+}
+
+/** The label of the stored object that an update changes, if the request or the files show it. */
+function formerBucket(given: ApiRequest, labelsOf: LabelsOf, { label }: BucketNames): string | undefined {
+  if (given.verb !== 'update' && given.verb !== 'patch') return undefined
+  const labels = given.oldLabels ?? (given.labels && labelsOf(normalizeRequest(given)))
+  return labels?.[label]
+}
+
+/** Anyone who can write the new label can take over the object from its former bucket. */
+function withFormer(judged: BucketJudgement, bucket: string, before: string | undefined): BucketJudgement {
+  if (!judged.outcome.allowed || !before || before === bucket) return judged
+  const note = `; it was in bucket ${before} before, but for an update only the new label is checked`
+  const { outcome, steps } = judged
+  const [first, ...rest] = steps
+  return {
+    ...judged,
+    outcome: { ...outcome, reason: outcome.reason + note },
+    steps: first ? [{ ...first, reason: first.reason + note }, ...rest] : steps,
+  }
+}
+
+const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete', 'deletecollection'])
+
+/** Decisions that do not depend on the object: steps 1 to 4 of the handler, and whether it is called at all. */
+function beforeLabels(request: RequestAttributes, rbac: boolean, names: BucketNames): BucketJudgement | undefined {
+  const isGuarded = request.apiGroup === names.group
+  if (!rbac) return plain('rbac', 'not-reached', false, 'not called, because RBAC denies the request', isGuarded)
+  const quiet = notCalled(request, names)
+  if (quiet !== undefined) return plain('not-called', 'not-called', true, quiet, isGuarded)
+  const { groups } = request
+  if (groups.includes('system:masters') && groups.includes('system:authenticated')) {
+    return plain(
+      'cluster-admin',
+      'allow',
+      true,
+      'members of system:masters who are also in system:authenticated can write everything',
+    )
+  }
+  if (request.verb !== 'deletecollection') return undefined
+  const reason =
+    'the admission review of each object has no name, so the webhook cannot fetch the object and returns an error'
+  return plain('webhook-error', 'error', false, reason)
+}
+
+/** Why the webhook is not called; undefined if it is called. */
+function notCalled(
+  { apiGroup, resource, subresource, verb }: RequestAttributes,
+  names: BucketNames,
+): string | undefined {
+  if (apiGroup !== names.group) return `the webhook only guards ${names.group}`
+  if (!WRITES.has(verb)) return `the webhook is not called for ${verb}, so RBAC alone decides`
+  if (subresource !== '') return `the webhook is not called for subresources such as ${resource}/${subresource}`
+  return names.resources.includes(resource) ? undefined : `the webhook is not called for ${resource}`
+}
+
+function plain(
+  by: string,
+  webhook: BucketJudgement['outcome']['webhook'],
+  allowed: boolean,
+  reason: string,
+  isShown = true,
+): BucketJudgement {
+  const isAsked = webhook !== 'not-reached' && webhook !== 'not-called'
+  return {
+    outcome: { allowed, by, rbac: webhook !== 'not-reached', webhook, reason },
+    steps: isShown ? [plainStep(allowed && isAsked ? 'match' : isAsked ? 'no-match' : 'not-reached', reason)] : [],
+    depends: false,
+  }
+}
+
+function unlabelled({ label }: BucketNames, isKnown: boolean): BucketJudgement {
+  const reason = isKnown
+    ? `the object has no label ${label}, so RBAC alone decides who can write it`
+    : `the object's labels are unknown; without ${label}, RBAC alone decides who can write it`
+  const judged = plain('unlabelled', 'allow', true, reason)
+  return isKnown ? judged : { ...judged, steps: [plainStep('depends', reason)], depends: true }
+}
+
+/** Checks the user's RoleBindings first, then the ClusterRoleBindings; the first one that allows the write decides. */
+function judgeWrite({ user, resource, bucket, names }: GuardedWrite, all: readonly JudgedBinding[]): BucketJudgement {
+  const bindings = [...all.filter(({ binding }) => binding.namespace !== ''), ...all.filter(isOfCluster)]
+  const found = bindings.findIndex(({ result }) => result === 'allows')
+  const deciding = bindings[found]
+  if (deciding) {
+    const by = deciding.roleTitle
+    const reason = `${by} allows bucket ${bucket} of ${resource}`
+    return {
+      outcome: { allowed: true, by, rbac: true, webhook: 'allow', reason },
+      steps: allowedSteps(bindings, found, reason),
+      depends: false,
+    }
+  }
+  const depends = bindings.some(({ result }) => result === 'unknown')
+  const reason = `no role bound to ${user} by name has an annotation that allows bucket ${bucket} of ${resource}`
+  // The name of a webhook for another group is unknown.
+  const message = names.group === SDEWAN.group && { message: `${DENIED}: User(${user}) don't have the permission` }
+  return {
+    outcome: { allowed: false, by: 'webhook-denied', rbac: true, webhook: 'deny', reason, ...message },
+    steps: bindingSteps(bindings, reason, depends),
+    depends,
+  }
+}
+
+const DENIED = 'admission webhook "validate-sdewan-bucket.akraino.org" denied the request'
+
+const isOfCluster = ({ binding }: JudgedBinding): boolean => binding.namespace === ''

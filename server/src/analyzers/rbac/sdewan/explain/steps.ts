@@ -1,0 +1,135 @@
+import { atKey, atValue, type Place } from '../../../../yaml/path.ts'
+import type { PlacedStep } from '../../../explanation.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import { entryAllows } from './evaluate-binding.ts'
+import type { BindingResult, JudgedBinding, JudgedEntry } from './evaluatement.ts'
+
+const LABEL = 'Webhook'
+
+const TOP: Place = { path: [], part: 'value' }
+
+/** A step that shows only its result. */
+export const plainStep = (result: PlacedStep['result'], reason: string): PlacedStep => ({
+  label: LABEL,
+  result,
+  reason,
+  at: TOP,
+})
+
+/** The bindings up to the one that allows the write; later ones are not checked. */
+export function allowedSteps(bindings: readonly JudgedBinding[], found: number, reason: string): PlacedStep[] {
+  const asked = bindings.slice(0, found + 1).map(judgedBindingStep)
+  const rest = bindings.slice(found + 1).map(
+    ({ binding }): PlacedStep => ({
+      role: 'policy',
+      subject: LABEL,
+      label: binding.title,
+      result: 'not-reached',
+      reason: 'not checked',
+      object: binding.object,
+      at: atKey([...binding.model.path, 'roleRef']),
+    }),
+  )
+  return [{ ...plainStep('match', reason), role: 'group', ...standing(bindings[found]), steps: [...asked, ...rest] }]
+}
+
+export function bindingSteps(bindings: readonly JudgedBinding[], reason: string, depends: boolean): PlacedStep[] {
+  const result = depends ? 'depends' : 'no-match'
+  return [
+    { ...plainStep(result, reason), role: 'group', ...standing(bindings[0]), steps: bindings.map(judgedBindingStep) },
+  ]
+}
+
+const standing = (judged: JudgedBinding | undefined): Pick<PlacedStep, 'object' | 'at'> =>
+  judged ? { object: judged.binding.object, at: atKey([...judged.binding.model.path, 'roleRef']) } : { at: TOP }
+
+/** The webhook's result for a binding, in words that follow its name. */
+const REASONS: Readonly<Record<BindingResult, (judged: JudgedBinding) => string>> = {
+  allows: ({ roleTitle }) => `grants ${roleTitle}`,
+  'no role': ({ roleTitle }) => `the webhook looks for ${roleTitle}, which is not in these files`,
+  'cluster role': ({ roleTitle }) =>
+    `for a RoleBinding, the webhook looks for ${roleTitle}, not for the annotated ClusterRole`,
+  'no annotation': ({ roleTitle }) => `${roleTitle} has no annotation`,
+  unreadable: ({ roleTitle }) => `the annotation of ${roleTitle} is not valid and is ignored`,
+  unknown: ({ roleTitle }) => `a template fills in the annotation of ${roleTitle}`,
+  'other namespace': ({ roleTitle }) => `${roleTitle} applies only to objects in its own namespace`,
+  'no entry': ({ roleTitle }) => `no entry of ${roleTitle} matches`,
+  'no namespace': () =>
+    "names the service account without a namespace: unlike RBAC, the webhook does not use the binding's own",
+  group: () => 'is for a group, and the webhook only looks for the user name',
+}
+
+/** Results for bindings whose role might allow the write, if it were read or applied here. */
+const NEAR: ReadonlySet<BindingResult> = new Set([
+  'cluster role',
+  'other namespace',
+  'group',
+  'no namespace',
+  'unreadable',
+])
+
+function judgedBindingStep(judged: JudgedBinding): PlacedStep {
+  const { binding, result } = judged
+  const isAllowed = judged.entries.some(entryAllows)
+  const isNear =
+    result === 'cluster role' ||
+    result === 'unreadable' ||
+    (NEAR.has(result) && isAllowed) ||
+    judged.entries.some(({ near }) => near)
+  return {
+    role: 'policy',
+    subject: LABEL,
+    label: binding.title,
+    result: result === 'allows' ? 'match' : result === 'unknown' ? 'depends' : 'no-match',
+    reason: REASONS[result](judged) + (isNear ? ' (near miss)' : ''),
+    object: binding.object,
+    at: atKey([...binding.model.path, 'roleRef']),
+    ...(isNear && { near: true as const }),
+    ...(judged.role && judged.annotation && { steps: [roleStep(judged)] }),
+  }
+}
+
+function roleStep({ role, roleTitle, annotation, entries, result, binding }: JudgedBinding): PlacedStep {
+  const fits = entries.some(entryAllows)
+  const count = `${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`
+  return {
+    role: 'policy',
+    label: roleTitle,
+    result: result === 'unknown' ? 'depends' : fits ? 'match' : 'no-match',
+    reason: annotation?.grants ? count : result === 'unreadable' ? 'not valid' : 'ignored',
+    object: role?.object ?? binding.object,
+    at: atKey(annotation?.path ?? []),
+    steps: entries.map(entry => entryStep(entry, annotation)),
+  }
+}
+
+function entryStep({ entry, keyFits, fits, near }: JudgedEntry, annotation: JudgedBinding['annotation']): PlacedStep {
+  const at = (span: { start: number; end: number }, inside = entry.inside): Place =>
+    annotation?.at(inside, span) ?? atValue([])
+  const isAllowed = fits?.includes(true) ?? false
+  const reason = entry.lost
+    ? 'the key is repeated below, and only the last one counts'
+    : !keyFits
+      ? 'does not match the resource'
+      : isAllowed
+        ? 'matches the resource and the bucket'
+        : 'matches the resource, but no value matches the bucket'
+  return {
+    role: 'rule',
+    label: quoteIfNeeded(entry.key),
+    result: isAllowed ? 'match' : 'no-match',
+    reason: near ? `${reason} (near miss)` : reason,
+    ...(near && { near: true as const }),
+    at: at(entry.node.key),
+    ...(fits && {
+      steps: entry.values.map(
+        ({ pattern, node, inside }, i): PlacedStep => ({
+          label: quoteIfNeeded(pattern ?? ''),
+          result: fits[i] ? 'match' : 'no-match',
+          reason: fits[i] ? 'matches the bucket' : 'does not match the bucket',
+          at: at(node, inside),
+        }),
+      ),
+    }),
+  }
+}

@@ -1,0 +1,126 @@
+import type { KubernetesObject } from '../../../../objects/object.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { deref, fieldOf, fieldsOf } from '../../../../yaml/fields.ts'
+import { atKey, type Path } from '../../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import { defineCheck, defineRule } from '../../../rule.ts'
+import { isRole } from '../../model.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import { mappingIn } from '../annotation.ts'
+import { documents, GOOD_ROLE, objectExample } from '../examples.ts'
+import { type MisplacedAnnotation, misplacedAnnotations } from '../misplaced-annotations.ts'
+import { moveTo } from '../move-annotation.ts'
+import { isNearName } from '../near-names.ts'
+import { type BucketReview, bucketReview } from '../review.ts'
+import { placeKey } from '../superseded.ts'
+
+const misplaced = defineCheck<RbacContext>()({
+  messages: {
+    holder: 'The permission is lost: metadata has no field {key}. Use "annotations".',
+    entry: 'The permission is rejected or dropped here. Move it to metadata.annotations.',
+    object: 'This annotation has no effect on a {kind}. It belongs on a Role or ClusterRole.',
+    guarded: 'This annotation belongs on a Role or ClusterRole. On a guarded object, set the bucket in the {label}.',
+  },
+  check(review, { report, shared }) {
+    const bucket = shared(bucketReview)
+    const { names, annotation } = bucket
+    for (const found of misplacedAnnotations(review.object, names)) {
+      const apiServer = review.verdicts.get(placeKey(found.path))
+      const extra = { fixes: misplacedFixes(review.object, found), ...(apiServer && { apiServer }) }
+      const message = found.type === 'holder' ? 'holder' : 'entry'
+      report(message, atKey(found.path), { key: String(found.path.at(-1)) }, { ...extra, severity: 'error' })
+    }
+    if (!annotation || isRole(review.model)) return
+    const { model } = review
+    if (model.kind === 'GuardedObject') report('guarded', atKey(annotation.path), { label: `label ${names.label}` })
+    else report('object', atKey(annotation.path), { kind: model.kind })
+  },
+})
+
+function misplacedFixes(object: KubernetesObject, found: MisplacedAnnotation): FixPlan[] {
+  const metadata = mappingIn(object.root, 'metadata')
+  const annotations = metadata && deref(fieldOf(metadata, 'annotations')?.value)
+  const { path, holder } = found
+  if (found.type === 'entry') {
+    const isTaken = annotations?.type === 'mapping' && fieldOf(annotations, String(path.at(-1))) !== undefined
+    if (!metadata || isTaken) return []
+    return [{ title: 'Move to metadata.annotations', preferred: true, changes: moveTo(object, 'annotations', path) }]
+  }
+  if (annotations !== undefined) return []
+  if (holder === 'metadata') {
+    return [{ title: 'Rename to annotations', preferred: true, changes: [{ op: 'rename', path, to: 'annotations' }] }]
+  }
+  if (!metadata || path.at(-1) !== 'annotations') return []
+  const changes = [{ op: 'moveEntry' as const, path, to: [...object.path, 'metadata'] }]
+  return [{ title: 'Move to metadata.annotations', preferred: true, changes }]
+}
+
+const misspelled = defineCheck<RbacContext>()({
+  messages: {
+    near: 'This role allows no bucket: the webhook ignores {key}. Did you mean {right}?',
+    label: 'This role allows no bucket: {key} is the label for guarded objects. On a role, use {right}.',
+  },
+  check(_, { report, shared }) {
+    const bucket = shared(bucketReview)
+    const right = bucket.names.annotation
+    const found = misspelledAnnotations(bucket)
+    for (const { path, key, isLabel } of found) {
+      const changes = [{ op: 'rename' as const, path, to: right }]
+      const fixes = found.length === 1 ? [{ title: `Rename to ${right}`, preferred: true, changes }] : []
+      report(isLabel ? 'label' : 'near', atKey(path), { key: quoteIfNeeded(key), right }, { fixes })
+    }
+  },
+})
+
+interface Misspelled {
+  path: Path
+  key: string
+  /** Whether it is the name of the label. */
+  isLabel: boolean
+}
+
+/** Annotations of a role that were intended as the permission: with a similar name, or with the label's name and JSON as value. */
+function misspelledAnnotations({ role, review, names, annotation }: BucketReview): Misspelled[] {
+  const annotations = mappingIn(mappingIn(review.object.root, 'metadata'), 'annotations')
+  if (!role || !annotations || annotation) return []
+  return fieldsOf(annotations).all.flatMap(({ key, value }) => {
+    const node = deref(value)
+    const isJson = node?.type === 'scalar' && node.text.trimStart().startsWith('{')
+    const isLabel = isNearName(key, names.label) || key === names.label
+    if (!isNearName(key, names.annotation) && !(isLabel && isJson)) return []
+    return [{ key, path: [...review.object.path, 'metadata', 'annotations', key], isLabel }]
+  })
+}
+
+const bucketAsAnnotation = defineCheck<RbacContext>()({
+  messages: {
+    found:
+      'RBAC alone decides who can write this object: the bucket has no effect as an annotation. Move it to metadata.labels.',
+  },
+  check(review, { report, shared }) {
+    const { names } = shared(bucketReview)
+    const { model, object } = review
+    if (model.kind !== 'GuardedObject' || !model.metadata.annotations.has(names.label)) return
+    const path = [...object.path, 'metadata', 'annotations', names.label]
+    const fixes = model.metadata.labels.has(names.label)
+      ? []
+      : [{ title: 'Move to metadata.labels', preferred: true, changes: moveTo(object, 'labels', path) }]
+    report('found', atKey(path), {}, { fixes })
+  },
+})
+
+export default defineRule<RbacContext>()({
+  id: 'sdewan/annotation-wrong-place',
+  severity: 'warning',
+  docs: {
+    finds: 'The permission annotation or the bucket label in a place, or with a name, that the webhook does not read.',
+    why: 'The webhook reads the permission from one annotation of a Role or ClusterRole, by its exact name, and the bucket from a label of the guarded object. A role without the annotation allows no bucket. For an object without the label, RBAC alone decides who can write it.',
+    fixes: 'Renames it, or moves it to the annotations or labels of the same object.',
+    bad: documents(
+      GOOD_ROLE.replace('sdewan-bucket-type-permission', 'sdewan-bucket-type-permissions'),
+      objectExample('  annotations:\n    sdewan-bucket-type: app-intent\n'),
+    ),
+    good: documents(GOOD_ROLE, objectExample('  labels:\n    sdewan-bucket-type: app-intent\n')),
+  },
+  checks: [misplaced, misspelled, bucketAsAnnotation],
+})

@@ -1,0 +1,118 @@
+import { selects } from '../../../../objects/selectors.ts'
+import { atEntry, atKey, atValue, type Path } from '../../../../yaml/path.ts'
+import { quoteIfNeeded } from '../../../quoting.ts'
+import { defineCheck, defineRule } from '../../../rule.ts'
+import { type ClusterRole, isBinding } from '../../model.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import { type RbacIndex, rbacObjectTitle } from '../../rbac-index.ts'
+import { type BucketAround, bucketAround, placedBinding, placedRole } from '../around.ts'
+import { documents, GOOD_ROLE, guardedBindingExample, guardedRoleExample } from '../examples.ts'
+import { ignoredClusterRole } from '../ignored-cluster-role.ts'
+import { bucketNames } from '../names.ts'
+import { bucketReview } from '../review.ts'
+
+const clusterRoleInRoleBinding = defineCheck<RbacContext>()({
+  messages: {
+    found:
+      'Writes stay denied: for a RoleBinding, the webhook ignores ClusterRole {name}. Use a Role with the annotation, or a ClusterRoleBinding (all namespaces).',
+    shadowed:
+      'For a RoleBinding, the webhook reads Role {namespace}/{name}, not the ClusterRole with the same name. Use a Role with the annotation, or a ClusterRoleBinding.',
+  },
+  check(review, { report, shared }) {
+    const around = shared(bucketAround)
+    const found = around && ignoredClusterRole(review, around, bucketNames(review.context.bucketPermission).annotation)
+    if (!found) return
+    const { name, namespace, shadow, related, fixes } = found
+    report(
+      shadow ? 'shadowed' : 'found',
+      atValue([...review.object.path, 'roleRef', 'kind']),
+      { name, namespace },
+      { related, fixes },
+    )
+  },
+})
+
+const groupSubject = defineCheck<RbacContext>()({
+  messages: {
+    found: 'Members of {group} get no bucket of {role}: the webhook ignores groups. Bind users or service accounts.',
+  },
+  check(review, { report, shared }) {
+    const around = shared(bucketAround)
+    const found = around && onlyGroups(review, around)
+    if (found) report('found', atEntry(found.path), { group: found.group, role: found.role })
+  },
+})
+
+/** A binding for groups whose annotated role is not bound to any user or service account. */
+function onlyGroups(
+  review: RbacContext,
+  around: BucketAround,
+): { path: Path; group: string; role: string } | undefined {
+  const binding = isBinding(review.model) ? placedBinding(around, review) : undefined
+  if (!binding) return undefined
+  const { roleRef, subjects, partial } = binding.model
+  const isRole = binding.namespace !== ''
+  const role = around.annotatedRole(rbacObjectTitle(isRole ? 'Role' : 'ClusterRole', binding.namespace, roleRef.name))
+  const [first] = subjects
+  if (!role?.annotation.grants || !first || partial) return undefined
+  // The webhook never reads a ClusterRole for a RoleBinding.
+  if (roleRef.kind !== (isRole ? 'Role' : 'ClusterRole')) return undefined
+  const all = around.index.bindingsOf(role.role).flatMap(({ model }) => model.subjects)
+  if (all.some(({ kind }) => kind !== 'Group')) return undefined
+  return { path: first.path, group: quoteIfNeeded(first.name), role: role.role.title }
+}
+
+const onlyAggregated = defineCheck<RbacContext>()({
+  messages: {
+    found:
+      'This annotation is never read: {aggregator} aggregates the rules but not the annotations. Move it to the ClusterRole that is bound.',
+  },
+  check(review, { report, shared }) {
+    const { annotation, role } = shared(bucketReview)
+    if (!annotation?.grants || role?.kind !== 'ClusterRole') return
+    const around = shared(bucketAround)
+    const placed = around && placedRole(around, review)
+    if (!placed || around.index.bindingsOf(placed).length > 0) return
+    const aggregator = aggregatorOf(role, around.index)
+    if (aggregator !== undefined) report('found', atKey(annotation.path), { aggregator })
+  },
+})
+
+const TO_DEFAULT = /^rbac\.authorization\.k8s\.io\/aggregate-to-(admin|edit|view)$/
+
+/** A ClusterRole that aggregates the rules of this one: in the files, or a default role. */
+function aggregatorOf({ metadata }: ClusterRole, { roles }: RbacIndex): string | undefined {
+  const own = roles.find(
+    ({ model }) =>
+      model.kind === 'ClusterRole' &&
+      model.metadata.name !== metadata.name &&
+      model.aggregationRule?.clusterRoleSelectors.some(selector => selects(selector, metadata.labels)),
+  )
+  if (own) return own.title
+  const [, name] =
+    [...metadata.labels]
+      .map(([key, value]) => (value === 'true' ? TO_DEFAULT.exec(key) : null))
+      .find(match => match !== null) ?? []
+  return name === undefined ? undefined : `ClusterRole ${name}`
+}
+
+const ALICE = '{kind: User, apiGroup: rbac.authorization.k8s.io, name: alice}'
+
+export default defineRule<RbacContext>()({
+  id: 'sdewan/binding-ignored',
+  severity: 'warning',
+  docs: {
+    finds: 'A role with the permission annotation that is bound in a way that RBAC supports, but the webhook does not.',
+    why: 'The webhook looks up bindings by the name of the user, so it ignores groups. For a RoleBinding it reads the Role with that name, whatever roleRef.kind is. Aggregation copies the rules of a ClusterRole, but not its annotation. In each case, the subjects can write only unlabeled objects.',
+    fixes:
+      'For a RoleBinding to a ClusterRole: copies the ClusterRole to a Role and binds that, or changes the binding to a ClusterRoleBinding, which extends what RBAC allows to all namespaces.',
+    bad: documents(
+      GOOD_ROLE,
+      guardedBindingExample('{kind: Group, apiGroup: rbac.authorization.k8s.io, name: ops}'),
+      guardedRoleExample(`'{"mwan3*": ["basic"]}'`, { kind: 'ClusterRole', name: 'basics' }),
+      guardedBindingExample(ALICE, { role: 'ClusterRole', name: 'basics' }),
+    ),
+    good: documents(GOOD_ROLE, guardedBindingExample(ALICE)),
+  },
+  checks: [clusterRoleInRoleBinding, groupSubject, onlyAggregated],
+})

@@ -1,0 +1,24 @@
+import type { Rule } from '../../../rule.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import annotationWrongPlace from './annotation-wrong-place.ts'
+import bindingIgnored from './binding-ignored.ts'
+import duplicateKey from './duplicate-key.ts'
+import invalid from './invalid.ts'
+import keyMatchesNothing from './key-matches-nothing.ts'
+import noEffect from './no-effect.ts'
+import rulesDisagree from './rules-disagree.ts'
+import unguarded from './unguarded.ts'
+import valueNeverMatches from './value-never-matches.ts'
+
+/** Advice about label permissions, in alphabetical order of the files. */
+export const sdewanRules: readonly Rule<RbacContext>[] = [
+  annotationWrongPlace,
+  bindingIgnored,
+  duplicateKey,
+  invalid,
+  keyMatchesNothing,
+  noEffect,
+  rulesDisagree,
+  unguarded,
+  valueNeverMatches,
+]

@@ -1,0 +1,168 @@
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { deref } from '../../../../yaml/fields.ts'
+import { keyName } from '../../../../yaml/key.ts'
+import { parseDocument } from '../../../../yaml/parse-document.ts'
+import { atValue } from '../../../../yaml/path.ts'
+import type { MappingNode, Node, SequenceNode } from '../../../../yaml/tree.ts'
+import { toValue } from '../../../../yaml/value.ts'
+import { quoteIfNeeded, quoteValue } from '../../../quoting.ts'
+import { defineCheck, defineRule } from '../../../rule.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import type { Annotation } from '../annotation.ts'
+import { type BucketEntry, isNull } from '../entries.ts'
+import { documents, GOOD_ROLE, guardedRoleExample } from '../examples.ts'
+import { FAULT_WORDS } from '../faults/words.ts'
+import { editJson, jsonTextAt, replace } from '../json-edits.ts'
+import { bucketReview, roleAnnotation } from '../review.ts'
+import { placeKey } from '../superseded.ts'
+
+const notString = defineCheck<RbacContext>()({
+  messages: {
+    collection:
+      'kube-apiserver rejects the object: an annotation must be a string, not a {what}. Put the JSON in quotes.',
+    scalar:
+      'kube-apiserver rejects the object: an annotation must be a string, not {what}. Use a string with the JSON of the permission.',
+  },
+  check(_, { report, shared }) {
+    const { annotation, review } = shared(bucketReview)
+    if (annotation?.state !== 'not-string') return
+    const { node, path } = annotation
+    const apiServer = review.verdicts.get(placeKey(path))
+    const extra = { ...(apiServer && { apiServer }) }
+    if (node.type === 'scalar') report('scalar', atValue(path), { what: node.text }, extra)
+    else {
+      const value = jsonText(node, review.object.document.text)
+      const what = node.type === 'sequence' ? 'list' : 'mapping'
+      const fixes =
+        value === undefined
+          ? []
+          : [{ title: 'Quote the JSON', preferred: true, changes: [{ op: 'set' as const, path, value }] }]
+      report('collection', atValue(path), { what }, { ...extra, fixes })
+    }
+  },
+})
+
+/** A mapping as JSON, unchanged if it is already JSON on one line. undefined for a list, which is not a permission. */
+function jsonText(node: Node, text: string): string | undefined {
+  if (node.type !== 'mapping') return undefined
+  const own = text.slice(node.start, node.end)
+  if (isJson(node, own)) return own
+  return spaced(toValue(node))
+}
+
+const isJson = ({ flow }: MappingNode | SequenceNode, text: string): boolean =>
+  flow && !text.includes('\n') && parseDocument(text, { format: 'json' }).problems.length === 0
+
+/** Adds a space after each colon and comma. */
+function spaced(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(spaced).join(', ')}]`
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value)
+  return `{${Object.entries(value)
+    .map(([key, one]) => `${JSON.stringify(key)}: ${spaced(one)}`)
+    .join(', ')}}`
+}
+
+const invalidJson = defineCheck<RbacContext>()({
+  messages: {
+    found: 'This role allows no bucket: the webhook ignores the annotation because its JSON is invalid ({fault}).',
+  },
+  check(_, { report, shared }) {
+    const annotation = roleAnnotation(shared(bucketReview))
+    for (const group of annotation?.faults ?? []) {
+      const words = FAULT_WORDS[group.type]
+      const fixes =
+        annotation && group.edits.length > 0
+          ? [{ title: words.fix(group), preferred: true, changes: editJson(annotation, group.edits) }]
+          : []
+      if (annotation) report('found', annotation.at([], group.span), { fault: words.fault(group) }, { fixes })
+    }
+  },
+})
+
+const notObject = defineCheck<RbacContext>()({
+  messages: {
+    found: 'This role allows no bucket: the JSON is {what}, but must map resources to lists of label values.',
+    twice: 'This role allows no bucket: the JSON is encoded twice, as a string inside a string.',
+  },
+  check(_, { report, shared }) {
+    const annotation = roleAnnotation(shared(bucketReview))
+    const root = deref(annotation?.json)
+    if (annotation?.state !== 'misshapen' || !root || root.type === 'mapping') return
+    const isTwice = root.type === 'scalar' && /^\s*\{/.test(root.text) && typeof root.value === 'string'
+    const what =
+      root.type === 'sequence' ? 'a list' : typeof root.value === 'string' ? 'a string' : `a ${typeof root.value}`
+    report(isTwice ? 'twice' : 'found', annotation.at([], root), { what })
+  },
+})
+
+const valueNotList = defineCheck<RbacContext>()({
+  messages: {
+    found: 'This role allows no bucket: the webhook ignores the annotation because the value of {key} is not a list.',
+  },
+  check(_, { report, shared }) {
+    const annotation = roleAnnotation(shared(bucketReview))
+    if (annotation?.state !== 'misshapen') return
+    for (const entry of annotation.entries) {
+      if (entry.list || isNull(entry.node.value)) continue
+      const fixes = listFixes(annotation, entry)
+      report('found', annotation.at(entry.inside, entry.node.value), { key: quoteValue(entry.key) }, { fixes })
+    }
+  },
+})
+
+function listFixes(annotation: Annotation, { node: { value } }: BucketEntry): FixPlan[] {
+  if (value.type === 'scalar') {
+    if (typeof value.value !== 'string') return []
+    const edits = [replace(value, `[${jsonTextAt(annotation, value)}]`)]
+    return [{ title: 'Wrap the value in a list', preferred: true, changes: editJson(annotation, edits) }]
+  }
+  if (value.type !== 'mapping') return []
+  // A key that is set to false is not meant as a value.
+  const kept = value.entries.filter(entry => entry.value.type !== 'scalar' || entry.value.value !== false)
+  const keys = kept.map(({ key }) => JSON.stringify(keyName(key)))
+  const edits = [replace(value, `[${keys.join(', ')}]`)]
+  return [{ title: 'Turn the keys into a list', preferred: true, changes: editJson(annotation, edits) }]
+}
+
+const itemNotString = defineCheck<RbacContext>()({
+  messages: {
+    found: 'This role allows no bucket: the webhook ignores the annotation because {value} is not a string.',
+  },
+  check(_, { report, shared }) {
+    const annotation = roleAnnotation(shared(bucketReview))
+    if (annotation?.state !== 'misshapen') return
+    for (const { pattern, inside, node } of annotation.entries.flatMap(({ values }) => values)) {
+      if (pattern !== undefined) continue
+      const value = quoteIfNeeded(jsonTextAt(annotation, node))
+      report('found', annotation.at(inside, node), { value }, { fixes: stringFixes(annotation, node) })
+    }
+  },
+})
+
+function stringFixes(annotation: Annotation, node: Node): FixPlan[] {
+  if (node.type === 'scalar') {
+    const edits = [replace(node, JSON.stringify(jsonTextAt(annotation, node)))]
+    return [{ title: 'Quote the value', preferred: true, changes: editJson(annotation, edits) }]
+  }
+  const items = node.type === 'sequence' ? node.items : []
+  const areStrings = items.every(({ value }) => value.type === 'scalar' && typeof value.value === 'string')
+  if (items.length === 0 || !areStrings) return []
+  const edits = [replace(node, items.map(({ value }) => jsonTextAt(annotation, value)).join(', '))]
+  return [{ title: 'Move its strings to the outer list', preferred: true, changes: editJson(annotation, edits) }]
+}
+
+export default defineRule<RbacContext>()({
+  id: 'sdewan/invalid',
+  severity: 'error',
+  docs: {
+    finds: 'A permission annotation that is not a string with a JSON object of lists of strings.',
+    why: 'The webhook parses the annotation with encoding/json, which allows no comments, trailing commas or single quotes. If the syntax or the type of one value is wrong, it writes to its log and ignores the whole annotation, including the correct entries. If the JSON is not in quotes or in a block scalar, kube-apiserver rejects the role.',
+    fixes: 'Corrects unambiguous errors in the JSON, puts a value in a list or in quotes, and quotes a mapping.',
+    bad: documents(
+      guardedRoleExample(`'{"mwan3rules": ["app-intent"], "mwan3policies": ["*"],}'`),
+      guardedRoleExample(`'{"mwan3rules": "app-intent", "mwan3policies": ["basic", 7]}'`, { name: 'services' }),
+    ),
+    good: GOOD_ROLE,
+  },
+  checks: [notString, invalidJson, notObject, valueNotList, itemNotString],
+})

@@ -1,0 +1,68 @@
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { identity, joined, quoteValue } from '../../../quoting.ts'
+import { defineRule } from '../../../rule.ts'
+import type { RbacContext } from '../../rbac-context.ts'
+import type { Annotation } from '../annotation.ts'
+import type { BucketEntry } from '../entries.ts'
+import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
+import { atEntryKey, editJson, removeEntry, replace } from '../json-edits.ts'
+import { resourcesMatchingKeys } from '../keys.ts'
+import { type BucketReview, bucketReview, roleAnnotation } from '../review.ts'
+
+export default defineRule<RbacContext>()({
+  id: 'sdewan/key-matches-nothing',
+  severity: 'warning',
+  docs: {
+    finds: 'A key of the permission annotation that matches no guarded resource.',
+    why: 'The webhook compares each key with the lowercase plural of the requested resource, without its group or subresource. It trims nothing, and only * and ? are wildcards. It does not check its keys, so the label values of any other key silently allow nothing.',
+    fixes:
+      "Changes it to the intended key, or removes the entry if that key exists. If the new key also matches resources outside the role's rules, the fix says so and is not applied automatically.",
+    bad: guardedRoleExample(`'{"Mwan3Rule": ["app-intent"], "mwan3polices": ["app-intent"], "mwan3.*": ["basic"]}'`),
+    good: GOOD_ROLE,
+  },
+  messages: {
+    whitespace: '{key} matches nothing because it contains a space. Use {meant}.',
+    case: '{key} matches nothing: keys are case-sensitive. Use {meant}.',
+    singular: '{key} matches nothing: keys are lowercase plurals. Use {meant}.',
+    group: '{key} matches nothing: leave out the API group. Use {meant}.',
+    subresource: '{key} matches nothing: the webhook is not called for subresources. Use {meant}.',
+    glob: '{key} matches nothing: only * and ? are wildcards, and "{character}" is matched literally.',
+    typo: '{key} matches no guarded resource. Did you mean {meant}?',
+    unknown: '{key} matches no guarded resource, so the entry allows nothing.',
+  },
+  check(_, { report, shared }) {
+    const bucket = shared(bucketReview)
+    const annotation = roleAnnotation(bucket)
+    if (!annotation) return
+    for (const { entry, fault } of bucket.entries) {
+      if (!fault || fault.type === 'unguarded') continue
+      const { type, meant, character = '' } = fault
+      const data = { key: quoteValue(entry.key), meant: quoteValue(meant[0] ?? ''), character }
+      report(type, atEntryKey(annotation, entry), data, { fixes: keyFixes(bucket, annotation, entry, meant) })
+    }
+  },
+})
+
+/** Writes the intended keys that do not exist yet, each with the values of the entry. */
+function keyFixes(
+  bucket: BucketReview,
+  annotation: Annotation,
+  entry: BucketEntry,
+  meant: readonly string[],
+): FixPlan[] {
+  if (meant.length === 0) return []
+  const keys = meant.filter(key => !bucket.keys.has(key))
+  if (keys.length === 0)
+    return [
+      { title: 'Remove the entry', preferred: true, changes: editJson(annotation, removeEntry(annotation, entry)) },
+    ]
+  // Several keys would repeat a value of the wrong type.
+  if (keys.length > 1 && annotation.state !== 'read') return []
+  const { key, value } = entry.node
+  const rest = annotation.text.slice(key.end, value.end)
+  const changes = editJson(annotation, [replace(key, keys.map(one => JSON.stringify(one)).join(`${rest}, `))])
+  const title = keys.length === 1 ? `Change to "${keys[0]}"` : `Change to the keys ${joined(keys, 'and', identity)}`
+  // The webhook also applies the annotation to writes that other roles of the user allow.
+  const preferred = resourcesMatchingKeys(keys, bucket.names).every(resource => bucket.own.has(resource))
+  return [{ title: preferred ? title : `${title} (allows resources outside this role's rules)`, preferred, changes }]
+}

@@ -1,0 +1,41 @@
+import type { KubernetesObject } from '../objects/object.ts'
+import { readerOf } from '../objects/struct-reader.ts'
+import { deref } from '../yaml/fields.ts'
+import { nodeAt, pathAt } from '../yaml/locate.ts'
+import { atValue, type Path, type Place } from '../yaml/path.ts'
+import { hasHole } from '../yaml/placeholder.ts'
+
+/** A place in an object. */
+export interface ObjectPlace {
+  object: KubernetesObject
+  at: Place
+}
+
+/** A place that names or selects other objects. */
+export interface Reference extends ObjectPlace {
+  leadsTo(target: KubernetesObject): boolean
+}
+
+/** The object whose name is at a path; [] if there is no name. If either has no namespace, they can be applied to the same. */
+export function byName(object: KubernetesObject, path: Path, kind: string, namespace = ''): Reference[] {
+  const node = deref(nodeAt(object.document.root, path))
+  if (node?.type !== 'scalar' || node.text === '' || hasHole(node.text)) return []
+  const leadsTo = (target: KubernetesObject): boolean => {
+    const metadata = target.kind === kind ? readerOf(target.root, []).struct('metadata') : undefined
+    if (metadata?.text('name') !== node.text) return false
+    const home = metadata.text('namespace')
+    return home === namespace || [home, namespace].some(one => one === '' || hasHole(one))
+  }
+  return [{ object, at: atValue(path), leadsTo }]
+}
+
+/** The paths of a key at any depth. Many kinds contain the fields of a pod, also custom ones. */
+export function pathsOfKey({ document, root }: KubernetesObject, key: string): Path[] {
+  const text = document.text.slice(root.start, root.end)
+  const paths = new Map<string, Path>()
+  for (let at = text.indexOf(key); at >= 0; at = text.indexOf(key, at + 1)) {
+    const path = pathAt(document.root, root.start + at)
+    if (path.at(-1) === key) paths.set(path.join('\n'), path)
+  }
+  return [...paths.values()]
+}

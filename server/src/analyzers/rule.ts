@@ -1,0 +1,147 @@
+import type { ApiServerVerdict, ProblemTag, Severity } from '../api/problem.ts'
+import { sharing } from '../base/memoize.ts'
+import type { Minor } from '../kubernetes/version.ts'
+import type { FixPlan } from '../yaml/change.ts'
+import type { Place } from '../yaml/path.ts'
+import { type Finding, MOST_FINDINGS, type OptionalPreset, type RelatedPath } from './finding.ts'
+
+/** The content of the rule's page. `bad` and `good` are complete files that the tests check. */
+export interface RuleDocs {
+  /** What is reported, in one sentence, for tables. */
+  finds: string
+  /** What happens in the cluster, and why it matters. */
+  why: string
+  /** What is deliberately not reported, to avoid false positives. */
+  ignores?: string
+  /** What the quick fixes do. */
+  fixes?: string
+  bad: string
+  good: string
+  /** The Kubernetes version for the examples. Default: the newest. */
+  version?: string
+  /** The file before the change that `bad` shows. */
+  before?: string
+}
+
+export interface RuleInfo {
+  id: string
+  /** Absent for a recommended rule. */
+  preset?: OptionalPreset
+  /** The usual severity. */
+  severity: Severity
+  docs: RuleDocs
+}
+
+/** Computes a value once for all rules that run on the same model. */
+export type Shared<Model> = <T>(work: (model: Model, version: Minor) => T) => T
+
+export interface RuleContext<Model, MessageId extends string> {
+  version: Minor
+  shared: Shared<Model>
+  /** `data` fills the {placeholders} of the message. */
+  report(message: MessageId, at: Place, data?: Record<string, string | number>, extra?: ReportExtra): void
+}
+
+export interface ReportExtra {
+  severity?: Severity
+  /** For a recommended rule: this case is only reported with that preset. */
+  preset?: OptionalPreset
+  tags?: readonly ProblemTag[]
+  related?: RelatedPath[]
+  fixes?: FixPlan[]
+  /** The error or warning from the API server for the same problem. */
+  apiServer?: ApiServerVerdict
+}
+
+/** A rule without its message types, for the list of a kind. */
+export interface Rule<Model> extends RuleInfo {
+  run(model: Model, version: Minor, shared?: Shared<Model>): Finding[]
+}
+
+/** Sorts rules alphabetically. */
+export const byId = (a: RuleInfo, b: RuleInfo): number => (a.id < b.id ? -1 : 1)
+
+/** One way in which a rule finds problems. */
+export interface CheckDefinition<Model, MessageId extends string> {
+  /** Default: that of the rule. */
+  severity?: Severity
+  tags?: readonly ProblemTag[]
+  messages: Record<MessageId, string>
+  check(model: Model, context: RuleContext<Model, MessageId>): void
+}
+
+/** A check without its message types. It reports under the id of the rule that lists it. */
+export type Check<Model> = (rule: RuleInfo, model: Model, version: Minor, shared: Shared<Model>) => Finding[]
+
+/** A rule is its own check, or a list of checks that a user would switch off together. */
+export type RuleDefinition<Model, MessageId extends string> = RuleInfo &
+  (CheckDefinition<Model, MessageId> | { checks: readonly Check<Model>[] })
+
+/** The cache for the rules that run on one model. */
+export const sharedFor = <Model>(model: Model, version: Minor): Shared<Model> => sharing(model, version)
+
+export const defineRule =
+  <Model>() =>
+  <MessageId extends string>(definition: RuleDefinition<Model, MessageId>): Rule<Model> => {
+    const { id, preset, severity, docs } = definition
+    const checks = 'checks' in definition ? definition.checks : [defineCheck<Model>()(definition)]
+    return {
+      id,
+      ...(preset && { preset }),
+      severity,
+      docs,
+      run: (model, version, shared = sharedFor(model, version)) =>
+        checks.flatMap(check => check(definition, model, version, shared)),
+    }
+  }
+
+export const defineCheck =
+  <Model>() =>
+  <MessageId extends string>(definition: CheckDefinition<Model, MessageId>): Check<Model> => {
+    const writers = messageWriters(definition.messages)
+    return (rule, model, version, shared) => {
+      const { severity = rule.severity, tags } = definition
+      const findings: Finding[] = []
+      const context: RuleContext<Model, MessageId> = {
+        version,
+        shared,
+        report(message, at, data = {}, extra = {}) {
+          const finding: Finding = { rule: rule.id, severity, message: writers[message](data), at }
+          if (tags) finding.tags = tags
+          findings.push(Object.assign(finding, extra))
+          if (findings.length === MOST_FINDINGS) throw ENOUGH
+        },
+      }
+      try {
+        definition.check(model, context)
+      } catch (error) {
+        if (error !== ENOUGH) throw error
+      }
+      return findings
+    }
+  }
+
+/** Ends a check that has found the maximum, so that no rule has to count. */
+const ENOUGH = new Error('enough findings')
+
+type MessageData = Record<string, string | number>
+
+/** Each message template is parsed only once. */
+function messageWriters<Id extends string>(messages: Record<Id, string>): Record<Id, (data: MessageData) => string> {
+  const writers = Object.entries<string>(messages).map(([id, template]) => [id, messageWriter(template)] as const)
+  return Object.fromEntries(writers) as Record<Id, (data: MessageData) => string>
+}
+
+/** Replaces "{name}" with that part of the data. */
+function messageWriter(template: string): (data: MessageData) => string {
+  // Every second part is a placeholder name.
+  const parts = template.split(/\{(\w+)\}/)
+  return data => {
+    let message = parts[0] ?? ''
+    for (let i = 1; i < parts.length; i += 2) {
+      const name = parts[i] as string
+      message += `${data[name] ?? `{${name}}`}${parts[i + 1]}`
+    }
+    return message
+  }
+}

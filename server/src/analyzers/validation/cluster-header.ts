@@ -1,0 +1,116 @@
+import type { ApiServerVerdict } from '../../api/problem.ts'
+import { nearest } from '../../kubernetes/nearest.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Change, FixPlan } from '../../yaml/change.ts'
+import { deref, fieldOf } from '../../yaml/fields.ts'
+import { atEntry, atValue } from '../../yaml/path.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import type { Finding } from '../finding.ts'
+
+/** The apiVersion and kinds under which the objects are served. */
+export interface ServedAs {
+  apiVersion: string
+  kinds: readonly string[]
+  /** Former API versions, each with the Kubernetes version that removed it ("1.16"). */
+  former: Readonly<Record<string, string>>
+}
+
+/**
+ * What kubectl checks in apiVersion and kind before it sends an object: both are required, and the server must serve them.
+ * They are case-sensitive. At most one finding.
+ */
+export function headerFindings(object: KubernetesObject, served: ServedAs): Finding[] {
+  const { apiVersion, kind, implied, path } = object
+  if (implied || hasHole(apiVersion ?? '') || hasHole(kind ?? '')) return []
+  if (kind === undefined || apiVersion === undefined) {
+    // A template can add them.
+    if (object.root.open) return []
+    const missing = (['apiVersion', 'kind'] as const).filter(
+      key => object[key] === undefined && isHeaderEmpty(object, key),
+    )
+    return missing.length === 0 ? [] : [missingHeader(object, missing, served)]
+  }
+  if (apiVersion === served.apiVersion && served.kinds.includes(kind)) return []
+  return [unservedHeader(apiVersion, kind, path, served)]
+}
+
+/** Missing, null or "". Other types are reported as such. */
+function isHeaderEmpty({ root }: KubernetesObject, key: string): boolean {
+  const node = deref(fieldOf(root, key)?.value)
+  return node === undefined || (node.type === 'scalar' && (node.value === null || node.value === ''))
+}
+
+function missingHeader(object: KubernetesObject, missing: readonly string[], served: ServedAs): Finding {
+  const [only] = served.kinds
+  const kind = object.kind ?? (served.kinds.length === 1 ? only : undefined)
+  const type = kind === undefined ? 'kind' : `${kind} of ${served.apiVersion}`
+  return {
+    rule: 'apiserver/missing-type-meta',
+    severity: 'error',
+    message: `kubectl rejects the object: it needs ${missing.join(' and ')}. It looks like a ${type}.`,
+    at: atEntry(object.path),
+    apiServer: verdict('MissingTypeMeta', missing.at(-1) ?? 'kind', 'decode', undefined),
+    fixes: kind === undefined ? [] : [insertion(object, missing, { apiVersion: served.apiVersion, kind })],
+  }
+}
+
+function insertion(object: KubernetesObject, missing: readonly string[], values: Record<string, string>): FixPlan {
+  const changes = missing.map((key): Change => {
+    const value = values[key] ?? ''
+    if (fieldOf(object.root, key)) return { op: 'set', path: [...object.path, key], value }
+    const before = key === 'kind' && object.apiVersion !== undefined ? nextAfter(object, 'apiVersion') : ''
+    return { op: 'insert', path: object.path, key, value, ...(before !== undefined && { before }) }
+  })
+  const title = `Add ${missing.map(key => `${key}: ${values[key]}`).join(' and ')}`
+  return { title, preferred: true, changes }
+}
+
+/** The key after another one; undefined if that is the last one. */
+function nextAfter({ root }: KubernetesObject, key: string): string | undefined {
+  const names = root.entries.map(entry => (entry.key.type === 'scalar' ? entry.key.text : undefined))
+  return names[names.indexOf(key) + 1]
+}
+
+function unservedHeader(apiVersion: string, kind: string, path: KubernetesObject['path'], served: ServedAs): Finding {
+  const meant = served.kinds.includes(kind) ? kind : (nearest(kind, served.kinds) ?? served.kinds[0] ?? kind)
+  const wrong = [...(apiVersion === served.apiVersion ? [] : ['apiVersion']), ...(kind === meant ? [] : ['kind'])]
+  const values: Record<string, string> = { apiVersion: served.apiVersion, kind: meant }
+  const titles = wrong.map(key => (key === 'kind' ? `kind ${meant}` : served.apiVersion))
+  return {
+    rule: 'apiserver/no-kind-match',
+    severity: 'error',
+    message: unservedMessage(apiVersion, kind, meant, served),
+    ...(Object.hasOwn(served.former, apiVersion) && { tags: ['deprecated'] }),
+    at: atValue([...path, wrong[0] ?? 'apiVersion']),
+    apiServer: verdict(
+      'NoKindMatch',
+      'apiVersion',
+      'discovery',
+      `no matches for kind "${kind}" in version "${apiVersion}"`,
+    ),
+    fixes: [
+      {
+        title: `Change to ${titles.join(' and ')}`,
+        preferred: true,
+        changes: wrong.map(key => ({ op: 'set', path: [...path, key], value: values[key] ?? '' })),
+      },
+    ],
+  }
+}
+
+function unservedMessage(apiVersion: string, kind: string, meant: string, served: ServedAs): string {
+  const right = `Use ${meant === kind ? served.apiVersion : `${meant} of ${served.apiVersion}`}.`
+  if (apiVersion === served.apiVersion)
+    return `kubectl rejects the object: ${apiVersion} has no kind "${kind}". ${right}`
+  const gone = Object.hasOwn(served.former, apiVersion) ? served.former[apiVersion] : undefined
+  if (gone !== undefined)
+    return `kubectl rejects the object: ${meant} was removed from ${apiVersion} in Kubernetes ${gone}. ${right}`
+  return `kubectl rejects the object: Kubernetes has no ${kind} in "${apiVersion}". ${right}`
+}
+
+const verdict = (
+  type: ApiServerVerdict['type'],
+  path: string,
+  stage: ApiServerVerdict['stage'],
+  message: string | undefined,
+): ApiServerVerdict => ({ type, path, stage, fatal: true, ...(message !== undefined && { message }) })

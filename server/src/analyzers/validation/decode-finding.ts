@@ -1,0 +1,67 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Schema } from '../../objects/schema-terms.ts'
+import { schemaAt } from '../../objects/schema-terms.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import { deref } from '../../yaml/fields.ts'
+import { atValue, formatPath, type Path } from '../../yaml/path.ts'
+import type { Node } from '../../yaml/tree.ts'
+import type { Finding } from '../finding.ts'
+import { converted } from './rename-field.ts'
+import type { RequiredType, StructureProblem } from './structure.ts'
+
+const NAMES: Record<RequiredType, string> = {
+  string: 'a string',
+  boolean: 'true or false',
+  integer: 'a whole number',
+  array: 'a list',
+  object: 'a mapping',
+  'int-or-string': 'a whole number or a name',
+  int32: 'a whole number of at most 32 bits',
+  'date-time': 'a time such as 2024-01-31T12:00:00Z',
+}
+
+type WrongType = Extract<StructureProblem, { type: 'Decode' }>
+
+/**
+ * A value of the wrong type. The server's decoder rejects the whole object, or audit policy file, which is `thing`.
+ */
+export function decodeFinding(object: KubernetesObject, problem: WrongType, thing: string, schema?: Schema): Finding {
+  const node = deref(problem.node)
+  const path = [...object.path, ...problem.path]
+  const where = formatPath(problem.path) || 'the document'
+  return {
+    rule: 'apiserver/decode',
+    severity: 'error',
+    message: `kube-apiserver rejects the ${thing}: ${where} must be ${NAMES[problem.wanted]}, not ${describe(node)}.`,
+    at: atValue(path),
+    apiServer: { type: 'Decode', path: formatPath(problem.path), stage: 'decode', fatal: true },
+    fixes: isListOfOthers(schema, problem) ? [] : fixesFor(node, path, problem.wanted),
+  }
+}
+
+/** Whether a string would also be invalid as an item of the list. */
+function isListOfOthers(schema: Schema | undefined, { path, wanted }: WrongType): boolean {
+  const items = wanted === 'array' ? schemaAt(schema, path)?.items : undefined
+  return items !== undefined && items.type[0] !== 'string'
+}
+
+function describe(node: ReturnType<typeof deref>): string {
+  if (node?.type === 'mapping') return 'a mapping'
+  if (node?.type === 'sequence') return 'a list'
+  if (node === undefined || node.value === null) return 'empty'
+  if (typeof node.value === 'string') return 'a string'
+  if (typeof node.value === 'number') return `the number ${node.text}`
+  return node.text === String(node.value) ? node.text : `${node.value} (YAML reads ${node.text} as ${node.value})`
+}
+
+function fixesFor(node: Node | undefined, path: Path, wanted: RequiredType): FixPlan[] {
+  const value = converted(node, wanted)
+  if (value === undefined) return []
+  const title =
+    typeof value === 'string'
+      ? `Quote as "${value}"`
+      : Array.isArray(value)
+        ? `Change to a list: [${value}]`
+        : `Unquote: ${value}`
+  return [{ title, preferred: true, changes: [{ op: 'set', path, value }] }]
+}

@@ -1,0 +1,43 @@
+import type { ApiServerVerdict } from '../../api/problem.ts'
+import type { FieldError } from '../../kubernetes/field-error.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import type { Finding } from '../finding.ts'
+
+const RULES: Readonly<Record<FieldError['type'], string>> = {
+  Required: 'apiserver/required',
+  Invalid: 'apiserver/invalid',
+  NotSupported: 'apiserver/not-supported',
+  Forbidden: 'apiserver/forbidden',
+  Duplicate: 'apiserver/duplicate',
+  TooLong: 'apiserver/too-long',
+}
+
+/** The finding for a validation error, for which the server rejects the object. */
+export const rejectionFinding = (error: FieldError, message: string, fixes: FixPlan[] = []): Finding => ({
+  rule: RULES[error.type],
+  severity: 'error',
+  message,
+  at: error.at,
+  apiServer: refusalOf(error),
+  fixes,
+})
+
+/** The server's error. */
+export const refusalOf = ({ type, path, message }: FieldError): ApiServerVerdict => ({
+  type,
+  path,
+  stage: 'validation',
+  ...(message !== undefined && { message }),
+  fatal: true,
+})
+
+/** The fix that replaces the rejected value. */
+export const replaceValueFix = (error: FieldError, value: string | number, preferred = true): FixPlan => ({
+  title: `Change to ${typeof value === 'string' ? `"${value}"` : value}`,
+  preferred,
+  changes: [{ op: 'set', path: error.at.path, value }],
+})
+
+/** The word that was probably meant as the preferred fix, or else a fix for each word. */
+export const replaceValueFixes = (error: FieldError, meant: string | undefined, words: readonly string[]): FixPlan[] =>
+  meant === undefined ? words.map(word => replaceValueFix(error, word, false)) : [replaceValueFix(error, meant)]

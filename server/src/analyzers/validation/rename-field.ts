@@ -1,0 +1,37 @@
+import type { Schema, SchemaType } from '../../objects/schema-terms.ts'
+import type { FixPlan, Json } from '../../yaml/change.ts'
+import { deref } from '../../yaml/fields.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import type { Node } from '../../yaml/tree.ts'
+import type { RequiredType } from './structure.ts'
+
+/** The fix that renames a key. It also converts the value if the field requires it. [] if the value does not fit. */
+export function fittingRename(rename: FixPlan, written: Node | undefined, field: Schema | undefined): FixPlan[] {
+  const [change] = rename.changes
+  const wanted = field?.type ?? []
+  if (!field || change?.op !== 'rename' || wanted.some(type => hasType(written, type))) return [rename]
+  const value = wanted.map(type => (type === 'null' ? undefined : converted(written, type))).find(isGiven)
+  return value === undefined ? [] : [{ ...rename, changes: [change, { op: 'set', path: change.path, value }] }]
+}
+
+const isGiven = (value: Json | undefined): boolean => value !== undefined
+
+function hasType(written: Node | undefined, type: SchemaType | 'null'): boolean {
+  const node = deref(written)
+  if (node?.type === 'mapping') return type === 'object'
+  if (node?.type === 'sequence') return type === 'array'
+  if (node === undefined || node.value === null || hasHole(node.text)) return true
+  return typeof node.value === (type === 'integer' ? 'number' : type)
+}
+
+/** A value of another type with the same meaning. */
+export function converted(written: Node | undefined, wanted: RequiredType): Json | undefined {
+  const node = deref(written)
+  if (node?.type !== 'scalar') return undefined
+  if (wanted === 'string') return node.text
+  if (wanted === 'array' && typeof node.value === 'string') return [node.text]
+  if ((wanted === 'int32' || wanted === 'integer') && /^-?[1-9]\d{0,8}$|^0$/.test(String(node.value))) {
+    return Number(node.value)
+  }
+  return wanted === 'boolean' && /^(true|false)$/i.test(node.text) ? node.text.toLowerCase() === 'true' : undefined
+}

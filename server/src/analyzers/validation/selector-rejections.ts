@@ -1,0 +1,102 @@
+import { shorten } from '../../base/wording.ts'
+import { isLabelValue } from '../../kubernetes/names.ts'
+import { nearest } from '../../kubernetes/nearest.ts'
+import { OPERATOR_WORDS } from '../../objects/label-selector-schema.ts'
+import type { SelectorRequirement } from '../../objects/selectors.ts'
+import type { SelectorError, SelectorFault } from '../../objects/validate-selector.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import type { Finding } from '../finding.ts'
+import { joined } from '../quoting.ts'
+import { rejectionFinding, replaceValueFix } from './rejection.ts'
+
+const REJECTS = 'kube-apiserver rejects the object'
+const OPERATORS = Object.keys(OPERATOR_WORDS)
+
+/** The message for an error in a label selector. */
+export const selectorFinding = (error: SelectorError): Finding =>
+  rejectionFinding(error, messageOf(error), fixesFor(error))
+
+function messageOf(error: SelectorError): string {
+  switch (error.fault) {
+    case 'label-key':
+    case 'label-value':
+      return labelMessage(error)
+    case 'operator-unknown': {
+      const { operator } = error.requirement
+      const what = operator === '' ? 'the condition has no operator' : `"${operator}" is not an operator`
+      return `${REJECTS}: ${what}. Use ${joined(OPERATORS, 'or')}.`
+    }
+    case 'values-missing':
+      return `${REJECTS}: ${error.requirement.operator} needs "values". ${instead(error.requirement)}`
+    case 'values-forbidden':
+      return `${REJECTS}: ${error.requirement.operator} cannot have "values". To compare values, use ${withValues(error.requirement)}.`
+  }
+}
+
+const instead = ({ operator }: SelectorRequirement): string =>
+  operator === 'In' ? 'Use Exists to match any value.' : 'Use DoesNotExist to match objects without the label.'
+
+const withValues = ({ operator }: SelectorRequirement): string => (operator === 'Exists' ? 'In' : 'NotIn')
+
+/** The message for an invalid label key or value, in an object or a selector. */
+export function labelMessage(error: Extract<SelectorFault, { fault: 'label-key' | 'label-value' }>): string {
+  if (error.fault === 'label-key') {
+    if (error.key === '') return `${REJECTS}: the condition has no key. Add the label to compare.`
+    return `${REJECTS}: "${shorten(error.key, 30)}" is not a valid label key. Use at most 63 letters, digits, "-", "_" and ".", with an optional domain and "/" in front.`
+  }
+  return `${REJECTS}: "${shorten(error.value, 30)}" is not a valid label value. Use at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends.`
+}
+
+function fixesFor(error: SelectorError): FixPlan[] {
+  switch (error.fault) {
+    case 'label-value':
+      return correctedLabel(error.value).map(value => replaceValueFix(error, value, false))
+    case 'operator-unknown':
+      return operatorFixes(error.requirement)
+    case 'values-missing': {
+      const { operator, path } = error.requirement
+      return [setOperator(path, operator === 'In' ? 'Exists' : 'DoesNotExist', false)]
+    }
+    case 'values-forbidden': {
+      const { requirement, at } = error
+      return [
+        setOperator(requirement.path, withValues(requirement), false),
+        { title: 'Remove the values', changes: [{ op: 'remove', path: at.path }] },
+      ]
+    }
+    default:
+      return []
+  }
+}
+
+function operatorFixes({ operator, path, values }: SelectorRequirement): FixPlan[] {
+  if (operator === '') {
+    const word = values.length > 0 ? 'In' : 'Exists'
+    return [{ title: `Add operator: ${word}`, changes: [{ op: 'insert', path, key: 'operator', value: word }] }]
+  }
+  const meant = SYNONYMS.get(operator) ?? nearest(operator, OPERATORS)
+  return meant === undefined ? OPERATORS.map(word => setOperator(path, word, false)) : [setOperator(path, meant, true)]
+}
+
+/** Operators of other selectors. */
+const SYNONYMS: ReadonlyMap<string, string> = new Map([
+  ['Equals', 'In'],
+  ['Equal', 'In'],
+  ['=', 'In'],
+  ['==', 'In'],
+  ['!=', 'NotIn'],
+  ['NotEquals', 'NotIn'],
+  ['NotExists', 'DoesNotExist'],
+])
+
+const setOperator = (path: SelectorRequirement['path'], word: string, preferred: boolean): FixPlan => ({
+  title: `Change to ${word}`,
+  preferred,
+  changes: [{ op: 'set', path: [...path, 'operator'], value: word }],
+})
+
+/** "web server" to "web-server", if that is valid. */
+export function correctedLabel(value: string): string[] {
+  const corrected = value.replace(/[^-A-Za-z0-9_.]+/g, '-')
+  return corrected !== value && isLabelValue(corrected) ? [corrected] : []
+}

@@ -1,0 +1,36 @@
+import type { Schema } from '../../objects/schema-terms.ts'
+import { deref, fieldsOf } from '../../yaml/fields.ts'
+import type { Node } from '../../yaml/tree.ts'
+
+/** An object, or a part of one, as plain values. */
+export type DecodedObject = Record<string, unknown>
+
+type Decoded = string | number | boolean | null | Decoded[] | { [key: string]: Decoded }
+
+/**
+ * The value after decoding into Go structs, as JSON: without unknown fields, null, empty lists and empty maps, and
+ * without what only the server sets. A null item of a list becomes an empty one. Only for values that can be decoded;
+ * undefined for null.
+ */
+export function toDecodedJson(node: Node | undefined, schema: Schema): Decoded | undefined {
+  const target = deref(node)
+  const [type] = schema.type
+  if (target?.type === 'sequence') {
+    const { items } = schema
+    if (!items || target.items.length === 0) return undefined
+    return target.items.map(item => toDecodedJson(item.value, items) ?? zero(items))
+  }
+  if (target?.type !== 'mapping') return type === 'object' || type === 'array' ? undefined : scalarOf(target?.value)
+  const { properties, additionalProperties: values } = schema
+  const entries = fieldsOf(target).all.flatMap(({ key, value }): [string, Decoded][] => {
+    const field = properties ? (Object.hasOwn(properties, key) ? properties[key] : undefined) : values || undefined
+    if (!field || field.readOnly) return []
+    const found = toDecodedJson(value, field)
+    return found === undefined ? (properties ? [] : [[key, zero(field)]]) : [[key, found]]
+  })
+  return properties || entries.length > 0 ? Object.fromEntries(entries) : undefined
+}
+
+const scalarOf = (value: string | number | boolean | null | undefined): Decoded | undefined => value ?? undefined
+
+const zero = ({ type: [type] }: Schema): Decoded => (type === 'object' ? {} : type === 'array' ? [] : '')

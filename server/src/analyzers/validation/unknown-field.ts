@@ -1,0 +1,119 @@
+import { memoize } from '../../base/memoize.ts'
+import { nearest } from '../../kubernetes/nearest.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type FieldVersions, type Schema, schemaAt } from '../../objects/schema-terms.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { atKey, formatPath, type Path } from '../../yaml/path.ts'
+import type { Finding } from '../finding.ts'
+import { fittingRename } from './rename-field.ts'
+import type { StructureProblem } from './structure.ts'
+
+type UnknownField = Extract<StructureProblem, { type: 'UnknownField' }>
+
+/** Where an unknown key belongs. */
+export interface Misplaced {
+  /** One sentence. */
+  advice: string
+  fixes: FixPlan[]
+}
+
+/** What a kind knows about an unknown key; paths start at the object. undefined: nothing. */
+export type FindMisplaced = (object: KubernetesObject, path: Path) => Misplaced | undefined
+
+/**
+ * A key that the server does not know. kubectl requests strict decoding (fieldValidation=Strict), which rejects the
+ * object; for other clients, the server drops the key and sends a warning.
+ */
+export function unknownFieldFinding(
+  object: KubernetesObject,
+  { path, versions }: UnknownField,
+  schema: Schema | undefined,
+  findMisplaced: FindMisplaced,
+): Finding {
+  const key = String(path.at(-1))
+  const parent = path.slice(0, -1)
+  const full = [...object.path, ...path]
+  const { advice, fixes: intended } =
+    otherVersions(full, versions) ??
+    findMisplaced(object, path) ??
+    oneLevelDown(object, path, schema) ??
+    likelyField(object, path, schema)
+  const written = nodeAt(object.root, path)
+  const fixes = intended.flatMap(fix => {
+    const [change] = fix.changes
+    return change?.op === 'rename' ? fittingRename(fix, written, schemaAt(schema, [...parent, change.to])) : [fix]
+  })
+  const unknown = parent.length === 0 ? `unknown field "${key}"` : `${formatPath(parent)} has no field "${key}"`
+  return {
+    rule: 'apiserver/unknown-field',
+    severity: 'error',
+    message: `kubectl rejects the object: ${unknown}. ${advice}`.trimEnd(),
+    at: atKey(full),
+    apiServer: {
+      type: 'UnknownField',
+      path: formatPath(path),
+      stage: 'strict',
+      message: `unknown field "${formatPath(path)}"`,
+      fatal: true,
+    },
+    fixes: fixes.some(isRemoval) ? fixes : [...fixes, removal(key, full)],
+  }
+}
+
+/** A field of earlier or later versions, so not a typo. */
+function otherVersions(path: Path, { 'x-since': since, 'x-until': until }: FieldVersions = {}): Misplaced | undefined {
+  const words = [since && `needs Kubernetes ${since} or later`, until && `was removed in Kubernetes ${until}`]
+  const known = words.filter(Boolean)
+  const fixes = until ? [{ ...removal(String(path.at(-1)), path), preferred: true }] : []
+  return known.length > 0 ? { advice: `It ${known.join(' and ')}.`, fixes } : undefined
+}
+
+/** A field of a struct next to the key: `attachRequired` next to `spec`. */
+function oneLevelDown({ root, path: start }: KubernetesObject, path: Path, schema?: Schema): Misplaced | undefined {
+  const key = String(path.at(-1))
+  const parent = path.slice(0, -1)
+  const structs = Object.entries(schemaAt(schema, parent)?.properties ?? {})
+  const [home] = structs.find(([, { properties }]) => properties && Object.hasOwn(properties, key)) ?? []
+  if (home === undefined) return undefined
+  const struct = deref(nodeAt(root, [...parent, home]))
+  const isFree = struct?.type === 'mapping' && fieldOf(struct, key) === undefined
+  const move: FixPlan = {
+    title: `Move to "${home}"`,
+    preferred: true,
+    changes: [{ op: 'moveEntry', path: [...start, ...path], to: [...start, ...parent, home] }],
+  }
+  return { advice: `It belongs in "${home}".`, fixes: isFree ? [move] : [] }
+}
+
+const removal = (key: string, path: Path): FixPlan => ({
+  title: `Remove "${key}"`,
+  changes: [{ op: 'remove', path }],
+})
+
+const isRemoval = ({ changes }: FixPlan): boolean => changes.every(({ op }) => op === 'remove')
+
+/** For mappings with thousands of unknown keys. */
+const fieldsFinder = (_: KubernetesObject) => memoize(fieldsOf)
+
+/** The field with the most similar name, or else the names of all fields if there are few. */
+function likelyField(object: KubernetesObject, path: Path, schema: Schema | undefined): Misplaced {
+  const parent = path.slice(0, -1)
+  const fields = Object.keys(schemaAt(schema, parent)?.properties ?? {})
+  const meant = nearest(String(path.at(-1)), fields)
+  if (meant === undefined) {
+    const few = fields.length > 0 && fields.length <= 5
+    return { advice: few ? `Its fields: ${fields.join(', ')}.` : '', fixes: [] }
+  }
+  const mapping = deref(nodeAt(object.root, parent))
+  if (mapping?.type === 'mapping' && object.shared(fieldsFinder)(mapping).get(meant)) {
+    return { advice: `"${meant}" is already set.`, fixes: [] }
+  }
+  const rename: FixPlan = {
+    title: `Rename to "${meant}"`,
+    preferred: true,
+    changes: [{ op: 'rename', path: [...object.path, ...path], to: meant }],
+  }
+  return { advice: `Did you mean "${meant}"?`, fixes: [rename] }
+}

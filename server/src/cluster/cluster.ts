@@ -1,0 +1,160 @@
+import { groupBy } from '../base/group-by.ts'
+import { memoizeByObject, memoizeLast, sharing } from '../base/memoize.ts'
+import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import type { Labels } from '../objects/selectors.ts'
+import type { AccessObject } from './access.ts'
+import { type Chart, readChart } from './chart.ts'
+import { workloadAt } from './find-workload.ts'
+import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
+import { readAccess } from './read-access.ts'
+import { readCaller } from './read-caller.ts'
+import { type Definition, readDefinition } from './read-definition.ts'
+import { readNamespace, withNameLabel } from './read-namespace.ts'
+import { readRoute } from './read-route.ts'
+import { readService } from './read-service.ts'
+import { readStorage } from './read-storage.ts'
+import { readWorkload } from './read-workload.ts'
+import { type Storage, type StorageObject, storageOf } from './storage.ts'
+import type { Namespace, Route, Service, Workload } from './workload.ts'
+
+/** What some objects contribute to the cluster. It depends on nothing else, so it can be cached. */
+export interface ClusterPart {
+  workloads: Workload[]
+  namespaces: Namespace[]
+  services: Service[]
+  routes: Route[]
+  storage: StorageObject[]
+  access: AccessObject[]
+  charts: Chart[]
+  otherPolicies: OtherPolicy[]
+  definitions: Definition[]
+  /** All objects of the part, if one of them depends on the namespace that the files are applied to. */
+  open: readonly KubernetesObject[]
+}
+
+/** The cluster in the files. If two objects have the same name, the later one counts, as when both are applied. */
+export interface ManifestCluster {
+  /** The namespace that the files are applied to, and that names without one are in. */
+  namespace: string
+  workloads: readonly Workload[]
+  /** All that the files contain, also those that a later one with the same name replaces. */
+  writtenWorkloads: readonly Workload[]
+  /** The Pods of a running cluster whose workload is also known, and represents them. */
+  replicas: readonly Workload[]
+  services: readonly Service[]
+  routes: readonly Route[]
+  storage: Storage
+  access: readonly AccessObject[]
+  charts: readonly Chart[]
+  otherPolicies: readonly OtherPolicy[]
+  definitions: readonly Definition[]
+  /** The Namespaces in the files, by name. */
+  namespaces: ReadonlyMap<string, Namespace>
+  workloadsIn(namespace: string): readonly Workload[]
+  servicesIn(namespace: string): readonly Service[]
+  /** The labels of a namespace. If it is not in the files, it has only the label with its name, if that is known. */
+  namespaceLabels(namespace: string): Labels
+  /** Whether objects depend on the namespace that the files are applied to. */
+  isOpen: boolean
+  /** The cluster after the files are applied to a namespace. */
+  appliedTo(namespace: string): ManifestCluster
+  /** Computes a value once for this cluster. */
+  shared<T>(work: (cluster: ManifestCluster) => T): T
+}
+
+export const EMPTY_PART: ClusterPart = {
+  workloads: [],
+  namespaces: [],
+  services: [],
+  routes: [],
+  storage: [],
+  access: [],
+  charts: [],
+  otherPolicies: [],
+  definitions: [],
+  open: [],
+}
+
+/** Documents in strings of other objects are not objects of the cluster. */
+export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
+  const objects = all.filter(({ outerPath }) => outerPath.length === 0)
+  const part = {
+    workloads: objects.flatMap(object => readWorkload(object) ?? []),
+    namespaces: objects.flatMap(object => readNamespace(object) ?? []),
+    services: objects.flatMap(object => readService(object) ?? []),
+    routes: objects.flatMap(object => readRoute(object) ?? readCaller(object) ?? []),
+    storage: objects.flatMap(object => readStorage(object) ?? []),
+    access: objects.flatMap(object => readAccess(object) ?? []),
+    charts: objects.flatMap(object => readChart(object) ?? []),
+    otherPolicies: objects.flatMap(object => readOtherPolicy(object)),
+    definitions: objects.flatMap(object => readDefinition(object) ?? []),
+  }
+  const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)
+  return isUsed ? { open: objects.some(dependsOnTargetNamespace) ? objects : [], ...part } : EMPTY_PART
+}
+
+/** The variants of a project have most of their parts in common. */
+const partIn = memoizeByObject(({ open }: ClusterPart) =>
+  memoizeLast(namespace => clusterPart(open.map(one => appliedTo(one, namespace)))),
+)
+
+export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPACE): ManifestCluster {
+  const parts = given.filter(part => part !== EMPTY_PART)
+  const writtenWorkloads = parts.flatMap(part => part.workloads)
+  const all = latest(writtenWorkloads)
+  const makers = groupByNamespace(all.filter(({ kind }) => kind !== 'Pod'))
+  const isReplica = ({ kind, name, namespace, metadata }: Workload): boolean =>
+    kind === 'Pod' && metadata.ownerReferences.length > 0 && workloadAt(makers.get(namespace) ?? [], name) !== undefined
+  const replicas = all.filter(isReplica)
+  const workloads = replicas.length === 0 ? all : all.filter(one => !isReplica(one))
+  const services = latest(parts.flatMap(part => part.services.map(service => ({ ...service, kind: 'Service' }))))
+  const namespaces = new Map(parts.flatMap(part => part.namespaces.map(namespace => [namespace.name, namespace])))
+  const workloadsByNamespace = groupByNamespace(workloads)
+  const servicesByNamespace = groupByNamespace(services)
+  const cluster: ManifestCluster = {
+    namespace: applied,
+    workloads,
+    writtenWorkloads,
+    replicas,
+    services,
+    routes: latest(parts.flatMap(part => part.routes)),
+    storage: storageOf(parts.flatMap(part => part.storage)),
+    access: parts.flatMap(part => part.access),
+    charts: parts.flatMap(part => part.charts),
+    otherPolicies: parts.flatMap(part => part.otherPolicies),
+    definitions: parts.flatMap(part => part.definitions),
+    namespaces,
+    workloadsIn: namespace => workloadsByNamespace.get(namespace) ?? [],
+    servicesIn: namespace => servicesByNamespace.get(namespace) ?? [],
+    namespaceLabels: name =>
+      namespaces.get(name)?.labels ?? (name === FILES_NAMESPACE ? new Map() : withNameLabel(name)),
+    isOpen: parts.some(({ open }) => open.length > 0),
+    appliedTo: namespace =>
+      clusterOf(
+        parts.map(part => (part.open.length > 0 ? partIn(part)(namespace) : part)),
+        namespace,
+      ),
+    shared: work => shared(work),
+  }
+  const shared = sharing(cluster)
+  return cluster
+}
+
+/** A cluster without any known objects except policies. */
+export const EMPTY_CLUSTER: ManifestCluster = clusterOf([])
+
+/** Objects whose name the server generates or a template fills in are all different. */
+function latest<T extends { kind: string; namespace: string; name: string; partial: boolean }>(all: readonly T[]): T[] {
+  const named = new Map<string, T>()
+  const others: T[] = []
+  for (const one of all) {
+    if (one.name === '' || one.partial) others.push(one)
+    else named.set(`${one.kind}/${one.namespace}/${one.name}`, one)
+  }
+  return [...named.values(), ...others]
+}
+
+function groupByNamespace<T extends { namespace: string }>(all: readonly T[]): Map<string, T[]> {
+  return groupBy(all, ({ namespace }) => namespace)
+}

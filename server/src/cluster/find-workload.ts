@@ -1,0 +1,57 @@
+import { groupBy } from '../base/group-by.ts'
+import { memoizeByObject } from '../base/memoize.ts'
+import type { Labels } from '../objects/selectors.ts'
+import type { Workload } from './workload.ts'
+
+const workloadsByName = memoizeByObject((workloads: readonly Workload[]) => groupBy(workloads, ({ name }) => name))
+
+/** The pods of a workload that a request names by kind and name. */
+export const namedWorkload = (workloads: readonly Workload[], kind: string, name: string): Workload | undefined =>
+  workloadsByName(workloads)
+    .get(name)
+    ?.find(workload => workload.kind === kind)
+
+/** The workload for a pod name: the Pod, a workload with that name, or one whose pods have such names. */
+export function workloadAt(
+  workloads: readonly Workload[],
+  name: string,
+): { workload: Workload; isWholeWorkload: boolean } | undefined {
+  const pod = namedWorkload(workloads, 'Pod', name)
+  if (pod) return { workload: pod, isWholeWorkload: false }
+  const byName = workloadsByName(workloads)
+  const same = byName.get(name)?.[0]
+  if (same) return { workload: same, isWholeWorkload: true }
+  // Each suffix has one or two dashes.
+  const candidates = [-1, -2].flatMap(end => byName.get(name.split('-').slice(0, end).join('-')) ?? [])
+  const [maker] = candidates.filter(workload => isNameFrom(name, workload)).sort(byLikelihood)
+  return maker && { workload: maker, isWholeWorkload: false }
+}
+
+/** The hash in the name of a Deployment's pod can look like the end of a longer name, or like the time of a CronJob. */
+const byLikelihood = (a: Workload, b: Workload): number =>
+  b.name.length - a.name.length || Number(b.kind === 'CronJob') - Number(a.kind === 'CronJob')
+
+/** What controllers append to a workload's name for its pods: an ordinal, or hashes (util/rand). */
+const SUFFIXES: Readonly<Record<string, RegExp>> = {
+  StatefulSet: /^-\d{1,6}$/,
+  Deployment: /^-[0-9a-z]{1,10}-[0-9a-z]{5}$/,
+  ReplicaSet: /^-[0-9a-z]{5}$/,
+  ReplicationController: /^-[0-9a-z]{5}$/,
+  DaemonSet: /^-[0-9a-z]{5}$/,
+  Job: /^-(?:\d{1,6}-)?[0-9a-z]{5}$/,
+  CronJob: /^-\d{8,11}-[0-9a-z]{5}$/,
+}
+
+const isNameFrom = (podName: string, { kind, name }: Workload): boolean =>
+  name !== '' && podName.startsWith(name) && (SUFFIXES[kind]?.test(podName.slice(name.length)) ?? false)
+
+/** Pods with these labels, to find their ports. Pods without other labels come first. */
+export function likeWorkload(workloads: readonly Workload[], labels: Labels): Workload | undefined {
+  const carrying = workloads.filter(workload => hasLabels(workload.labels, labels))
+  return carrying.find(workload => workload.labels.size === labels.size) ?? carrying[0]
+}
+
+function hasLabels(all: Labels, some: Labels): boolean {
+  for (const [key, value] of some) if (all.get(key) !== value) return false
+  return true
+}

@@ -1,0 +1,39 @@
+import { memoizeByObject } from '../base/memoize.ts'
+import type { Labels } from '../objects/selectors.ts'
+import { fieldsOf } from '../yaml/fields.ts'
+import { branchesIn } from '../yaml/template/branches.ts'
+import { valueBelow } from '../yaml/template/written.ts'
+import type { Workload } from './workload.ts'
+
+const POD_NAME = 'statefulset.kubernetes.io/pod-name'
+const POD_INDEX = 'apps.kubernetes.io/pod-index'
+const JOB_NAMES = ['job-name', 'batch.kubernetes.io/job-name']
+
+/** The labels that controllers add, with values that differ between the pods of a workload. */
+const VARYING: Readonly<Record<string, readonly string[]>> = { StatefulSet: [POD_NAME, POD_INDEX], CronJob: JOB_NAMES }
+
+export const VARYING_LABELS: readonly string[] = Object.values(VARYING).flat()
+
+/** The labels of a workload's running pods, or of one of them, and the keys that the files do not decide. */
+export function runningLabels(workload: Workload, podName?: string): { labels: Labels; openKeys: readonly string[] } {
+  const added = addedLabels(workload, podName)
+  const openKeys = conditionalKeys(workload)
+  if (added.length > 0) return { labels: new Map([...workload.labels, ...added]), openKeys }
+  return { labels: workload.labels, openKeys: [...openKeys, ...(VARYING[workload.kind] ?? [])] }
+}
+
+function addedLabels({ kind, name }: Workload, podName: string | undefined): [string, string][] {
+  if (kind === 'Job') return JOB_NAMES.map(key => [key, name])
+  if (kind !== 'StatefulSet' || podName === undefined) return []
+  return Object.entries({ [POD_NAME]: podName, [POD_INDEX]: podName.slice(name.length + 1) })
+}
+
+/** The labels that a template only writes under a condition. */
+const conditionalKeys = memoizeByObject(({ object: { root, path, document }, podPath }: Workload): string[] => {
+  const metadata = document.template ? valueBelow(root, podPath.slice(path.length)) : undefined
+  const labels = metadata && valueBelow(metadata, ['labels'])
+  if (labels?.type !== 'mapping') return []
+  const branchAt = branchesIn(document.text, [])
+  const depth = branchAt(valueBelow(root, ['kind'])?.start ?? root.start).length
+  return fieldsOf(labels).all.flatMap(({ key, entry }) => (branchAt(entry.start).length > depth ? [key] : []))
+})

@@ -1,0 +1,52 @@
+import type { Finding } from '../../analyzers/finding.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
+import { deref } from '../../yaml/fields.ts'
+import { keyName } from '../../yaml/key.ts'
+import { lineAt } from '../../yaml/lines.ts'
+import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
+import type { Entry } from '../../yaml/tree.ts'
+
+/** A document with several objects is one mapping for YAML, in which the keys of the last object overwrite the others. */
+export function missingSeparatorFindings(document: YamlDocument): Finding[] {
+  const root = deref(document.root)
+  if (root?.type !== 'mapping' || root.flow) return []
+  const objects = splitAtRepeatedKey(root.entries).filter(keys => keys.has('apiVersion') && keys.has('kind'))
+  if (objects.length < 2) return []
+  const branchAt = branchesIn(document.template ? document.text : '', [])
+  const branchOf = (keys: ReadonlyMap<string, Entry> | undefined) => branchAt(keys?.get('kind')?.start ?? 0)
+  // Objects under different conditions of a template can be alternatives.
+  const areTogether = (a: Branch, b: Branch) => a.every((condition, i) => condition === (b[i] ?? condition))
+  return objects.flatMap((keys, i) => {
+    const [first] = keys
+    return first && i > 0 && areTogether(branchOf(keys), branchOf(objects[i - 1]))
+      ? [toFinding(document, ...first)]
+      : []
+  })
+}
+
+function splitAtRepeatedKey(entries: readonly Entry[]): Map<string, Entry>[] {
+  const groups: Map<string, Entry>[] = []
+  for (const entry of entries) {
+    const name = keyName(entry.key) ?? ''
+    const last = groups.at(-1)
+    if (last && !last.has(name)) last.set(name, entry)
+    else groups.push(new Map([[name, entry]]))
+  }
+  return groups
+}
+
+function toFinding({ text, lineStarts }: YamlDocument, name: string, { key }: Entry): Finding {
+  // The comments directly above an object are about it.
+  let line = lineAt(lineStarts, key.start)
+  while (text[lineStarts[line - 1] ?? -1] === '#') line--
+  const start = lineStarts[line] ?? key.start
+  const edit = { span: { start, end: start }, newText: text[start - 2] === '\r' ? '---\r\n' : '---\n' }
+  return {
+    rule: 'yaml/duplicate-key',
+    severity: 'error',
+    message: '"---" is missing between two objects, so the keys of this one overwrite those above it.',
+    at: { path: [name], part: 'key', span: key },
+    apiServer: { type: 'DuplicateField', path: name, stage: 'strict', fatal: false },
+    fixes: [{ title: 'Add "---"', preferred: true, changes: [], edits: [edit] }],
+  }
+}

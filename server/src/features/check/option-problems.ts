@@ -1,0 +1,68 @@
+import { kinds } from '../../analyzers/index.ts'
+import type { CheckOptions, Problem } from '../../api/problem.ts'
+import { RULE_SETTINGS } from '../../config/config.ts'
+import { nearest } from '../../kubernetes/nearest.ts'
+import { describeNewerVersion, parseVersionRange, versionProblem } from '../../kubernetes/version.ts'
+import { ruleById, ruleIds } from '../../rules/index.ts'
+import { describeUnknownPreset, isPreset } from '../../rules/presets.ts'
+import { docsPage } from '../../rules/rule-page.ts'
+
+const SETTINGS: ReadonlySet<unknown> = new Set(RULE_SETTINGS)
+
+/** Removes invalid options, which callers without types or with user input can pass. */
+export function keepValidOptions(options: CheckOptions): CheckOptions {
+  const { as, rules, presets, ...rest } = options
+  const sound = Object.entries(rules ?? {}).filter(([, setting]) => SETTINGS.has(setting))
+  return {
+    ...rest,
+    ...(presets !== undefined && { presets: [presets].flat().filter(isPreset) }),
+    ...(rules && { rules: Object.fromEntries(sound) }),
+    ...(as !== undefined && isKind(as) && { as }),
+  }
+}
+
+const isKind = (as: string): boolean => kinds.some(({ id }) => id === as)
+
+/** Reports invalid options at the start of the first file. */
+export function optionProblems(uri: string, options: CheckOptions): Problem[] {
+  const { kubernetesVersion, as } = options
+  const version = kubernetesVersion === undefined || parseVersionRange(String(kubernetesVersion))
+  const note = version ? describeNewerVersion(String(kubernetesVersion)) : undefined
+  return [
+    ...(note ? [toProblem(uri, note, 'config/newer-version')] : []),
+    ...(version ? [] : [toProblem(uri, versionProblem(String(kubernetesVersion)))]),
+    ...[options.presets ?? []]
+      .flat()
+      .flatMap(name => (isPreset(name) ? [] : toProblem(uri, describeUnknownPreset(name).message))),
+    ...Object.entries(options.rules ?? {}).flatMap(([id, setting]) => ruleProblem(uri, id, setting)),
+    ...(as === undefined || isKind(as)
+      ? []
+      : [toProblem(uri, `Unknown value "${as}" of the option "as". Use "audit-policy", or omit the option.`)]),
+  ]
+}
+
+function ruleProblem(uri: string, id: string, setting: string): Problem[] {
+  if (!ruleIds.has(id)) {
+    const guess = nearest(id, ruleIds)
+    const hint = guess === undefined ? '' : ` Did you mean "${guess}"?`
+    return [toProblem(uri, `This has no effect: there is no rule "${id}".${hint}`)]
+  }
+  if (SETTINGS.has(setting)) return []
+  const known = [...SETTINGS].join(', ')
+  return [toProblem(uri, `"${setting}" is not a severity for ${id}. Use ${known}.`)]
+}
+
+const START = { line: 0, character: 0 }
+
+const toProblem = (uri: string, message: string, rule = 'config/invalid-value'): Problem => ({
+  rule,
+  severity: ruleById(rule)?.severity ?? 'error',
+  message,
+  uri,
+  document: 0,
+  kind: 'config',
+  path: '',
+  range: { start: START, end: START },
+  fixes: [],
+  docs: docsPage(rule),
+})

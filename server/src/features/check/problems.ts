@@ -1,0 +1,114 @@
+import type { Finding, RelatedPath } from '../../analyzers/finding.ts'
+import type { Fix, Problem, ProposedFix } from '../../api/problem.ts'
+import type { Range } from '../../api/text.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type FindRange, rangeOfPlace } from '../../objects/ranges.ts'
+import { docsPage } from '../../rules/rule-page.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import { hostEdits } from '../../yaml/embedded.ts'
+import { formatPlace } from '../../yaml/path.ts'
+import { legible } from '../../yaml/placeholder.ts'
+import { type JudgeFixes, withSafety } from '../fix/fix-safety.ts'
+import { planEdits } from '../fix/plan-edits.ts'
+import { type Related, relatedInDocument } from './related.ts'
+
+/** A finding with its object and the kind that reported it. */
+export interface LocatedFinding {
+  object: KubernetesObject
+  kind: string
+  finding: Finding
+  range: Range
+  toRange: FindRange
+  /** The versions with the problem, if not all have it. */
+  versions: string | undefined
+}
+
+/** Selects the fixes to offer. */
+export type ChooseFixes = (fixes: readonly ProposedFix[]) => readonly ProposedFix[]
+
+/** A problem underlines one line, unless it fades its whole range. Fixes are computed on first use. */
+export function toProblem(
+  { object, kind, finding, toRange, versions }: LocatedFinding,
+  judge: JudgeFixes,
+  choose: ChooseFixes,
+): Problem {
+  const { rule, severity, message, at, apiServer, related, tags, request, fixes: plans = [] } = finding
+  const path = formatPlace(object.outerPath, at)
+  const problem: Omit<Problem, 'fixes'> = {
+    rule,
+    severity,
+    message: worded(message),
+    uri: object.uri,
+    document: object.index,
+    kind,
+    path,
+    range: toRange(at, severity === 'hint' && tags?.includes('unnecessary') ? 'all' : 'line'),
+    docs: docsPage(rule),
+  }
+  if (versions !== undefined) problem.versions = versions
+  if (apiServer) problem.apiServer = apiServer
+  if (related) problem.related = related.map(place => toRelated(place, object, toRange))
+  if (tags) problem.tags = [...tags]
+  if (request !== undefined) problem.request = request
+  return addLazyFixes(problem, () =>
+    choose(plans.flatMap(plan => toFix(object, plan))).map(fix => withSafety(fix, judge)),
+  )
+}
+
+/** A name in a file can have a megabyte, and a text that quotes it. */
+const LONGEST = 1000
+
+/** For people. What happens is at the start of a message, and what to do at its end. */
+function worded(text: string): string {
+  const all = legible(text)
+  return all.length > LONGEST ? `${all.slice(0, LONGEST / 2)} … ${all.slice(3 - LONGEST / 2)}` : all
+}
+
+function toRelated(
+  { at, message: whole, object }: RelatedPath,
+  own: KubernetesObject,
+  toRange: LocatedFinding['toRange'],
+): Related {
+  const message = worded(whole)
+  if (!object) return { uri: own.uri, range: toRange(at), message }
+  return relatedInDocument(object.outer, { uri: object.uri, range: rangeOfPlace(object, at), message })
+}
+
+/** [] if the change cannot be made safely. */
+export function toFix(object: KubernetesObject, plan: FixPlan): ProposedFix[] {
+  const edits = plan.edits ? hostEdits(object, plan.edits) : planEdits(object, plan)
+  if (edits.length === 0) return []
+  return [
+    {
+      title: worded(plan.title),
+      preferred: plan.preferred ?? false,
+      edits: edits.map(({ range, newText }) => ({ uri: object.uri, range, newText })),
+    },
+  ]
+}
+
+/**
+ * Stores the function that computes a problem's fixes. Not enumerable, so that it does not appear among the properties.
+ */
+const WORK = Symbol('fixes')
+
+interface Unfixed {
+  [WORK](): Fix[]
+}
+
+/** One getter for all problems. With separate ones, each problem would be twice as large and slow to create. */
+const LAZY_FIXES: PropertyDescriptor & ThisType<Unfixed> = {
+  enumerable: true,
+  configurable: true,
+  get() {
+    const value = this[WORK]()
+    Object.defineProperty(this, 'fixes', { value, enumerable: true })
+    return value
+  },
+}
+
+/** Adds the fixes to a problem, computed on first use, because most problems are only shown. */
+function addLazyFixes(problem: Omit<Problem, 'fixes'>, work: () => Fix[]): Problem {
+  Object.defineProperty(problem, WORK, { value: work })
+  return Object.defineProperty(problem, 'fixes', LAZY_FIXES) as Problem
+}

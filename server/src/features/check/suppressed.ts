@@ -1,0 +1,27 @@
+import type { Finding } from '../../analyzers/finding.ts'
+import { ruleIds } from '../../rules/index.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
+import { lineAt } from '../../yaml/lines.ts'
+import type { LocatedFinding } from './problems.ts'
+import type { SuppressionRemark } from './suppression/remarks.ts'
+import { applySuppressions } from './suppression/suppress.ts'
+
+/** Applies the document's "disable" comments to its problems, and finds problems in these comments. */
+export function suppressed(
+  { document, line }: StreamDocument,
+  found: readonly LocatedFinding[],
+): { kept: LocatedFinding[]; remarks: Finding[] } {
+  const { kept, remarks } = applySuppressions(document.comments, offset => lineAt(document.lineStarts, offset), found, {
+    rule: ({ finding }) => finding.rule,
+    line: ({ range }) => range.start.line - line,
+    text: document.text,
+    ruleIds,
+  })
+  return { kept, remarks: remarks.map(toFinding) }
+}
+
+const toFinding = ({ span, fix, ...remark }: SuppressionRemark): Finding => ({
+  ...remark,
+  at: { path: [], part: 'value', span },
+  ...(fix && { fixes: [{ title: fix.title, preferred: true, changes: [], edits: [fix] }] }),
+})

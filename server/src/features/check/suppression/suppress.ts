@@ -1,0 +1,79 @@
+import type { Comment } from '../../../yaml/tree.ts'
+import { cannotBeDisabled, isOwnLine, readSuppression, type SuppressionComment } from './comment.ts'
+import { remarksOnComment, remarksOnRule, type SuppressionEntry, type SuppressionRemark } from './remarks.ts'
+
+/** The rules in all comments of a document. One comment can name hundreds of thousands. */
+const MOST_ENTRIES = 30_000
+
+/** How to read the caller's problems. Lines are numbered as by `lineOf`. */
+export interface Suppressible<P> {
+  rule(problem: P): string
+  line(problem: P): number
+  /** The document's text, to which the comments' offsets refer. */
+  text: string
+  /** All rule ids. */
+  ruleIds: ReadonlySet<string>
+}
+
+/**
+ * Removes the problems that a comment in their document disables, and reports comments without effect. Syntax errors, and
+ * problems with the configuration or with these comments, stay.
+ */
+export function applySuppressions<P>(
+  comments: readonly Comment[],
+  lineOf: (offset: number) => number,
+  problems: readonly P[],
+  describe: Suppressible<P>,
+): { kept: P[]; remarks: SuppressionRemark[] } {
+  const found = comments.map(readSuppression).filter(item => item !== undefined)
+  if (found.length === 0) return { kept: [...problems], remarks: [] }
+  const targetOf = nextContentLine(comments, lineOf, describe.text)
+  const entries = found
+    .flatMap(item => (item.scope === 'unknown' ? [] : entriesOf(item, lineOf, targetOf)))
+    .slice(0, MOST_ENTRIES)
+  const table: EntryTable = new Map(entries.toReversed().map(entry => [suppressionKey(entry.id, entry.line), entry]))
+  const kept = problems.filter(problem => !isSuppressed(problem, table, describe))
+  // After a syntax error few problems are reported, so the effect of the comments is unknown.
+  const broken = problems.some(problem => describe.rule(problem) === 'yaml/syntax')
+  const remarks = [
+    ...found.flatMap(remarksOnComment),
+    ...entries.flatMap(entry => remarksOnRule(entry, describe, broken)),
+  ]
+  return { kept, remarks: remarks.sort((a, b) => a.span.start - b.span.start) }
+}
+
+/** The first entry for each rule and line. Others for the same are not needed. */
+type EntryTable = ReadonlyMap<string, SuppressionEntry>
+
+const suppressionKey = (rule: string, line: number | undefined): string => `${rule}\n${line ?? ''}`
+
+function isSuppressed<P>(problem: P, entries: EntryTable, describe: Suppressible<P>): boolean {
+  const rule = describe.rule(problem)
+  if (cannotBeDisabled(rule)) return false
+  const hits = [entries.get(suppressionKey(rule, describe.line(problem))), entries.get(suppressionKey(rule, undefined))]
+  for (const hit of hits) if (hit) hit.used = true
+  return hits.some(hit => hit !== undefined)
+}
+
+function entriesOf(
+  from: SuppressionComment,
+  lineOf: (offset: number) => number,
+  targetOf: (line: number) => number,
+): SuppressionEntry[] {
+  const line = from.scope === 'document' ? undefined : targetOf(lineOf(from.comment.start))
+  return from.rules.map(({ id, span }) => ({ id, span, from, line, used: false }))
+}
+
+/** There can be several comments above a line, so the next line is the next one that is not just a comment. */
+function nextContentLine(
+  comments: readonly Comment[],
+  lineOf: (offset: number) => number,
+  text: string,
+): (line: number) => number {
+  const next = new Map<number, number>()
+  for (const comment of comments.toReversed()) {
+    const line = lineOf(comment.start)
+    if (isOwnLine(comment, text)) next.set(line, next.get(line + 1) ?? line + 1)
+  }
+  return line => next.get(line + 1) ?? line + 1
+}

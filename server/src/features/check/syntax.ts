@@ -1,0 +1,71 @@
+import type { Finding } from '../../analyzers/finding.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
+import { doubleQuoted } from '../../yaml/edit/quote.ts'
+import type { Span } from '../../yaml/tree.ts'
+
+/** Only the first error, because kubectl and kube-apiserver stop there and later errors often follow from it. */
+export function syntaxFindings(document: YamlDocument): Finding[] {
+  const { problems, unread } = document
+  const [first] = problems
+  if (!first) return unread ? [unreadFinding(unread)] : []
+  const { start, end, message } = first
+  return [
+    {
+      rule: 'yaml/syntax',
+      severity: 'error',
+      message: `kube-apiserver and kubectl cannot parse this file: ${message}.`,
+      at: { path: [], part: 'entry', span: { start, end } },
+      apiServer: { type: 'YAML', path: '', stage: 'yaml', message, fatal: true },
+      ...(starAt(document, start) && { fixes: [quoteStars(document, doubleQuoted), quoteStars(document, listed)] }),
+    },
+  ]
+}
+
+/** A whole key or value that begins with a wildcard, which YAML reads as an alias with an invalid name. */
+const starAt = ({ text }: YamlDocument, at: number): string | undefined =>
+  /^\*(?!\w+(?:[\s,\]}:]|$))[^\s,\]}]*?(?=:?(?:[\s,\]}]|$))/.exec(text.slice(at, at + LONGEST))?.[0]
+
+const LONGEST = 300
+
+/** "verbs: *" needs a list. */
+const listed = (word: string, before: string): string =>
+  before.trimEnd().endsWith(':') ? `[${doubleQuoted(word)}]` : doubleQuoted(word)
+
+/** Each of them is an error, so one fix is for all. Only the first fix that the API server accepts is offered. */
+function quoteStars(document: YamlDocument, write: (word: string, before: string) => string): FixPlan {
+  const starts = new Set(document.problems.map(({ start }) => start))
+  const edits = [...starts].flatMap(start => {
+    const word = starAt(document, start)
+    if (word === undefined) return []
+    const before = document.text.slice(Math.max(0, start - LONGEST), start)
+    return { span: { start, end: start + word.length }, newText: write(word, before) }
+  })
+  const places = edits.length > 1 ? ` (${edits.length} places)` : ''
+  return { title: `Put * in quotes${places}`, preferred: true, changes: [], edits }
+}
+
+/** go-yaml ends the document with the root node, and silently ignores the rest. */
+const unreadFinding = (span: Span): Finding => ({
+  rule: 'yaml/unread-text',
+  severity: 'error',
+  message:
+    'kube-apiserver and kubectl ignore this text: the lower indentation ends the document above it. Use the same indentation.',
+  at: { path: [], part: 'entry', span },
+})
+
+/** An empty file, or one that contains a list or a single value. */
+export function notAMapping({ root }: YamlDocument): Finding {
+  const empty = root === undefined || (root.type === 'scalar' && root.value === null)
+  return {
+    rule: empty ? 'apiserver/missing-type-meta' : 'apiserver/decode',
+    severity: 'error',
+    message: empty
+      ? 'kube-apiserver does not start with this file, because it is empty.'
+      : 'kube-apiserver rejects the file: it must be a mapping with apiVersion, kind and rules.',
+    at: { path: [], part: 'value', span: { start: root?.start ?? 0, end: root?.end ?? 0 } },
+    apiServer: empty
+      ? { type: 'MissingTypeMeta', path: 'apiVersion', stage: 'version', fatal: true }
+      : { type: 'Decode', path: '', stage: 'decode', fatal: true },
+  }
+}

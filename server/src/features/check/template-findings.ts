@@ -1,0 +1,82 @@
+import type { Finding } from '../../analyzers/finding.ts'
+import { mayBeForeign } from '../../analyzers/objects.ts'
+import { memoize, once } from '../../base/memoize.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { MAX_CASES, regionsIn, takenPart } from '../../workspace/scenarios/template-cases.ts'
+import { nodeAt, spanOf } from '../../yaml/locate.ts'
+import { formatPlace, type Path } from '../../yaml/path.ts'
+import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
+import { createExclusionTest } from '../../yaml/template/exclusion.ts'
+import { hasPlaceholder } from '../../yaml/template/script-placeholder.ts'
+
+/** The findings of an object without the other objects. */
+type CheckAlone = (object: KubernetesObject) => Finding[]
+
+/** Leaves out what is only wrong with the text, but not with an object that a script or a template makes of it. */
+export function withoutTemplateArtifacts(findings: Finding[], object: KubernetesObject, check: CheckAlone): Finding[] {
+  const rest = findings.filter(finding => !isAtPlaceholder(finding, object))
+  if (!object.document.template || rest.length === 0) return rest
+  const canBeRendered = createRenderingTest(object, check)
+  return rest.filter(finding => !isOfForeignKind(finding, object) && canBeRendered(finding))
+}
+
+const relative = ({ at }: Finding, object: KubernetesObject): Path => at.path.slice(object.path.length)
+
+/** A place inside a string is in another language, such as JSON, whose brackets are not placeholders. */
+function isAtPlaceholder(finding: Finding, object: KubernetesObject): boolean {
+  const { at } = finding
+  if (at.inside || at.span) return false
+  if (at.part === 'key') return hasPlaceholder(String(at.path.at(-1)))
+  const value = nodeAt(object.root, relative(finding, object))
+  // YAML reads {name} as a mapping with one key and no value.
+  const isWord = value?.type === 'mapping' && /^\{[\w.-]+\}$/.test(object.document.text.slice(value.start, value.end))
+  return isWord || (value?.type === 'scalar' && hasPlaceholder(value.text))
+}
+
+/** A condition can make the object one of another project, and add the fields of that kind. */
+function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
+  if (finding.apiServer?.type !== 'UnknownField' || !object.shared(mayBeForeign)) return false
+  const regionAt = (path: Path) => object.shared(regionsIn).at(nodeAt(object.root, path)?.start ?? 0).id
+  return regionAt(relative(finding, object)) !== regionAt(['metadata'])
+}
+
+/**
+ * The tree of a template has all of its branches. If some exclude each other, a finding has to remain when as many as
+ * possible are rendered together with its own: those that come first, or those that come last.
+ */
+function createRenderingTest(object: KubernetesObject, check: CheckAlone): (finding: Finding) => boolean {
+  const excludes = createExclusionTest()
+  const branches = listBranches(object)
+  if (branches.length > MAX_CASES || !branches.some(a => branches.some(b => excludes(a, b)))) return () => true
+  const branchAt = branchesIn(object.document.text, [])
+  const findingKeys = (one: KubernetesObject | undefined) => new Set(one && check(one).map(found => keyOf(found, one)))
+  const withAll = once(() => findingKeys(object))
+  const withBranches = memoize((json: string) => {
+    const chosen: Branch[] = JSON.parse(json)
+    return findingKeys(takenPart(object, [], branch => !chosen.some(one => excludes(one, branch))))
+  })
+  function extend(own: Branch, others: readonly Branch[]): Branch[] {
+    const all = [own]
+    for (const one of others) if (!all.some(other => excludes(one, other))) all.push(one)
+    return all
+  }
+  return finding => {
+    const key = keyOf(finding, object)
+    const own = branchAt(startOf(finding, object))
+    const isFound = (order: readonly Branch[]) => withBranches(JSON.stringify(extend(own, order))).has(key)
+    return !withAll().has(key) || isFound(branches) || isFound(branches.toReversed())
+  }
+}
+
+function listBranches(object: KubernetesObject): Branch[] {
+  const branches = new Map<string, Branch>()
+  takenPart(object, [], branch => Boolean(branches.set(branch.join(), branch)))
+  return [...branches.values()]
+}
+
+const startOf = (finding: Finding, object: KubernetesObject): number =>
+  finding.at.span?.start ?? spanOf(object.root, { ...finding.at, path: relative(finding, object) }).start
+
+/** Indexes change when items are left out, but the keys on the way to a place and its offset do not. */
+const keyOf = (finding: Finding, object: KubernetesObject): string =>
+  `${finding.rule} ${formatPlace([], finding.at).replaceAll(/\[\d+\]/g, '')} ${startOf(finding, object)}`

@@ -1,0 +1,35 @@
+import type { Position, TextEdit } from '../../api/text.ts'
+import type { FeatureOptions } from '../../workspace/feature-options.ts'
+import type { YamlStream } from '../../yaml/document.ts'
+import { parseEdited } from '../../yaml/parse-document.ts'
+import { documentAt, offsetAt } from '../../yaml/position.ts'
+import { wordOf } from './completion/at-cursor.ts'
+import { completionsIn } from './completion.ts'
+
+/**
+ * After the colon of a new key was typed: changes the indentation as if the key had been accepted as a suggestion. Editors
+ * put the cursor below the line before, and the next key often belongs further out.
+ */
+export function alignKey(
+  uri: string,
+  stream: YamlStream,
+  position: Position,
+  options: FeatureOptions = {},
+): TextEdit | undefined {
+  const place = documentAt(stream, position)
+  if (!place) return undefined
+  const { document } = place
+  const end = offsetAt(place, position)
+  const start = document.text.lastIndexOf('\n', end - 1) + 1
+  const [, before, key] = /^( +(?:- +)?)(\w+):$/.exec(document.text.slice(start, end)) ?? []
+  if (before === undefined || key === undefined) return undefined
+  const withoutColon = { ...place, document: parseEdited(document, { start: end - 1, end, newText: '' }) }
+  const typed = { line: position.line, character: position.character - 1 }
+  const found = completionsIn(uri, withoutColon, typed, options).find(({ label }) => wordOf(label) === key)
+  if (!found) return undefined
+  const after = before.slice(0, found.range.start.character) + found.newText.slice(0, found.newText.indexOf(key))
+  // A missing dash can also be a mistake in the key.
+  if (after === before || after.includes('-') !== before.includes('-')) return undefined
+  const at = (character: number): Position => ({ line: position.line, character })
+  return { range: { start: at(0), end: at(before.length) }, newText: after }
+}

@@ -1,0 +1,73 @@
+import type { Position } from '../../api/text.ts'
+import type { FeatureOptions } from '../../workspace/feature-options.ts'
+import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
+import { staysReadable } from '../../yaml/parse-document.ts'
+import { documentAt, offsetAt } from '../../yaml/position.ts'
+import { completionsFor, wordOf } from './completion/at-cursor.ts'
+import { commentCompletions } from './completion/comments.ts'
+import type { Completion } from './completion/completion.ts'
+import { cursorsAt } from './completion/cursor.ts'
+import { newObjectCompletions } from './completion/new-object.ts'
+import { indentFollowingLines } from './completion/snippet.ts'
+
+/** Suggestions at the cursor, in incomplete texts as well; the most likely first. */
+export function completionsAt(
+  uri: string,
+  stream: YamlStream,
+  position: Position,
+  options: FeatureOptions = {},
+): Completion[] {
+  const place = documentAt(stream, position)
+  return place ? completionsIn(uri, place, position, options) : []
+}
+
+export function completionsIn(
+  uri: string,
+  place: StreamDocument,
+  position: Position,
+  options: FeatureOptions,
+): Completion[] {
+  const inComment = commentCompletions(uri, place, position, options)
+  if (inComment) return inComment
+  if (isEnded(place, position)) return []
+  const fitting = (all: Completion[]) => fittingOf(place, all)
+  const found = new Map<string, Completion>()
+  for (const cursor of cursorsAt(uri, place, position)) {
+    for (const one of fitting(completionsFor(cursor, options))) {
+      // What continues an item is not offered again for a new one.
+      const word = wordOf(one.label)
+      if (!found.has(word)) found.set(word, one)
+    }
+  }
+  return [...found.values(), ...fitting(newObjectCompletions(place, position, found.size > 0))]
+}
+
+/** After a "..." line, only "---" can follow. */
+const isEnded = (place: StreamDocument, position: Position): boolean =>
+  /^\.\.\.\s/m.test(place.document.text.slice(0, offsetAt(place, position)))
+
+/** The completions that the text has room for. One of each form shows it for the others. */
+function fittingOf(place: StreamDocument, all: readonly Completion[]): Completion[] {
+  const known = new Map<string, boolean>()
+  return all.filter(one => {
+    const form = formOf(one)
+    const isFitting = known.get(form) ?? fits(place, one)
+    known.set(form, isFitting)
+    return isFitting
+  })
+}
+
+/** Equal for texts with the same syntax and other words: a key, a key with a value, a list below it, a quoted string. */
+const formOf = ({ newText }: Completion): string => [...new Set(newText.match(/: ?|- |[\n[{"']/g))].join('')
+
+/**
+ * False if accepting the completion adds a syntax error, such as a second value of a key, or text that kube-apiserver
+ * never reads.
+ */
+function fits(place: StreamDocument, { range, removes, newText }: Completion): boolean {
+  const { text, lineStarts } = place.document
+  const start = offsetAt(place, removes?.start ?? range.start)
+  const before = text.slice(lineStarts[range.start.line - place.line], offsetAt(place, range.start))
+  const written = indentFollowingLines(newText, before.search(/[^ ]|$/))
+  return staysReadable(place.document, text.slice(0, start) + written + text.slice(offsetAt(place, range.end)))
+}

@@ -1,0 +1,136 @@
+import { schemaOf } from '../../../analyzers/schemas.ts'
+import { type Schema, schemaAt } from '../../../objects/schema-terms.ts'
+import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { deref } from '../../../yaml/fields.ts'
+import { lineAt } from '../../../yaml/lines.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import type { Path } from '../../../yaml/path.ts'
+import type { MappingNode } from '../../../yaml/tree.ts'
+import { type Completion, MARK } from './completion.ts'
+import type { Cursor } from './cursor.ts'
+import { fieldCompletions } from './fields.ts'
+import { stringCompletions } from './in-string.ts'
+import { keyCompletions } from './keys.ts'
+import { indentFollowingLines, plainText } from './snippet.ts'
+import { valueCompletions } from './strings.ts'
+import { type AuthorStyle, columnOf, styleOf } from './style.ts'
+import { rangeBelowKey, type TypedWord, typedWordAt } from './token.ts'
+
+/** Everything known about the place of the cursor. */
+interface CursorContext {
+  cursor: Cursor
+  token: TypedWord
+  style: AuthorStyle
+  options: FeatureOptions
+  schema(path: Path): Schema | undefined
+}
+
+/** The keys and values that are allowed at the cursor. */
+export function completionsFor(cursor: Cursor, options: FeatureOptions): Completion[] {
+  const { object, kind, spot } = cursor
+  const inString = stringCompletions(cursor, options)
+  if (inString) return inString
+  const root = schemaOf(kind.id, contextOf(options, kind, object).version, kind.variantOf?.(object))
+  const place: CursorContext = {
+    cursor,
+    token: typedWordAt(cursor),
+    style: styleOf(object.document, spot.path, cursor.offset),
+    options,
+    schema: path => schemaAt(root, path.slice(object.path.length)),
+  }
+  const found = spot.part === 'key' ? suggestKeysAt(place, spot.path.slice(0, -1)) : suggestValuesAt(place, spot.path)
+  return cursor.outdent === 0 ? found : outdented(found, place)
+}
+
+/** Where the indentation also changes, only the suggestions that begin with the typed word are likely. */
+function outdented(
+  all: Completion[],
+  { cursor: { object, offset, outdent, dash }, token }: CursorContext,
+): Completion[] {
+  const { text, lineStarts } = object.document
+  const word = text.slice((lineStarts[lineAt(lineStarts, offset)] ?? 0) + token.column, offset).toLowerCase()
+  const likely = all.filter(({ label }) => wordOf(label).toLowerCase().startsWith(word))
+  for (const one of likely) {
+    const { start, end } = one.range
+    one.range = { start: { ...start, character: start.character - outdent }, end }
+    if (dash !== '') one.filterText = `${dash}${one.filterText ?? wordOf(one.label)}`
+  }
+  return likely
+}
+
+/** The label without the dash of a new item. */
+export const wordOf = (label: string): string => label.replace(/^- /, '')
+
+function suggestKeysAt(place: CursorContext, path: Path): Completion[] {
+  const mapping = deref(nodeAt(place.cursor.object.document.root, path))
+  return mapping?.type === 'mapping' && (mapping.flow || isAligned(place, mapping)) ? fields(place, path, mapping) : []
+}
+
+/** In the column of the mapping's other keys. The first key can be in any column. */
+function isAligned({ cursor, token }: CursorContext, mapping: MappingNode): boolean {
+  const { document } = cursor.object
+  const other = mapping.entries.find(({ key }) => key.start > cursor.offset || key.end < cursor.offset)
+  return other === undefined || columnOf(document, other.start) === token.column
+}
+
+function suggestValuesAt(place: CursorContext, path: Path): Completion[] {
+  const { cursor, token, style, options } = place
+  const schema = place.schema(path)
+  if (schema === undefined) return []
+  const holder = deref(nodeAt(cursor.object.document.root, path.slice(0, -1)))
+  const inFlow = (holder?.type === 'sequence' || holder?.type === 'mapping') && holder.flow
+  if (schema.properties || schema.additionalProperties) {
+    const isItem = holder?.type === 'sequence' && !inFlow
+    return isItem || token.ownLine ? fields(place, path) : []
+  }
+  if (schema.items) {
+    // An item on its own line has its dash, or is read again with one.
+    return token.quote !== undefined || (token.ownLine && !inFlow) ? [] : firstItems(place, path, schema.items, inFlow)
+  }
+  return valueCompletions(cursor, token, { path, schema, wrapping: { before: '', after: '', inFlow } }, style, options)
+}
+
+/** A list that begins after its key, in the style of the others. */
+function firstItems(place: CursorContext, path: Path, schema: Schema, inFlow: boolean): Completion[] {
+  const { cursor, token, style, options } = place
+  if (schema.properties) return inFlow ? [] : structure(place, path)
+  const brackets = inFlow || style.flowLists
+  const wrapping = brackets
+    ? { before: '[', after: ']', inFlow: true }
+    : { before: `\n${' '.repeat(dashColumn(place, path))}- `, after: '', inFlow }
+  return valueCompletions(cursor, token, { path: [...path, 0], schema, wrapping }, style, options)
+}
+
+function fields(place: CursorContext, path: Path, mapping?: MappingNode): Completion[] {
+  const { cursor, token, style, options } = place
+  const schema = place.schema(path)
+  if (schema?.additionalProperties) {
+    return keyCompletions(cursor, token, { path: [...path, MARK], mapping }, style, options)
+  }
+  const own = path.slice(cursor.object.path.length)
+  return schema?.properties ? fieldCompletions(cursor, token, { schema, path: own, mapping }, style, options) : []
+}
+
+/** The kind's own first item, on the lines below the key. */
+function structure(place: CursorContext, path: Path): Completion[] {
+  const { cursor, token } = place
+  const name = path
+    .slice(cursor.object.path.length)
+    .filter(step => typeof step === 'string')
+    .join('.')
+  const lines = cursor.kind.editing.snippets[name]
+  if (lines === undefined) return []
+  const columns = dashColumn(place, path)
+  const snippet = `\n${' '.repeat(columns)}${indentFollowingLines(lines, columns)}`
+  const label = /^.*?(?=:? *(?:\n|$))/.exec(plainText(lines))?.[0] ?? ''
+  return [{ label, kind: 'snippet', ...rangeBelowKey(token), newText: plainText(snippet), snippet }]
+}
+
+/** Columns of a new list below its key, from the start of the cursor's line. */
+function dashColumn({ cursor: { object }, token, style }: CursorContext, path: Path): number {
+  const holder = deref(nodeAt(object.document.root, path.slice(0, -1)))
+  const list = nodeAt(object.document.root, path)
+  const entry = holder?.type === 'mapping' ? holder.entries.find(({ value }) => value === list) : undefined
+  const key = entry ? columnOf(object.document, entry.start) : 0
+  return Math.max(0, key - token.indent + style.listOffset)
+}

@@ -1,0 +1,141 @@
+import { objectsOf } from '../../../analyzers/objects.ts'
+import type { Position, Range } from '../../../api/text.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { StreamDocument } from '../../../yaml/document.ts'
+import { deref } from '../../../yaml/fields.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import { parseEdited } from '../../../yaml/parse-document.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { offsetAt } from '../../../yaml/position.ts'
+import { type Spot, spotAt } from '../../../yaml/spot.ts'
+import type { Span } from '../../../yaml/tree.ts'
+import { type Recognised, recognised } from '../../check/diagnostics.ts'
+import { innermostObjectAt } from '../object-at.ts'
+import { MARK } from './completion.ts'
+import { isInOurGroup, kindsWith, missingHeader } from './header.ts'
+import { type Lead, leadsAt } from './indent-candidates.ts'
+import { styleOf } from './style.ts'
+
+/** The word being typed, in a reading of the document with the mark at the cursor. */
+export interface Cursor extends Recognised {
+  spot: Spot
+  /** The mark's offset in the object's document. */
+  offset: number
+  /** Text to insert before the word: the missing space after "key:", or indentation and a dash. */
+  lead: string
+  /** The number of characters before the word that a suggestion removes. */
+  outdent: number
+  /** The typed dash, if it is one of them. */
+  dash: string
+  /** Converts a span of the object's document, on the cursor's line and with the mark in it, to a range of the file. */
+  toRange(span: Span): Range
+}
+
+/**
+ * The places where the typed word may belong, the most likely first. There are none where no key or value can be
+ * written: in comments, template parts and unsupported documents.
+ */
+export function cursorsAt(uri: string, place: StreamDocument, position: Position): Cursor[] {
+  const { document } = place
+  const at = offsetAt(place, position)
+  if (isBeforeComment(document.text, at)) return []
+  const lineStart = document.text.lastIndexOf('\n', at - 1) + 1
+  const before = document.text.slice(lineStart, at)
+  const asWritten = cursorWith(uri, place, position, {
+    lead: { text: lacksBlank(before) ? ' ' : '', outdent: 0 },
+    before: at,
+  })
+  const [indent, dash = ''] = /^ *(- +)?(?=[^\s-]*$)/.exec(before) ?? []
+  if (indent === undefined || (asWritten && isEnclosed(asWritten))) return asWritten ? [asWritten] : []
+  const wordStart = lineStart + indent.length
+  const { listOffset } = styleOf(document, [], at)
+  // Only a new word can belong somewhere further out.
+  const isNew = wordStart < at && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
+  return leadsAt(document, wordStart, dash, listOffset)
+    .filter(({ outdent }) => outdent === 0 || isNew)
+    .flatMap(lead => {
+      const isHere = lead.text === '' && lead.outdent === 0
+      return (isHere ? asWritten : cursorWith(uri, place, position, { lead, before: wordStart })) ?? []
+    })
+}
+
+/** Text inserted here would become one word with the comment. */
+const isBeforeComment = (text: string, at: number): boolean => text[at] === '#' && !/\S/.test(text[at - 1] ?? '')
+
+/** Indentation has no meaning in brackets, braces and strings. */
+function isEnclosed({ object, spot }: Cursor): boolean {
+  const [node, parent] = [spot.path, spot.path.slice(0, -1)].map(path => deref(nodeAt(object.document.root, path)))
+  const isString = spot.part === 'value' && node?.type === 'scalar' && node.style !== 'plain'
+  return isString || ((parent?.type === 'mapping' || parent?.type === 'sequence') && parent.flow)
+}
+
+interface Insertion {
+  lead: Lead
+  /** Offset in the document. */
+  before: number
+}
+
+function cursorWith(
+  uri: string,
+  place: StreamDocument,
+  position: Position,
+  { lead: { text: lead, outdent, dash = '' }, before }: Insertion,
+): Cursor | undefined {
+  const { text } = place.document
+  const at = offsetAt(place, position)
+  const added = lead.length - outdent
+  // Without a line break, a word at the end of the text would belong to the mapping above it, whatever its column.
+  const isLastLine = !text.includes('\n', at)
+  const end = isLastLine ? text.length : at
+  const newText = `${lead}${text.slice(before, at)}${MARK}${text.slice(at, end)}${isLastLine ? '\n' : ''}`
+  const document = parseEdited(place.document, { start: before - outdent, end, newText })
+  const found = innermostObjectAt(objectsAround(uri, { ...place, document }), { ...place, document }, at + added)
+  const spot = found && spotAt(found.object.document.root, found.offset)
+  if (!found || !spot || spot.part === 'dash' || !isWritable(found.object, spot)) return undefined
+  const inserted: Inserted[] = [
+    { character: position.character - (at - before) - outdent, length: added },
+    { character: position.character, length: MARK.length },
+  ]
+  return { ...found, spot, lead, outdent, dash, toRange: span => withoutInserted(found.object.toRange(span), inserted) }
+}
+
+/** The supported objects, including those whose header is still being typed. */
+function objectsAround(uri: string, place: StreamDocument): Recognised[] {
+  const ours = recognised(uri, place)
+  if (ours.length > 0) return ours
+  return objectsOf(uri, place).flatMap(object => {
+    const isHeader = missingHeader(object.root) !== undefined || isInOurGroup(object)
+    const [kind] = isHeader ? kindsWith(object) : []
+    return kind ? [{ object, kind }] : []
+  })
+}
+
+/** "level:" and "-" are only a key and a dash if a space follows. */
+const lacksBlank = (line: string): boolean => /^[ -]*(?:\w+:|-)$/.test(line)
+
+/** No completion in a quoted embedded policy, where text needs a second level of quotes, or in template output. */
+function isWritable({ embedding, document, path }: KubernetesObject, { path: own, part }: Spot): boolean {
+  const style = embedding?.node.style
+  const node = nodeAt(document.root, own)
+  const text = part === 'key' ? String(own.at(-1)) : node?.type === 'scalar' ? node.text : ''
+  const isOwn = path.every((step, i) => own[i] === step)
+  return isOwn && (style === undefined || style === 'literal') && text.includes(MARK) && !hasHole(text)
+}
+
+interface Inserted {
+  character: number
+  /** Negative if text was removed. */
+  length: number
+}
+
+/** The edit is for the text without lead and mark; `inserted` says what they add to its line. */
+function withoutInserted({ start, end }: Range, inserted: readonly Inserted[]): Range {
+  const move = ({ line, character }: Position): Position => ({
+    line,
+    character: inserted.reduce(
+      (at, { character, length }) => (at > character || length < 0 ? Math.max(at - length, character) : at),
+      character,
+    ),
+  })
+  return { start: move(start), end: move(end) }
+}

@@ -1,0 +1,121 @@
+import { descriptionOf, typeInWords } from '../../../analyzers/schema-docs.ts'
+import type { Schema } from '../../../objects/schema-terms.ts'
+import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import type { Quote } from '../../../yaml/edit/quote.ts'
+import { keyName } from '../../../yaml/key.ts'
+import type { Path } from '../../../yaml/path.ts'
+import type { MappingNode } from '../../../yaml/tree.ts'
+import { type Completion, type InsertedText, MARK } from './completion.ts'
+import type { Cursor } from './cursor.ts'
+import { indentFollowingLines, plainText, snippetChoice } from './snippet.ts'
+import { suggestionsFor } from './strings.ts'
+import type { AuthorStyle } from './style.ts'
+import { inToken, type TypedWord } from './token.ts'
+
+/** The mapping that gets a key. */
+export interface TargetMapping {
+  schema: Schema
+  /** Of the mapping, from the object's root. */
+  path: Path
+  /** undefined if the mapping does not exist yet. */
+  mapping: MappingNode | undefined
+}
+
+/** The keys that a mapping does not have yet. */
+export function fieldCompletions(
+  cursor: Cursor,
+  token: TypedWord,
+  target: TargetMapping,
+  style: AuthorStyle,
+  options: FeatureOptions,
+): Completion[] {
+  const { schema, mapping } = target
+  const there = new Set(mapping?.entries.map(({ key }) => keyName(key)).filter(key => !key.includes(MARK)))
+  return Object.entries(schema.properties ?? {})
+    .filter(([name, { readOnly }]) => !readOnly && !there.has(name) && !isForeign(cursor, [...target.path, name]))
+    .flatMap(([name, field]) => {
+      const label = cursor.lead.endsWith('- ') ? `- ${name}` : name
+      const texts = textsOf(name, field, cursor, token, target, style)
+      const item: Completion = {
+        label,
+        kind: 'field',
+        detail: typeInWords(field),
+        get documentation() {
+          return descriptionOf(field)
+        },
+        ...texts,
+        hasNext: () => !token.isKey && hasNext(cursor, [...cursor.object.path, ...target.path, name], field, options),
+      }
+      // An empty selector selects everything, so it is as common as one with labels.
+      const isSelector = field.properties?.matchLabels !== undefined && !token.isKey
+      const empty = `${texts.newText.slice(0, texts.newText.indexOf(':'))}: {}`
+      return isSelector ? [item, { ...EMPTY, label: `${label}: {}`, range: texts.range, newText: empty }] : [item]
+    })
+}
+
+const EMPTY = { kind: 'field', detail: 'selects everything' } as const
+
+/** Whether values can be suggested after a new key. A choice is already part of the snippet. */
+function hasNext(cursor: Cursor, path: Path, field: Schema, options: FeatureOptions): boolean {
+  if (field['x-values'] || field.type[0] === 'boolean') return false
+  if (field.properties || field.items) return true
+  const { kind, object } = cursor
+  return field.additionalProperties
+    ? kind.editing.keys(object, { path: [...path, MARK], mark: MARK }, contextOf(options, kind, object)).length > 0
+    : suggestionsFor(cursor, path, field, options).length > 0
+}
+
+/** Cluster-scoped objects have no namespace. */
+const isForeign = ({ kind, object }: Cursor, path: Path): boolean =>
+  kind.clusterScoped?.includes(object.kind ?? '') === true && path.join('.') === 'metadata.namespace'
+
+function textsOf(
+  name: string,
+  field: Schema,
+  { lead, kind }: Cursor,
+  token: TypedWord,
+  target: TargetMapping,
+  style: AuthorStyle,
+): InsertedText {
+  const { mapping, path } = target
+  const flow = mapping?.flow ?? false
+  if (token.isKey) return { range: token.range, newText: lead + inToken(name, token, 'plain', flow) }
+  const key = token.quote !== undefined || (style.json && flow) ? `"${name}"` : name
+  const schemaPath = [...path, name].filter(step => typeof step === 'string').join('.')
+  const columns = token.column - token.indent
+  const body = bodyOf(field, kind.editing.snippets[schemaPath], { flow, style, columns })
+  const snippet = `${lead}${key}:${body}`
+  return {
+    range: token.whole,
+    newText: body.includes('\n') ? plainText(snippet) : `${lead}${key}: `,
+    snippet,
+    filterText: `${token.quote ?? ''}${name}`,
+  }
+}
+
+interface FieldPosition {
+  flow: boolean
+  style: AuthorStyle
+  /** The column of the key, from the start of its line. */
+  columns: number
+}
+
+/** The text after a new key's colon. */
+function bodyOf(field: Schema, structure: string | undefined, { flow, style, columns }: FieldPosition): string {
+  const [type, or] = field.type
+  const below = (lines: string, by: number) =>
+    `\n${' '.repeat(columns + by)}${indentFollowingLines(lines, columns + by)}`
+  if (type === 'integer' || or === 'integer') return ' $1'
+  if (type === 'string') return ` ${wordIn(field, style.json ? 'double' : 'plain')}`
+  if (type === 'boolean') return ` ${snippetChoice(['true', 'false'])}`
+  if (type === 'object') return flow ? ' {$1}' : below('$1', 2)
+  // Each word gets its own quotes when it is accepted. A choice would only be for one word.
+  if (flow || (style.flowLists && field.items?.properties === undefined)) return ' [$1]'
+  return below(structure ?? '- $1', style.listOffset)
+}
+
+/** The place of a word, or a choice of the allowed ones. */
+function wordIn({ 'x-values': values }: Schema, quote: Quote): string {
+  const word = values ? snippetChoice(Object.keys(values)) : '$1'
+  return quote === 'double' ? `"${word}"` : quote === 'single' ? `'${word}'` : word
+}

@@ -1,0 +1,54 @@
+import type { Kind } from '../../../analyzers/analyzer.ts'
+import { kinds } from '../../../analyzers/index.ts'
+import { groupOf } from '../../../cluster/read-workload.ts'
+import { fieldsOf } from '../../../yaml/fields.ts'
+import type { MappingNode, Node } from '../../../yaml/tree.ts'
+import { MARK } from './completion.ts'
+
+/** The fields that identify an object's type. */
+const HEADER_KEYS = ['apiVersion', 'kind'] as const
+
+type HeaderKey = (typeof HEADER_KEYS)[number]
+
+/** The part that is already written. */
+export type WrittenHeader = { readonly [K in HeaderKey]?: string | undefined }
+
+/** Combinations that the API serves. */
+const SERVED = kinds.flatMap(kind =>
+  [kind, ...(kind.also ?? [])].flatMap(({ group, kinds: names }) =>
+    names.map(name => ({ apiVersion: group === '' ? 'v1' : `${group}/v1`, kind: name, of: kind })),
+  ),
+)
+
+const isWritten = (text: string | undefined): text is string => !!text && !text.includes(MARK)
+
+const servedWith = ({ apiVersion, kind }: WrittenHeader) =>
+  SERVED.filter(
+    one =>
+      (!isWritten(apiVersion) || groupOf(apiVersion) === groupOf(one.apiVersion)) &&
+      (!isWritten(kind) || kind === one.kind),
+  )
+
+/** The kinds of documents that an object with this header can become. */
+export const kindsWith = (header: WrittenHeader): Set<Kind> => new Set(servedWith(header).map(({ of }) => of))
+
+/** Whether an object without a kind is probably a supported one. The core group has too many others. */
+export const isInOurGroup = ({ apiVersion, kind }: WrittenHeader): boolean =>
+  isWritten(apiVersion) && groupOf(apiVersion) !== '' && !isWritten(kind) && servedWith({ apiVersion }).length > 0
+
+/** The values of a header field that match the other one. */
+export const headerValues = (key: HeaderKey, header: WrittenHeader): string[] => [
+  ...new Set(servedWith({ ...header, [key]: undefined }).map(one => one[key])),
+]
+
+export const isHeaderKey = (key: unknown): key is HeaderKey => HEADER_KEYS.some(known => known === key)
+
+/** The header fields that a mapping lacks; undefined if it has other fields. A key at the cursor does not count yet. */
+export function missingHeader(
+  root: MappingNode | undefined,
+  isAtCursor: (key: Node) => boolean = () => false,
+): HeaderKey[] | undefined {
+  const written = root ? fieldsOf(root).all.filter(({ entry }) => !isAtCursor(entry.key)) : []
+  const keys = written.map(({ key }) => key)
+  return keys.every(isHeaderKey) ? HEADER_KEYS.filter(key => !keys.includes(key)) : undefined
+}

@@ -1,0 +1,47 @@
+import type { StringCompletion } from '../../../analyzers/editing.ts'
+import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { doubleQuoted } from '../../../yaml/edit/quote.ts'
+import { hostSpan } from '../../../yaml/embedded/runs.ts'
+import { scalarText } from '../../../yaml/embedded/scalar-text.ts'
+import { deref } from '../../../yaml/fields.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import type { ScalarStyle } from '../../../yaml/tree.ts'
+import { type Completion, MARK } from './completion.ts'
+import type { Cursor } from './cursor.ts'
+
+/** Completions in a string with its own language; undefined if there is none at the cursor. */
+export function stringCompletions(cursor: Cursor, options: FeatureOptions): Completion[] | undefined {
+  const { object, kind, spot } = cursor
+  if (spot.part !== 'value') return undefined
+  const language = kind.editing.inString(object, spot.path, contextOf(options, kind, object))
+  const node = language && deref(nodeAt(object.document.root, spot.path))
+  if (!language || node?.type !== 'scalar' || node.style === 'plain') return undefined
+  const scalar = scalarText(object.document, node)
+  if (!scalar) return []
+  return language.completions(scalar.text, MARK).map(found => ({
+    ...itemOf(found, node.style),
+    range: cursor.toRange(hostSpan(scalar, found.span)),
+  }))
+}
+
+function itemOf(found: StringCompletion, style: ScalarStyle): Omit<Completion, 'range'> {
+  const { label, detail, documentation, newText, snippet } = found
+  return {
+    label,
+    kind: 'value',
+    ...(detail !== undefined && { detail }),
+    get documentation() {
+      return documentation?.()
+    },
+    newText: inHost(newText, style),
+    ...(snippet !== undefined && { snippet: inHost(snippet, style) }),
+    // The typed text may start with a quote.
+    filterText: newText.startsWith('"') ? `"${label}` : label,
+  }
+}
+
+/** Escaped for the string that contains it. */
+function inHost(text: string, style: ScalarStyle): string {
+  if (style === 'double') return doubleQuoted(text).slice(1, -1)
+  return style === 'single' ? text.replaceAll("'", "''") : text
+}

@@ -1,0 +1,97 @@
+import type { YamlDocument } from '../../../yaml/document.ts'
+import { lineAt } from '../../../yaml/lines.ts'
+
+/** A line of block YAML with content. */
+interface ContentLine {
+  /** The column of its first character. */
+  indent: number
+  /** "- " for each item that begins here. */
+  dashes: string
+  /** It ends in a key without a value. */
+  isOpen: boolean
+}
+
+/** A place for the first word of a line. */
+export interface Lead {
+  /** Inserted before the word: indentation and a dash. */
+  text: string
+  /** The number of characters before the word that are removed: spaces, and the dash. */
+  outdent: number
+  /** The typed dash, if it is removed. */
+  dash?: string
+}
+
+/**
+ * The text to insert before the first word of a line so that the word continues the lines above: indentation, a dash,
+ * both, or nothing. Editors put the cursor below a dash or a key, not where the next key or item belongs. The most
+ * likely text comes first. Whether a key or item is allowed there is checked elsewhere. `dash`: the one that is typed
+ * before the word. Then the word can also begin an item of a list further out.
+ */
+export function leadsAt(document: YamlDocument, wordStart: number, dash: string, listOffset: number): Lead[] {
+  const line = lineAt(document.lineStarts, wordStart)
+  const column = wordStart - (document.lineStarts[line] ?? 0)
+  const above = linesAbove(document, line)
+  if (dash !== '') {
+    const items = further(above, column - dash.length).filter(({ text }) => text !== '')
+    const moved = items.map(({ text, outdent }) => ({ text, outdent: outdent + dash.length, dash }))
+    return [{ text: '', outdent: 0 }, ...moved]
+  }
+  const [nearest] = above
+  const here = nearest ? [...leadsBelowKey(nearest, column, listOffset), ...besideItem(above, column), ''] : ['']
+  return [...[...new Set(here)].map(text => ({ text, outdent: 0 })), ...further(above, column)]
+}
+
+/** The keys and items around the line, starting with the innermost: the next one can follow without its indentation. */
+function further(above: readonly ContentLine[], column: number): Lead[] {
+  const leads: Lead[] = []
+  let inner = column + 1
+  for (const { indent, dashes } of above) {
+    if (indent >= inner) continue
+    inner = indent
+    const key = indent + dashes.length
+    const dash = /- +$/.exec(dashes)?.[0]
+    if (key < column) leads.push({ text: '', outdent: column - key })
+    if (dash && key - dash.length < column) leads.push({ text: dash, outdent: column - key + dash.length })
+  }
+  return leads
+}
+
+/** The value of the key on the line above: a mapping or a list. */
+function leadsBelowKey({ indent, dashes, isOpen }: ContentLine, column: number, listOffset: number): string[] {
+  const key = indent + dashes.length
+  if (!isOpen || column < indent) return []
+  return column > key ? ['', '- '] : [blanks(key + 2 - column), `${blanks(key + listOffset - column)}- `]
+}
+
+/** In the column of a dash: the item continues, or another one begins. */
+function besideItem(above: readonly ContentLine[], column: number): string[] {
+  const found = above.findIndex(({ indent }) => indent <= column)
+  const item = above[found]
+  const dash = /^- +/.exec(item?.dashes ?? '')?.[0]
+  if (item?.indent !== column || dash === undefined) return []
+  const both = [blanks(dash.length), dash]
+  // After an item of several lines, the cursor is only here if the author has moved it.
+  return found === 0 ? both : both.reverse()
+}
+
+const blanks = (count: number): string => ' '.repeat(Math.max(0, count))
+
+/** No object has as many levels. The text is read again for each of them. */
+const MOST_LEVELS = 20
+
+/** From the nearest line to the first that begins in column 0: each has less indentation than the one before. */
+function linesAbove({ text, lineStarts }: YamlDocument, line: number): ContentLine[] {
+  const found: ContentLine[] = []
+  for (let i = line - 1; i >= 0 && found.at(-1)?.indent !== 0 && found.length < MOST_LEVELS; i--) {
+    const [last] = found.slice(-1)
+    if (last && text.startsWith(' '.repeat(last.indent), lineStarts[i])) continue
+    const written = text.slice(lineStarts[i], lineStarts[i + 1]).trimEnd()
+    const [start = '', indent = '', dashes = ''] = /^( *)((?:- +)*)/.exec(written) ?? []
+    const rest = written.slice(start.length)
+    if (rest.startsWith('---')) break
+    if (rest !== '' && !rest.startsWith('#')) {
+      found.push({ indent: indent.length, dashes, isOpen: /:(?:\s+#.*)?$/.test(rest) })
+    }
+  }
+  return found
+}

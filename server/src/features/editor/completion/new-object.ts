@@ -1,0 +1,55 @@
+import { kinds } from '../../../analyzers/index.ts'
+import type { Position } from '../../../api/text.ts'
+import type { StreamDocument } from '../../../yaml/document.ts'
+import { deref, fieldOf } from '../../../yaml/fields.ts'
+import { offsetAt } from '../../../yaml/position.ts'
+import type { MappingNode } from '../../../yaml/tree.ts'
+import type { Completion } from './completion.ts'
+import { kindsWith, missingHeader, type WrittenHeader } from './header.ts'
+import { plainText } from './snippet.ts'
+
+/**
+ * For an empty document, or one with only header lines: the missing header lines, and whole objects. `isKnown`: the
+ * object's keys are already suggested.
+ */
+export function newObjectCompletions(place: StreamDocument, position: Position, isKnown: boolean): Completion[] {
+  const { text, root: node } = place.document
+  const at = offsetAt(place, position)
+  const before = text.slice(place.document.lineStarts[position.line - place.line] ?? at, at)
+  const after = /^[^\r\n]*/.exec(text.slice(at))?.[0] ?? ''
+  const root = deref(node)
+  if (!/^\w*$/.test(before) || !/^\w*\s*$/.test(after) || root?.type === 'sequence') return []
+  const mapping = root?.type === 'mapping' ? root : undefined
+  const missing = missingHeader(mapping, ({ start, end }) => start <= at && at <= end)
+  if (missing === undefined) return []
+  const range = {
+    start: { line: position.line, character: position.character - before.length },
+    end: { line: position.line, character: position.character + after.trimEnd().length },
+  }
+  const keys = isKnown
+    ? []
+    : missing.map((key): Completion => ({ label: key, kind: 'field', range, newText: `${key}: `, hasNext: () => true }))
+  return [...keys, ...templates(headerOf(mapping), missing).map(found => ({ ...found, range }))]
+}
+
+/** Without the lines that exist. After only "kind", they would be in the wrong order. */
+function templates(header: WrittenHeader, missing: readonly string[]): Omit<Completion, 'range'>[] {
+  if (missing.length === 1 && missing[0] === 'apiVersion') return []
+  const written = ['apiVersion', 'kind'].filter(key => !missing.includes(key))
+  return kinds
+    .filter(kind => kindsWith(header).has(kind))
+    .flatMap(kind => kind.editing.templates)
+    .map(({ label, documentation, snippet }) => {
+      const lines = snippet.split('\n').filter(line => !written.some(key => line.startsWith(`${key}:`)))
+      const left = lines.join('\n')
+      return { label, kind: 'snippet', documentation, newText: plainText(left), snippet: left }
+    })
+}
+
+function headerOf(root: MappingNode | undefined): WrittenHeader {
+  const textOf = (key: string): string | undefined => {
+    const value = root && deref(fieldOf(root, key)?.value)
+    return value?.type === 'scalar' ? value.text : undefined
+  }
+  return { apiVersion: textOf('apiVersion'), kind: textOf('kind') }
+}

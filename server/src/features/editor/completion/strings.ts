@@ -1,0 +1,100 @@
+import type { ValueSuggestion } from '../../../analyzers/editing.ts'
+import { escapeMarkdown } from '../../../base/markdown.ts'
+import type { Schema } from '../../../objects/schema-terms.ts'
+import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
+import { deref } from '../../../yaml/fields.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import type { Path } from '../../../yaml/path.ts'
+import { type Completion, MARK } from './completion.ts'
+import type { Cursor } from './cursor.ts'
+import { headerValues, isHeaderKey } from './header.ts'
+import type { AuthorStyle } from './style.ts'
+import { inToken, rangeBelowKey, type TypedWord } from './token.ts'
+
+/** The text around a value. */
+export interface Wrapping {
+  before: string
+  after: string
+  inFlow: boolean
+}
+
+/** The values that are allowed at a path; in a list, those that it does not contain yet. */
+export function valueCompletions(
+  cursor: Cursor,
+  token: TypedWord,
+  { path, schema, wrapping }: { path: Path; schema: Schema; wrapping: Wrapping },
+  style: AuthorStyle,
+  options: FeatureOptions,
+): Completion[] {
+  const there = wordsBeside(cursor, path)
+  const isBelow = wrapping.before.startsWith('\n')
+  const lead = isBelow ? '' : cursor.lead
+  const item = (label: string, text: string): Completion => ({
+    label,
+    kind: 'value',
+    ...(isBelow ? rangeBelowKey(token) : { range: token.range }),
+    newText: `${lead}${wrapping.before}${text}${wrapping.after}`,
+  })
+  const textOf = ({ value, isNumber }: ValueSuggestion) =>
+    isBoolean || isNumber ? value : inToken(value, token, style.quote, wrapping.inFlow)
+  const isBoolean = schema.type[0] === 'boolean'
+  const suggestions = isBoolean ? BOOLEANS : suggestionsFor(cursor, path, schema, options)
+  const word = wordAt(cursor)
+  return suggestions.some(({ value }) => value === word)
+    ? []
+    : suggestions
+        .filter(({ value }) => !there.has(value))
+        .map(suggestion => ({
+          ...item(suggestion.value || '""', textOf(suggestion)),
+          ...(suggestion.value === '' && emptyInQuotes(token)),
+          ...(suggestion.detail !== undefined && { detail: suggestion.detail }),
+          get documentation() {
+            return suggestion.documentation?.()
+          },
+        }))
+}
+
+/** The quotes are already the value. It is not suggested any more when the cursor is after them. */
+const emptyInQuotes = ({ quote, whole }: TypedWord): Partial<Completion> | undefined =>
+  quote && { range: whole, newText: `${quote}${quote}`, filterText: quote }
+
+const BOOLEANS: readonly ValueSuggestion[] = [{ value: 'true' }, { value: 'false' }]
+
+export function suggestionsFor(
+  { kind, object }: Cursor,
+  path: Path,
+  schema: Schema,
+  options: FeatureOptions,
+): readonly ValueSuggestion[] {
+  const [key, ...deeper] = path.slice(object.path.length)
+  if (isHeaderKey(key) && deeper.length === 0) return headerValues(key, object).map(value => ({ value }))
+  const values = schema['x-values']
+  if (values) {
+    return Object.entries(values).map(([value, meaning]) => ({ value, documentation: () => escapeMarkdown(meaning) }))
+  }
+  if (schema.type[0] !== 'string') return []
+  return withoutRepeats(kind.editing.values(object, { path, mark: MARK }, contextOf(options, kind, object)))
+}
+
+function withoutRepeats(suggestions: readonly ValueSuggestion[]): ValueSuggestion[] {
+  const seen = new Set<string>()
+  return suggestions.filter(({ value }) => !seen.has(value) && seen.add(value))
+}
+
+/**
+ * The typed text up to the cursor. If it is already a possible value, a suggestion would only take the next Enter.
+ */
+function wordAt({ object, spot }: Cursor): string | undefined {
+  const node = deref(nodeAt(object.document.root, spot.path))
+  return node?.type === 'scalar' && node.text.endsWith(MARK) && node.text !== MARK ? node.text.slice(0, -1) : undefined
+}
+
+/** The other items of the list. */
+function wordsBeside({ object }: Cursor, path: Path): Set<unknown> {
+  if (typeof path.at(-1) !== 'number') return new Set()
+  const list = deref(nodeAt(object.document.root, path.slice(0, -1)))
+  const items = list?.type === 'sequence' ? list.items : []
+  return new Set(
+    items.flatMap(({ value }) => (value.type === 'scalar' && !value.text.includes(MARK) ? [value.value] : [])),
+  )
+}

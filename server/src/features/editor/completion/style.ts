@@ -1,0 +1,122 @@
+import type { YamlDocument } from '../../../yaml/document.ts'
+import { canBePlain, type Quote } from '../../../yaml/edit/quote.ts'
+import { deref } from '../../../yaml/fields.ts'
+import { keyName } from '../../../yaml/key.ts'
+import { lineAt } from '../../../yaml/lines.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import type { Path } from '../../../yaml/path.ts'
+import type { Node, ScalarNode, SequenceNode } from '../../../yaml/tree.ts'
+import { MARK } from './completion.ts'
+
+/** The author's style, determined from the existing text. */
+export interface AuthorStyle {
+  quote: Quote
+  /** Keys are quoted, as in JSON. */
+  json: boolean
+  /** Lists of strings are in brackets. */
+  flowLists: boolean
+  /** The columns from a key to the dashes of its list. */
+  listOffset: number
+}
+
+/** The number of nodes that are examined. */
+const MOST = 500
+
+/**
+ * The style of a field. Quotes are those of its own list, otherwise of the existing word, the same field elsewhere, or
+ * any string in a list. Dashes are those of the list before the offset.
+ */
+export function styleOf(document: YamlDocument, path: Path, offset: number): AuthorStyle {
+  const field = schemaPathOf(path)
+  let same: ScalarNode | undefined
+  let any: ScalarNode | undefined
+  let words: SequenceNode | undefined
+  let listOffset: number | undefined
+  let json = false
+  for (const visit of visits(document.root)) {
+    const { node, path: at, holder } = visit
+    // A quoted key deeper down may be a label, or a part that is written as JSON.
+    json ||= at.length === 1 && isQuotedKey(holder)
+    if (node.type === 'scalar' && tellsQuotes(node)) {
+      if (schemaPathOf(at) === field) same ??= node
+      if (typeof at.at(-1) === 'number') any ??= node
+    } else if (node.type === 'sequence' && node.items.length > 0) {
+      if (scalarsOf(node).some(isWord)) words ??= node
+      if (!node.flow && holder && (listOffset === undefined || node.start < offset)) {
+        listOffset = columnOf(document, node.start) - columnOf(document, holder.start)
+      }
+    }
+  }
+  return {
+    quote: json ? 'double' : quoteOf(sibling(document, path) ?? typed(document, path) ?? same ?? any),
+    json,
+    flowLists: words?.flow ?? true,
+    listOffset: Math.max(0, listOffset ?? 2),
+  }
+}
+
+const isWord = ({ text, value }: ScalarNode): boolean =>
+  typeof value === 'string' && value !== '' && !text.includes(MARK)
+
+/** "*" always needs quotes, so it says nothing about the style of other words. */
+const tellsQuotes = (node: ScalarNode): boolean =>
+  isWord(node) && (node.style === 'plain' || canBePlain(node.text, true))
+
+const quoteOf = (node: ScalarNode | undefined): Quote =>
+  node?.style === 'single' || node?.style === 'double' ? node.style : 'plain'
+
+const isQuotedKey = (key: Node | undefined): boolean =>
+  key?.type === 'scalar' && key.style === 'double' && !key.text.includes(MARK)
+
+/** Without item numbers: "rules.verbs". */
+const schemaPathOf = (path: Path): string => path.filter(step => typeof step === 'string').join('.')
+
+/** The word at the cursor, if there is one. */
+function typed({ root }: YamlDocument, path: Path): ScalarNode | undefined {
+  const node = nodeAt(root, path)
+  return node?.type === 'scalar' && node.text !== MARK && node.text !== '' ? node : undefined
+}
+
+/** A word of the same list. */
+function sibling({ root }: YamlDocument, path: Path): ScalarNode | undefined {
+  const list = deref(nodeAt(root, path.slice(0, -1)))
+  return list?.type === 'sequence' ? scalarsOf(list).find(tellsQuotes) : undefined
+}
+
+/** None for a list of anything else, which can be long. */
+const scalarsOf = ({ items }: SequenceNode): ScalarNode[] =>
+  items[0]?.value.type === 'scalar' ? items.flatMap(({ value }) => (value.type === 'scalar' ? [value] : [])) : []
+
+export function columnOf({ lineStarts }: YamlDocument, offset: number): number {
+  return offset - (lineStarts[lineAt(lineStarts, offset)] ?? 0)
+}
+
+interface Visit {
+  node: Node
+  path: Path
+  /** The key of the entry whose value the node is. */
+  holder: Node | undefined
+}
+
+/** The first nodes of a tree, in the order of the text. */
+function* visits(root: Node | undefined): Generator<Visit> {
+  const open: Iterator<Visit>[] = root ? [[{ node: root, path: [], holder: undefined }].values()] : []
+  for (let left = MOST; left > 0 && open.length > 0; ) {
+    const next = open.at(-1)?.next()
+    if (!next || next.done) open.pop()
+    else {
+      left--
+      yield next.value
+      open.push(visitsBelow(next.value))
+    }
+  }
+}
+
+function* visitsBelow({ node, path }: Visit): Generator<Visit> {
+  const target = node.type === 'alias' ? undefined : deref(node)
+  if (target?.type === 'mapping') {
+    for (const { key, value } of target.entries) yield { node: value, path: [...path, keyName(key)], holder: key }
+  } else if (target?.type === 'sequence') {
+    for (const [i, { value }] of target.items.entries()) yield { node: value, path: [...path, i], holder: undefined }
+  }
+}

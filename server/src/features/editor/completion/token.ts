@@ -1,0 +1,78 @@
+import type { Range } from '../../../api/text.ts'
+import { formatScalar, type Quote } from '../../../yaml/edit/quote.ts'
+import { lineAt } from '../../../yaml/lines.ts'
+import type { Span } from '../../../yaml/tree.ts'
+import { type Completion, MARK } from './completion.ts'
+import type { Cursor } from './cursor.ts'
+
+/** The word at the cursor: the range to replace, and how its text is quoted. */
+export interface TypedWord {
+  range: Range
+  /** The same with its quotes. */
+  whole: Range
+  /** undefined for a word without quotes. */
+  quote: '"' | "'" | undefined
+  /** Text to add at the end if a quote is still open. */
+  close: string
+  /** Spaces before it, on the same line. */
+  gap: Range
+  /** There are only spaces before it on its line. */
+  ownLine: boolean
+  /** A colon follows. */
+  isKey: boolean
+  /** 0-based, in the object's document, after the inserted text before it. */
+  column: number
+  /** The column of the line's first character that is not a space, or of the word. */
+  indent: number
+}
+
+/** For a word that spans several lines, only the part before the cursor on its own line. */
+export function typedWordAt(cursor: Cursor): TypedWord {
+  const { object, offset, spot } = cursor
+  const { text, lineStarts } = object.document
+  const lineStart = lineStarts[lineAt(lineStarts, offset)] ?? 0
+  const start = Math.max(spot.span.start, lineStart)
+  const first = text[start]
+  const quote = start === spot.span.start && (first === '"' || first === "'") ? first : undefined
+  const closed = quote !== undefined && spot.span.end > offset + MARK.length && text[spot.span.end - 1] === quote
+  const span: Span = {
+    start: quote ? start + 1 : start,
+    end: closed ? spot.span.end - 1 : quote ? offset + MARK.length : endOfWord(text, spot.span, offset),
+  }
+  // The original text, without what was inserted before the word.
+  const before = text.slice(lineStart, start - cursor.lead.length)
+  const filled = before.trimEnd()
+  const range = cursor.toRange(span)
+  return {
+    range,
+    gap: {
+      start: { ...range.start, character: range.start.character - before.length + filled.length },
+      end: range.start,
+    },
+    whole: cursor.toRange({ start, end: closed ? span.end + 1 : span.end }),
+    quote,
+    close: quote && !closed ? quote : '',
+    ownLine: filled === '',
+    isKey: /^["']?[ \t]*:(?:\s|$)/.test(text.slice(span.end, span.end + 100)),
+    column: start - lineStart,
+    indent: before.length - before.trimStart().length,
+  }
+}
+
+function endOfWord(text: string, { end }: Span, offset: number): number {
+  const lineBreak = /[\r\n]/.exec(text.slice(offset, end))
+  return lineBreak ? offset + lineBreak.index : Math.max(end, offset + MARK.length)
+}
+
+/** For insertions that begin with a line break: removes the spaces after the key. */
+export const rangeBelowKey = ({ range, gap }: TypedWord): Pick<Completion, 'range' | 'removes'> => ({
+  range,
+  ...(gap.start.character < gap.end.character && { removes: gap }),
+})
+
+/** A string with the quotes and escapes that the word needs. */
+export function inToken(text: string, { quote, close }: TypedWord, style: Quote, inFlow: boolean): string {
+  if (quote === undefined) return formatScalar(text, style, inFlow)
+  const whole = formatScalar(text, quote === '"' ? 'double' : 'single', inFlow)
+  return whole.slice(1, -1) + close
+}

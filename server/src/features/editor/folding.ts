@@ -1,0 +1,98 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
+import { lineAt } from '../../yaml/lines.ts'
+import type { Node, Span } from '../../yaml/tree.ts'
+import { recognised } from '../check/diagnostics.ts'
+import { isOwnLine } from '../check/suppression/comment.ts'
+
+/** Whole lines, counted from 0 in the file. The first one stays visible. */
+export interface FoldingRangeData {
+  startLine: number
+  endLine: number
+  kind?: 'comment' | 'region'
+}
+
+/**
+ * The foldable ranges: mappings, lists, long strings, and comments of several lines. A file without supported objects
+ * has none. Otherwise all documents are included, because editors use only one source of ranges.
+ */
+export function foldingRangesOf(stream: YamlStream): FoldingRangeData[] {
+  const isOurs = stream.documents.some(document => recognised('', document).length > 0)
+  return isOurs ? stream.documents.flatMap(foldingRangesIn) : []
+}
+
+/** The foldable ranges of one document, supported or not. */
+export const foldingRangesIn = (document: StreamDocument): FoldingRangeData[] =>
+  [
+    ...foldsIn(document),
+    ...recognised('', document).flatMap(({ object }) => (object.embedding ? embeddedFolds(object) : [])),
+  ].sort((a, b) => a.startLine - b.startLine || b.endLine - a.endLine)
+
+function foldsIn({ document, line }: StreamDocument): FoldingRangeData[] {
+  const lineOf = (offset: number): number => line + lineAt(document.lineStarts, offset)
+  return foldsOf(document, document.root, span => [lineOf(span.start), lineOf(span.end)])
+}
+
+function embeddedFolds({ root, document, toRange }: KubernetesObject): FoldingRangeData[] {
+  return foldsOf(document, root, span => {
+    const { start, end } = toRange(span)
+    return [start.line, end.line]
+  })
+}
+
+type ToLines = (span: Span) => [first: number, last: number]
+
+function foldsOf(document: YamlDocument, root: Node | undefined, toLines: ToLines): FoldingRangeData[] {
+  const ranges = spansIn(root).map(({ start, end }): [number, number] =>
+    toLines({ start, end: foldingEnd(document.text, { start, end }) }),
+  )
+  const comments = document.comments
+    .filter(comment => isOwnLine(comment, document.text))
+    .map(({ start }) => toLines({ start, end: start })[0])
+  return [...longest(ranges), ...runsOf(comments)]
+}
+
+/** Entries and items, each from its key or dash to the end of its value; not those of a plain word. */
+function spansIn(root: Node | undefined): Span[] {
+  const spans: Span[] = []
+  const open: Node[] = root ? [root] : []
+  for (let node = open.pop(); node; node = open.pop()) {
+    const children = node.type === 'mapping' ? node.entries : node.type === 'sequence' ? node.items : []
+    for (const child of children) {
+      const { value } = child
+      if (value.type === 'scalar' && value.style === 'plain') continue
+      spans.push(child)
+      if (value.type !== 'scalar') open.push(value)
+    }
+  }
+  return spans
+}
+
+/** Without the line breaks at the end of a text. */
+function foldingEnd(text: string, { start, end }: Span): number {
+  let at = end
+  while (at > start && /\s/.test(text[at - 1] ?? '')) at--
+  return at
+}
+
+/** One range per line: the longest that starts there. */
+function longest(ranges: readonly [first: number, last: number][]): FoldingRangeData[] {
+  const ends = new Map<number, number>()
+  for (const [first, last] of ranges) {
+    if (last > first) ends.set(first, Math.max(last, ends.get(first) ?? 0))
+  }
+  return Array.from(ends, ([startLine, endLine]) => ({ startLine, endLine }))
+}
+
+/** Consecutive comments on their own lines. */
+function runsOf(lines: readonly number[]): FoldingRangeData[] {
+  const runs: [first: number, last: number][] = []
+  for (const line of lines) {
+    const last = runs.at(-1)
+    if (last && last[1] === line - 1) last[1] = line
+    else runs.push([line, line])
+  }
+  return runs
+    .filter(([first, last]) => last > first)
+    .map(([startLine, endLine]) => ({ startLine, endLine, kind: 'comment' }))
+}

@@ -1,0 +1,73 @@
+import { fieldDocs, valueDocs } from '../../analyzers/schema-docs.ts'
+import { schemaOf } from '../../analyzers/schemas.ts'
+import type { Position, Range } from '../../api/text.ts'
+import { schemaAt } from '../../objects/schema-terms.ts'
+import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import type { YamlStream } from '../../yaml/document.ts'
+import { hostSpan, offsetInScalar } from '../../yaml/embedded/runs.ts'
+import { scalarText } from '../../yaml/embedded/scalar-text.ts'
+import { deref } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { Path } from '../../yaml/path.ts'
+import { legible } from '../../yaml/placeholder.ts'
+import { type Spot, spotAt } from '../../yaml/spot.ts'
+import { type ObjectAt, objectAt } from './object-at.ts'
+
+/** The meaning of the key, value or rule at a position; undefined if there is nothing to show. */
+export function hoverAt(
+  uri: string,
+  stream: YamlStream,
+  position: Position,
+  options: FeatureOptions = {},
+): Hover | undefined {
+  const found = objectAt(uri, stream, position)
+  const spot = found && spotAt(found.object.document.root, found.offset)
+  if (!found || !spot || !startsWith(spot.path, found.object.path)) return undefined
+  const inString = spot.part === 'value' ? stringHover(found, spot.path, options) : undefined
+  if (inString) return inString.hover
+  const range = found.object.toRange(spot.span)
+  // The indentation of an embedded text is not part of it.
+  if (position.line === range.start.line && position.character < range.start.character) return undefined
+  const markdown =
+    found.kind.editing.hover(found.object, spot, contextOf(options, found.kind, found.object)) ??
+    schemaHover(found, spot, options)
+  return markdown === undefined ? undefined : { markdown: legible(markdown), range }
+}
+
+/** The rest of the containing object is not supported. */
+const startsWith = (path: Spot['path'], start: Spot['path']): boolean => start.every((step, i) => path[i] === step)
+
+/** The schema's text for a field, for a listed value, or for the items of a list. */
+function schemaHover({ kind, object }: ObjectAt, { path, part }: Spot, options: FeatureOptions): string | undefined {
+  const root = schemaOf(kind.id, contextOf(options, kind, object).version, kind.variantOf?.(object))
+  const own = path.slice(object.path.length)
+  const schema = schemaAt(root, own)
+  if (schema === undefined || own.length === 0) return undefined
+  const node = part === 'value' ? deref(nodeAt(object.document.root, path)) : undefined
+  const meaning = node?.type === 'scalar' ? schema['x-values']?.[node.text] : undefined
+  if (node?.type === 'scalar' && meaning !== undefined) return valueDocs(node.text, meaning)
+  const name = own.findLast(step => typeof step === 'string')
+  return part === 'dash' && schema.properties === undefined ? undefined : fieldDocs(String(name), schema)
+}
+
+/** Markdown about a place in the file, and its range. */
+interface Hover {
+  markdown: string
+  range: Range
+}
+
+/** The hover in a string with its own language; undefined for other strings. */
+function stringHover(
+  { object, kind, offset }: ObjectAt,
+  path: Path,
+  options: FeatureOptions,
+): { hover: Hover | undefined } | undefined {
+  const language = kind.editing.inString(object, path, contextOf(options, kind, object))
+  if (!language) return undefined
+  const node = deref(nodeAt(object.document.root, path))
+  const scalar = node?.type === 'scalar' ? scalarText(object.document, node) : undefined
+  const own = scalar && offsetInScalar(scalar, offset)
+  const found = scalar && own !== undefined ? language.hover(scalar.text, own) : undefined
+  const range = scalar && found && object.toRange(hostSpan(scalar, found.span))
+  return { hover: range && found && { markdown: found.markdown, range } }
+}

@@ -1,0 +1,49 @@
+import type { Position } from '../../api/text.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { ReadSettings } from '../../workspace/supported-objects.ts'
+import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
+import { offsetInEmbedded } from '../../yaml/embedded.ts'
+import { documentAt, offsetAt } from '../../yaml/position.ts'
+import { type Recognised, recognised } from '../check/diagnostics.ts'
+
+/** The supported object at a position, and the offset in the object's own document. */
+export interface ObjectAt extends Recognised {
+  offset: number
+}
+
+/** undefined outside of supported objects. */
+export function objectAt(
+  uri: string,
+  stream: YamlStream,
+  position: Position,
+  settings?: ReadSettings,
+): ObjectAt | undefined {
+  const document = documentAt(stream, position)
+  return document && innermostObjectAt(recognised(uri, document, settings), document, offsetAt(document, position))
+}
+
+/** For nested objects, the innermost one. */
+export function innermostObjectAt(
+  objects: readonly Recognised[],
+  { document }: StreamDocument,
+  offset: number,
+): ObjectAt | undefined {
+  for (const found of objects.toReversed()) {
+    const own = ownOffset(found.object, offset)
+    if (own !== undefined && containsOffset(found.object, document.text.length, own)) return { ...found, offset: own }
+  }
+  return undefined
+}
+
+const ownOffset = ({ embedding }: KubernetesObject, offset: number): number | undefined =>
+  embedding ? offsetInEmbedded(embedding, offset) : offset
+
+/** A document belongs to its object, including comments and empty lines. */
+function containsOffset(
+  { path, root, document, embedding }: KubernetesObject,
+  length: number,
+  offset: number,
+): boolean {
+  if (path.length === 0) return offset <= (embedding ? document.text.length : length)
+  return root.start <= offset && offset <= root.end
+}

@@ -1,0 +1,80 @@
+import type { RequestPart } from '../../../analyzers/editing.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import { quoteWord } from '../../../request/words.ts'
+import type { FeatureOptions } from '../../../workspace/feature-options.ts'
+import type { TextIndex } from '../../../workspace/text-index.ts'
+import { hasHole } from '../../../yaml/placeholder.ts'
+import { withLabels } from './follow-ups.ts'
+import { endOf, mountsOf, namesIn, portsOf } from './names.ts'
+
+/** Longer lists are narrowed by typing, not read. */
+const MOST = 30
+
+/**
+ * The lines that continue a request with names from the files. Those that end with a space need more words. `kind` is the
+ * kind that is asked, which tells whether a first word is the source of a connection.
+ */
+export function completeRequest(typed: string, index: TextIndex, options: FeatureOptions, kind?: string): string[] {
+  const text = typed.trimStart()
+  const cluster = index.cluster().appliedTo(options.namespace ?? FILES_NAMESPACE)
+  const lines = (): string[] => {
+    if (text.startsWith('mount ') || kind === 'csi-driver') return mounts(text, cluster)
+    const isSource = kind === 'network-policy' && !text.includes(' ')
+    return isSource || ARROW.test(text) ? connections(text, cluster) : apiRequests(text, index, options)
+  }
+  return text === '' ? [] : [...new Set(lines())].filter(line => line.trim() !== text.trim()).slice(0, MOST)
+}
+
+const ARROW = /->|→/
+
+const isNamed = ({ namespace, name }: { namespace: string; name: string }): boolean =>
+  name !== '' && !hasHole(namespace + name)
+
+function mounts(text: string, { workloads }: ManifestCluster): string[] {
+  const words = text.split(' ')
+  const all = workloads.filter(isNamed).flatMap(mountsOf)
+  return all.map(({ request }) => request).filter(line => words.every(word => line.includes(word)))
+}
+
+/** Completes the source until it is a known name, and then the destination together with its ports. */
+function connections(text: string, { workloads, services }: ManifestCluster): string[] {
+  const [from = '', rest] = text.split(ARROW).map(part => part.trim())
+  const [to = '', ...port] = rest?.split(/\s+/) ?? []
+  const pods = workloads.filter(isNamed)
+  const sources = pods.map(endOf).filter(end => end.includes(from) && end !== to)
+  if (rest === undefined) return sources.map(source => `${source} -> `)
+  const isKnown = pods.some(one => from === one.name || from === endOf(one))
+  if (from === '' || (!isKnown && sources.length > 0))
+    return sources.map(source => `${source} -> ${to && `${to} `}${port.join(' ')}`)
+  const taken = new Set(pods.map(endOf))
+  return [...pods, ...services.filter(one => isNamed(one) && !taken.has(endOf(one)))]
+    .filter(one => endOf(one).includes(to) && endOf(one) !== from)
+    .flatMap(one => {
+      const ports = portsOf(one.ports)
+      return (ports.length > 0 ? ports : [''])
+        .filter(known => known.includes(port.join(' ').toUpperCase()))
+        .map(known => `${from} -> ${endOf(one)} ${known}`)
+    })
+}
+
+/** The names that can follow a flag or keyword. */
+const PARTS = new Map<string, RequestPart>([
+  ['--as', 'User'],
+  ['as', 'User'],
+  ['--as-group', 'Group'],
+  ['groups', 'Group'],
+  ['-n', 'Namespace'],
+  ['--namespace', 'Namespace'],
+])
+
+function apiRequests(text: string, index: TextIndex, options: FeatureOptions): string[] {
+  const [word = '', flag = ''] = text.split(/[ =]/).reverse()
+  const part = PARTS.get(flag)
+  const names = (part ? namesIn(index, part) : [])
+    .filter(name => name !== '' && name.includes(word) && !hasHole(name))
+    .map(name => `${text.slice(0, text.length - word.length)}${quoteWord(name)} `)
+  const [unlabeled = '', label = ''] = text.split(/ -l(?: |$)/)
+  const labeled = withLabels(unlabeled, index, options).map(({ request }) => request)
+  return [...names, ...labeled.filter(line => line.includes(label.trim(), unlabeled.length))]
+}

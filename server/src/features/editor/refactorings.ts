@@ -1,0 +1,35 @@
+import type { Position, TextEdit } from '../../api/text.ts'
+import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import type { YamlStream } from '../../yaml/document.ts'
+import { pathAt } from '../../yaml/locate.ts'
+import { documentAt } from '../../yaml/position.ts'
+import { planEdits } from '../fix/plan-edits.ts'
+import { toExpectation } from '../query/comments/to-expectation.ts'
+import { objectAt } from './object-at.ts'
+
+/** A change of notation that the user can choose. */
+export interface RefactoringData {
+  /** Describes the result. */
+  title: string
+  edits: TextEdit[]
+}
+
+/** The refactorings at a position, without those that cannot be applied safely. */
+export function refactoringsAt(
+  uri: string,
+  stream: YamlStream,
+  position: Position,
+  options: FeatureOptions = {},
+): RefactoringData[] {
+  const document = documentAt(stream, position)
+  const inComment = document ? toExpectation(uri, document, position, options) : []
+  const found = objectAt(uri, stream, position)
+  if (!found || found.object.document.problems.length > 0) return inComment
+  const { object, kind, offset } = found
+  const path = pathAt(object.document.root, offset)
+  const inObject = kind.editing.refactorings(object, path, contextOf(options, kind, object)).map(refactoring => ({
+    title: refactoring.title,
+    edits: planEdits(object, refactoring),
+  }))
+  return [...inComment, ...inObject.filter(({ edits }) => edits.length > 0)]
+}

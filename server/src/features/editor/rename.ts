@@ -1,0 +1,89 @@
+import type { ObjectPlace } from '../../analyzers/reference.ts'
+import type { ProposedFix } from '../../api/problem.ts'
+import { isDns1123Subdomain } from '../../kubernetes/names.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
+import { nameOf } from '../../workspace/kustomize/resource.ts'
+import type { TextIndex } from '../../workspace/text-index.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { hasHole } from '../../yaml/placeholder.ts'
+import { toFix } from '../check/problems.ts'
+import type { Navigation } from './navigation.ts'
+
+/** An object that can be renamed, with all places of its name. */
+export interface Renaming {
+  object: KubernetesObject
+  name: string
+  places: ObjectPlace[]
+}
+
+const KINDS = ['Role', 'ClusterRole', 'ServiceAccount']
+
+/** A binding that is left behind silently grants nothing, so there is only a renaming if all places are certain. */
+export function prepareRenaming(
+  { word, definitions, references, all }: Navigation,
+  index: TextIndex,
+): Renaming | { problem: string } {
+  const object = definitions[0]?.object
+  if (!word || !object || !KINDS.includes(object.kind ?? ''))
+    return { problem: 'Only roles and service accounts that are in these files can be renamed.' }
+  const { name } = nameOf(object)
+  if (object.kind === 'ServiceAccount' && name === 'default')
+    return { problem: 'Pods use "default" without naming it.' }
+  const found = references()
+  const twins = all.filter(one => one !== object && KINDS.includes(one.kind ?? '') && nameOf(one).name === name)
+  const twin = twins.find(one => found.some(({ leadsTo }) => leadsTo(one)))
+  if (twin) return { problem: `${fileName(twin.uri)} has another ${twin.kind} "${name}" that may be meant.` }
+  const places = [...definitions, ...found]
+  const unclear =
+    places.find(isShared)?.object ??
+    index.contents().documents?.find(({ uri, document: { document } }) => {
+      const isUnread =
+        document.template ||
+        document.problems.length > 0 ||
+        isKustomization(uri) ||
+        index.findKustomizeUse(uri)?.isPatch
+      const words = document.text.includes(name) ? document.text.split(/[^\w.:-]+/) : []
+      return words.some(one => (isUnread && one === name) || (object.kind === 'ServiceAccount' && isUserOf(one, name)))
+    })
+  if (unclear || hasHole(name))
+    return { problem: `${fileName((unclear ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
+  return { object, name, places }
+}
+
+const isUserOf = (word: string, account: string): boolean =>
+  word.startsWith('system:serviceaccount:') && word.endsWith(`:${account}`)
+
+/** The text of the name is also used for something else: through an anchor, or for other resources of a rule. */
+function isShared({ object: { document }, at: { path } }: ObjectPlace): boolean {
+  const resources =
+    path.at(-2) === 'resourceNames' ? nodeAt(document.root, [...path.slice(0, -2), 'resources']) : undefined
+  const nodes = path.map((_, i) => nodeAt(document.root, path.slice(0, i + 1)))
+  return (
+    (resources?.type === 'sequence' && resources.items.length > 1) ||
+    nodes.some(node => node?.type === 'alias' || node?.anchor !== undefined)
+  )
+}
+
+const fileName = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
+
+/** `placed` returns an object at its current place. */
+export function renameEdits(
+  { object, places }: Renaming,
+  name: string,
+  { all }: Navigation,
+  placed: (object: KubernetesObject) => KubernetesObject,
+): Pick<ProposedFix, 'edits'> | { problem: string } {
+  const isValid = object.kind === 'ServiceAccount' ? isDns1123Subdomain(name) : /^(?!\.\.?$)[^/%\s]+$/.test(name)
+  if (!isValid) return { problem: `"${name}" is not a valid name for a ${object.kind}.` }
+  const isRival = (one: KubernetesObject) =>
+    one !== object && one.kind === object.kind && nameOf(one).namespace === nameOf(object).namespace
+  if (all.some(one => isRival(one) && nameOf(one).name === name))
+    return { problem: `There already is a ${object.kind} "${name}".` }
+  const fixes = places.flatMap(({ object, at }) =>
+    toFix(placed(object), { title: '', changes: [{ op: 'set', path: at.path, value: name }] }),
+  )
+  return fixes.length === places.length
+    ? { edits: fixes.flatMap(({ edits }) => edits) }
+    : { problem: 'The name cannot be changed in all places.' }
+}

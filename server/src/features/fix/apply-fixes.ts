@@ -1,0 +1,107 @@
+import type { Fix } from '../../api/problem.ts'
+import type { Position, TextEdit } from '../../api/text.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
+import { lineStartsOf } from '../../yaml/lines.ts'
+
+interface OffsetEdit {
+  start: number
+  end: number
+  newText: string
+}
+
+/** A text to which fixes are applied one by one, as long as they do not touch each other. */
+export interface EditedText {
+  /** Returns false and changes nothing if one of the edits overlaps or touches an earlier one. */
+  fits(edits: readonly TextEdit[]): boolean
+  add(edits: readonly TextEdit[]): void
+  result(): string
+  moves(): MapOffset
+}
+
+/** The new position of an old offset: before and after text that was inserted exactly there. */
+export type MapOffset = (offset: number) => number[]
+
+export function editText(text: string): EditedText {
+  const lineStarts = lineStartsOf(text)
+  const taken: OffsetEdit[] = []
+  const toOffsets = ({ range, newText }: TextEdit): OffsetEdit => {
+    const offset = ({ line, character }: Position) => (lineStarts[line] ?? text.length) + character
+    return { start: offset(range.start), end: offset(range.end), newText }
+  }
+  return {
+    fits: edits => edits.map(toOffsets).every(edit => isFree(taken, edit)),
+    add(edits) {
+      for (const edit of edits.map(toOffsets)) taken.splice(insertionIndex(taken, edit), 0, edit)
+    },
+    result: () => apply(text, taken),
+    moves: () => moving(taken),
+  }
+}
+
+/** Edits of a file as edits of a document's own text. */
+export const inDocument = ({ line }: Pick<StreamDocument, 'line'>, edits: readonly TextEdit[]): TextEdit[] =>
+  edits.map(({ range: { start, end }, newText }) => ({
+    range: { start: { ...start, line: start.line - line }, end: { ...end, line: end.line - line } },
+    newText,
+  }))
+
+/** Applies each fix completely or not at all, and returns the applied ones. */
+export function applyFixes(texts: ReadonlyMap<string, string>, fixes: readonly Fix[]) {
+  const edited = new Map(Array.from(texts, ([uri, text]) => [uri, editText(text)]))
+  const applied = fixes.filter(fix => {
+    const uris = [...new Set(fix.edits.map(({ uri }) => uri))]
+    const parts = uris.map(uri => ({ text: edited.get(uri), edits: fix.edits.filter(edit => edit.uri === uri) }))
+    if (!parts.every(({ text, edits }) => text?.fits(edits))) return false
+    for (const { text, edits } of parts) text?.add(edits)
+    return true
+  })
+  return {
+    applied,
+    texts: new Map(Array.from(edited, ([uri, text]) => [uri, text.result()])),
+    moves: new Map(Array.from(edited, ([uri, text]) => [uri, text.moves()])),
+  }
+}
+
+function moving(sorted: readonly OffsetEdit[]): MapOffset {
+  /** How far the text after each edit moved. */
+  const shifts: number[] = []
+  for (const { start, end, newText } of sorted) shifts.push((shifts.at(-1) ?? 0) + newText.length - (end - start))
+  return offset => {
+    const place = insertionIndex(sorted, { start: offset, end: offset, newText: '' })
+    const before = offset + (shifts[place - 1] ?? 0)
+    const inserted = sorted[place]
+    return inserted?.start === offset && inserted.end === offset ? [before, before + inserted.newText.length] : [before]
+  }
+}
+
+/** The position of an edit among others that are sorted by start. */
+function insertionIndex(sorted: readonly OffsetEdit[], { start }: OffsetEdit): number {
+  let low = 0
+  let high = sorted.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((sorted[middle]?.start ?? 0) < start) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+function isFree(sorted: readonly OffsetEdit[], edit: OffsetEdit): boolean {
+  const place = insertionIndex(sorted, edit)
+  const [before, after] = [sorted[place - 1], sorted[place]]
+  return (before === undefined || isEditBefore(before, edit)) && (after === undefined || isEditBefore(edit, after))
+}
+
+/** Insertions at the edge of another edit would have no defined order. */
+const isEditBefore = (a: OffsetEdit, b: OffsetEdit): boolean =>
+  a.start === a.end || b.start === b.end ? a.end < b.start : a.end <= b.start
+
+function apply(text: string, sorted: readonly OffsetEdit[]): string {
+  const parts: string[] = []
+  let at = 0
+  for (const { start, end, newText } of sorted) {
+    parts.push(text.slice(at, start), newText)
+    at = end
+  }
+  return [...parts, text.slice(at)].join('')
+}

@@ -1,0 +1,139 @@
+import type { CheckOptions, Fix, FixRisk, Problem, ProposedFix } from '../../api/problem.ts'
+import { once } from '../../base/memoize.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
+import { editText, inDocument } from './apply-fixes.ts'
+import { openComparison, type PlacedRisk } from './compare-documents.ts'
+
+/** The risk of a document's preferred fixes; undefined if a fix is safe. */
+type FixRisks = ReadonlyMap<Fix, FixRisk | undefined>
+
+export type JudgeFixes = () => FixRisks
+
+/** Evaluates the preferred fixes of all problems of a document together, on first use. */
+export function openJudge(
+  document: StreamDocument,
+  options: CheckOptions,
+  problems: () => readonly Problem[],
+): JudgeFixes {
+  return once(() => {
+    const fixes = problems().flatMap(problem => problem.fixes.filter(({ preferred }) => preferred))
+    return judgeOnce(document, fixes, options)
+  })
+}
+
+export function withSafety({ title, preferred, edits }: ProposedFix, judge: JudgeFixes): Fix {
+  return {
+    title,
+    preferred,
+    get safe() {
+      return preferred && judge().has(this) && judge().get(this) === undefined
+    },
+    get risk() {
+      return preferred ? judge().get(this) : undefined
+    },
+    edits,
+  }
+}
+
+/** The number of characters that are read to evaluate the fixes of one document: about as many as in half a second. */
+const MOST_READ = 500_000
+
+/** Fixes with the same edits, such as those of a key that many rules merge, are judged together. */
+function judgeOnce(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
+  const byEdits = new Map<string, Fix>()
+  const firsts = fixes.map(fix => {
+    const key = JSON.stringify(fix.edits)
+    const first = byEdits.get(key) ?? fix
+    byEdits.set(key, first)
+    return first
+  })
+  const verdicts = judgeFixRisks(document, [...byEdits.values()], options)
+  return new Map(
+    fixes.flatMap((fix, i) => {
+      const first = firsts[i] ?? fix
+      return verdicts.has(first) ? [[fix, verdicts.get(first)] as const] : []
+    }),
+  )
+}
+
+/**
+ * Tries all fixes at once. If the result is not safe, only the fixes at the affected place are tried in smaller groups,
+ * so that the document is not read once for each fix.
+ */
+function judgeFixRisks(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
+  const verdicts = new Map<Fix, FixRisk | undefined>()
+  if (fixes.length === 0) return verdicts
+  const risksOf = openComparison(document, options)
+  let safe: Fix[] = []
+  let left = MOST_READ
+  for (let open = [...fixes]; open.length > 0; open = open.filter(fix => !verdicts.has(fix))) {
+    let { text, applied } = applyTo(document, safe, open)
+    // A fix that overlaps a safe one is evaluated without it.
+    if (applied.length === 0) {
+      safe = []
+      ;({ text, applied } = applyTo(document, safe, open))
+    }
+    for (;;) {
+      left -= text.length
+      if (left < 0) {
+        for (const fix of open) verdicts.set(fix, 'take too long to check')
+        return verdicts
+      }
+      const risks = risksOf(text)
+      const [first] = risks
+      if (first === undefined) {
+        for (const fix of applied) verdicts.set(fix, undefined)
+        safe = [...safe, ...applied]
+        break
+      }
+      const fewer = withoutRisky(applied, risks, verdicts)
+      if (fewer.length === 0) break
+      ;({ text, applied } = applyTo(document, safe, fewer))
+    }
+  }
+  return verdicts
+}
+
+/** The text with the safe fixes, and with those of the others that do not overlap them or each other. */
+function applyTo(place: StreamDocument, safe: readonly Fix[], others: readonly Fix[]) {
+  const edited = editText(place.document.text)
+  const applied = [...safe, ...others].filter(({ edits }) => {
+    const own = inDocument(place, edits)
+    const fits = edited.fits(own)
+    if (fits) edited.add(own)
+    return fits
+  })
+  return { text: edited.result(), applied: applied.slice(safe.length) }
+}
+
+/** A single fix at an affected place is the cause. Of several, the first half is tried again. */
+function withoutRisky(tried: readonly Fix[], risks: readonly PlacedRisk[], verdicts: Map<Fix, FixRisk | undefined>) {
+  const dropped = new Set<Fix>()
+  const byLine = [...tried].sort((a, b) => firstLine(a) - firstLine(b))
+  for (const { would, lines } of risks) {
+    const inside = fixesIn(byLine, lines.first, lines.last)
+    // An insertion before or after a rule only touches its edge.
+    const near = inside.length > 0 ? inside : fixesIn(byLine, lines.first - 1, lines.last + 1)
+    const suspects = near.length > 0 ? near : tried
+    const [only] = suspects
+    if (only && suspects.length === 1) verdicts.set(only, would)
+    for (const fix of suspects.slice(suspects.length >> 1)) dropped.add(fix)
+  }
+  return tried.filter(fix => !dropped.has(fix))
+}
+
+const firstLine = ({ edits }: Fix): number => edits[0]?.range.start.line ?? 0
+
+/** The elements that begin in the lines, found by binary search. */
+function fixesIn(byLine: readonly Fix[], first: number, last: number): Fix[] {
+  let low = 0
+  let high = byLine.length
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (firstLine(byLine[middle] as Fix) < first) low = middle + 1
+    else high = middle
+  }
+  let end = low
+  while (end < byLine.length && firstLine(byLine[end] as Fix) <= last) end++
+  return byLine.slice(low, end)
+}

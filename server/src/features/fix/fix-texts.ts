@@ -1,0 +1,119 @@
+import type { Fix, Problem } from '../../api/problem.ts'
+import type { SourceText } from '../../api/text.ts'
+import { finish, type Steps } from '../../base/task.ts'
+import { applyFixes, type MapOffset } from './apply-fixes.ts'
+import { isCause, nextFixes } from './fix-rounds.ts'
+import { openAgenda } from './pending-fixes.ts'
+import { findWorsenedFiles } from './worsened-files.ts'
+
+/** The result of applying fixes to files. */
+export interface FixedTexts {
+  texts: SourceText[]
+  /** The remaining problems. */
+  problems: Problem[]
+  /** The titles of the applied fixes, by URI. */
+  fixed: Map<string, string[]>
+  /** Files that a fix would have made worse. They keep their version before it. */
+  refused: string[]
+}
+
+export interface FixSettings {
+  isWritable?: (uri: string) => boolean
+  isShown?: (problem: Problem) => boolean
+  /** Also applies preferred fixes that are not safe. */
+  unsafe?: boolean
+}
+
+/** One round for each rule is enough for all of them. */
+const MOST_PASSES = 40
+
+type Check = (texts: SourceText[]) => Problem[]
+
+/** `fixInSteps` without pauses. */
+export const fixTexts = (texts: readonly SourceText[], check: Check, settings?: FixSettings): FixedTexts =>
+  finish(fixInSteps(texts, check, settings))
+
+/**
+ * Applies the safe fixes of the current problems, each once. This takes several passes, because a fix may need the
+ * place of another. Problems that only appear in later passes are reported and left to the author. There is a step for each time that the texts are checked.
+ */
+export function* fixInSteps(
+  texts: readonly SourceText[],
+  check: Check,
+  { isWritable = () => true, isShown = () => true, unsafe = false }: FixSettings = {},
+): Steps<FixedTexts> {
+  const state: FixedTexts = { texts: [...texts], problems: check([...texts]), fixed: new Map(), refused: [] }
+  const agenda = openAgenda()
+  const owners = new Map<Fix, Problem>()
+  const isWanted = (fix: Fix) =>
+    (unsafe ? fix.preferred : fix.safe) && fix.edits.every(({ uri }) => isWritable(uri) && !state.refused.includes(uri))
+  for (let pass = 0; pass < MOST_PASSES; pass++) {
+    const known = agenda.find(state.problems, textsByUri(state.texts))
+    const fixes = nextFixes(state.problems, problem => {
+      const wanted = known.has(problem) && isCause(problem) && isShown(problem) ? problem.fixes.filter(isWanted) : []
+      for (const fix of wanted) owners.set(fix, problem)
+      return wanted
+    })
+    if (fixes.length === 0) break
+    const { applied, moves, isChanged } = yield* fixOnce(state, fixes, check)
+    agenda.next(
+      applied.flatMap(fix => owners.get(fix) ?? []),
+      moves,
+    )
+    if (!isChanged) break
+  }
+  return state
+}
+
+const textsByUri = (texts: readonly SourceText[]): Map<string, string> =>
+  new Map(texts.map(({ uri, text }) => [uri, text]))
+
+interface Pass {
+  applied: readonly Fix[]
+  moves: ReadonlyMap<string, MapOffset>
+  /** false: another pass would have the same result. */
+  isChanged: boolean
+}
+
+function* fixOnce(state: FixedTexts, fixes: readonly Fix[], check: Check): Steps<Pass> {
+  const before = textsByUri(state.texts)
+  let tried = fixes
+  for (;;) {
+    const { applied, texts: after, moves } = applyFixes(before, tried)
+    const next = state.texts.map(({ uri, text }) => ({ uri, text: after.get(uri) ?? text }))
+    const problems = check(next)
+    yield
+    const broken = findWorsenedFiles(state.problems, problems)
+    if (broken.size === 0) {
+      accept(state, applied, next, problems)
+      return { applied, moves, isChanged: next.some(({ uri, text }) => before.get(uri) !== text) }
+    }
+    const fewer = withFirstHalf(applied, broken)
+    if (fewer.length === applied.length) {
+      // A single fix makes this file worse: leave the file out, and let the next pass fix the others.
+      state.refused.push(...broken)
+      return { applied: [], moves: new Map(), isChanged: true }
+    }
+    tried = fewer
+  }
+}
+
+function accept(state: FixedTexts, applied: readonly Fix[], texts: SourceText[], problems: Problem[]): void {
+  for (const { title, edits } of applied) {
+    for (const uri of new Set(edits.map(edit => edit.uri)))
+      state.fixed.set(uri, [...(state.fixed.get(uri) ?? []), title])
+  }
+  state.texts = texts
+  state.problems = problems
+}
+
+/** Two correct fixes can conflict, for example if both add the same key. The next pass tries the second half again. */
+function withFirstHalf(fixes: readonly Fix[], broken: ReadonlySet<string>): Fix[] {
+  const touches = ({ edits }: Fix) => edits.some(({ uri }) => broken.has(uri))
+  const kept = new Set(
+    [...broken].flatMap(uri => firstHalf(fixes.filter(({ edits }) => edits.some(e => e.uri === uri)))),
+  )
+  return fixes.filter(fix => !touches(fix) || kept.has(fix))
+}
+
+const firstHalf = <T>(items: readonly T[]): T[] => items.slice(0, Math.ceil(items.length / 2))

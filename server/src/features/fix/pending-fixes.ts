@@ -1,0 +1,76 @@
+import type { Problem } from '../../api/problem.ts'
+import { lineStartsOf } from '../../yaml/lines.ts'
+import type { MapOffset } from './apply-fixes.ts'
+
+/** A problem that was reported before the first fix. Other fixes can change its message, but not its rule and place. */
+interface ProblemToFix {
+  uri: string
+  rule: string
+  /** The offsets of its place in the current text: two if text was inserted exactly there, one on each side of it. */
+  starts: readonly number[]
+}
+
+/** The problems that can be fixed: those that were reported at first, each once. */
+export interface Agenda {
+  /** Filters the problems that are on the agenda. The first call adds all of them. */
+  find(problems: readonly Problem[], texts: ReadonlyMap<string, string>): ReadonlySet<Problem>
+  /** Removes the problems that are now fixed from the agenda, and adjusts the places of the others to the edits. */
+  next(fixed: readonly Problem[], moves: ReadonlyMap<string, MapOffset>): void
+}
+
+export function openAgenda(): Agenda {
+  let items: ProblemToFix[] | undefined
+  let found = new Map<Problem, ProblemToFix>()
+  return {
+    find(problems, texts) {
+      const now = itemsOf(problems, texts)
+      found = items === undefined ? now : match(now, items)
+      items ??= [...now.values()]
+      return new Set(found.keys())
+    },
+    next(fixed, moves) {
+      const done = new Set(fixed.map(problem => found.get(problem)))
+      items = items
+        ?.filter(item => !done.has(item))
+        .map(item => ({ ...item, starts: item.starts.flatMap(start => moves.get(item.uri)?.(start) ?? [start]) }))
+    },
+  }
+}
+
+function itemsOf(problems: readonly Problem[], texts: ReadonlyMap<string, string>): Map<Problem, ProblemToFix> {
+  const lines = new Map(Array.from(texts, ([uri, text]) => [uri, lineStartsOf(text)]))
+  return new Map(
+    problems.map(problem => {
+      const { uri, rule, range } = problem
+      const start = (lines.get(uri)?.[range.start.line] ?? 0) + range.start.character
+      return [problem, { uri, rule, starts: [start] }]
+    }),
+  )
+}
+
+/** The item for each problem. An item represents one problem. */
+function match(
+  problems: ReadonlyMap<Problem, ProblemToFix>,
+  items: readonly ProblemToFix[],
+): Map<Problem, ProblemToFix> {
+  const open = new Map<string, ProblemToFix[]>()
+  for (const item of items) {
+    for (const key of keysOf(item)) {
+      const known = open.get(key)
+      if (known) known.push(item)
+      else open.set(key, [item])
+    }
+  }
+  const taken = new Set<ProblemToFix>()
+  const found = new Map<Problem, ProblemToFix>()
+  for (const [problem, now] of problems) {
+    const item = keysOf(now).flatMap(key => open.get(key)?.find(one => !taken.has(one)) ?? [])[0]
+    if (!item) continue
+    taken.add(item)
+    found.set(problem, item)
+  }
+  return found
+}
+
+const keysOf = ({ uri, rule, starts }: ProblemToFix): string[] =>
+  starts.map(start => JSON.stringify([uri, rule, start]))

@@ -1,0 +1,43 @@
+import type { Problem } from '../../api/problem.ts'
+import { documentKey, isServerProblem } from './fix-rounds.ts'
+
+/** The errors of one document. */
+interface Errors {
+  uri: string
+  /** The number of errors for each rule. */
+  byRule: Map<string, number>
+  server: number
+  fatal: number
+}
+
+/** The URIs of files that fixes have made worse. Their old version is kept. */
+export function findWorsenedFiles(before: readonly Problem[], after: readonly Problem[]): Set<string> {
+  const were = errorsOf(before)
+  const broken = [...errorsOf(after)].filter(([key, errors]) => isWorse(were.get(key), errors))
+  return new Set(broken.map(([, { uri }]) => uri))
+}
+
+/** Compared by number, not by place, because removing a rule moves all that follow. */
+function isWorse(before: Errors | undefined, after: Errors): boolean {
+  const grown = [...after.byRule].filter(([rule, count]) => count > (before?.byRule.get(rule) ?? 0))
+  if (grown.some(([rule]) => rule.startsWith('yaml/'))) return true
+  // Rejected, although the server accepted it before.
+  if (after.fatal > 0 && !before?.fatal) return true
+  // Correcting a field's name can reveal errors in its value. If all fields were known, there is nothing to reveal.
+  return grown.length > 0 && !before?.server
+}
+
+function errorsOf(problems: readonly Problem[]): Map<string, Errors> {
+  const found = new Map<string, Errors>()
+  for (const problem of problems) {
+    if (problem.severity !== 'error') continue
+    const { uri, rule, apiServer } = problem
+    const key = documentKey(problem)
+    const errors = found.get(key) ?? { uri, byRule: new Map(), server: 0, fatal: 0 }
+    found.set(key, errors)
+    errors.byRule.set(rule, (errors.byRule.get(rule) ?? 0) + 1)
+    if (isServerProblem(problem)) errors.server++
+    if (apiServer?.fatal) errors.fatal++
+  }
+  return found
+}

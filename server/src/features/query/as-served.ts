@@ -1,0 +1,143 @@
+import type { CheckContext } from '../../analyzers/context.ts'
+import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
+import type { Finding } from '../../analyzers/finding.ts'
+import { kinds } from '../../analyzers/index.ts'
+import { schemaOf } from '../../analyzers/schemas.ts'
+import { toDecodedJson } from '../../analyzers/validation/to-decoded-json.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import type { ServedDifference, ServedObject } from '../../api/served-object.ts'
+import type { Range, SourceText } from '../../api/text.ts'
+import { type Minor, NEWEST } from '../../kubernetes/version.ts'
+import { rangeOfPlace } from '../../objects/ranges.ts'
+import { schemaAt } from '../../objects/schema-terms.ts'
+import { openBaseline } from '../../workspace/baseline.ts'
+import { versionsOf } from '../../workspace/options.ts'
+import { type Recognised, recognised } from '../../workspace/supported-objects.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
+import { rangeOf } from '../../yaml/lines.ts'
+import { atEntry, formatPath, type Path, type Place } from '../../yaml/path.ts'
+import { openStream } from '../../yaml/stream.ts'
+import { toValue } from '../../yaml/value.ts'
+import { syntaxFindings } from '../check/syntax.ts'
+
+/** Why an object has no stored form. */
+interface Rejection {
+  range: Range
+  message: string
+}
+
+/**
+ * The objects as the API server stores them, with defaults and without unknown fields: one for each object of a stored
+ * kind. Rejected objects are omitted, and `check` reports why.
+ */
+export const asServed = (text: string, options: CheckOptions = {}): ServedObject[] =>
+  serveText({ uri: 'file:///manifest.yaml', text }, options).served
+
+/** The same with the reasons for omitted objects. */
+export function serveText(
+  { uri, text }: SourceText,
+  options: CheckOptions = {},
+): { served: ServedObject[]; rejections: Rejection[] } {
+  const { to: version } = versionsOf(options.kubernetesVersion)
+  const { featureGates: gates = {}, bucketPermission } = options
+  const findOld = openBaseline(options.baseline)
+  const results = openStream(text).documents.flatMap((document): (ServedObject | Rejection)[] => {
+    if (document.document.problems.length > 0) return unreadable(document)
+    return recognised(uri, document, options).flatMap(one =>
+      serve(one, { version, gates, bucketPermission, old: findOld(one.object, one.kind) }),
+    )
+  })
+  return {
+    served: results.filter(result => 'object' in result),
+    rejections: results.filter(result => 'message' in result),
+  }
+}
+
+const STORED = kinds.filter(kind => kind.serve)
+
+const unreadable = (at: StreamDocument): Rejection[] =>
+  mayContainSupportedObject(at.document.text, STORED)
+    ? syntaxFindings(at.document).map(({ message, at: { span } }) => ({
+        range: rangeOf(at, span ?? { start: 0, end: 0 }),
+        message,
+      }))
+    : []
+
+function serve(one: Recognised, context: CheckContext): (ServedObject | Rejection)[] {
+  const { object, kind } = one
+  if (!kind.serve) return []
+  const reject = (at: Place, message: string): Rejection => ({ range: rangeOfPlace(object, at), message })
+  if (object.document.template) return [reject(atEntry(object.path), TEMPLATE)]
+  const stored = kind.serve(object, context) ?? serveLeniently(one, context)
+  if (Array.isArray(stored)) return stored.map(({ at, message }) => reject(at, message))
+  const { apiVersion, kind: name } = object
+  return [{ object: { apiVersion, kind: name, ...stored }, differences: differencesOf(one, stored, context.version) }]
+}
+
+const TEMPLATE = 'This object depends on a template. Render the template first.'
+
+/**
+ * Only kubectl rejects an object because of unknown fields. For other clients, the API server drops them. Returns the
+ * problems if there are others.
+ */
+function serveLeniently({ object, kind }: Recognised, context: CheckContext): Record<string, unknown> | Finding[] {
+  const fatal = kind.check(object, context).filter(({ apiServer }) => apiServer?.fatal)
+  const schema = schemaOf(kind.id, context.version, kind.variantOf?.(object))
+  if (!schema || fatal.length === 0 || fatal.some(({ apiServer }) => apiServer?.stage !== 'strict')) return fatal
+  const text = JSON.stringify(toDecodedJson(object.root, schema))
+  const known = openStream(text).documents.flatMap(document => recognised(object.uri, document))
+  return (known[0] && kind.serve?.(known[0].object, context)) ?? fatal
+}
+
+/** What the API server adds to an object, changes and removes. */
+function differencesOf({ object, kind }: Recognised, stored: unknown, version: Minor): ServedDifference[] {
+  const variant = kind.variantOf?.(object)
+  const fieldIn = (minor: Minor, path: Path) => schemaAt(schemaOf(kind.id, minor, variant), path)
+  const whyRemoved = (path: Path, value: unknown): string => {
+    const key = String(path.at(-1))
+    const parent = formatPath(path.slice(0, -1)) || (object.kind ?? 'the object')
+    const field = fieldIn(version, path)
+    if (!field) {
+      const since = fieldIn(NEWEST, path)?.['x-since']
+      const newer = since === undefined ? '' : ` before Kubernetes ${since}`
+      return `"${key}" is not a field of ${parent}${newer}; kubectl rejects it`
+    }
+    if (field.readOnly) return `only the API server sets "${key}"`
+    if (isEmptyValue(value)) return `"${key}" is empty`
+    if (parent === 'metadata') return `a ${object.kind} has no ${key}`
+    return `the feature gate ${field['x-gate']} is off`
+  }
+  return compare(toValue(object.root), stored, [], whyRemoved)
+}
+
+function compare(
+  written: unknown,
+  stored: unknown,
+  path: Path,
+  whyRemoved: (path: Path, value: unknown) => string,
+): ServedDifference[] {
+  if (Array.isArray(written) && Array.isArray(stored) && written.length === stored.length) {
+    return stored.flatMap((item, i) => compare(written[i], item, [...path, i], whyRemoved))
+  }
+  if (isMap(written) && isMap(stored)) {
+    const kept = Object.entries(stored).flatMap(([key, value]) =>
+      Object.hasOwn(written, key)
+        ? compare(written[key], value, [...path, key], whyRemoved)
+        : { path: [...path, key], change: 'added' as const, reason: 'default' },
+    )
+    const removed = Object.entries(written).flatMap(([key, value]) =>
+      Object.hasOwn(stored, key)
+        ? []
+        : { path: [...path, key], change: 'removed' as const, reason: whyRemoved([...path, key], value) },
+    )
+    return [...kept, ...removed]
+  }
+  if (written === stored) return []
+  return [{ path: [...path], change: 'changed', reason: `default, instead of ${JSON.stringify(written)}` }]
+}
+
+const isMap = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+const isEmptyValue = (value: unknown): boolean =>
+  value === null || (typeof value === 'object' && Object.keys(value).length === 0)

@@ -1,0 +1,138 @@
+import type { Finding } from '../../../analyzers/finding.ts'
+import { quoteValue } from '../../../analyzers/quoting.ts'
+import { once } from '../../../base/memoize.ts'
+import type { Steps } from '../../../base/task.ts'
+import { nearest } from '../../../kubernetes/nearest.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { requestTitle } from '../../../request/format-request.ts'
+import { parseRequest } from '../../../request/parse-request.ts'
+import { clusterPartIn } from '../../../workspace/document-contents.ts'
+import type { FeatureOptions } from '../../../workspace/feature-options.ts'
+import type { ReadSettings, Recognised } from '../../../workspace/supported-objects.ts'
+import type { StreamDocument } from '../../../yaml/document.ts'
+import type { SpanEdit } from '../../../yaml/edit/span-edit.ts'
+import type { Span } from '../../../yaml/tree.ts'
+import { MOST_LISTED } from '../../check/first-of-each-rule.ts'
+import { allowanceOf, aroundOf, within } from './allowance.ts'
+import { type AnswerSummary, type CommentAnswer, labelOfAnswer, openAnswers, summarizeAnswers } from './answer.ts'
+import { ANSWER_WORDS } from './answer-words.ts'
+import { hasExpectations, type RequestComment, requestComments } from './read.ts'
+
+/** The problems of one text, in offsets of its host. */
+export interface ExpectationProblems {
+  host: KubernetesObject
+  findings: readonly Finding[]
+}
+
+/**
+ * The "expect" comments that are not met or cannot be read. The others are checked when all files that their answers
+ * depend on are known.
+ */
+export function* checkExpectations(
+  uri: string,
+  document: StreamDocument,
+  ours: readonly Recognised[],
+  options: FeatureOptions & ReadSettings,
+): Steps<ExpectationProblems[]> {
+  if (!hasExpectations(document.document)) return []
+  const problems: ExpectationProblems[] = []
+  const allowance = once(() => allowanceOf(uri, document.document, aroundOf(ours, options)))
+  const part = once(() => clusterPartIn(uri, document, options))
+  for (const { host, comments, objects } of requestComments(uri, document, ours)) {
+    const expectations = comments.filter(({ keyword }) => keyword.text === 'expect')
+    const isKnown = objects.every(({ kind }) => !kind.neighbours || options.around)
+    if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
+    const ask = once(() => openAnswers(objects, part(), { ...options, isBrief: true }))
+    const findings: Finding[] = []
+    for (const comment of expectations) {
+      const found =
+        objects.length === 0
+          ? misplacedExpectation(comment)
+          : yield* within(allowance(), checkExpectation(comment, ask()))
+      findings.push(...(found ?? [invalidExpectation(comment.keyword, TOO_MANY)]))
+      if (!found) break
+      // One of the two rules has more problems than are listed.
+      if (findings.length > 2 * MOST_LISTED) break
+      yield
+    }
+    problems.push({ host, findings })
+  }
+  return problems
+}
+
+const TOO_MANY =
+  'This and the later expectations of this document are not checked: the file has too many for policies of this size. Split it, or remove some.'
+
+/** A comment like this in another file can mean anything, unless both of its parts are right. */
+function misplacedExpectation({ request, expected }: RequestComment): Finding[] {
+  const isAnswer = Object.values(ANSWER_WORDS).some(words => words.includes(expected?.text ?? ''))
+  if (!isAnswer || 'problem' in parseRequest(request.text)) return []
+  return [
+    invalidExpectation(
+      request,
+      'This is not checked, because the document has no policy. Move the comment to that of the policy.',
+    ),
+  ]
+}
+
+function* checkExpectation(comment: RequestComment, ask: (request: string) => Steps<CommentAnswer>): Steps<Finding[]> {
+  const { keyword, request, expected } = comment
+  if (request.text === '')
+    return [invalidExpectation(keyword, 'Add a request and its answer: "# expect: REQUEST => ANSWER".')]
+  const answer = yield* ask(request.text)
+  if ('problem' in answer) {
+    const { offset, message } = answer.problem
+    return [invalidExpectation({ start: Math.min(request.start + offset, request.end - 1), end: request.end }, message)]
+  }
+  const all = summarizeAnswers(answer)
+  const [first] = all
+  if (!first) return [invalidExpectation(request, 'The policies in this document do not answer such requests.')]
+  const same = all.filter(({ kind }) => ANSWER_WORDS[kind].includes(expected?.text ?? ''))
+  if (!expected || same.length === 0) return [invalidAnswer(comment, all, first)]
+  const other = same.find(({ word }) => word !== expected.text)
+  return other ? [unmetExpectation(request.text, expected, other, answer.answers.length > 1)] : []
+}
+
+const invalidExpectation = (span: Span, message: string): Finding => ({
+  rule: 'expect/invalid',
+  severity: 'error',
+  message,
+  at: { path: [], part: 'value', span },
+})
+
+function invalidAnswer({ request, expected }: RequestComment, all: readonly AnswerSummary[], first: AnswerSummary) {
+  const words = [...new Set(all.flatMap(({ kind }) => ANSWER_WORDS[kind]))]
+  const choice = `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`
+  if (!expected?.text) {
+    const answer = `=> ${first.word}`
+    const span = { start: request.end, end: expected?.end ?? request.end }
+    return {
+      ...invalidExpectation(request, `Add the expected answer, such as "${answer}": ${choice}.`),
+      fixes: [editFix(`Add "${answer}"`, { span, newText: ` ${answer}` })],
+    }
+  }
+  const word = nearest(expected.text, words) ?? first.word
+  return {
+    ...invalidExpectation(expected, `${quoteValue(expected.text)} is not a possible answer. Use ${choice}.`),
+    fixes: [editFix(`Change to "${word}"`, { span: expected, newText: word })],
+  }
+}
+
+const editFix = (title: string, edit: SpanEdit) => ({ title, changes: [], edits: [edit] })
+
+function unmetExpectation(
+  text: string,
+  expected: Span & { text: string },
+  { explanation, word, request }: AnswerSummary,
+  isCommand: boolean,
+): Finding {
+  const about = isCommand ? ` to ${quoteValue(requestTitle(request))}` : ''
+  return {
+    rule: 'expect/unmet',
+    severity: 'error',
+    message: `Expected "${expected.text}", but the answer${about} is "${labelOfAnswer(explanation)}".`,
+    at: { path: [], part: 'value', span: expected },
+    request: text,
+    fixes: [editFix('Accept the new answer', { span: expected, newText: word })],
+  }
+}

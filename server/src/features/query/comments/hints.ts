@@ -1,0 +1,81 @@
+import type { Position } from '../../../api/text.ts'
+import { once } from '../../../base/memoize.ts'
+import type { Steps } from '../../../base/task.ts'
+import { shorten } from '../../../base/wording.ts'
+import { requestTitle } from '../../../request/format-request.ts'
+import { readContents } from '../../../workspace/document-contents.ts'
+import type { FeatureOptions } from '../../../workspace/feature-options.ts'
+import type { StreamDocument } from '../../../yaml/document.ts'
+import { aroundOf, type fileAllowance, within } from './allowance.ts'
+import { type CommentAnswer, labelOfAnswer, openAnswers, type RequestAnswers, summarizeAnswers } from './answer.ts'
+import { hasExpectations, type RequestComment, requestComments } from './read.ts'
+
+/** A comment that contains a request, with its answer. */
+export interface AnsweredComment {
+  /** The position after the comment. */
+  position: Position
+  label: string
+  /** Plain text. */
+  tooltip?: string
+}
+
+/** The "explain" and "expect" comments of a document, `most` of them. `isAsked` selects the places to answer at. */
+export function* answeredComments(
+  uri: string,
+  document: StreamDocument,
+  options: FeatureOptions,
+  isAsked: (position: Position) => boolean,
+  most: number,
+  allowanceFor: typeof fileAllowance,
+): Steps<AnsweredComment[]> {
+  if (!document.document.text.includes('explain:') && !hasExpectations(document.document)) return []
+  const { ours, part } = readContents(uri, document)
+  const allowance = once(() => allowanceFor(aroundOf(ours, options)))
+  const answered: AnsweredComment[] = []
+  for (const { comments, objects, host } of requestComments(uri, document, ours)) {
+    if (objects.length === 0) continue
+    const answer = once(() => openAnswers(objects, part, options))
+    for (const comment of comments) {
+      const position = host.toRange(comment.expected ?? comment.request).end
+      if (comment.request.text === '' || !isAsked(position)) continue
+      const steps = answer()(comment.request.text)
+      const found = answered.length < most && (yield* within(allowance(), steps))
+      if (!found) return [...answered, { position, label: TOO_MANY }]
+      answered.push({ position, ...hintFor(comment, found) })
+      yield
+    }
+  }
+  return answered
+}
+
+const TOO_MANY = '→ not answered, because the lines above have too many requests'
+
+const LONGEST = 100
+
+function hintFor({ expected }: RequestComment, answer: CommentAnswer): Pick<AnsweredComment, 'label' | 'tooltip'> {
+  if ('problem' in answer)
+    return { label: `→ ${shorten(answer.problem.message, LONGEST)}`, tooltip: answer.problem.message }
+  const { answers } = answer
+  if (answers.every(({ explanations }) => explanations.length === 0))
+    return { label: '→ nothing in this file applies to this request' }
+  const isMet = expected !== undefined && summarizeAnswers(answer).every(({ word }) => word === expected.text)
+  return { label: isMet ? '✓' : shorten(`→ ${labelFor(answers)}`, LONGEST), tooltip: answers.map(tooltipOf).join('\n') }
+}
+
+/** One answer if all requests of a command have the same. */
+function labelFor(answers: readonly RequestAnswers[]): string {
+  const labels = answers.map(({ explanations }) => explanations.map(labelOfAnswer).join('; '))
+  if (new Set(labels).size === 1) return labels[0] ?? ''
+  const verbs = answers.map(({ request }) => ('verb' in request ? request.verb : ''))
+  const hasVerbs = new Set(verbs).size === verbs.length
+  return answers.map(({ request }, i) => `${hasVerbs ? verbs[i] : shortTitle(request)}: ${labels[i]}`).join(', ')
+}
+
+/** "get pods/exec", for the requests of one command. */
+const shortTitle = (request: RequestAnswers['request']): string =>
+  'verb' in request
+    ? [request.verb, [request.resource ?? request.path, request.subresource].filter(Boolean).join('/')].join(' ')
+    : requestTitle(request)
+
+const tooltipOf = ({ request, explanations }: RequestAnswers): string =>
+  [requestTitle(request), ...explanations.map(({ verdict }) => verdict())].join('\n')

@@ -1,0 +1,34 @@
+import type { Position, TextEdit } from '../../../api/text.ts'
+import { finish } from '../../../base/task.ts'
+import { readContents } from '../../../workspace/document-contents.ts'
+import type { FeatureOptions } from '../../../workspace/feature-options.ts'
+import type { StreamDocument } from '../../../yaml/document.ts'
+import { hostEdits } from '../../../yaml/embedded.ts'
+import { openAnswers, summarizeAnswers } from './answer.ts'
+import { requestComments } from './read.ts'
+
+/** Turns the "explain" comment on a line into an expectation of each of its answers. */
+export function toExpectation(
+  uri: string,
+  document: StreamDocument,
+  { line }: Position,
+  options: FeatureOptions,
+): { title: string; edits: TextEdit[] }[] {
+  if (!document.document.text.includes('explain:')) return []
+  const { ours, part } = readContents(uri, document)
+  return requestComments(uri, document, ours).flatMap(({ host, comments, objects }) => {
+    const comment = comments.find(
+      ({ keyword }) => keyword.text === 'explain' && host.toRange(keyword).start.line === line,
+    )
+    const answer = comment && objects.length > 0 && finish(openAnswers(objects, part, options)(comment.request.text))
+    if (!answer || 'problem' in answer) return []
+    const { keyword, request } = comment
+    return [...new Set(summarizeAnswers(answer).map(({ word }) => word))].flatMap(word => {
+      const edits = hostEdits(host, [
+        { span: keyword, newText: 'expect' },
+        { span: { start: request.end, end: request.end }, newText: ` => ${word}` },
+      ])
+      return edits.length > 0 ? [{ title: `Expect this answer: ${word}`, edits }] : []
+    })
+  })
+}

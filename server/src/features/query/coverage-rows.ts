@@ -1,0 +1,85 @@
+import type { Coverage, RecordedRequest, Recording } from '../../api/coverage.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { numbersOf } from '../../base/wording.ts'
+import { formatRequest } from '../../request/format-request.ts'
+
+export interface CoverageTableRow extends Recording {
+  title: string
+  /** An example, if the requests of the operation are not all recorded in the same way. */
+  request: string
+  /** All requests of the row, each with what its events contain. */
+  requests: string[]
+}
+
+/** The rows of the table, by their heading. */
+export const coverageGroups = ({ operations, exceptions }: Coverage): [string, CoverageTableRow[]][] =>
+  Array.from(
+    groupBy([...operations, ...exceptions].map(asLogged), ({ group }) => group),
+    ([group, own]) => [group, coverageRows(own)],
+  )
+
+/** "Records 38 of 42 operations that matter, and 2 more in part"; undefined if that depends on template values. */
+export function coverageInWords({ operations, exceptions, template }: Coverage): string | undefined {
+  if (template) return undefined
+  const all = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
+  const isLogged = ({ contains }: RecordedRequest) => contains !== 'nothing'
+  const fully = all.filter(requests => requests.every(isLogged)).length
+  const partly = all.filter(requests => requests.some(isLogged)).length - fully
+  return `Records ${fully} of ${all.length} operations that matter${partly > 0 ? `, and ${partly} more in part` : ''}`
+}
+
+/** If all stages of a request are omitted, it is not logged at any level. */
+const asLogged = (one: RecordedRequest): RecordedRequest =>
+  one.contains === 'nothing' ? { ...one, level: 'None' } : one
+
+/** One row for each operation, or for each way in which its requests are recorded. */
+const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] =>
+  [...groupBy(requests, ({ title }) => title)].flatMap(([title, own]) => {
+    const ways = [...groupBy(own, ({ level, rule }) => `${level} ${rule}`).values()]
+    return ways.flatMap((same, i) => {
+      const [first] = same
+      const requests = same.map(({ request, contains }) => `${request}: logs ${contains}`)
+      const request = ways.length > 1 ? (first?.request ?? '') : ''
+      return first ? [{ title: i === 0 ? title : '', request, requests, level: first.level, rule: first.rule }] : []
+    })
+  })
+
+export const levelInWords = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
+export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
+
+/** What the answers leave out, if anything. */
+export function limitsInWords(found: Coverage): string | undefined {
+  const others = found.hasOtherPolicies && 'The file contains several audit policies. The answers are about the first.'
+  return [others, templateInWords(found)].filter(Boolean).join(' ') || undefined
+}
+
+function templateInWords({ template }: Coverage): string | undefined {
+  if (!template) return undefined
+  const { leftOut } = template
+  const rules = leftOut.length === 1 ? 'rule' : 'rules'
+  const without = leftOut.length === 0 ? '' : `, without ${rules} ${numbersOf(leftOut)}, which template values decide`
+  return `The policy is a template. The answers are about its text${without}. To be certain, render it first.`
+}
+
+/** A sentence about what an earlier version recorded differently, and an example for each difference. */
+export function changesInWords({
+  changes,
+  undecided,
+  isPartlyCompared,
+}: Coverage): { title: string; examples: string[] } | undefined {
+  if (undecided) {
+    const title = 'The policies are too different to find all requests that are logged differently.'
+    return { title, examples: [] }
+  }
+  if (!changes) return undefined
+  const limit = isPartlyCompared ? 'Template code and further policies in the file were not compared. ' : ''
+  const same = isPartlyCompared ? `${limit}The rest has no differences.` : 'All requests are logged as before.'
+  if (changes.length === 0) return { title: same, examples: [] }
+  return {
+    title: `${limit}Logged differently than before (one example for each pair of old and new rule):`,
+    examples: changes.map(({ request, before, after, detail }) => {
+      const [was, is] = [before, after].map(one => `${levelInWords(one)} (${decidingRuleInWords(one)})`)
+      return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
+    }),
+  }
+}

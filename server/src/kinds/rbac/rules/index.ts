@@ -1,8 +1,0 @@
-import type { Rule } from '../../rule.ts'
-import type { RbacContext } from '../rbac-context.ts'
-import { annotationRules } from './annotations.ts'
-import { rbacRules } from './rbac.ts'
-import { sdewanRules } from './sdewan.ts'
-
-/** Advice about roles, bindings and service accounts, in the order of their names. */
-export const rules: readonly Rule<RbacContext>[] = [...rbacRules, ...annotationRules, ...sdewanRules]

@@ -1,0 +1,107 @@
+import type { LogVolume } from '../../api/coverage.ts'
+import type { AuditLevel, AuditStage } from '../../api/explanation.ts'
+import type { ApiRequest } from '../../api/request.ts'
+import { auditedRequest } from '../../request/document/audit-event.ts'
+
+/** The parts of an audit event that an audit policy can distinguish. */
+export interface LoggedEvent {
+  level: AuditLevel
+  stage: AuditStage
+  request: ApiRequest
+}
+
+/** By the JSON text of a LoggedEvent. "" is for lines that are no audit events, for example because they are damaged. */
+export type EventCounts = Map<string, LogVolume>
+
+/** Replaces object names that make no difference. No name contains a slash. */
+const OTHER_NAME = '/'
+
+/** Counts the events in complete lines. `names` are the object names that make a difference. */
+export function countEvents(lines: Uint8Array, names: ReadonlySet<string>): EventCounts {
+  // One character for each byte is the fastest text. The few texts that are returned get their real characters at the end.
+  const text = Buffer.from(lines.buffer, lines.byteOffset, lines.length).toString('latin1')
+  const counts: EventCounts = new Map()
+  for (let start = 0, end = 0, next = 0; start < text.length; start = end + 1) {
+    end = text.indexOf('\n', start)
+    if (end < 0) end = text.length
+    if (next >= 0 && next <= start) next = text.indexOf(BEGINNING, start + 1)
+    // With another event in it, the line was not written to its end.
+    const isWhole = (next < 0 || next > end) && text[end - 1] === '}'
+    const event = (isWhole && readQuickly(text, start, names)) || readSlowly(text.slice(start, end), names)
+    if (event === undefined) continue
+    const count = counts.get(event)
+    if (count) {
+      count.events++
+      count.bytes += end + 1 - start
+    } else counts.set(event, { events: 1, bytes: end + 1 - start })
+  }
+  return new Map(Array.from(counts, ([event, count]) => [fromBytes(event), count]))
+}
+
+const fromBytes = (text: string): string => Buffer.from(text, 'latin1').toString()
+
+const BEGINNING = '{"kind":"Event","apiVersion":"audit.k8s.io/'
+const TEXT = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"`
+/** Without escapes, so that the text is also the value. */
+const PLAIN = String.raw`"([^"\\]*)"`
+const ASCII = String.raw`"([ !#-[\]-~]*)"`
+
+/** An event up to objectRef as kube-apiserver writes it: the fields are always in this order. */
+const EVENT = new RegExp(
+  [
+    String.raw`${BEGINNING}\w+","level":${PLAIN},"auditID":${TEXT},"stage":${PLAIN}`,
+    String.raw`,"requestURI":"(/[^"\\?]*)(?:\?[^"\\]*(?:\\.[^"\\]*)*)?","verb":${PLAIN}`,
+    String.raw`,"user":\{(?:"username":${PLAIN})?(?:,?"uid":${TEXT})?(?:,?"groups":\[((?:"[^"\\]*",?)*)\])?`,
+    String.raw`(?:,?"extra":\{(?:${TEXT}|[^"}])*\})?\}`,
+    String.raw`(?:,"sourceIPs":\[(?:${TEXT},?)*\])?(?:,"userAgent":${TEXT})?`,
+    String.raw`(?:,"objectRef":\{"resource":${PLAIN}(?:,"namespace":${PLAIN})?(?:,"name":${ASCII})?`,
+    `(?:,"uid":${TEXT})?(?:,"apiGroup":${PLAIN})?(?:,"apiVersion":${TEXT})?(?:,"resourceVersion":${TEXT})?`,
+    String.raw`(?:,"subresource":${PLAIN})?\})?,"re(?:sponse|quest)`,
+  ].join(''),
+  'y',
+)
+
+function matchEvent(text: string, start: number): RegExpExecArray | null {
+  EVENT.lastIndex = start
+  try {
+    return EVENT.exec(text)
+  } catch {
+    // Millions of repetitions overflow the stack of a regular expression.
+    return null
+  }
+}
+
+/** undefined if the line has another form, or escapes in a text that is needed. */
+function readQuickly(text: string, start: number, names: ReadonlySet<string>): string | undefined {
+  const found = matchEvent(text, start)
+  if (!found) return undefined
+  const [, level, stage, path = '', verb, user = '', groups = '', resource, namespace, name, apiGroup, subresource] =
+    found
+  if (resource === undefined && path.includes('%')) return undefined
+  const who = user === '' && groups === '' ? 'null' : `"${user}","groups":[${groups}]`
+  const what =
+    resource === undefined
+      ? `"path":"${path}"`
+      : `"resource":"${resource}","subresource":"${subresource ?? ''}","apiGroup":"${apiGroup ?? ''}","namespace":"${namespace ?? ''}","name":"${nameIn(names, name)}"`
+  return `{"level":"${level}","stage":"${stage}","request":{"user":${who},"verb":"${verb}",${what}}}`
+}
+
+/** The same for any JSON; undefined for an empty line. */
+function readSlowly(line: string, names: ReadonlySet<string>): string | undefined {
+  if (line.trim() === '') return undefined
+  // An exception for each line of another kind of file would be slow.
+  if (!line.includes('"Event"')) return ''
+  try {
+    const event = JSON.parse(fromBytes(line))
+    const request = auditedRequest(event)
+    if (event.kind !== 'Event' || !event.apiVersion.startsWith('audit.k8s.io/') || 'misread' in request) return ''
+    const { labels, actingAs, path, ...rest } = request
+    const target = request.resource === undefined ? { path } : { name: nameIn(names, request.name) }
+    const known = { level: event.level, stage: event.stage, request: { ...rest, ...target } }
+    return Buffer.from(JSON.stringify(known)).toString('latin1')
+  } catch {
+    return ''
+  }
+}
+
+const nameIn = (names: ReadonlySet<string>, name = ''): string => (name === '' || names.has(name) ? name : OTHER_NAME)

@@ -1,0 +1,131 @@
+import { once } from 'node:events'
+import { availableParallelism } from 'node:os'
+import { Worker } from 'node:worker_threads'
+import { createGunzip } from 'node:zlib'
+import type { LogCoverage } from '../../api/coverage.ts'
+import type { AcceptedPolicy } from '../../features/query/coverage.ts'
+import { systemReason } from '../files/read-file.ts'
+import type { EventCounts } from './count-events.ts'
+import { openTally } from './tally.ts'
+
+/** Bytes that a worker gets at once. */
+const PART = 4_000_000
+/** Longer lines are cut, so that they need no more memory. The pieces count as damaged. */
+const LONGEST_LINE = 64_000_000
+/** Compressed bytes that are unpacked at once. They can become a thousand times as many. */
+const PACKED_PART = 64_000
+
+export interface LogReader {
+  /** The built audit-log-worker.ts. */
+  worker: string | URL
+  /** The content of a file. It can be compressed. */
+  open(file: string): AsyncIterable<Uint8Array>
+  /** Gets a sentence about each file that cannot be read to its end. */
+  fail(problem: string): void
+  isCanceled?(): boolean
+}
+
+/** Sums up logs by the rules of a policy. */
+export async function logCoverage(
+  policy: AcceptedPolicy,
+  files: readonly string[],
+  reader: LogReader,
+): Promise<LogCoverage> {
+  const tally = openTally(policy)
+  await countOnAllCores(partsOf(new Set(files), reader), tally.names, reader.worker, tally.add)
+  return tally.result()
+}
+
+async function* partsOf(files: ReadonlySet<string>, { open, fail, isCanceled }: LogReader): AsyncGenerator<Uint8Array> {
+  for (const file of files) {
+    try {
+      for await (const part of linesOf(open(file))) {
+        if (isCanceled?.()) return
+        yield part
+      }
+    } catch (error) {
+      fail(`${file} cannot be read completely: ${systemReason(error)}.`)
+    }
+  }
+}
+
+async function countOnAllCores(
+  parts: AsyncIterable<Uint8Array>,
+  names: readonly string[],
+  script: string | URL,
+  add: (counts: EventCounts) => void,
+): Promise<void> {
+  const work = async (): Promise<void> => {
+    const worker = new Worker(script, { workerData: new Set(names) })
+    for await (const part of parts) {
+      // A small buffer can be a part of another one, which has to be copied.
+      worker.postMessage(part, part.length === part.buffer.byteLength ? [part.buffer as ArrayBuffer] : [])
+      const [counts] = await once(worker, 'message')
+      add(counts)
+    }
+    await worker.terminate()
+  }
+  await Promise.all(Array.from({ length: availableParallelism() }, work))
+}
+
+/** Complete lines of a stream, which can be compressed with gzip. */
+export async function* linesOf(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let begun: Uint8Array[] = []
+  let size = 0
+  let failure: unknown
+  try {
+    for await (const chunk of unzipped(stream)) {
+      size += chunk.length
+      const end = size < PART ? 0 : size > LONGEST_LINE ? chunk.length : chunk.lastIndexOf(LINE_FEED) + 1
+      if (end === 0) begun.push(chunk)
+      else {
+        yield Buffer.concat([...begun, chunk.subarray(0, end)])
+        begun = [chunk.subarray(end)]
+        size = chunk.length - end
+      }
+    }
+  } catch (error) {
+    failure = error
+  }
+  if (size > 0) yield Buffer.concat(begun)
+  if (failure) throw failure
+}
+
+const LINE_FEED = 10
+
+/** The first bytes decide, because standard input has no name. */
+async function* unzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const iterator = stream[Symbol.asyncIterator]()
+  const { value: first, done } = await iterator.next()
+  if (done) return
+  const whole = async function* () {
+    try {
+      yield first
+      yield* { [Symbol.asyncIterator]: () => iterator }
+    } finally {
+      await iterator.return?.()
+    }
+  }
+  if (first[0] !== 0x1f || first[1] !== 0x8b) yield* whole()
+  else yield* gunzipped(whole())
+}
+
+/** Also returns what comes before an error, which a pipe would lose. */
+async function* gunzipped(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  const gunzip = createGunzip({ chunkSize: 1_000_000 })
+  let chunks: Uint8Array[] = []
+  gunzip.on('data', chunk => chunks.push(chunk))
+  const failed = new Promise<Error>(resolve => gunzip.on('error', resolve))
+  const after = async function* (step: (done: () => void) => void) {
+    const error = await Promise.race([failed, new Promise<undefined>(resolve => step(() => resolve(undefined)))])
+    const ready = chunks
+    chunks = []
+    yield* ready
+    if (error) throw error
+  }
+  for await (const chunk of stream) {
+    for (let at = 0; at < chunk.length; at += PACKED_PART)
+      yield* after(done => gunzip.write(chunk.subarray(at, at + PACKED_PART), done))
+  }
+  yield* after(done => gunzip.on('end', done).end())
+}

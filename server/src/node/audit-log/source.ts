@@ -1,0 +1,26 @@
+import type { LogSource, LogVolume } from '../../api/coverage.ts'
+import type { ApiRequest } from '../../api/request.ts'
+import { formatResource } from '../../request/format-request.ts'
+import { normalizeRequest, type RequestAttributes } from '../../request/normalize.ts'
+
+/** Where events come from, without the namespaces and names of objects. */
+export interface Origin
+  extends Pick<RequestAttributes, 'user' | 'verb' | 'apiGroup' | 'resource' | 'subresource' | 'path'> {}
+
+export type Source = Origin & LogVolume
+
+/** All nodes are one source, because they do the same. */
+export const NODES = 'system:nodes'
+
+export function originOf(request: ApiRequest): Origin {
+  const { user, groups, verb, apiGroup, resource, subresource, path } = normalizeRequest(request)
+  const target = { apiGroup, resource, subresource, path: resource === '' ? path : '' }
+  return { user: groups.includes(NODES) ? NODES : user, verb, ...target }
+}
+
+export const describeSource = ({ user, verb, events, bytes, ...target }: Source): LogSource => ({
+  ...(user !== undefined && { user }),
+  ...{ verb, target: target.resource === '' ? target.path : formatResource(target), events, bytes },
+})
+
+export const bySize = (a: LogVolume, b: LogVolume): number => b.bytes - a.bytes

@@ -1,0 +1,77 @@
+import { operations } from '../../analyzers/audit-policy/coverage/operations.ts'
+import { combinedResource } from '../../analyzers/audit-policy/match/conditions.ts'
+import type { LogSuggestion } from '../../api/coverage.ts'
+import type { ApiRequest } from '../../api/request.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { ANONYMOUS } from '../../kubernetes/identities.ts'
+import { toApiRequest } from '../../request/normalize.ts'
+import { bySize, NODES, type Origin, originOf, type Source } from './source.ts'
+
+/** Smaller sources are not worth a rule. */
+const SMALLEST_SHARE = 0.01
+const MOST = 5
+
+/**
+ * Rules for the largest routine sources of a log. None of them can drop an operation of the coverage table, or one of the
+ * user's own, whoever sends it.
+ */
+export function suggestionsFor(
+  logged: readonly Source[],
+  bytes: number,
+  ownRequests: readonly ApiRequest[],
+): LogSuggestion[] {
+  const kept = [
+    ...operations().flatMap(({ requests }) => requests.map(({ request }) => toApiRequest(request))),
+    ...ownRequests,
+  ]
+  const targets = new Set(kept.map(request => targetOf(originOf(request))))
+  const routine = logged.filter(source => isRoutine(source) && !targets.has(targetOf(source)))
+  const groups = groupBy(routine, ({ user, apiGroup, resource, subresource, path }) =>
+    JSON.stringify([user, apiGroup, resource, subresource, path]),
+  )
+  return [...groups.values()]
+    .map(sources => ({
+      rule: ruleFor(sources),
+      events: sum(sources.map(source => source.events)),
+      bytes: sum(sources.map(source => source.bytes)),
+    }))
+    .filter(suggestion => suggestion.bytes >= bytes * SMALLEST_SHARE)
+    .sort(bySize)
+    .slice(0, MOST)
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)
+
+const HEALTH_CHECK = /^\/(?:livez|readyz|healthz)(?:\/[a-z0-9/-]+)?$/
+const READ: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
+/** Their changes only show that something is alive, what happened, or that a permission was checked. */
+const ROUTINE_WRITES: ReadonlySet<string> = new Set([
+  ...['leases.coordination.k8s.io', 'events.', 'events.events.k8s.io', 'endpoints.', 'endpointslices.discovery.k8s.io'],
+  'subjectaccessreviews.authorization.k8s.io',
+])
+/** Administrators use this account in some distributions. */
+const ADMIN = 'system:admin'
+
+/** Health checks, and what components of the cluster read and report all the time. Requests of people are never routine. */
+function isRoutine({ user, verb, apiGroup, resource, subresource, path }: Source): boolean {
+  if (user === undefined) return false
+  if (resource === '') return HEALTH_CHECK.test(path)
+  if (!user.startsWith('system:') || user === ANONYMOUS || user === ADMIN) return false
+  return READ.has(verb) || subresource === 'status' || ROUTINE_WRITES.has(`${resource}.${apiGroup}`)
+}
+
+const targetOf = ({ verb, apiGroup, resource, subresource, path }: Origin): string =>
+  JSON.stringify([verb, apiGroup, resource, subresource, path])
+
+/** Sources that differ only in the verb. */
+function ruleFor(sources: readonly Source[]): LogSuggestion['rule'] {
+  const [{ user = '', apiGroup, resource, subresource, path } = sources[0] as Source] = sources
+  return {
+    level: 'None',
+    ...(user === NODES ? { userGroups: [user] } : { users: [user] }),
+    verbs: [...new Set(sources.map(({ verb }) => verb))],
+    ...(resource === ''
+      ? { nonResourceURLs: [path] }
+      : { resources: [{ group: apiGroup, resources: [combinedResource(resource, subresource)] }] }),
+  }
+}

@@ -1,0 +1,112 @@
+import { LEVELS } from '../../analyzers/audit-policy/levels.ts'
+import { compile, type Evaluate } from '../../analyzers/audit-policy/match/evaluate.ts'
+import type { AuditPolicy } from '../../analyzers/audit-policy/model.ts'
+import type { LogCoverage, LogRule, LogVolume } from '../../api/coverage.ts'
+import type { ApiRequest } from '../../api/request.ts'
+import type { AcceptedPolicy } from '../../features/query/coverage.ts'
+import type { EventCounts, LoggedEvent } from './count-events.ts'
+import { bySize, describeSource, originOf, type Source } from './source.ts'
+import { suggestionsFor } from './suggestions.ts'
+
+/** Few logs have more different events, apart from object names. */
+const MOST_EVENTS = 100_000
+/** In other logs, sources are forgotten if their share is smaller than one in this number. */
+const MOST_SOURCES = 20_000
+const SOURCES_SHOWN = 10
+
+interface Totals extends Pick<LogCoverage, 'events' | 'bytes' | 'unread' | 'lowerLevel' | 'higherLevel'> {
+  rows: Map<string, Row>
+}
+
+interface Row extends Omit<LogRule, 'sources'> {
+  sources: Map<string, Source>
+}
+
+/** Adds up the events of a log by the rules of a policy. The memory that it needs does not depend on the length of the log. */
+export function openTally({ policy, version, ownRequests = [] }: AcceptedPolicy) {
+  const evaluate = compile(policy, version)
+  const totals: Totals = { ...nothing(), unread: 0, lowerLevel: nothing(), higherLevel: nothing(), rows: new Map() }
+  /** What the events with each text count for. */
+  const known = new Map<string, LogVolume[]>()
+  return {
+    /** The object names that make a difference. */
+    names: policy.rules.flatMap(({ resources }) => resources.flatMap(({ resourceNames }) => resourceNames)),
+    add(counts: EventCounts): void {
+      for (const [text, { events, bytes }] of counts) {
+        const volumes = entryOf(known, text, () => {
+          const event = parseLoggedEvent(text)
+          return event ? countsFor(event, evaluate, totals) : []
+        })
+        if (volumes.length === 0) totals.unread += events
+        for (const volume of volumes) {
+          volume.events += events
+          volume.bytes += bytes
+        }
+      }
+      if (known.size > MOST_EVENTS) {
+        known.clear()
+        forgetSmallSources(totals)
+      }
+    },
+    result: () => resultOf(totals, policy, ownRequests),
+  }
+}
+
+/** The text has parts of a line that were copied without a check, so it can be damaged. */
+function parseLoggedEvent(text: string): LoggedEvent | undefined {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Evaluate, totals: Totals): LogVolume[] {
+  const { level, ruleIndex: rule, omitStages } = evaluate(request)
+  const isStageOmitted = level !== 'None' && omitStages.includes(stage)
+  const row = entryOf(totals.rows, `${rule} ${isStageOmitted}`, () => ({
+    ...{ rule, level, ...nothing(), ...(isStageOmitted && { isStageOmitted }) },
+    sources: new Map(),
+  }))
+  const origin = originOf(request)
+  const source = entryOf(row.sources, JSON.stringify(origin), () => ({ ...origin, ...nothing() }))
+  const counts = [totals, row, source]
+  if (!isLoggedSource(row) || level === before) return counts
+  return [...counts, LEVELS.indexOf(level) < LEVELS.indexOf(before) ? totals.lowerLevel : totals.higherLevel]
+}
+
+function forgetSmallSources({ bytes: all, rows }: Totals): void {
+  for (const { sources } of rows.values()) {
+    for (const [key, { bytes }] of sources) if (bytes * MOST_SOURCES < all) sources.delete(key)
+  }
+}
+
+function resultOf({ rows, ...totals }: Totals, policy: AuditPolicy, ownRequests: readonly ApiRequest[]): LogCoverage {
+  const sorted = [...rows.values()].sort(bySize)
+  const matched = new Set(sorted.map(({ rule }) => rule))
+  const logged = sorted.filter(isLoggedSource).flatMap(({ sources }) => [...sources.values()])
+  return {
+    ...totals,
+    rules: sorted.map(({ sources, ...row }) => ({
+      ...row,
+      sources: [...sources.values()].sort(bySize).slice(0, SOURCES_SHOWN).map(describeSource),
+    })),
+    unused: policy.rules.map(({ index }) => index).filter(index => !matched.has(index)),
+    suggestions: suggestionsFor(logged, totals.bytes, ownRequests),
+  }
+}
+
+const nothing = (): LogVolume => ({ events: 0, bytes: 0 })
+
+/** Whether the policy logs the events of a row. */
+export const isLoggedSource = ({ level, isStageOmitted }: Pick<LogRule, 'level' | 'isStageOmitted'>): boolean =>
+  level !== 'None' && !isStageOmitted
+
+/** The value of a key, which is created if it is missing. */
+function entryOf<V>(map: Map<string, V>, key: string, create: () => V): V {
+  const found = map.get(key)
+  if (found !== undefined) return found
+  const created = create()
+  map.set(key, created)
+  return created
+}

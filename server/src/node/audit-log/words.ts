@@ -1,0 +1,110 @@
+import type { LogCoverage, LogSuggestion, LogVolume } from '../../api/coverage.ts'
+import { numbersOf } from '../../base/wording.ts'
+import { decidingRuleInWords, levelInWords } from '../../features/query/coverage-rows.ts'
+import { isLoggedSource } from './tally.ts'
+
+/** Smaller sources are left out. */
+const SMALLEST_SHARE = 0.01
+
+/** One rule, or one of its sources. */
+export interface LogRow {
+  /** "23.4%" */
+  share: string
+  /** "250.1 MB" */
+  size: string
+  events: string
+  /** "rule 3", or for a source "update leases.coordination.k8s.io by system:nodes". */
+  what: string
+  /** "" for a source. */
+  level: string
+}
+
+/** What people read about a log. */
+export interface LogWords {
+  title: string
+  rows: LogRow[]
+  notes: string[]
+  /** Rules that would drop more, as YAML, and a sentence about them. */
+  suggestions?: { title: string; yaml: string }
+}
+
+export function logInWords(log: LogCoverage): LogWords {
+  const amounts = ({ events, bytes }: LogVolume) => ({
+    share: percent(bytes, log.bytes),
+    size: sizeOf(bytes),
+    events: count(events),
+  })
+  return {
+    title: `Audit log: ${volume(log)}`,
+    rows: log.rules.flatMap(row => [
+      {
+        ...amounts(row),
+        what: decidingRuleInWords(row),
+        level: row.isStageOmitted ? 'stage omitted' : levelInWords(row),
+      },
+      ...row.sources
+        .filter(({ bytes }) => bytes >= log.bytes * SMALLEST_SHARE)
+        .map(({ verb, target, user, ...size }) => {
+          const who = user === undefined ? 'without a user' : `by ${user}`
+          return { ...amounts(size), what: `${verb} ${target} ${who}`, level: '' }
+        }),
+    ]),
+    notes: notesOn(log),
+    ...(log.suggestions.length > 0 && {
+      suggestions: {
+        title: 'To log less, add such rules at the beginning. They drop no security-relevant operations.',
+        yaml: log.suggestions
+          .map(({ rule, bytes }) => yamlItem(rule, `would save ${percent(bytes, log.bytes)}`))
+          .join(''),
+      },
+    }),
+  }
+}
+
+function notesOn(log: LogCoverage): string[] {
+  const damaged = `${count(log.unread)} ${log.unread === 1 ? 'line is' : 'lines are'} damaged or not an audit event.`
+  return [...(log.events > 0 ? notesOnEvents(log) : []), ...(log.unread > 0 ? [damaged] : [])]
+}
+
+function notesOnEvents({ rules, unused, lowerLevel, higherLevel, ...all }: LogCoverage): string[] {
+  const dropped = { events: 0, bytes: 0 }
+  for (const row of rules.filter(row => !isLoggedSource(row))) {
+    dropped.events += row.events
+    dropped.bytes += row.bytes
+  }
+  return [
+    dropped.events > 0
+      ? `This policy would drop ${percent(dropped.bytes, all.bytes)} of the log: ${volume(dropped)}.`
+      : 'This policy would drop nothing of the log.',
+    lowerLevel.events > 0 && `It would log ${volume(lowerLevel)} at a lower level, which can need less space.`,
+    higherLevel.events > 0 && `It would log ${volume(higherLevel)} at a higher level, which can need more space.`,
+    unused.length > 0 && `No event matches ${unused.length === 1 ? 'rule' : 'rules'} ${numbersOf(unused)}.`,
+    'Requests that were not logged at that time are unknown.',
+  ].filter(note => note !== false)
+}
+
+/** A rule as an item of a list. */
+function yamlItem({ level, ...others }: LogSuggestion['rule'], comment: string): string {
+  const lines = Object.entries(others).map(([key, value]) => `    ${key}: ${inYaml(value)}\n`)
+  return `  - level: ${level} # ${comment}\n${lines.join('')}`
+}
+
+function inYaml(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inYaml).join(', ')}]`
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value)
+  const fields = Object.entries(value).map(([key, inner]) => `${key}: ${inYaml(inner)}`)
+  return `{ ${fields.join(', ')} }`
+}
+
+const volume = ({ events, bytes }: LogVolume): string =>
+  `${count(events)} ${events === 1 ? 'event' : 'events'} (${sizeOf(bytes)})`
+
+const count = (number: number): string => number.toLocaleString('en-US')
+
+const sizeOf = (bytes: number): string =>
+  bytes < 1_000_000 ? `${decimal(bytes / 1_000)} kB` : `${decimal(bytes / 1_000_000)} MB`
+
+const percent = (part: number, whole: number): string => `${decimal(whole === 0 ? 0 : (100 * part) / whole)}%`
+
+const decimal = (number: number): string =>
+  number.toLocaleString('en-US', { minimumFractionDigits: 1, maximumFractionDigits: 1 })

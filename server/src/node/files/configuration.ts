@@ -1,0 +1,71 @@
+import { existsSync } from 'node:fs'
+import { dirname, join, relative, resolve, sep } from 'node:path'
+import type { Problem } from '../../api/problem.ts'
+import { CONFIG_FILE, type Config } from '../../config/config.ts'
+import { compileIgnore } from '../../config/ignore.ts'
+import { readConfig } from '../../config/read-config.ts'
+import { ruleIds } from '../../rules/index.ts'
+import { decodeText } from './decode.ts'
+import { LARGEST_FOUND, readFile, systemReason } from './read-file.ts'
+
+/** The subject of a configuration: a file by its absolute path, or standard input. */
+interface Configured {
+  path: string | undefined
+}
+
+/** A configuration file that was found. */
+export interface ConfigFile {
+  uri: string
+  text: string
+  config: Config
+  problems: Problem[]
+  /** Without mistakes. Otherwise it may ignore more files than is known. */
+  isComplete: boolean
+  ignores(file: Configured): boolean
+}
+
+/**
+ * Finds the configuration of a file: the one in its folder, or the nearest above it. Each is read once. One that cannot
+ * be read is reported, and has no settings.
+ */
+export function configurationFinder(
+  cwd: string,
+  report: (problem: string) => void,
+): (file: Configured) => ConfigFile | undefined {
+  const known = new Map<string, ConfigFile | undefined>()
+  const read = (path: string): ConfigFile | undefined => {
+    if (!existsSync(path)) return undefined
+    const uri = withSlashes(relative(cwd, path))
+    try {
+      return readConfigFile(path, uri)
+    } catch (error) {
+      report(`${uri} cannot be read: ${systemReason(error)}.`)
+      return { uri, text: '', config: {}, problems: [], isComplete: false, ignores: () => false }
+    }
+  }
+  const find = (folder: string): ConfigFile | undefined => {
+    if (known.has(folder)) return known.get(folder)
+    const above = dirname(folder)
+    const found = read(join(folder, CONFIG_FILE)) ?? (above === folder ? undefined : find(above))
+    known.set(folder, found)
+    return found
+  }
+  return ({ path }) => find(path === undefined ? resolve(cwd) : dirname(path))
+}
+
+function readConfigFile(path: string, uri: string): ConfigFile {
+  const { text } = decodeText(readFile(path, LARGEST_FOUND))
+  const { config, problems } = readConfig({ uri, text }, ruleIds)
+  const isIgnored = compileIgnore(config.ignore ?? [])
+  const folder = dirname(path)
+  return {
+    uri,
+    text,
+    config,
+    problems,
+    isComplete: problems.every(({ rule }) => rule === 'config/newer-version'),
+    ignores: file => file.path !== undefined && isIgnored(withSlashes(relative(folder, file.path))),
+  }
+}
+
+export const withSlashes = (path: string): string => path.split(sep).join('/')

@@ -1,0 +1,18 @@
+import type { StreamDocument } from '../yaml/document.ts'
+import { rangeOf } from '../yaml/lines.ts'
+import { type KubernetesObject, remembering } from './object.ts'
+
+/** The text of a document as an object, because its comments and syntax errors belong to no other one. */
+export const textObject = (uri: string, document: StreamDocument): KubernetesObject =>
+  remembering({
+    uri,
+    index: document.index,
+    outer: document.document,
+    document: document.document,
+    root: { type: 'mapping', flow: false, entries: [], open: true, start: 0, end: 0 },
+    path: [],
+    outerPath: [],
+    apiVersion: undefined,
+    kind: undefined,
+    toRange: span => rangeOf(document, span),
+  })

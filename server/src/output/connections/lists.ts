@@ -1,0 +1,130 @@
+import type { Reach, ReachVerdict, ReachWorkload } from '../../api/reach.ts'
+import { memoize } from '../../base/memoize.ts'
+import { allowedPortsInWords, type ReasonPart, reasonParts } from './words.ts'
+
+/** Ends with the same result for the same reason. */
+export interface EndpointGroup {
+  titles: string[]
+  allowed: ReachVerdict['allowed']
+  /** "TCP 5432", "every port". */
+  ports: string
+  /** "ingress rule 1 of db/from-shop" */
+  reason: string
+  parts: ReasonPart[]
+}
+
+type VerdictWords = Omit<EndpointGroup, 'titles'>
+
+/** One workload, or several that all policies treat alike, with their connections in both directions. */
+export interface WorkloadConnections {
+  members: ReachWorkload[]
+  reaches: EndpointGroup[]
+  isReachedBy: EndpointGroup[]
+}
+
+/** The connections of each workload in the scope; equivalent workloads share a list. Lists are built on first use. */
+export function reachingOf(reach: Reach): { groups: number[][]; listsFor(group: number[]): WorkloadConnections } {
+  const spaces = sizesOf(reach)
+  const wordsFor = memoize((direction: 'from' | 'to') =>
+    memoize((verdict: number) => endpointGroup(reach, verdict, direction)),
+  )
+  return {
+    groups: groupsInScope(reach),
+    listsFor: numbers => ({
+      members: numbers.flatMap(i => reachWorkloadAt(reach, i) ?? []),
+      reaches: listed(reach, numbers, 'to', spaces, wordsFor('to')),
+      isReachedBy: listed(reach, numbers, 'from', spaces, wordsFor('from')),
+    }),
+  }
+}
+
+/** Numbers of the ends in the scope, with equivalent ones grouped. */
+function groupsInScope({ ends, inScope }: Reach): number[][] {
+  const groups = new Map<number, number[]>()
+  for (const [i, { group }] of ends.slice(0, inScope).entries()) {
+    const members = groups.get(group)
+    if (members) members.push(i)
+    else groups.set(group, [i])
+  }
+  return [...groups.values()]
+}
+
+export function reachWorkloadAt({ ends }: Reach, i: number): ReachWorkload | undefined {
+  const end = ends[i]
+  return end?.type === 'workload' ? end : undefined
+}
+
+/** Whether there can be several pods. A Pod is only one. */
+const isSeveral = (reach: Reach, i: number): boolean => reachWorkloadAt(reach, i)?.kind !== 'Pod'
+
+/** Allowed connections come first, then those that depend on the network plugin, then the others. */
+function listed(
+  reach: Reach,
+  members: readonly number[],
+  direction: 'from' | 'to',
+  spaces: Sizes,
+  wordsOf: (verdict: number) => VerdictWords,
+): EndpointGroup[] {
+  const [own = 0] = members
+  const lists = new Map<string, { words: VerdictWords; titles: string[]; ends: number[] }>()
+  const listOf = memoize((number: number) => {
+    const words = wordsOf(number)
+    const key = `${words.ports}\n${words.reason}`
+    const list = lists.get(key) ?? { words, ends: [], titles: [] }
+    lists.set(key, list)
+    return list
+  })
+  for (const j of reach.ends.keys()) {
+    const verdict = direction === 'to' ? reach.matrix[own]?.[j] : reach.matrix[j]?.[own]
+    if (verdict !== undefined && (j !== own || isSeveral(reach, own))) listOf(verdict).ends.push(j)
+  }
+  for (const { title, verdict } of reachWorkloadAt(reach, own)?.outside[direction] ?? [])
+    listOf(verdict).titles.push(title)
+  return Array.from(lists.values(), ({ ends, titles, words: { allowed, ports, reason, parts } }) => ({
+    allowed,
+    ports,
+    reason,
+    parts,
+    titles: [...titlesOf(reach, ends, members, spaces), ...titles],
+  })).sort((a, b) => ORDER.indexOf(a.allowed) - ORDER.indexOf(b.allowed))
+}
+
+function endpointGroup(reach: Reach, number: number, direction: 'from' | 'to'): VerdictWords {
+  const verdict = reach.verdicts[number]
+  if (!verdict) return { allowed: 'none', ports: '', reason: '', parts: [] }
+  const parts = reasonParts(reach, verdict, direction === 'to' ? 'egress' : 'ingress')
+  const reason = parts.map(({ text }) => text).join('')
+  return { allowed: verdict.allowed, ports: allowedPortsInWords(verdict), reason, parts }
+}
+
+const ORDER: readonly ReachVerdict['allowed'][] = ['all', 'some', 'depends', 'none']
+
+/** "everything in db" instead of a long list. */
+function titlesOf(reach: Reach, wanted: Iterable<number>, members: readonly number[], spaces: Sizes): string[] {
+  const [own = 0, ...alike] = members
+  const found = new Map<string, string[]>()
+  const others: string[] = []
+  for (const i of wanted) {
+    const end = reach.ends[i]
+    if (end?.type === 'others') others.push(end.title)
+    if (end?.type !== 'workload') continue
+    const titles = found.get(end.namespace) ?? []
+    if (titles.length === 0) found.set(end.namespace, titles)
+    titles.push(i === own && alike.length === 0 ? 'its own pods' : end.title)
+  }
+  const itself = isSeveral(reach, own) ? undefined : reachWorkloadAt(reach, own)?.namespace
+  const named = Array.from(found, ([namespace, titles]) => {
+    const all = (spaces.get(namespace) ?? 0) - (namespace === itself ? 1 : 0)
+    return titles.length === all && all > 2 ? [`everything in ${namespace}`] : titles
+  })
+  return [...named.flat(), ...others]
+}
+
+/** How many workloads each namespace has. */
+type Sizes = ReadonlyMap<string, number>
+
+function sizesOf({ ends }: Reach): Sizes {
+  const sizes = new Map<string, number>()
+  for (const end of ends) if (end.type === 'workload') sizes.set(end.namespace, (sizes.get(end.namespace) ?? 0) + 1)
+  return sizes
+}

@@ -1,0 +1,109 @@
+import type { Reach, ReachVerdict } from '../../api/reach.ts'
+import { escapeMarkdown } from '../../base/markdown.ts'
+import { finish } from '../../base/task.ts'
+import type { EndpointGroup, WorkloadConnections } from './lists.ts'
+import { actorsOf, type DiagramNode, verdictAmong, verdictBetween } from './picture/actors.ts'
+import { listNotesOf, reachTitle } from './picture/notes.ts'
+import { ALL_LISTS, type ShortLists, shortListsOf } from './short-lists.ts'
+import { allowedPortsInWords, reasonInWords } from './words.ts'
+
+/** Wider tables are hard to read. */
+const MOST_COLUMNS = 16
+
+const NO_LISTS: ShortLists = { lists: [], notes: [] }
+
+/** A table of allowed connections, or lists if it would be too wide or the scope is one workload. */
+export function markdownOf(reach: Reach, short?: ShortLists): string {
+  const lines = tableHeadings(reach)
+  const isTable = reach.inScope > 1 && lines.length <= MOST_COLUMNS
+  const { lists, notes: missing } = isTable ? NO_LISTS : (short ?? finish(shortListsOf(reach, ALL_LISTS)))
+  const facts = listNotesOf(reach)
+  const notes = [...missing, ...facts].map(note => `- ${escapeMarkdown(note)}`)
+  const body = isTable ? [matrixTable(reach, lines)] : lists.map(listTables)
+  const parts = [`## ${escapeMarkdown(reachTitle(reach))}`, ...body, ...(notes.length > 0 ? [notes.join('\n')] : [])]
+  return `${parts.join('\n\n')}\n`
+}
+
+function matrixTable(reach: Reach, lines: readonly HeadingCell[]): string {
+  const head = ['from ↓ to →', ...lines.map(({ title }) => escapeMarkdown(title))]
+  const rows = lines.map(from => [
+    `**${escapeMarkdown(from.title)}**`,
+    ...lines.map(to =>
+      fieldsAt(reach, from, to)
+        .map(field => fieldText(reach, field))
+        .join('<br>'),
+    ),
+  ])
+  return table(head, rows)
+}
+
+function fieldText(reach: Reach, { title, verdict }: CellLine): string {
+  const ports = title === undefined ? allowedPortsInWords(verdict) : `${title}: ${allowedPortsInWords(verdict)}`
+  return `${escapeMarkdown(ports)}<br>*${escapeMarkdown(reasonInWords(reach, verdict))}*`
+}
+
+/** "Reaches" and "Is reached by" for one workload, or for several equivalent ones. */
+function listTables({ members, reaches, isReachedBy }: WorkloadConnections): string {
+  const titles = members.map(({ title }) => escapeMarkdown(title)).join(', ')
+  return [`### ${titles}`, listTable('Reaches', reaches), listTable('Is reached by', isReachedBy)].join('\n\n')
+}
+
+const listTable = (title: string, lists: readonly EndpointGroup[]): string =>
+  table(
+    [title, 'Ports', 'Because of'],
+    lists.map(({ titles, ports, reason }) => [titles.join(', '), ports, reason].map(escapeMarkdown)),
+  )
+
+function table(head: readonly string[], rows: readonly string[][]): string {
+  const line = (cells: readonly string[]) => `| ${cells.map(oneLine).join(' | ')} |`
+  return [line(head), line(head.map(() => '---')), ...rows.map(line)].join('\n')
+}
+
+const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ')
+
+/** A row and a column of the table. */
+interface HeadingCell {
+  title: string
+  /** undefined: addresses. */
+  actor: DiagramNode | undefined
+}
+
+/** One line of a table cell. A cell for addresses can have several. */
+interface CellLine {
+  /** The addresses; undefined if the row and the column already name both ends. */
+  title: string | undefined
+  verdict: ReachVerdict
+}
+
+/** Workloads in the scope, then those outside it that policies treat differently from other pods, then all others. */
+function tableHeadings(reach: Reach): HeadingCell[] {
+  const actors = actorsOf(reach)
+  const rest = actors.at(-1)
+  const own = actors.filter(({ inScope }) => inScope)
+  const around = actors.filter(actor => !actor.inScope && actor !== rest && !(rest && isLike(reach, own, actor, rest)))
+  const named = [...own, ...around].map(actor => ({ title: actor.title, actor }))
+  const others = rest && !rest.inScope ? [{ title: rest.title, actor: rest }] : []
+  return [...named, ...others, { title: 'addresses', actor: undefined }]
+}
+
+/** Whether both have the same results with everything in the scope. */
+function isLike({ matrix }: Reach, own: readonly DiagramNode[], a: DiagramNode, b: DiagramNode): boolean {
+  const [rowA, rowB] = [matrix[a.own] ?? [], matrix[b.own] ?? []]
+  return own.every(({ own: i }) => rowA[i] === rowB[i] && matrix[i]?.[a.own] === matrix[i]?.[b.own])
+}
+
+/** Empty if there is no verdict for the pair. */
+function fieldsAt(reach: Reach, from: HeadingCell, to: HeadingCell): CellLine[] {
+  if (from.actor && to.actor) {
+    const verdict = from === to ? verdictAmong(reach, from.actor) : verdictBetween(reach, from.actor, to.actor)
+    return verdict ? [{ title: undefined, verdict }] : []
+  }
+  if (from.actor) return addresses(reach, from.actor, 'to')
+  return to.actor ? addresses(reach, to.actor, 'from') : []
+}
+
+const addresses = ({ verdicts }: Reach, { workload, inScope }: DiagramNode, direction: 'from' | 'to'): CellLine[] =>
+  (inScope && workload ? workload.outside[direction] : []).flatMap(({ title, verdict: number }) => {
+    const verdict = verdicts[number]
+    return verdict ? [{ title, verdict }] : []
+  })

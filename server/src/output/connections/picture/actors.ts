@@ -1,0 +1,69 @@
+import { formatShortList, identity } from '../../../analyzers/quoting.ts'
+import type { Reach, ReachVerdict, ReachWorkload } from '../../../api/reach.ts'
+
+/** What a node of the picture represents. */
+export interface NodeContent {
+  type: 'workload' | 'pods' | 'addresses' | 'anyone'
+  title: string
+  /** Numbers of the ends; empty if they are not listed. */
+  ends: number[]
+}
+
+/** Ends that policies treat alike, and what is known about them. */
+export interface DiagramNode extends NodeContent {
+  /** One of the ends; all have the same results. */
+  own: number
+  /** undefined: pods of other namespaces. */
+  workload: ReachWorkload | undefined
+  inScope: boolean
+}
+
+export function actorsOf(reach: Reach): DiagramNode[] {
+  const groups = new Map<number, number[]>()
+  for (const [i, { group }] of reach.ends.entries()) {
+    const members = groups.get(group)
+    if (members) members.push(i)
+    else groups.set(group, [i])
+  }
+  return Array.from(groups.values(), ends => actorOf(reach, ends))
+}
+
+function actorOf(reach: Reach, ends: number[]): DiagramNode {
+  const [own = 0] = ends
+  const end = reach.ends[own]
+  const titles = ends.map(i => reach.ends[i]?.title ?? '')
+  return {
+    type: end?.type === 'workload' ? 'workload' : 'pods',
+    title: formatShortList(titles, identity),
+    ends,
+    own,
+    workload: end?.type === 'workload' ? end : undefined,
+    inScope: own < reach.inScope,
+  }
+}
+
+export const isIsolated = ({ workload }: DiagramNode, side: 'egress' | 'ingress'): boolean =>
+  workload?.isolated.includes(side) ?? false
+
+export function verdictBetween(
+  { matrix, verdicts }: Reach,
+  from: DiagramNode,
+  to: DiagramNode,
+): ReachVerdict | undefined {
+  const number = matrix[from.own]?.[to.own]
+  return number === undefined ? undefined : verdicts[number]
+}
+
+/** The verdict between two of these ends. */
+export function verdictAmong(
+  { matrix, verdicts }: Reach,
+  { ends, workload, own }: DiagramNode,
+): ReachVerdict | undefined {
+  const other = ends[1] ?? (workload?.kind === 'Pod' ? undefined : own)
+  const number = other === undefined ? undefined : matrix[own]?.[other]
+  return number === undefined ? undefined : verdicts[number]
+}
+
+/** Whether a rule allows the connection, at least as written. Only then it has a line. */
+export const isDrawn = ({ ports, egress, ingress }: ReachVerdict): boolean =>
+  ports.length > 0 && (egress.why === 'policies' || ingress.why === 'policies')

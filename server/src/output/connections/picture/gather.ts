@@ -1,0 +1,79 @@
+import type { ReachVerdict } from '../../../api/reach.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { dependsOn } from '../words.ts'
+import { type DiagramNode, isDrawn, type NodeContent } from './actors.ts'
+
+/** The other end of a connection, and its verdict. */
+export interface ConnectedNode {
+  /** undefined: addresses. */
+  actor: DiagramNode | undefined
+  crowd: NodeContent
+  verdict: ReachVerdict
+}
+
+/** The title for all other ends together, and the direction in which their own policies can isolate some of them. */
+export interface Naming {
+  everybody: string
+  side: 'egress' | 'ingress'
+  /** Whether other ends, which are not included, are isolated. */
+  partly: boolean
+}
+
+/**
+ * Uses as few lines as possible: if the same rules allow the same to all ends, all pods, or all workloads of a
+ * namespace, one line represents all of them.
+ */
+export function gathered(all: readonly ConnectedNode[], naming: Naming): ConnectedNode[] {
+  const others = all.filter(({ verdict }) => verdict.allowed !== 'depends' || verdict.ports.length > 0)
+  const rest = new Set(others.filter(({ verdict }) => isDrawn(verdict)))
+  if (rest.size < 2) return [...rest]
+  const lines: ConnectedNode[] = []
+  for (const { members, crowd, least } of crowdsOf(others, naming)) {
+    const [first] = members
+    const isNew = members.every(member => rest.has(member))
+    if (!first || members.length < least || !isNew || !members.every(isLike(first))) continue
+    lines.push({ actor: undefined, crowd, verdict: first.verdict })
+    for (const member of members) rest.delete(member)
+  }
+  return [...lines, ...rest]
+}
+
+interface CrowdOf {
+  members: readonly ConnectedNode[]
+  crowd: NodeContent
+  least: number
+}
+
+function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }: Naming): CrowdOf[] {
+  const pods = others.filter(({ actor }) => actor !== undefined)
+  const open = (some: readonly ConnectedNode[]) => some.filter(({ verdict }) => verdict[side].why !== 'policies')
+  const crowd = (type: NodeContent['type'], title: string, some: readonly ConnectedNode[], least: number): CrowdOf => {
+    const isSome = partly || open(some).length < some.length
+    return {
+      members: open(some),
+      least,
+      crowd: { type, title: isSome ? `${title} not isolated for ${side}` : title, ends: [] },
+    }
+  }
+  const namespaces = groupBy(pods, ({ actor }) => actor?.workload?.namespace)
+  namespaces.delete(undefined)
+  return [
+    { members: partly ? [] : others, least: 2, crowd: { type: 'anyone', title: everybody, ends: [] } },
+    crowd('anyone', everybody, others, 2),
+    { members: partly ? [] : pods, least: 2, crowd: { type: 'pods', title: 'any pod', ends: [] } },
+    crowd('pods', 'any pod', pods, 2),
+    ...Array.from(namespaces, ([namespace, members]) => ({
+      members,
+      least: 3,
+      crowd: { type: 'pods' as const, title: `everything in ${namespace}`, ends: [] },
+    })),
+  ]
+}
+
+const isLike =
+  ({ verdict }: ConnectedNode) =>
+  (other: ConnectedNode): boolean =>
+    verdict === other.verdict || signature(verdict) === signature(other.verdict)
+
+const signature = (verdict: ReachVerdict): string =>
+  JSON.stringify([verdict.allowed, verdict.ports, verdict.allowed === 'depends' && dependsOn(verdict)])

@@ -1,0 +1,76 @@
+import type { Reach } from '../../api/reach.ts'
+import type { Steps } from '../../base/task.ts'
+import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
+
+/** Lists that are short enough to read, and notes about what is left out. */
+export interface ShortLists {
+  lists: WorkloadConnections[]
+  notes: string[]
+}
+
+export interface ListLimits {
+  lists: number
+  /** For all lists together. */
+  rows: number
+}
+
+export const ALL_LISTS: ListLimits = { lists: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY }
+
+/** For one list. */
+const MOST_ROWS = 50
+const MOST_TITLES = 60
+
+/** Does not build lists beyond the limits. */
+export function* shortListsOf(reach: Reach, limits: ListLimits): Steps<ShortLists> {
+  const { groups, listsFor } = reachingOf(reach)
+  const lists: WorkloadConnections[] = []
+  let [rows, missing] = [0, 0]
+  for (const members of groups) {
+    if (lists.length === limits.lists || rows >= limits.rows) break
+    const { reaches, isReachedBy, ...own } = listsFor(members)
+    const short = { ...own, reaches: shortened(reaches), isReachedBy: shortened(isReachedBy) }
+    const shown = short.reaches.length + short.isReachedBy.length
+    rows += shown
+    missing += missingIn(reaches) + missingIn(isReachedBy)
+    lists.push(short)
+    yield
+  }
+  const more = groups.length - lists.length
+  return {
+    lists,
+    notes: [
+      ...(more > 0 ? [`${more} more lists are not shown: choose a namespace or a workload.`] : []),
+      ...(missing > 0 ? [`${missing} more rows are not shown: whichrule reach --format json has all of them.`] : []),
+    ],
+  }
+}
+
+const shortened = (rows: readonly EndpointGroup[]): EndpointGroup[] =>
+  (rows.length <= MOST_ROWS ? rows : [...rows.filter(hasConnections).slice(0, MOST_ROWS), ...denied(rows)]).map(
+    row => ({
+      ...row,
+      titles: fewTitles(row.titles),
+    }),
+  )
+
+/** Long lists keep all allowed rows, and have one for what is denied. */
+export const withDeniedJoined = (rows: readonly EndpointGroup[]): readonly EndpointGroup[] =>
+  rows.length <= MOST_ROWS ? rows : [...rows.filter(hasConnections), ...denied(rows)]
+
+const hasConnections = ({ allowed }: EndpointGroup): boolean => allowed !== 'none'
+
+const missingIn = (rows: readonly EndpointGroup[]): number =>
+  Math.max(rows.filter(hasConnections).length - MOST_ROWS, 0)
+
+/** Joins the denied rows, because there can be one for each workload if each has its own policy. */
+function denied(rows: readonly EndpointGroup[]): EndpointGroup[] {
+  const [first, ...others] = rows.filter(row => !hasConnections(row))
+  if (!first || others.length === 0) return first ? [first] : []
+  const reason = `denied by ${others.length + 1} different policies or groups of policies`
+  return [{ ...first, titles: [first, ...others].flatMap(({ titles }) => titles), reason, parts: [{ text: reason }] }]
+}
+
+function fewTitles(titles: string[]): string[] {
+  if (titles.length <= MOST_TITLES) return titles
+  return [...titles.slice(0, MOST_TITLES - 1), `${titles.length - MOST_TITLES + 1} more`]
+}

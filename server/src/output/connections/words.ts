@@ -1,0 +1,116 @@
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import type { Reach, ReachPorts, ReachSide, ReachVerdict } from '../../api/reach.ts'
+
+/** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends". */
+export function allowedPortsInWords({ allowed, ports }: Pick<ReachVerdict, 'allowed' | 'ports'>): string {
+  switch (allowed) {
+    case 'all':
+      return 'every port'
+    case 'none':
+      return 'no ports'
+    case 'depends':
+      return 'depends'
+    case 'some':
+      return formatShortList(joinedPorts(ports).map(rangeInWords), identity)
+  }
+}
+
+/** Joins adjacent ranges that different rules allow. */
+function joinedPorts(ports: readonly ReachPorts[]): Omit<ReachPorts, 'rules'>[] {
+  const joined: Omit<ReachPorts, 'rules'>[] = []
+  for (const { protocol, first, last } of ports) {
+    const before = joined.at(-1)
+    if (before?.protocol === protocol && before.last + 1 === first) before.last = last
+    else joined.push({ protocol, first, last })
+  }
+  return joined
+}
+
+function rangeInWords({ protocol, first, last }: Omit<ReachPorts, 'rules'>): string {
+  if (first === 1 && last === 65535) return `every ${protocol} port`
+  return `${protocol} ${first === last ? first : `${first}-${last}`}`
+}
+
+/** "ingress rule 1 of db/from-shop" */
+export function ruleTitle({ rules, policies }: Reach, number: number): string {
+  const rule = rules[number]
+  return rule ? `${rule.direction} rule ${rule.index + 1} of ${policies[rule.policy]?.title ?? ''}` : ''
+}
+
+/** Numbers of the rules that allow any of the ports; the source's rules come first. */
+export function numbersOfAllowingRules(
+  { rules }: Pick<Reach, 'rules'>,
+  { ports }: Pick<ReachVerdict, 'ports'>,
+): number[] {
+  const numbers = [...new Set(ports.flatMap(range => range.rules))].sort((a, b) => a - b)
+  const isOf = (side: 'egress' | 'ingress') => numbers.filter(number => rules[number]?.direction === side)
+  return [...isOf('egress'), ...isOf('ingress')]
+}
+
+/** A part of a sentence, and the rule or policy that it names. */
+export interface ReasonPart {
+  text: string
+  rule?: number
+  policy?: number
+}
+
+/** The reason for the verdict: "ingress rule 1 of db/from-shop", "no policy", "denied at ingress by db/deny". */
+export const reasonInWords = (reach: Reach, verdict: ReachVerdict): string =>
+  reasonParts(reach, verdict)
+    .map(({ text }) => text)
+    .join('')
+
+/** The reason in parts. If the policies of the `own` side deny the connection, the other side is left out. */
+export function reasonParts(reach: Reach, verdict: ReachVerdict, own?: 'egress' | 'ingress'): ReasonPart[] {
+  const { allowed, ports, egress, ingress } = verdict
+  const open = allowed === 'depends' ? dependsOn(verdict) : []
+  if (open.length === 0) return ruleReasonParts(reach, verdict, own)
+  const isEvery = egress.allowed === 'all' && ingress.allowed === 'all'
+  const written: ReachVerdict = { ...verdict, allowed: ports.length === 0 ? 'none' : isEvery ? 'all' : 'some' }
+  const allows = ports.length === 0 ? '' : `${allowedPortsInWords(written)}, `
+  return [
+    { text: `${open.join(' and ')}; NetworkPolicies as written: ${allows}` },
+    ...ruleReasonParts(reach, written, own),
+  ]
+}
+
+/** What can change the verdict, except hostNetwork. */
+export const dependsOn = ({ egress, ingress }: ReachVerdict): string[] => [
+  ...new Set([egress, ingress].flatMap(side => side.dependsOn ?? [])),
+]
+
+function ruleReasonParts(reach: Reach, verdict: ReachVerdict, own: 'egress' | 'ingress' | undefined): ReasonPart[] {
+  const { allowed, egress, ingress } = verdict
+  if (allowed === 'depends') return [{ text: 'hostNetwork' }]
+  if (allowed === 'none') return denial(reach, verdict, own)
+  if (egress.why === 'loopback' || ingress.why === 'loopback') return [{ text: 'a pod can always reach itself' }]
+  const rules = numbersOfAllowingRules(reach, verdict).map(rule => ({ text: ruleTitle(reach, rule), rule }))
+  return rules.length > 0 ? fewParts(rules) : [{ text: 'no policy' }]
+}
+
+function denial(reach: Reach, { egress, ingress }: ReachVerdict, own: 'egress' | 'ingress' | undefined): ReasonPart[] {
+  const leaving = deniedBy(reach, egress, 'at egress')
+  const arriving = deniedBy(reach, ingress, 'at ingress')
+  const sides = [leaving, arriving].filter(parts => parts.length > 0)
+  const ownPart = own === 'egress' ? leaving : own === 'ingress' ? arriving : []
+  const [first, second] = ownPart.length > 0 ? [ownPart] : sides
+  if (!first) return [{ text: 'egress and ingress allow different ports' }]
+  return [{ text: 'denied ' }, ...first, ...(second ? [{ text: ', ' }, ...second] : [])]
+}
+
+const deniedBy = ({ policies }: Reach, { allowed, policies: by }: ReachSide, when: string): ReasonPart[] =>
+  allowed === 'none'
+    ? [
+        { text: by.length > 0 ? `${when} by ` : when },
+        ...fewParts(by.map(policy => ({ text: policies[policy]?.title ?? '', policy }))),
+      ]
+    : []
+
+const MOST = 4
+
+/** "a, b and 5 more" */
+function fewParts(parts: readonly ReasonPart[]): ReasonPart[] {
+  const shown = parts.length > MOST ? parts.slice(0, MOST - 2) : parts
+  const listed = shown.flatMap((part, i) => (i === 0 ? [part] : [{ text: ', ' }, part]))
+  return shown === parts ? listed : [...listed, { text: ` and ${parts.length - shown.length} more` }]
+}

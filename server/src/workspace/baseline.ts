@@ -1,0 +1,97 @@
+import type { Kind } from '../analyzers/analyzer.ts'
+import { objectsOf } from '../analyzers/objects.ts'
+import type { SourceText } from '../api/text.ts'
+import { once } from '../base/memoize.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { deref } from '../yaml/fields.ts'
+import { nodeAt } from '../yaml/locate.ts'
+import { openStream } from '../yaml/stream.ts'
+import type { Node } from '../yaml/tree.ts'
+import { contextOf, type FeatureOptions } from './feature-options.ts'
+import { recognised } from './supported-objects.ts'
+
+/** The object before the change; undefined if it did not exist. */
+export interface FindOld {
+  (object: KubernetesObject, kind: Kind): KubernetesObject | undefined
+  /** The same for objects of other kinds; absent if there is no baseline. */
+  other?: (object: KubernetesObject) => KubernetesObject | undefined
+}
+
+/**
+ * Pairs objects with those before the change, by API group, kind, namespace and name. If several have the same name,
+ * the last one applies, as for kubectl apply.
+ */
+export function openBaseline(texts: readonly SourceText[] = []): FindOld {
+  if (texts.length === 0) return () => undefined
+  const byIdentity = new Map<string, KubernetesObject>()
+  for (const { uri, text } of texts) {
+    for (const document of openStream(text).documents) {
+      for (const { object, kind } of recognised(uri, document)) {
+        const identity = identityOf(object, kind)
+        if (identity !== undefined) byIdentity.set(identity, object)
+      }
+    }
+  }
+  const find: FindOld = (object, kind) => {
+    const identity = identityOf(object, kind)
+    return identity === undefined ? undefined : byIdentity.get(identity)
+  }
+  return Object.assign(find, { other: openOthers(texts) })
+}
+
+/** Read on demand, because most rules only need the old object. */
+function openOthers(texts: readonly SourceText[]): NonNullable<FindOld['other']> {
+  const known = once(() => {
+    const objects = texts.flatMap(({ uri, text }) =>
+      openStream(text).documents.flatMap(document => objectsOf(uri, document)),
+    )
+    return new Map(objects.map(object => [otherIdentity(object), object]))
+  })
+  return object => known().get(otherIdentity(object))
+}
+
+const otherIdentity = ({ root, apiVersion, kind }: KubernetesObject): string =>
+  JSON.stringify([
+    apiVersion,
+    kind,
+    stringValueAt(root, ['metadata', 'namespace']),
+    stringValueAt(root, ['metadata', 'name']),
+  ])
+
+/**
+ * The same for files that may not be in a cluster: an object that the server rejects was never stored, so it does not
+ * justify later changes.
+ */
+export function acceptedBaseline(texts: readonly SourceText[], options: FeatureOptions): FindOld {
+  const find = openBaseline(texts)
+  const context = contextOf(options)
+  const known = new Map<KubernetesObject, boolean>()
+  const isStored = (old: KubernetesObject, kind: Kind): boolean => {
+    const stored = known.get(old) ?? !kind.check(old, context).some(({ apiServer }) => apiServer?.fatal)
+    known.set(old, stored)
+    return stored
+  }
+  const findStored: FindOld = (object, kind) => {
+    const old = find(object, kind)
+    return old && isStored(old, kind) ? old : undefined
+  }
+  return Object.assign(findStored, find.other && { other: find.other })
+}
+
+/**
+ * As the file names it: its namespace can be another one when it is deployed. undefined without a name, because such an
+ * object is always new.
+ */
+function identityOf({ document, path, kind: written }: KubernetesObject, kind: Kind): string | undefined {
+  const root = nodeAt(document.root, path)
+  const name = stringValueAt(root, ['metadata', 'name'])
+  if (name === undefined) return undefined
+  const stands = !kind.clusterScoped?.includes(written ?? '')
+  const namespace = stands ? (stringValueAt(root, ['metadata', 'namespace']) ?? 'default') : ''
+  return JSON.stringify([kind.group, written ?? kind.kinds[0], namespace, name])
+}
+
+function stringValueAt(root: Node | undefined, path: readonly string[]): string | undefined {
+  const node = deref(nodeAt(root, path))
+  return node?.type === 'scalar' && typeof node.value === 'string' && node.value !== '' ? node.value : undefined
+}

@@ -1,0 +1,141 @@
+import { wholeObject } from '../../analyzers/whole-object.ts'
+import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
+import type { PlacedDocument } from '../../objects/source-documents.ts'
+import { toValue } from '../../yaml/value.ts'
+
+/** The parts of a kustomization.yaml that say what happens to other files. All paths are as `pathOf` returns them. */
+export interface Kustomization {
+  folder: string
+  /** "" if it sets none. */
+  namespace: string
+  prefix: string
+  suffix: string
+  labels: readonly AddedLabels[]
+  annotations: AddedLabels['added']
+  hasVars: boolean
+  /** The files and folders that it takes in. */
+  resources: readonly string[]
+  /** The folders of components, which change everything that this kustomization takes in. */
+  components: readonly string[]
+  /** The files and folders in comments such as "#- ../network-policy", which users can switch on. */
+  commented: readonly string[]
+  /** The files with patches and other changes. */
+  patches: readonly string[]
+  /** The URLs, Git repositories, Helm charts and generators from which it gets more resources. */
+  remote: readonly string[]
+  isComponent: boolean
+  object: KubernetesObject
+}
+
+export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
+
+export const isKustomization = (uri: string): boolean =>
+  KUSTOMIZATION_FILES.includes(uri.slice(Math.max(uri.lastIndexOf('/'), uri.lastIndexOf('\\')) + 1))
+
+export function readKustomization({ uri, document }: PlacedDocument): Kustomization[] {
+  const object = isKustomization(uri) ? wholeObject(uri, document) : undefined
+  if (!object) return []
+  const written = fieldsOf(toValue(object.root))
+  // kustomize ignores the case of keys.
+  const field = (key: string) => Object.entries(written).find(([own]) => own.toLowerCase() === key.toLowerCase())?.[1]
+  const folder = pathOf(uri, '..')
+  const pathsIn = (key: string): string[] =>
+    listOf(field(key)).flatMap(one => {
+      const path = typeof one === 'string' ? one : textOf(fieldsOf(one).path)
+      // Patches can also be written into the list.
+      return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
+    })
+  const taken = RESOURCES.flatMap(key => listOf(field(key)).map(textOf))
+  const charts = listOf(written.helmCharts).map(chart => `the chart ${textOf(fieldsOf(chart).name)}`)
+  const generators = listOf(written.generators).map(() => `the generators of ${titleOf(folder)}`)
+  const commented = document.document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
+  return [
+    {
+      folder,
+      namespace: textOf(field('namespace')),
+      prefix: textOf(field('namePrefix')),
+      suffix: textOf(field('nameSuffix')),
+      labels: labelsIn(field('labels'), field('commonLabels'), folder),
+      annotations: pairsOf(field('commonAnnotations')),
+      hasVars: listOf(field('vars')).length > 0,
+      resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
+      components: [...new Set(pathsIn('components'))],
+      commented: commented.map(path => pathOf(uri, `../${path}`)),
+      patches: [...new Set(PATCHES.flatMap(pathsIn))],
+      remote: [
+        ...taken.filter(path => REMOTE.test(path)).map(url => url.replace(/\?.*/, '')),
+        ...charts,
+        ...generators,
+      ],
+      isComponent: written.kind === 'Component',
+      object,
+    },
+  ]
+}
+
+/** All files and folders that a kustomization needs. */
+export const filesOf = ({ resources, components, patches }: Kustomization): string[] => [
+  ...resources,
+  ...components,
+  ...patches,
+]
+
+/** The name of a folder or file in texts: "overlays/prod". */
+export const titleOf = (path: string): string => path.split('/').slice(-2).join('/') || 'the current folder'
+
+const RESOURCES = ['resources', 'bases', 'components']
+
+/** URLs and Git repositories. */
+const REMOTE = /:|^github\.com\/|\?ref=/
+
+/** Fields that change parts of objects. */
+const PATCHES = [
+  'patches',
+  'patchesStrategicMerge',
+  'patchesJson6902',
+  'replacements',
+  'transformers',
+  'configurations',
+]
+
+function labelsIn(labels: unknown, commonLabels: unknown, folder: string): AddedLabels[] {
+  return [...listOf(labels), { pairs: commonLabels, includeSelectors: true }]
+    .map(fieldsOf)
+    .flatMap(({ pairs, includeSelectors, includeTemplates }) => {
+      const added = pairsOf(pairs)
+      const to = includeSelectors === true ? 'selectors' : includeTemplates === true ? 'templates' : 'objects'
+      return added.length === 0 ? [] : [{ to, added, folder }]
+    })
+}
+
+const pairsOf = (pairs: unknown) => Object.entries(fieldsOf(pairs)).map(([key, value]) => [key, textOf(value)] as const)
+
+const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
+
+const fieldsOf = (value: unknown): Record<string, unknown> =>
+  typeof value === 'object' && value !== null ? { ...value } : {}
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
+
+/** The path of a URI, without encoding, or of a file relative to it: "overlays/prod" and "../../base" to "base". */
+export function pathOf(uri: string, relative = ''): string {
+  const path: string[] = []
+  for (const step of [...decoded(uri).split(/[/\\]/), ...relative.split('/').filter(one => one !== '')]) {
+    if (step === '..' && path.length > 0 && path.at(-1) !== '..') path.pop()
+    else if (step !== '.') path.push(step)
+  }
+  // macOS can list a name with its accents as characters of their own.
+  return path.join('/').normalize()
+}
+
+function decoded(uri: string): string {
+  try {
+    return decodeURIComponent(uri)
+  } catch {
+    return uri
+  }
+}
+
+/** "a/b" to "a" and "a/b". */
+export const withFolders = (path: string): string[] =>
+  path.split('/').map((_, i, steps) => steps.slice(0, i + 1).join('/'))

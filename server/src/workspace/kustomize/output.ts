@@ -1,0 +1,60 @@
+import { changedAt, replaceTexts, withTexts } from '../../objects/changed-tree.ts'
+import { remembering } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { isDeep } from '../../yaml/deep.ts'
+import { keyName } from '../../yaml/key.ts'
+import { HOLE } from '../../yaml/placeholder.ts'
+import type { Node } from '../../yaml/tree.ts'
+import type { CanSpend } from './budget.ts'
+import type { Kustomization } from './kustomization.ts'
+import { canMatter } from './patches.ts'
+import { withReferences } from './references.ts'
+import { type Build, type Resource, toResource, withRoot, withUnknownChange } from './resource.ts'
+
+const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
+
+/** Only the names of generated objects matter, because roles can list them. */
+export function generatedBy({ object }: Kustomization): Resource[] {
+  const written = readerOf(object.root, [])
+  return Object.entries(GENERATORS).flatMap(([key, kind]) =>
+    written.items(key).flatMap(({ node }) => {
+      const item = readerOf(node, [])
+      if (['merge', 'replace'].includes(item.text('behavior'))) return []
+      const names = ['name', 'namespace'].map(field => [field, item.text(field)] as const)
+      const root = changedAt(withTexts(undefined, []), ['metadata'], () => withTexts(undefined, names))
+      const options = [written.struct('generatorOptions'), item.struct('options')]
+      const hash = options.some(one => one?.bool('disableNameSuffixHash')) ? '' : `-${HOLE}`
+      return [{ ...toResource(remembering({ ...object, apiVersion: 'v1', kind, root })), hash }]
+    }),
+  )
+}
+
+/** What kustomize only does for the outermost folder: kustomize 5.7, api/internal/target, makeCustomizedResMap. */
+export function toOutput(build: Build, folder: string, canSpend: CanSpend): Build {
+  const resources = withReferences(build.resources.map(withHash), folder, canSpend)
+    .filter(one => one.hash === undefined && !isLocal(one))
+    .map(one => (build.hasVars && mayUseVar(one, canSpend) ? withUnknownChange(one, folder) : one))
+  return { ...build, resources }
+}
+
+function withHash(resource: Resource): Resource {
+  const { hash, object } = resource
+  const append = replaceTexts(name => name + hash)
+  return hash ? withRoot(resource, changedAt(object.root, ['metadata', 'name'], append)) : resource
+}
+
+function isLocal({ object }: Resource): boolean {
+  const annotations = readerOf(object.root, []).struct('metadata')?.struct('annotations')
+  return (annotations?.optionalText('config.kubernetes.io/local-config') ?? 'false') !== 'false'
+}
+
+function mayUseVar(resource: Resource, canSpend: CanSpend): boolean {
+  const { root, kind, document, patches } = resource.object
+  if (kind === 'CustomResourceDefinition' || (!patches && !document.text.includes('$('))) return false
+  const hasVar = (node: Node, path: string): boolean => {
+    if (node.type === 'mapping') return node.entries.some(({ key, value }) => hasVar(value, `${path}/${keyName(key)}`))
+    if (node.type === 'sequence') return node.items.some(({ value }, i) => hasVar(value, `${path}/${i}`))
+    return node.type === 'scalar' && node.text.includes('$(') && canMatter(resource, path)
+  }
+  return !canSpend(resource.size) || isDeep(root) || hasVar(root, '')
+}

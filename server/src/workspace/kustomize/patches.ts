@@ -1,0 +1,125 @@
+import { isNamespaced } from '../../objects/applied-to.ts'
+import { textOfField } from '../../objects/changed-tree.ts'
+import type { KubernetesObject, PatchedValue } from '../../objects/object.ts'
+import type { PlacedDocument } from '../../objects/source-documents.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { textObject } from '../../objects/text-object.ts'
+import { isDeep } from '../../yaml/deep.ts'
+import { deref } from '../../yaml/fields.ts'
+import type { Path } from '../../yaml/path.ts'
+import { openStream } from '../../yaml/stream.ts'
+import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
+import { jsonPatch } from './json-patch.ts'
+import { type Kustomization, pathOf } from './kustomization.ts'
+import { directiveOf, mergePatch } from './merge-patch.ts'
+import { type Resource, withNameKept, withRoot, withUnknownChange } from './resource.ts'
+import { isTarget } from './target.ts'
+
+/** An item of "patches", "replacements" or "transformers": one document in a file or in the kustomization. */
+export interface Patch {
+  /** Its file is missing or too large, so it can name any object. */
+  isUnread?: boolean
+  /** undefined if it cannot be read. */
+  root: Node | undefined
+  /** The item, with "target" and "options". */
+  item: StructReader
+  /** Where it is written. */
+  object: KubernetesObject
+  at: Path
+}
+
+/** Many items can name the same large file, so they are read one by one. */
+export function* readPatches(
+  { object }: Pick<Kustomization, 'object'>,
+  key: string,
+  documentsAt: (path: string) => readonly PlacedDocument[],
+  list = readerOf(object.root, []),
+): Generator<Patch> {
+  for (const { node, path } of list.items(key)) {
+    const item = readerOf(node, path)
+    const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
+    const found = /[:\n]/.test(text)
+      ? openStream(text).documents.map(({ document }) => ({ document, object, at: path }))
+      : documentsAt(pathOf(object.uri, `../${text}`)).map(({ uri, document }) => ({
+          document: document.document,
+          object: textObject(uri, document),
+          at: [],
+        }))
+    // An editor keeps files without supported objects as empty texts. As patches, they only matter with a target.
+    if (found.every(({ document }) => document.text === ''))
+      yield {
+        root: text === '' ? node : undefined,
+        item,
+        object,
+        at: path,
+        isUnread: text !== '' && found.length === 0,
+      }
+    for (const { document, object, at } of found) {
+      const { root, problems } = document
+      if (!root || root.type === 'scalar') continue
+      const own = readerOf(root, at)
+      if (problems.length > 0 || isDeep(root)) yield { root: undefined, item, object, at }
+      else if (!own.text('kind').endsWith('List')) yield { root, item, object, at }
+      else for (const one of own.items('items')) yield { root: one.node, item, object, at: one.path }
+    }
+  }
+}
+
+/** The resource after a patch; undefined if the patch deletes it. */
+export function patched(resource: Resource, patch: Patch, folder: string): Resource | undefined {
+  const { root, item } = patch
+  const target = item.struct('target')
+  const isSelected = target ? isTarget(target, resource) : isNamedBy(root, resource)
+  if (isSelected === false) return resource
+  if (isSelected && directiveOf(root) === 'delete') return undefined
+  if (isSelected && root?.type === 'sequence')
+    return withOperations(resource, root, patch) ?? withUnknownChange(resource, folder)
+  const isMerge = isSelected && root?.type === 'mapping' && !item.given('options') && directiveOf(root) === ''
+  if (!isMerge) return withUnknownChange(resource, folder)
+  const merged = mergePatch(resource.object.root, root)
+  if (!merged) return withUnknownChange(resource, folder)
+  const values = merged.written.map(path => ({ path, object: patch.object, at: [...patch.at, ...path] }))
+  return withValues(resource, merged.root, values)
+}
+
+/** After "patchesJson6902", kustomize does not remember the name before, so references to it stay as they are. */
+export function patchedSilently(resource: Resource, patch: Patch, folder: string): Resource | undefined {
+  const after = patched(resource, patch, folder)
+  if (!after || after === resource) return after
+  return { ...after, names: [...resource.names.slice(0, -1), ...after.names.slice(-1)] }
+}
+
+/** Without a target, a patch is for the object that has or had its kind and name. */
+function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolean {
+  if (patch?.type !== 'mapping' || textOfField(patch, 'kind') !== object.kind) return false
+  const metadata = readerOf(patch, []).struct('metadata')
+  const [name, namespace] = [metadata?.text('name'), metadata?.text('namespace') || 'default']
+  return (
+    names.some(one => one.name === name) &&
+    (!isNamespaced(object) || names.some(one => (one.namespace || 'default') === namespace))
+  )
+}
+
+function withOperations(resource: Resource, { items }: SequenceNode, { object, at }: Patch): Resource | undefined {
+  let { root } = resource.object
+  const values: PatchedValue[] = []
+  for (const [i, item] of items.entries()) {
+    const operation = deref(item.value)
+    if (operation?.type !== 'mapping' || textOfField(operation, 'path') === '/kind') return undefined
+    if (textOfField(operation, 'op') === 'test') continue
+    const result = jsonPatch(root, operation)
+    if (!result && !canMatter(resource, textOfField(operation, 'path'))) continue
+    if (!result) return undefined
+    root = result.root
+    values.push({ path: result.written, object, at: [...at, i, 'value'] })
+  }
+  return withNameKept(resource, withValues(resource, root, values))
+}
+
+const withValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>
+  withRoot(resource, root, [...(resource.object.patches ?? []), ...values])
+
+/** Whether an answer can depend on a field, whose path has slashes or dots. Most changes are about the others. */
+export const canMatter = ({ object: { kind } }: Resource, path: string): boolean =>
+  !/ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas/.test(path.slice(0, 200)) &&
+  (/Role$|^StorageClass$/.test(kind ?? '') || !/metadata[./]annotations/.test(path))

@@ -1,0 +1,93 @@
+import { groupBy } from '../../base/group-by.ts'
+import { isNamespaced } from '../../objects/applied-to.ts'
+import { changedAt, replaceTexts, textOfField } from '../../objects/changed-tree.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import type { CanSpend } from './budget.ts'
+import { changedAccounts } from './names.ts'
+import { nameOf, type Resource, withRoot, withUnknownChange } from './resource.ts'
+
+const PODS = ['spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec']
+
+/** Fields with names of other objects: kustomize 5.7, builtinpluginconsts/namereference.go. */
+const REFERENCES = [
+  ...PODS.map(pod => ['ServiceAccount', `${pod}.serviceAccountName`] as const),
+  ...PODS.map(pod => ['PersistentVolumeClaim', `${pod}.volumes.persistentVolumeClaim.claimName`] as const),
+  ['PersistentVolume', 'spec.volumeName'],
+  ['StorageClass', 'spec.storageClassName'],
+  ['StorageClass', 'spec.volumeClaimTemplates.spec.storageClassName'],
+  ['Service', 'spec.rules.http.paths.backend.service.name'],
+  ['Service', 'spec.defaultBackend.service.name'],
+  ['ConfigMap', 'rules.resourceNames'],
+  ['Secret', 'rules.resourceNames'],
+] as const
+
+/** Updates references to objects that were renamed or moved, once for a whole build: kustomize 5.7, api/filters/nameref. */
+export function withReferences(
+  resources: readonly Resource[],
+  folder: string,
+  canSpend: CanSpend,
+): readonly Resource[] {
+  const earlier = resources.flatMap(one => {
+    const names = one.object.changedBy === undefined ? one.names.slice(0, -1) : one.names
+    return Array.from(new Set(names.map(({ name }) => name)), name => ({ one, key: `${one.object.kind} ${name}` }))
+  })
+  if (earlier.length === 0) return resources
+  const byName = groupBy(earlier, ({ key }) => key)
+  const moves = new Set(
+    resources.flatMap(one => [`${firstHomeOf(one)} ${homeOf(one)}`, `${firstHomeOf(one)} ${CLUSTER}`]),
+  )
+  return resources.map(resource => {
+    const { object } = resource
+    const home = homeOf(resource)
+    const subjects = readerOf(object.root, []).items('subjects')
+    const named = new Set(subjects.map(({ node }) => readerOf(node, []).optionalText('namespace')))
+    const isVisible = (one: Resource) =>
+      home === CLUSTER ||
+      [home, CLUSTER].includes(homeOf(one)) ||
+      (one.object.kind === 'ServiceAccount' && named.has(nameOf(one.object).namespace))
+    let changedBy: string | undefined
+
+    function find(kind: string, name: string, namespace = '') {
+      const all = byName.get(`${kind} ${name}`) ?? []
+      const isAffordable = canSpend(all.length)
+      const visible = isAffordable ? all.map(({ one }) => one).filter(isVisible) : []
+      // A namespace means the one in the files, if any object had it there.
+      const isFirst = moves.has(`${namespace} ${home}`) || visible.some(one => firstHomeOf(one) === namespace)
+      const there = visible.filter(one => namespace === '' || (isFirst ? firstHomeOf : homeOf)(one) === namespace)
+      const found = closestTo(resource, there).map(one => one.object)
+      if (!isAffordable || new Set(found.map(one => nameOf(one).name)).size > 1) changedBy = folder
+      if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= found[0]?.changedBy
+      return found[0] && nameOf(found[0])
+    }
+
+    const to = (kind: string) => replaceTexts(name => find(kind, name)?.name ?? name)
+    let root = changedAccounts(object.root, ({ namespace, name }) => find('ServiceAccount', name, namespace), 'any')
+    root = changedAt(root, ['roleRef'], role =>
+      role?.type === 'mapping' ? changedAt(role, ['name'], to(textOfField(role, 'kind'))) : role,
+    )
+    for (const [kind, at] of REFERENCES) root = changedAt(root, at.split('.'), to(kind))
+    if (object.kind === 'ClusterRole') root = changedAt(root, ['rules', 'resourceNames'], to('PersistentVolume'))
+    const changed = withRoot(resource, root)
+    return changedBy === undefined ? changed : withUnknownChange(changed, changedBy)
+  })
+}
+
+/** The home of objects without namespaces. */
+const CLUSTER = '/'
+
+const homeOf = ({ object, names }: Resource, at = -1): string =>
+  object.shared(isNamespaced) ? names.at(at)?.namespace || 'default' : CLUSTER
+
+const firstHomeOf = (resource: Resource): string => homeOf(resource, 0)
+
+/** Of several objects that had a name, a reference means the one that got the same prefixes and suffixes last. */
+function closestTo(own: Resource, all: readonly Resource[]): readonly Resource[] {
+  let found = all
+  for (const canBeEmpty of [true, false]) {
+    const agree = (a: string, b: string) =>
+      a === '' || b === '' ? canBeEmpty || a === b : a.endsWith(b) || b.endsWith(a)
+    if (found.length > 1)
+      found = found.filter(one => agree(own.prefixes, one.prefixes) && agree(own.suffixes, one.suffixes))
+  }
+  return found
+}

@@ -1,0 +1,124 @@
+import { objectsOf } from '../analyzers/objects.ts'
+import type { SourceText } from '../api/text.ts'
+import { once } from '../base/memoize.ts'
+import { readAccess } from '../cluster/read-access.ts'
+import { type Definition, readDefinition } from '../cluster/read-definition.ts'
+import { isBuiltInGroup, resourceIn } from '../kubernetes/resources.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { readObjectMeta } from '../objects/object-meta.ts'
+import { readerOf } from '../objects/struct-reader.ts'
+import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
+import { type FindResource, pluralOf } from '../request/resource-words.ts'
+import { hasHole } from '../yaml/placeholder.ts'
+import { openStream } from '../yaml/stream.ts'
+import type { TextIndex } from './text-index.ts'
+
+/** Files that are read when a request names one of them, or a resource that is not built in. */
+export function filesOf(texts: readonly SourceText[]): RequestFiles {
+  const objectsIn = ({ uri, text }: SourceText) =>
+    openStream(text).documents.flatMap(document => objectsOf(uri, document))
+  const all = once(() => texts.flatMap(objectsIn))
+  return {
+    objectsAt: path => objectsAt(path, texts, objectsIn),
+    resource: resourceFinder(all, () => all().flatMap(object => readDefinition(object) ?? [])),
+  }
+}
+
+/** Files that contain objects, and custom resources that they define. */
+export function filesWith(objects: readonly KubernetesObject[], definitions: readonly Definition[]): RequestFiles {
+  const files = once(() => [...new Set(objects.map(({ uri }) => uri))].map(uri => ({ uri })))
+  return {
+    objectsAt: path => objectsAt(path, files(), ({ uri }) => objects.filter(object => object.uri === uri)),
+    resource: resourceFinder(
+      () => objects,
+      () => definitions,
+    ),
+  }
+}
+
+export const filesOfIndex = (index: TextIndex): RequestFiles =>
+  filesWith(
+    index.objects().map(({ object }) => object),
+    index.cluster().definitions,
+  )
+
+/** What requests can refer to in any of these groups of objects. */
+export const joinFiles = (groups: readonly RequestFiles[]): RequestFiles => ({
+  objectsAt(path) {
+    const found = groups.map(group => group.objectsAt(path)).filter(objects => objects !== undefined)
+    return found.length === 0 ? undefined : found.flat()
+  },
+  resource(word, group) {
+    for (const { resource } of groups) {
+      const found = resource(word, group)
+      if (found) return found
+    }
+    return undefined
+  },
+})
+
+function objectsAt<T extends { uri: string }>(
+  path: string,
+  files: readonly T[],
+  read: (file: T) => readonly KubernetesObject[],
+): FileObject[] | undefined {
+  const found = files.filter(({ uri }) => isAt(uri, path))
+  return found.length === 0 ? undefined : found.flatMap(file => read(file).flatMap(object => fileObject(object) ?? []))
+}
+
+/** A custom resource that the files define, or else one that roles name in only one group. */
+function resourceFinder(
+  objects: () => readonly KubernetesObject[],
+  definitions: () => readonly Definition[],
+): FindResource {
+  const named = once(() => objects().flatMap(object => namedIn(object)))
+  return (word, group) => {
+    const lower = word.toLowerCase()
+    const defined = definitions().find(
+      one => (group === undefined || one.group === group) && (one.resource === lower || one.names.includes(lower)),
+    )
+    if (defined) return { apiGroup: defined.group, resource: defined.resource, namespaced: defined.namespaced }
+    if (group !== undefined) return undefined
+    const meant = named().filter(({ resource }) => resource === lower || resource === pluralOf(lower))
+    const [first] = meant
+    if (!first || meant.some(one => one.group !== first.group)) return undefined
+    const { namespaced = true } = resourceIn(first.group, first.resource) ?? {}
+    return { apiGroup: first.group, resource: first.resource, namespaced }
+  }
+}
+
+/** The custom resources that a role names. */
+function namedIn(object: KubernetesObject): { group: string; resource: string }[] {
+  const access = readAccess(object)
+  if (!access || !('rules' in access)) return []
+  return access.rules.flatMap(({ apiGroups, resources }) =>
+    apiGroups
+      .filter(group => group !== '*' && !hasHole(group) && !isBuiltInGroup(group))
+      .flatMap(group => resources.map(resource => ({ group, resource }))),
+  )
+}
+
+/** "rules/web.yaml" and "./rules/web.yaml" match the end of the file's URI, and "rules" and "rules/" that of its folder. */
+function isAt(uri: string, path: string): boolean {
+  const own = decoded(uri).replaceAll('\\', '/')
+  const folder = own.slice(0, Math.max(own.lastIndexOf('/'), 0))
+  const asked = path.replaceAll('\\', '/').replace(/^(?:\.\/)+|\/$/g, '')
+  const end = asked.startsWith('/') ? asked : `/${asked}`
+  return asked !== '' && [own, folder].some(place => place === asked || place.endsWith(end))
+}
+
+function decoded(uri: string): string {
+  try {
+    return decodeURIComponent(uri)
+  } catch {
+    return uri
+  }
+}
+
+/** undefined for objects that the API server rejects, and for embedded texts. */
+function fileObject({ apiVersion, kind, root, path, outerPath }: KubernetesObject): FileObject | undefined {
+  if (apiVersion === undefined || kind === undefined || outerPath.length > 0) return undefined
+  const { name, namespace, labels } = readObjectMeta(readerOf(root, path))
+  const apiGroup = apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
+  return { apiGroup, kind, name, namespace, labels: Object.fromEntries(labels) }
+}
