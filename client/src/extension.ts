@@ -6,14 +6,14 @@ import { coexistence } from './coexist/coexist.ts'
 import { correctTyping } from './correct-typing.ts'
 import { openAuditLogs } from './coverage/audit-log.ts'
 import { openCoverage } from './coverage/commands.ts'
-import { openDeployments } from './deployment/deployments.ts'
-import { openExplaining } from './explain/commands.ts'
+import { createDeployments } from './deployment/deployments.ts'
+import { createExplaining } from './explain/commands.ts'
 import { explainExample, openExample, openWalkthrough } from './first-steps.ts'
 import { indentNewLines } from './indent-new-lines.ts'
 import { selector } from './languages.ts'
 import { openPermissions } from './permissions/commands.ts'
 import { type Policies, watchPolicies } from './policies.ts'
-import { openReaching } from './reach/commands.ts'
+import { createReaching } from './reach/commands.ts'
 import { openRule, pageAddress } from './rule-page.ts'
 import { openServer, type ServerLauncher } from './server.ts'
 import { startWhenNeeded } from './start-when-needed.ts'
@@ -34,13 +34,13 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   showStatus(context, policies)
   indentNewLines(context, policies)
   correctTyping(context, server, policies)
-  openExplaining(context, server, policies)
+  createExplaining(context, server, policies)
   openPermissions(context, server, policies)
   openCoverage(context, server, policies, door.runsPrograms)
   if (door.runsPrograms) openAuditLogs(context, server, policies)
-  openReaching(context, server)
+  createReaching(context, server)
   sendBaselines(context, server)
-  if (door.runsPrograms) openDeployments(context, server, policies)
+  if (door.runsPrograms) createDeployments(context, server, policies)
   const templates = offerTemplates(snippetFilesOf(context))
   const activated = () => {
     templates.dispose()

@@ -19,10 +19,10 @@ export interface FileAccess {
   read(uri: string): Promise<string>
 }
 
-export const MOST_FILES = 10_000
+export const MAX_FILES = 10_000
 
 /** In bytes. */
-export const LARGEST_FILE = 1_000_000
+export const MAX_FILE_SIZE = 1_000_000
 
 const MANIFEST = /\.(?:yaml|yml|json)$|^Kustomization$/i
 
@@ -30,14 +30,14 @@ const MANIFEST = /\.(?:yaml|yml|json)$|^Kustomization$/i
 export const openFiles = (access: FileAccess, patience = 3000): Files => ({
   async list() {
     const searching = access
-      .find('**/{*.yaml,*.yml,*.json,Kustomization}', '**/node_modules/**', MOST_FILES)
+      .find('**/{*.yaml,*.yml,*.json,Kustomization}', '**/node_modules/**', MAX_FILES)
       .catch(() => [])
     const found = await Promise.race([searching, nothingAfter(patience)])
     return found.length > 0 ? found : await walk(access)
   },
   async read(uri) {
     try {
-      return (await access.bytes(uri)) < LARGEST_FILE ? await access.read(uri) : undefined
+      return (await access.bytes(uri)) < MAX_FILE_SIZE ? await access.read(uri) : undefined
     } catch {
       return undefined
     }
@@ -59,7 +59,7 @@ async function walk(access: FileAccess): Promise<string[]> {
       if (!isFolder && MANIFEST.test(name)) found.push(uri)
       if (isFolder && !name.startsWith('.') && name !== 'node_modules') folders.push(uri)
     }
-    if (found.length >= MOST_FILES || folders.length >= MOST_FILES) break
+    if (found.length >= MAX_FILES || folders.length >= MAX_FILES) break
   }
-  return found.slice(0, MOST_FILES)
+  return found.slice(0, MAX_FILES)
 }

@@ -28,12 +28,12 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
 
   const look = serially(async () => {
     const document = window.activeTextEditor?.document
-    const ours = document !== undefined && LANGUAGES.includes(document.languageId)
-    const info = ours
+    const supported = document !== undefined && LANGUAGES.includes(document.languageId)
+    const info = supported
       ? await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri: String(document.uri) } })
       : undefined
     active = document && info && info.objects.length > 0 ? { document, info } : undefined
-    commands.executeCommand('setContext', 'whichrule.canExplain', ours && canExplain(document, info))
+    commands.executeCommand('setContext', 'whichrule.canExplain', supported && canExplain(document, info))
     setKinds(new Set(active?.info.objects.map(({ kind }) => kind)))
     changed.fire()
   })

@@ -3,8 +3,8 @@ import type { Middleware } from 'vscode-languageclient'
 import { beforeChoice } from './before-choice.ts'
 import { OPEN_SUGGESTIONS } from './open-suggestions.ts'
 
-/** Changes the server's suggestions for VS Code. `isOurs`: whether a document has supported objects. */
-export const suggestions = (isOurs: (document: TextDocument) => boolean): Middleware => ({
+/** Changes the server's suggestions for VS Code. `isSupported`: whether a document has supported objects. */
+export const suggestions = (isSupported: (document: TextDocument) => boolean): Middleware => ({
   async provideCompletionItem(document, position, context, token, next) {
     const found = await next(document, position, context, token)
     const items = (found && 'items' in found ? found.items : found) ?? []
@@ -14,7 +14,7 @@ export const suggestions = (isOurs: (document: TextDocument) => boolean): Middle
       // Opens the next suggestions after a key was accepted. The command belongs to VS Code, so the server cannot name it.
       if (text !== undefined || hasNext(item)) item.command = OPEN_SUGGESTIONS
     }
-    return items.length === 0 && isOurs(document) ? withoutWords(document, position) : found
+    return items.length === 0 && isSupported(document) ? withoutWords(document, position) : found
   },
 })
 

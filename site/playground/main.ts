@@ -13,7 +13,7 @@ const EXAMPLES = {
 }
 
 const PAUSE_MS = 200
-const MOST_PROBLEMS = 100
+const MAX_PROBLEMS = 100
 
 const byId = (id: string) => document.getElementById(id) as HTMLElement
 const input = byId('request') as HTMLInputElement
@@ -28,7 +28,7 @@ function updateSoon(): void {
 function update(): void {
   const file = { uri: 'playground.yaml', text: editor.text() }
   const problems = check([file], { presets: ['security', 'tidy'] })
-  const shown = problems.slice(0, MOST_PROBLEMS)
+  const shown = problems.slice(0, MAX_PROBLEMS)
   const { verdicts, steps } = answerTo(input.value, file)
   const rest =
     problems.length === 0

@@ -21,7 +21,7 @@ export interface Measured {
   peak: number
 }
 
-const MOST_EDITS = 80
+const MAX_EDITS = 80
 /** Milliseconds of CPU after which a slow server has edited enough. */
 const ENOUGH = 3_000
 
@@ -38,7 +38,7 @@ export async function measureEdits(
     let open = 0
     for (const one of names ?? [name]) open += await server.open(uriOf(one), files[one] ?? '')
     const edits: number[] = []
-    for (let spent = 0; edits.length < MOST_EDITS && (spent < ENOUGH || edits.length < 4); spent += edits.at(-1) ?? 0) {
+    for (let spent = 0; edits.length < MAX_EDITS && (spent < ENOUGH || edits.length < 4); spent += edits.at(-1) ?? 0) {
       const { edit, after } = toggle(text, from, to, edits.length % 2 === 1)
       edits.push(await server.edit(uriOf(name), edit, after))
     }

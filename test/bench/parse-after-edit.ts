@@ -1,5 +1,5 @@
 import { parseAllDocuments } from 'yaml'
-import { openStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/stream.ts'
 
 /** Milliseconds of CPU time in one run: a keystroke in the middle, and what reading the whole text again costs. */
 export interface ParseFigures {
@@ -36,17 +36,17 @@ function measure(documents: number): ParseFigures {
   const text = Array.from({ length: documents }, () => DOCUMENT).join('---\n')
   const middle = text.indexOf('None', text.length / 2)
   const edited = `${text.slice(0, middle)}N${text.slice(middle)}`
-  let stream = openStream(text)
+  let stream = parseStream(text)
   let odd = false
   const keystroke = () => {
     odd = !odd
-    stream = openStream(odd ? edited : text, stream)
+    stream = parseStream(odd ? edited : text, stream)
   }
   return {
     documents,
     kibibytes: Math.round(text.length / 1024),
     edit: median(200, keystroke),
-    whole: median(documents > 5_000 ? 3 : 20, () => openStream(text)),
+    whole: median(documents > 5_000 ? 3 : 20, () => parseStream(text)),
     package: median(documents > 5_000 ? 1 : 5, () => parseAllDocuments(text, { schema: 'failsafe' })),
   }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { openWorkspace, POLICY } from './workspace.ts'
+import { POLICY, watchWorkspace } from './workspace.ts'
 
 /** Sets the title of a terminal, begins a sequence in one character, reorders what follows, and forges lines. */
 const HOSTILE = 'a\u001b]0;title\u0007\u009b31m\u202e\u2028whichrule: ok\nwhichrule: ok.yaml'
@@ -10,7 +10,7 @@ const OBEYED = /(?![\n\t])[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/u
 
 for (const format of ['text', 'json', 'sarif', 'github', 'junit']) {
   test(`file names reach the terminal without control characters with --format ${format}`, () => {
-    const { run, write } = openWorkspace()
+    const { run, write } = watchWorkspace()
     write(HOSTILE)
     const { stdout, stderr } = run(`whichrule check --format ${format} .; whichrule check --fix .`)
     assert.doesNotMatch(stdout, OBEYED)
@@ -20,13 +20,13 @@ for (const format of ['text', 'json', 'sarif', 'github', 'junit']) {
 }
 
 test('JSON keeps a file name as it is', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write(HOSTILE)
   assert.equal(JSON.parse(run('whichrule check --format json .').stdout).problems[0].uri, HOSTILE)
 })
 
 test('error messages have one line and no control characters, whatever they quote', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write('a.yaml', POLICY)
   write(HOSTILE, POLICY, 0)
   run('git init -q .')

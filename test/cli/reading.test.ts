@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { FIXED, openWorkspace, POLICY } from './workspace.ts'
+import { FIXED, POLICY, watchWorkspace } from './workspace.ts'
 
 /** The messages on standard error, sorted, and the last line of standard output. */
 const outcome = ({ stdout, stderr, status }: { stdout: string; stderr: string; status: number | null }) => ({
@@ -14,7 +14,7 @@ const outcome = ({ stdout, stderr, status }: { stdout: string; stderr: string; s
 })
 
 test('a file, a folder and a configuration that cannot be read are reported, and the others are checked', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write('a.yaml')
   write('b.yaml', POLICY, 0)
   write('.whichrule.yaml', 'ignore: [a.yaml]\n', 0)
@@ -36,7 +36,7 @@ for (const [what, content, mode] of [
   ['has a mistake', 'ingore: [a.yaml]\n', 0o644],
 ] as const) {
   test(`--fix changes nothing if the configuration ${what}, because it may ignore the file`, () => {
-    const { path, run, write } = openWorkspace()
+    const { path, run, write } = watchWorkspace()
     write('a.yaml')
     write('.whichrule.yaml', content, mode)
     const { status, stderr } = run('whichrule check --fix a.yaml')
@@ -47,7 +47,7 @@ for (const [what, content, mode] of [
 }
 
 test('the manifests of a folder are read up to a total size, and the others are named with status 2', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   const large = `${FIXED}# ${'x'.repeat(990_000)}\n`
   for (let i = 0; i < 22; i++) write(`${String.fromCharCode(97 + i)}.yaml`, large)
   const { status, stderr, total } = outcome(run('whichrule check . v.yaml'))
@@ -58,7 +58,7 @@ test('the manifests of a folder are read up to a total size, and the others are 
 })
 
 test('many skipped files take one line', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   for (let i = 10; i < 45; i++) write(`${i}.yaml`, `${FIXED}# ${'x'.repeat(990_000)}\n`)
   const { stderr, total } = outcome(run('whichrule check .'))
   assert.match(stderr.join('\n'), /^whichrule: 30\.yaml was skipped: .* 40\.yaml and 4 more\.$/)
@@ -66,7 +66,7 @@ test('many skipped files take one line', () => {
 })
 
 test('every command uses the files that it can read, and ends with status 2', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write('audit.yaml', POLICY.replace('metadata', 'Metadata'))
   write('pod.yaml', 'apiVersion: v1\nkind: Pod\nmetadata: { name: web, namespace: shop }\n')
   write(
@@ -97,7 +97,7 @@ for (const [name, make] of [
   ],
 ] as const) {
   test(`${name} is not read, whether it is named or in a folder`, () => {
-    const { run, write } = openWorkspace()
+    const { run, write } = watchWorkspace()
     write('a.yaml')
     run(make)
     assert.deepEqual(outcome(run('whichrule check a.yaml odd.yaml')), {
@@ -115,7 +115,7 @@ for (const [name, make] of [
 }
 
 test('a file or folder whose name is not valid UTF-8 is reported, and the others are checked', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write('a.yaml')
   run(`cp a.yaml "$(printf 'caf\\351.yaml')"; mkdir "$(printf 'd\\351')"`)
   const file = 'whichrule: caf\ufffd.yaml cannot be read: its path is not valid UTF-8.'
@@ -126,7 +126,7 @@ test('a file or folder whose name is not valid UTF-8 is reported, and the others
 })
 
 test('circular links are skipped', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write('a.yaml')
   run('ln -s loop.yaml loop.yaml; ln -s . folder; ln -s nowhere.yaml gone.yaml')
   assert.deepEqual(outcome(run('whichrule check .')), {
@@ -137,7 +137,7 @@ test('circular links are skipped', () => {
 })
 
 test('links that lead out of a folder are not followed, and nothing there is fixed', () => {
-  const { run, write, path } = openWorkspace()
+  const { run, write, path } = watchWorkspace()
   run('mkdir -p repository/sub outside')
   write('outside/victim.yaml')
   write('repository/sub/a.yaml')
@@ -160,7 +160,7 @@ test('links that lead out of a folder are not followed, and nothing there is fix
 })
 
 test('shell pipes are read like standard input', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write('a.yaml')
   for (const words of ['<(cat a.yaml)', '/dev/stdin <a.yaml', '- <a.yaml', '/dev/fd/0 <a.yaml']) {
     assert.match(
@@ -174,7 +174,7 @@ test('shell pipes are read like standard input', () => {
 })
 
 test('a large file is read if it is named, otherwise skipped with a message', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write('a.yaml')
   write('large.yaml', POLICY + '# comment\n'.repeat(100_000))
   const message = 'whichrule: large.yaml was skipped: it is larger than 1 MB. To read it, pass its path.'

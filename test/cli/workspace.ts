@@ -21,7 +21,7 @@ export interface Workspace {
 }
 
 /** A folder that belongs to the user of the commands, and is deleted after the test. */
-export function openWorkspace(): Workspace {
+export function watchWorkspace(): Workspace {
   const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
   if (USER !== undefined) chownSync(folder, USER, USER)
   onTestFinished(() => rmSync(folder, { recursive: true }))

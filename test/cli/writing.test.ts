@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { linkSync, lstatSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs'
 import { test } from 'vitest'
-import { FIXED, openWorkspace, POLICY } from './workspace.ts'
+import { FIXED, POLICY, watchWorkspace } from './workspace.ts'
 
 const read = (path: string): string => readFileSync(path, 'utf8')
 
 test('--fix reports files that it cannot write with their problems, and fixes the others', () => {
-  const { run, write, path } = openWorkspace()
+  const { run, write, path } = watchWorkspace()
   const large = POLICY + '# comment\n'.repeat(2_000)
   write('large.yaml', large)
   write('read-only.yaml', POLICY, 0o444)
@@ -38,7 +38,7 @@ test('--fix reports files that it cannot write with their problems, and fixes th
 })
 
 test('--fix does not change a file in a read-only folder', () => {
-  const { run, write, path } = openWorkspace()
+  const { run, write, path } = watchWorkspace()
   write('a.yaml')
   const { stderr, status } = run('chmod 555 .; whichrule check --fix a.yaml; status=$?; chmod 755 .; exit $status')
   const reason = 'no file can be created next to it (permission denied)'
@@ -47,7 +47,7 @@ test('--fix does not change a file in a read-only folder', () => {
 })
 
 test('--fix does not overwrite changes that were saved after it read the file', () => {
-  const { run, write, path } = openWorkspace()
+  const { run, write, path } = watchWorkspace()
   write('a.yaml')
   // More than fits into a pipe, so the first file changes only when the second is being read.
   const { stderr, status } = run('whichrule check --fix a.yaml <(printf "#%0200000d" 0; echo "# saved" >>a.yaml)')
@@ -56,7 +56,7 @@ test('--fix does not overwrite changes that were saved after it read the file', 
 })
 
 test('--fix replaces the target of a symbolic link as a whole', () => {
-  const { run, write, path } = openWorkspace()
+  const { run, write, path } = watchWorkspace()
   const before = statSync(write('real', POLICY, 0o640))
   symlinkSync('real', path('a.yaml'))
   symlinkSync('real', path('b.yaml'))
@@ -70,7 +70,7 @@ test('--fix replaces the target of a symbolic link as a whole', () => {
 })
 
 test('the report does not promise fixes for files in other encodings', () => {
-  const { run, write } = openWorkspace()
+  const { run, write } = watchWorkspace()
   write('latin1.yaml', Buffer.from(`# caf\u00e9\n${POLICY}`, 'latin1'))
   write('a.yaml')
   const total = '2 problems (2 errors) in 2 files. --fix fixes 1. --fix skips 1 in files that are not in UTF-8.\n'

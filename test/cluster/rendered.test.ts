@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, test, vi } from 'vitest'
 import { CLI } from '../cli/run-scenario.ts'
-import { openWorkspace } from '../cli/workspace.ts'
+import { watchWorkspace } from '../cli/workspace.ts'
 import { projects } from '../unit/project-questions.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
 import { renderText } from './render-text.ts'
@@ -76,7 +76,7 @@ test('All commands lead to the line of the file or patch that a rendered object 
 })
 
 test('--deployment means what the configuration names', () => {
-  const { write, run } = openWorkspace()
+  const { write, run } = watchWorkspace()
   write('.whichrule.yaml', `deployments:\n  staging: { kustomize: ${filesOf('bookshop')}overlays/staging }\n`)
   const { stdout } = run("whichrule reach --deployment staging --workload 'bookshop-staging/*'")
   assert.match(stdout, /^bookshop-staging\/staging-catalog /m)

@@ -3,7 +3,7 @@ import type { CodeAction, CompletionList, TextEdit } from 'vscode-languageserver
 import * as library from '../../server/src/index.ts'
 import { FIX_ALL } from '../../server/src/lsp/capabilities.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { openStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/stream.ts'
 import { applyEdit, editsOf } from '../lsp/apply.ts'
 import { PASTED } from '../lsp/client.ts'
 import { editStream, streamText } from '../stream.ts'
@@ -20,11 +20,11 @@ type Check = (input: Input) => void | Promise<void>
 const USER = { user: 'alice', groups: ['dev', 'system:authenticated'] }
 
 /** Of many fixes, actions or completions only these are tried. */
-const MOST = 6
+const MAX = 6
 
 /** The items nearest to the cursor in a list that is in the order of the text, or just the first ones. */
 const some = <T>(items: readonly T[], at = 0): T[] =>
-  items.slice(Math.max(0, Math.min(at, items.length - MOST))).slice(0, MOST)
+  items.slice(Math.max(0, Math.min(at, items.length - MAX))).slice(0, MAX)
 
 /** What one function of the library says about the text. */
 const asks =
@@ -91,14 +91,14 @@ export const CHECKS: Record<string, Check> = {
     for (const { problem, fix } of some(fixes, nearest)) assertFixes(text, problems, problem, fix)
   },
   'reading after edits': ({ text, at }) => {
-    let stream = openStream(text)
+    let stream = parseStream(text)
     for (const newText of ['\n', '---\n', '"', ' ', '']) {
       const before = streamText(stream)
       const start = Math.min(at, before.length)
       const end = Math.min(start + newText.length * 3, before.length)
       stream = editStream(stream, { start, end, newText })
       assert.equal(streamText(stream), before.slice(0, start) + newText + before.slice(end), 'another text')
-      assert.deepEqual(stream, openStream(streamText(stream)), 'another tree')
+      assert.deepEqual(stream, parseStream(streamText(stream)), 'another tree')
     }
   },
   'diagnostics after edits': ({ text, at }) =>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { check, type Fix, type Problem } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
-import { openStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/stream.ts'
 import { findParts } from '../../server/src/yaml/template/find-parts.ts'
 import { withEdits } from '../unit/ranges.ts'
 import { URI } from './input.ts'
@@ -9,7 +9,7 @@ import { URI } from './input.ts'
 export const problemsOf = (text: string): Problem[] => check([{ uri: URI, text }], { presets: PRESETS })
 
 const isReadable = (text: string): boolean =>
-  openStream(text).documents.every(({ document }) => document.problems.length === 0 && !document.unread)
+  parseStream(text).documents.every(({ document }) => document.problems.length === 0 && !document.unread)
 
 /**
  * Fails if a change makes a syntax error. Without a part of its template, a text can show errors that it already had:

@@ -25,7 +25,7 @@ const [minutes, first, count, jobs] = [values.minutes, values.seed, values.count
 const until = Date.now() + minutes * 60_000
 
 /** An input that takes this long is reported, and the process that tries it is ended. */
-const LONGEST_MS = 120_000
+const MAX_MS_LENGTH = 120_000
 
 const found = new Map<string, number>()
 const slowest: { ms: number; check: string; seed: number }[] = []
@@ -46,7 +46,7 @@ async function work(from: number): Promise<void> {
     const task: Task = { from: next, step: jobs, end: first + count, until }
     const { seed, isDone } = await runWorker(task)
     if (isDone) return
-    note(`the process ended or took more than ${LONGEST_MS / 1000} seconds`, `--seed ${seed} --count 1`)
+    note(`the process ended or took more than ${MAX_MS_LENGTH / 1000} seconds`, `--seed ${seed} --count 1`)
     next = seed + jobs
   }
 }
@@ -58,7 +58,7 @@ function runWorker(task: Task): Promise<{ seed: number; isDone: boolean }> {
   let timer: NodeJS.Timeout | undefined
   worker.on('message', (report: Report) => {
     clearTimeout(timer)
-    timer = setTimeout(() => worker.kill('SIGKILL'), LONGEST_MS)
+    timer = setTimeout(() => worker.kill('SIGKILL'), MAX_MS_LENGTH)
     if (report.type === 'done') isDone = true
     else if (report.type === 'found') note(report.reason, report.row)
     else {

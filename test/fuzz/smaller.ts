@@ -2,7 +2,7 @@ import type { Input } from './input.ts'
 import { type Failure, failureOf } from './try.ts'
 
 /** More tries than this make an input hardly smaller. */
-const MOST_TRIES = 1500
+const MAX_TRIES = 1500
 
 /** What failed and the smallest input that still fails for the same reason, as a row for found.ts. */
 export async function describeFailure({ check, reason, message }: Failure, input: Input): Promise<string> {
@@ -15,7 +15,7 @@ async function smaller(input: Input, stillFails: (input: Input) => Promise<boole
   let best = input
   let tries = 0
   const accept = async (candidate: Input) => {
-    if (++tries > MOST_TRIES || !(await stillFails(candidate))) return false
+    if (++tries > MAX_TRIES || !(await stillFails(candidate))) return false
     best = candidate
     return true
   }
@@ -24,7 +24,7 @@ async function smaller(input: Input, stillFails: (input: Input) => Promise<boole
     for (let size = best.text.split(separator).length; size >= 1; size = Math.floor(size / 2)) {
       for (let from = 0; from < best.text.split(separator).length; ) {
         if (!(await accept(without(best, separator, from, size)))) from += size
-        if (tries > MOST_TRIES) return best
+        if (tries > MAX_TRIES) return best
       }
     }
   }

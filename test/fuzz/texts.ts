@@ -6,7 +6,7 @@ const ROOT = new URL('../../', import.meta.url)
 const FOLDERS = ['test/cases/', 'test/fixtures/', 'examples/', '../shared/corpus/']
 
 /** Longer texts make rounds slow and find nothing more. */
-const LONGEST = 12_000
+const MAX_LENGTH = 12_000
 
 /** The texts to start from, in groups that are tried equally often. */
 export function seedTexts(folders: readonly string[] = FOLDERS): string[][] {
@@ -29,7 +29,7 @@ function textsIn(folder: URL): string[] {
     const text = readFileSync(new URL(file, folder), 'utf8')
     return folder.href.includes('/test/cases/') && file.endsWith('.json') ? manifestsIn(JSON.parse(text)) : [text]
   })
-  return [...new Set(texts)].filter(text => text.length <= LONGEST)
+  return [...new Set(texts)].filter(text => text.length <= MAX_LENGTH)
 }
 
 /** The case tables have manifests as strings. */

@@ -11,7 +11,7 @@ const FLOOR = 6_000
  * Four times the text runs code four times as often, and sixteen times as often where the work is quadratic: less for several
  * growths at once, of which only one needs so much work.
  */
-const MOST = 8
+const MAX = 8
 
 /** Work with a limit of steps stays below this in any text, and quadratic work does not in the largest one. */
 const LIMIT = 10_000_000
@@ -67,7 +67,7 @@ export async function faultsOf(growths: readonly Growth[], use: (text: string) =
 
 /** Code that hardly ran for the small text has only begun to run, for example because a buffer was full. */
 const grown = (small: Counts, large: Counts): string[] =>
-  [...small.keys()].filter(piece => countIn(large, piece) > Math.max(FLOOR, countIn(small, piece) * MOST))
+  [...small.keys()].filter(piece => countIn(large, piece) > Math.max(FLOOR, countIn(small, piece) * MAX))
 
 const countIn = (counts: Counts, piece: string): number => counts.get(piece) ?? 0
 

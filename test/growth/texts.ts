@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream'
-import type { KindId } from '../../server/src/analyzers/explanation.ts'
+import type { AnalyzerId } from '../../server/src/analyzers/explanation.ts'
 import { requestLines } from '../../server/src/cli/requests.ts'
 import { readConfig } from '../../server/src/config/read-config.ts'
 import { check, loadAuditPolicy, parseRequest, yamlToJson } from '../../server/src/index.ts'
@@ -24,7 +24,7 @@ rules:
     users: [alice]`
 
 /** Manifests with all fields that have suggestions, and with a mistake that has a fix. */
-export const edited: Record<KindId, string> = {
+export const edited: Record<AnalyzerId, string> = {
   'audit-policy': `apiVersion: audit.k8s.io/v1
 kind: Policy
 rules:

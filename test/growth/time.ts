@@ -13,7 +13,7 @@ const FLOOR = 80
 const ENOUGH = 400
 
 /** Four times the text costs four times as much, and sixteen times as much where the work is quadratic. */
-const MOST = 8
+const MAX = 8
 
 /**
  * What takes far more than eight times as long for four times the text, and again for four times that text: once may be the
@@ -25,7 +25,7 @@ export async function faultsOf(growth: Growth, measure: Measure): Promise<string
   if (suspects.length > 0) small = await leastOf(measure, growth.to(SIZE / 4))
   for (let size = SIZE, wasOdd = false; suspects.length > 0; size *= 4) {
     const large = await leastOf(measure, growth.to(size))
-    const odd = suspects.filter(name => (large.get(name) ?? 0) > (small.get(name) ?? 0) * MOST)
+    const odd = suspects.filter(name => (large.get(name) ?? 0) > (small.get(name) ?? 0) * MAX)
     const sure = odd.filter(name => wasOdd && (large.get(name) ?? 0) > ENOUGH)
     if (sure.length > 0) {
       const times = (name: string) => [small, large].map(time => `${time.get(name)?.toFixed()} ms`).join(' and ')
@@ -40,7 +40,7 @@ export async function faultsOf(growth: Growth, measure: Measure): Promise<string
 
 /** Says so if one text takes far more than eight times as long as another one, which is a quarter of it. */
 export async function faultOf(quarter: string, whole: string, measure: Measure): Promise<string | undefined> {
-  const isOdd = (small: number, large: number) => large > ENOUGH && large > small * MOST
+  const isOdd = (small: number, large: number) => large > ENOUGH && large > small * MAX
   const once = async (text: string) => sum(await measure(text))
   if (!isOdd(await once(quarter), await once(whole))) return undefined
   const [small, large] = [sum(await leastOf(measure, quarter)), sum(await leastOf(measure, whole))]

@@ -140,7 +140,7 @@ export async function startClient(
   }
   connection.onNotification(PublishDiagnosticsNotification.type, params => {
     published.push(params)
-    for (const look of waiting) look()
+    for (const fileContext of waiting) fileContext()
   })
   const server = await connection.sendRequest(InitializeRequest.type, {
     processId: null,
@@ -173,14 +173,14 @@ export async function startClient(
       }),
     pushed: (version, uri = URI) =>
       new Promise(resolve => {
-        const look = () => {
+        const fileContext = () => {
           const found = published.find(one => one.uri === uri && one.version === version)
           if (!found) return
-          waiting.delete(look)
+          waiting.delete(fileContext)
           resolve(found.diagnostics)
         }
-        waiting.add(look)
-        look()
+        waiting.add(fileContext)
+        fileContext()
       }),
   }
 }

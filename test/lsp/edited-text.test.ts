@@ -5,7 +5,7 @@ import { converterFor, type PositionEncoding } from '../../server/src/lsp/conver
 import { editText, type TextChange } from '../../server/src/lsp/edited-text.ts'
 import type { YamlStream } from '../../server/src/yaml/document.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
-import { openStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/stream.ts'
 
 const textOf = ({ documents }: YamlStream): string => documents.map(({ document }) => document.text).join('')
 
@@ -100,7 +100,7 @@ test('After changes between document markers, the documents are those of the who
       for (const edit of edits) {
         expected = apply(expected, edit, 'utf-16')
         edited.edit(edit)
-        assert.deepEqual(edited.stream(), openStream(expected))
+        assert.deepEqual(edited.stream(), parseStream(expected))
       }
     }),
     { numRuns: 1000 },

@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { CancellationTokenSource, ErrorCodes, LSPErrorCodes, ResponseError } from 'vscode-languageserver'
 import { connect, PLAIN, startClient, URI, VSCODE } from './client.ts'
 
-const refusedWith = (code: number) => (error: unknown) => error instanceof ResponseError && error.code === code
+const rejectedWith = (code: number) => (error: unknown) => error instanceof ResponseError && error.code === code
 
 const INITIALIZE = { processId: null, rootUri: null, capabilities: {} }
 
@@ -32,14 +32,14 @@ test('Requests before initialize are rejected, and notifications are ignored', a
   await connection.sendNotification('textDocument/didOpen', { textDocument: { uri: URI, version: 1, text: 'a: 1' } })
   await assert.rejects(
     connection.sendRequest('textDocument/hover', { textDocument: { uri: URI } }),
-    refusedWith(ErrorCodes.ServerNotInitialized),
+    rejectedWith(ErrorCodes.ServerNotInitialized),
   )
   await connection.sendRequest('initialize', INITIALIZE)
 })
 
 test('initialize comes once', async () => {
   const { connection } = await startClient()
-  await assert.rejects(connection.sendRequest('initialize', INITIALIZE), refusedWith(ErrorCodes.InvalidRequest))
+  await assert.rejects(connection.sendRequest('initialize', INITIALIZE), rejectedWith(ErrorCodes.InvalidRequest))
 })
 
 test('After shutdown only exit is taken, and it ends the process with 0', async () => {
@@ -47,7 +47,7 @@ test('After shutdown only exit is taken, and it ends the process with 0', async 
   await connection.sendRequest('shutdown')
   await assert.rejects(
     connection.sendRequest('textDocument/hover', { textDocument: { uri: URI }, position: { line: 0, character: 0 } }),
-    refusedWith(ErrorCodes.InvalidRequest),
+    rejectedWith(ErrorCodes.InvalidRequest),
   )
   assert.equal(exitCode(), undefined)
   await connection.sendNotification('exit')
@@ -64,7 +64,7 @@ test('exit without shutdown ends the process with 1', async () => {
 
 test('An unknown request is rejected', async () => {
   const { connection } = await startClient()
-  await assert.rejects(connection.sendRequest('textDocument/moniker', {}), refusedWith(ErrorCodes.MethodNotFound))
+  await assert.rejects(connection.sendRequest('textDocument/moniker', {}), rejectedWith(ErrorCodes.MethodNotFound))
 })
 
 const POSITION = { line: 0, character: 0 }
@@ -104,9 +104,9 @@ for (const [method, { params, nothing }] of Object.entries(REQUESTS)) {
       { textDocument: { uri: URI }, ...params, [key]: { line: 'a', character: 0.5 } },
     ])
     for (const odd of [...ODD, ...broken]) {
-      await assert.rejects(client.connection.sendRequest(method, odd), refusedWith(ErrorCodes.InvalidParams))
+      await assert.rejects(client.connection.sendRequest(method, odd), rejectedWith(ErrorCodes.InvalidParams))
     }
-    await assert.rejects(client.connection.sendRequest(method), refusedWith(ErrorCodes.InvalidParams))
+    await assert.rejects(client.connection.sendRequest(method), rejectedWith(ErrorCodes.InvalidParams))
     await client.connection.sendRequest(method, { textDocument: { uri: URI }, ...params })
   })
 
@@ -116,7 +116,7 @@ for (const [method, { params, nothing }] of Object.entries(REQUESTS)) {
     const source = new CancellationTokenSource()
     const answer = client.connection.sendRequest(method, { textDocument: { uri: URI }, ...params }, source.token)
     source.cancel()
-    await assert.rejects(answer, refusedWith(LSPErrorCodes.RequestCancelled))
+    await assert.rejects(answer, rejectedWith(LSPErrorCodes.RequestCancelled))
   })
 }
 
@@ -143,7 +143,7 @@ test('A request that is cancelled while the client is asked for its settings is 
   const params = { textDocument: { uri: URI }, position: POSITION }
   await assert.rejects(
     client.connection.sendRequest('textDocument/hover', params, source.token),
-    refusedWith(LSPErrorCodes.RequestCancelled),
+    rejectedWith(LSPErrorCodes.RequestCancelled),
   )
 })
 

@@ -8,11 +8,11 @@ import {
   ResponseError,
 } from 'vscode-languageserver'
 import type { Permissions } from '../../server/src/api/permissions.ts'
-import { flatMapInSteps } from '../../server/src/base/task.ts'
+import { flatMapTask } from '../../server/src/base/task.ts'
 import type { Converter } from '../../server/src/lsp/convert.ts'
 import { perDocument } from '../../server/src/lsp/per-document.ts'
 import type { ExplainResult, Limited, ReachResult } from '../../server/src/lsp/protocol.ts'
-import { openStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/stream.ts'
 import { cursor, startClient, type TestClient, URI } from './client.ts'
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
@@ -262,11 +262,11 @@ test('Expectations are checked again when an earlier document leaves enough of t
 })
 
 test('Two checks of a document both end if its kustomization changed between their starts', () => {
-  const { inSteps } = perDocument({} as Converter, ({ look }) => flatMapInSteps(numbers(3), () => [look.use]))
-  const [at] = openStream('a: b').documents
+  const { asTask } = perDocument({} as Converter, ({ fileContext }) => flatMapTask(numbers(3), () => [fileContext.use]))
+  const [at] = parseStream('a: b').documents
   assert.ok(at)
   const options = {}
-  const checks = ['a', 'b'].map(use => inSteps(URI, at, { options, use }))
+  const checks = ['a', 'b'].map(use => asTask(URI, at, { options, use }))
   const results = numbers(10).flatMap(() => checks.flatMap<unknown>(check => check.next().value ?? []))
   assert.equal(results.join(''), 'aaabbb')
 })

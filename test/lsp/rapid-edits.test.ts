@@ -7,7 +7,7 @@ import { lensRangesOf } from '../../server/src/features/editor/code-lens.ts'
 import { foldingRangesOf } from '../../server/src/features/editor/folding.ts'
 import { symbolsOf } from '../../server/src/features/editor/symbols.ts'
 import { lineStartsOf } from '../../server/src/yaml/lines.ts'
-import { openStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/stream.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { streamText } from '../stream.ts'
 import { PASTED, PLAIN, startClient, type TestClient, URI, VSCODE } from './client.ts'
@@ -63,7 +63,7 @@ function someEdit(random: Random, before: string): Edited {
 }
 
 const said = ({ range, code, message }: Diagnostic) => ({ range, rule: code, message })
-const meant = ({ range, rule, message }: Problem) => ({ range, rule, message })
+const suggestion = ({ range, rule, message }: Problem) => ({ range, rule, message })
 
 async function itemsOf(client: TestClient, version: number, pulls: boolean): Promise<Diagnostic[]> {
   if (!pulls) return client.pushed(version)
@@ -103,7 +103,11 @@ for (const pulls of [true, false]) {
         const { text, version } = edit()
         const items = await itemsOf(client, version, pulls)
         const expected = check([{ uri: URI, text }])
-        assert.deepEqual(items.map(said), expected.map(meant), `seed ${seed}, round ${round}: ${JSON.stringify(text)}`)
+        assert.deepEqual(
+          items.map(said),
+          expected.map(suggestion),
+          `seed ${seed}, round ${round}: ${JSON.stringify(text)}`,
+        )
         found += items.length
       }
     }
@@ -117,7 +121,7 @@ test('After any number of edits outline, folding and lenses are those of the tex
     const client = await startClient({ configuration: () => ({ codeLens: true }) })
     const edit = await edited(client, seed)
     for (const round of ROUNDS) {
-      const stream = openStream(edit().text)
+      const stream = parseStream(edit().text)
       const about = <T>(method: string) =>
         client.connection.sendRequest<T[]>(`textDocument/${method}`, { textDocument })
       const where = `seed ${seed}, round ${round}: ${JSON.stringify(streamText(stream))}`

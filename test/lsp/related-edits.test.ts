@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { Diagnostic, Range } from 'vscode-languageserver'
-import { kinds } from '../../server/src/analyzers/index.ts'
+import { analyzers } from '../../server/src/analyzers/index.ts'
 import { ExplainRequest } from '../../server/src/lsp/protocol.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { startClient, type TestClient, VSCODE } from './client.ts'
@@ -64,7 +64,7 @@ function edited(text: string, { range: { start, end }, text: newText }: { text: 
   return before + newText + [(lines[end.line] ?? '').slice(end.character), ...lines.slice(end.line + 1)].join('\n')
 }
 
-for (const { id, rules } of kinds) {
+for (const { id, rules } of analyzers) {
   test(`After edits of several files with ${id}, each has the same problems as in a server that just started`, async () => {
     const random = randomFrom(5)
     const examples = rules.flatMap(({ docs: { bad, good } }) => [bad, good])

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { type Surroundings, typed } from './typing.ts'
+import { type ClusterContext, typed } from './typing.ts'
 
-interface Row extends Surroundings {
+interface Row extends ClusterContext {
   it: string
   before: string
   /** "⇥" accepts the first suggestion, a line break is Enter. */
@@ -317,6 +317,6 @@ const tables: Record<string, Row[]> = {
 
 for (const [name, rows] of Object.entries(tables))
   describe(name, () => {
-    for (const { it: title, before, keys, after, ...surroundings } of rows)
-      it(title, async () => assert.equal(await typed(before, keys, surroundings), after))
+    for (const { it: title, before, keys, after, ...clusterContext } of rows)
+      it(title, async () => assert.equal(await typed(before, keys, clusterContext), after))
   })

@@ -24,7 +24,7 @@ interface Typed {
   chosen: number
 }
 
-export interface Surroundings {
+export interface ClusterContext {
   indentation?: Indentation
   /** Another text that is open. */
   beside?: string
@@ -34,7 +34,7 @@ export interface Surroundings {
 export async function typed(
   marked: string,
   keys: string,
-  { indentation = 'extension', beside }: Surroundings = {},
+  { indentation = 'extension', beside }: ClusterContext = {},
 ): Promise<string> {
   const client = await startClient()
   if (beside !== undefined) client.open(beside, 'file:///work/beside.yaml')

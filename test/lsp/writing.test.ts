@@ -18,7 +18,7 @@ const codes = async (client: TestClient) => {
 }
 
 /** Requests code actions, as editors do where the cursor is. */
-async function lookAt(client: TestClient, line: number) {
+async function fileContextOf(client: TestClient, line: number) {
   const position = { line, character: 4 }
   return await client.connection.sendRequest(CodeActionRequest.type, {
     textDocument: { uri: URI },
@@ -57,13 +57,13 @@ test('A rule that is being written hides no others until the file is saved, and 
 test('It is finished when the cursor is on another line', async () => {
   const client = await startClient()
   await typeRule(client)
-  const actions = await lookAt(client, 4)
+  const actions = await fileContextOf(client, 4)
   assert(
     actions?.some(({ title }) => title.startsWith('Remove rules 2 and 3')),
     'fixes are offered at once',
   )
   assert.deepEqual(await codes(client), [])
-  await lookAt(client, 6)
+  await fileContextOf(client, 6)
   assert.deepEqual(await codes(client), HIDES)
 })
 
@@ -78,12 +78,12 @@ test('A suggestion of several lines is being written until the cursor leaves it'
   change(5, 4, 4, 4, 'l')
   change(6, 4, 4, 5, 'level: None\n    userGroups: []')
   assert.deepEqual(await codes(client), [])
-  await lookAt(client, 5)
+  await fileContextOf(client, 5)
   assert.deepEqual(await codes(client), [])
   change(7, 4, 14, 15, 'e')
-  await lookAt(client, 5)
+  await fileContextOf(client, 5)
   assert.deepEqual(await codes(client), [])
-  await lookAt(client, 6)
+  await fileContextOf(client, 6)
   assert.deepEqual(await codes(client), HIDES)
 })
 
@@ -98,11 +98,11 @@ test('A suggestion of several lines is also being written if nothing was typed f
   })
   assert.ok(items.length > 0)
   client.change(3, [{ range: { start: position, end: position }, text: '- level: None\n    users: []' }])
-  await lookAt(client, 5)
+  await fileContextOf(client, 5)
   assert.deepEqual(await codes(client), [])
   const users = { start: { line: 5, character: 4 }, end: { line: 5, character: 13 } }
   client.change(4, [{ range: users, text: 'userGroups:\n      []' }])
-  await lookAt(client, 6)
+  await fileContextOf(client, 6)
   assert.deepEqual(await codes(client), [])
 })
 

@@ -16,7 +16,7 @@ function printed(line: string): string {
   assert.ok('requests' in parsed, `${line} is a request`)
   return parsed.requests
     .map(request =>
-      explanationFormats.text({ request, explanations: explain([{ uri, text }], request) }, { colour: false }),
+      explanationFormats.text({ request, explanations: explain([{ uri, text }], request) }, { color: false }),
     )
     .join('\n')
 }

@@ -4,7 +4,7 @@ import { test } from 'vitest'
 import { applyFixes } from '../../server/src/features/fix/apply-fixes.ts'
 import { check } from '../../server/src/index.ts'
 import { rulePages } from '../../server/src/rules/index.ts'
-import { openStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/stream.ts'
 import { withoutDrawings } from '../fixture.ts'
 
 const root = new URL('../fixtures/', import.meta.url)
@@ -26,7 +26,7 @@ const examples = rulePages.flatMap(({ id, docs }) =>
 
 const commentsOf = (text: string): Set<string> =>
   new Set(
-    openStream(text).documents.flatMap(({ document }) =>
+    parseStream(text).documents.flatMap(({ document }) =>
       document.comments.map(({ start, end }) => document.text.slice(start, end)),
     ),
   )
@@ -40,7 +40,7 @@ function commented(text: string): string {
 }
 
 const syntaxProblems = (text: string): number =>
-  openStream(text).documents.reduce((sum, { document }) => sum + document.problems.length, 0)
+  parseStream(text).documents.reduce((sum, { document }) => sum + document.problems.length, 0)
 
 for (const { name, text } of [...fixtures, ...examples]) {
   const before = commented(text)

@@ -8,7 +8,7 @@ import { withEdits } from './ranges.ts'
 
 const root = new URL('../fixtures/', import.meta.url)
 
-const refusals = (problems: readonly Problem[]) => problems.filter(({ apiServer }) => apiServer?.fatal)
+const rejections = (problems: readonly Problem[]) => problems.filter(({ apiServer }) => apiServer?.fatal)
 
 for (const folder of readdirSync(root)) {
   for (const file of readdirSync(new URL(`${folder}/`, root)).filter(name => !name.includes('.fixed.'))) {
@@ -22,7 +22,7 @@ for (const folder of readdirSync(root)) {
         for (const { problem, fix } of offers) {
           assertFixes(text, problems, problem, fix)
           const after = problemsOf(withEdits(text, fix.edits))
-          assert.ok(refusals(after).length <= refusals(problems).length, `${fix.title}: the text is refused`)
+          assert.ok(rejections(after).length <= rejections(problems).length, `${fix.title}: the text is refused`)
         }
       })
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { kinds } from '../../server/src/analyzers/index.ts'
+import { analyzers } from '../../server/src/analyzers/index.ts'
 import { check } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { applyFixes, drawingOf, drawn, drawnProblems, withExpectedLabel, withoutDrawings } from '../fixture.ts'
@@ -46,7 +46,7 @@ for (const folder of readdirSync(root)) {
 }
 
 /** Without those that need an earlier version of the file. */
-const ruleIds = kinds.flatMap(({ rules }) => rules.filter(({ docs }) => !docs.before).map(({ id }) => id))
+const ruleIds = analyzers.flatMap(({ rules }) => rules.filter(({ docs }) => !docs.before).map(({ id }) => id))
 
 it('every rule has a fixture', () => {
   assert.deepEqual(

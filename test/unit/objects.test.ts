@@ -9,12 +9,12 @@ import { editsFor } from '../../server/src/yaml/edit.ts'
 import { hostEdits } from '../../server/src/yaml/embedded.ts'
 import { spanOf } from '../../server/src/yaml/locate.ts'
 import { formatPath } from '../../server/src/yaml/path.ts'
-import { openStream } from '../../server/src/yaml/stream.ts'
+import { parseStream } from '../../server/src/yaml/stream.ts'
 import { toValue } from '../../server/src/yaml/value.ts'
 import { textIn, withEdits } from './ranges.ts'
 
 const objectsIn = (text: string): KubernetesObject[] =>
-  openStream(text).documents.flatMap(document => objectsOf('file:///x.yaml', document))
+  parseStream(text).documents.flatMap(document => objectsOf('file:///x.yaml', document))
 
 /** "Policy cluster.apiServer.auditPolicy", "Policy data.policy > items[0]". */
 const describeObject = ({ kind, outerPath, path }: KubernetesObject): string =>
@@ -254,7 +254,7 @@ describe('a policy in a string', () => {
 })
 
 function rangeIn(text: string, span: { start: number; end: number }): Range {
-  const [document] = openStream(text).documents
+  const [document] = parseStream(text).documents
   assert.ok(document)
   const [object] = objectsOf('file:///x.yaml', document)
   assert.ok(object)

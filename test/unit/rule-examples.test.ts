@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { exampleProblems } from '../../scripts/generate/examples.ts'
-import { kinds } from '../../server/src/analyzers/index.ts'
+import { analyzers } from '../../server/src/analyzers/index.ts'
 import type { Problem } from '../../server/src/api/problem.ts'
 import { ruleIds, rulePages } from '../../server/src/rules/index.ts'
 
@@ -29,7 +29,7 @@ for (const rule of rulePages) {
 }
 
 test('every rule of a kind has a bad and a good example', () => {
-  const rules = kinds.flatMap(kind => kind.rules)
+  const rules = analyzers.flatMap(analyzer => analyzer.rules)
   assert.deepEqual(
     rules.filter(({ docs }) => docs.bad === '' || docs.good === ''),
     [],

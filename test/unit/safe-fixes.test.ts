@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { fixTexts } from '../../server/src/features/fix/fix-texts.ts'
-import { openExplainer } from '../../server/src/features/query/explain.ts'
+import { createExplainer } from '../../server/src/features/query/explain.ts'
 import {
   type Connection,
   check,
@@ -62,13 +62,13 @@ const recorded = ({ outcome }: Explanation & { kind: 'audit-policy' }) => ({
 function connectionsIn(texts: readonly string[]): Connection[] {
   const all = texts.join('\n')
   const pairs = [...all.matchAll(/([\w./-]+): *"?([\w.-]+)"?/g)].map(([, key = '', value = '']) => ({ [key]: value }))
-  const labels = [{}, ...pairs.filter(pair => !Object.keys(pair).some(key => FIELDS.has(key)))].slice(0, MOST_LABELS)
+  const labels = [{}, ...pairs.filter(pair => !Object.keys(pair).some(key => FIELDS.has(key)))].slice(0, MAX_LABELS)
   const ports = [53, 80, 8080, ...[...all.matchAll(/port: *(\d+)/g)].map(([, port]) => Number(port))]
   const namespace = /namespace: *([\w-]+)/.exec(all)?.[1] ?? 'default'
   const ends = labels.flatMap(podLabels => [namespace, 'kube-system'].map(one => ({ namespace: one, podLabels })))
   const own = labels.map(podLabels => ({ namespace, podLabels }))
   return [...new Set(ports)]
-    .slice(0, MOST_PORTS)
+    .slice(0, MAX_PORTS)
     .flatMap(port =>
       (['TCP', 'UDP'] as const).flatMap(protocol =>
         own.flatMap(pod =>
@@ -79,12 +79,12 @@ function connectionsIn(texts: readonly string[]): Connection[] {
 }
 
 const FIELDS = new Set(['apiVersion', 'kind', 'name', 'namespace', 'protocol', 'port', 'cidr', 'operator', 'key'])
-const MOST_LABELS = 4
-const MOST_PORTS = 4
+const MAX_LABELS = 4
+const MAX_PORTS = 4
 
 function worse(before: SourceText, after: SourceText): string[] {
   const requests = before.text.includes('NetworkPolicy') ? connectionsIn([before.text, after.text]) : API_REQUESTS
-  const [old, now] = [openExplainer([before]), openExplainer([after])]
+  const [old, now] = [createExplainer([before]), createExplainer([after])]
   return requests
     .filter(request => {
       const answers = now(request)

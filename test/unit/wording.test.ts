@@ -28,7 +28,7 @@ const REPLACED: readonly (readonly [RegExp, string])[] = [
   [/\banyone RBAC allows\b/i, 'RBAC alone decides who'],
 ]
 
-const LONGEST = 200
+const MAX_LENGTH = 200
 
 const root = new URL('../../', import.meta.url)
 
@@ -93,7 +93,9 @@ test('messages are short, use the plainest word and do not repeat the id of thei
     const name = rule.split('/').at(-1)?.replaceAll('-', ' ') ?? ''
     return [
       ...replacedWords(rule, message),
-      ...(message.length > LONGEST ? [`${rule}: ${message.length} characters, at most ${LONGEST}: ${message}`] : []),
+      ...(message.length > MAX_LENGTH
+        ? [`${rule}: ${message.length} characters, at most ${MAX_LENGTH}: ${message}`]
+        : []),
       ...(name.includes(' ') && message.toLowerCase().replaceAll('-', ' ').startsWith(name)
         ? [`${rule}: repeats the name of the rule: ${message}`]
         : []),

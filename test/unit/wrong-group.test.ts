@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { mayContainSupportedObject } from '../../client/src/own-text.ts'
-import { kinds } from '../../server/src/analyzers/index.ts'
+import { analyzers } from '../../server/src/analyzers/index.ts'
 import { check } from '../../server/src/index.ts'
 import { applyFixes } from '../fixture.ts'
 
@@ -15,7 +15,7 @@ const VERSIONS: Readonly<Record<string, string>> = {
 }
 
 describe('an object under an apiVersion of Kubernetes that does not have its kind', () => {
-  const served = kinds.filter(({ serve }) => serve)
+  const served = analyzers.filter(({ applyDefaults }) => applyDefaults)
   for (const { group, kinds: names } of served) {
     for (const kind of names) {
       for (const wrong of ['v1', 'apps/v1', `${group.replace('.k8s', '.k8')}/v1`]) {

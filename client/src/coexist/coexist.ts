@@ -16,9 +16,9 @@ export function coexistence(
   pageAddress: (rule: string) => Uri,
 ): { diagnosticCollectionProvider: DiagnosticCollectionProvider } {
   const collections = new Set<FilteredCollection>()
-  const shown = (uri: Uri, ours: readonly Diagnostic[]): Diagnostic[] => {
+  const shown = (uri: Uri, supported: readonly Diagnostic[]): Diagnostic[] => {
     const others = sharesWithOther(uri) ? languages.getDiagnostics(uri) : []
-    return withoutRepeats(ours, others, read).map(diagnostic => withPage(diagnostic, pageAddress))
+    return withoutRepeats(supported, others, read).map(diagnostic => withPage(diagnostic, pageAddress))
   }
   // VS Code has no event for an extension that becomes active, but one for its diagnostics.
   const lent = lendSchema(OTHER)

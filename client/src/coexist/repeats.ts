@@ -26,7 +26,7 @@ const OTHER_SOURCE = 'YAML'
  * they begin.
  */
 export function withoutRepeats<D>(
-  ours: readonly D[],
+  supported: readonly D[],
   others: readonly D[],
   read: (diagnostic: D) => DiagnosticKey,
 ): D[] {
@@ -40,5 +40,5 @@ export function withoutRepeats<D>(
     places.some(other => other.start.line === start.line && other.start.character === start.character)
   const isRepeat = (one: DiagnosticKey): boolean =>
     (ABOUT_YAML.has(one.code) && isNear(one)) || (ABOUT_STRUCTURE.has(one.code) && isSame(one))
-  return ours.filter(diagnostic => !isRepeat(read(diagnostic)))
+  return supported.filter(diagnostic => !isRepeat(read(diagnostic)))
 }

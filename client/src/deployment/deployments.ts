@@ -29,7 +29,7 @@ interface SelectedDeployment extends RenderedResult {
  * Lets the user choose what answers are about, and shows it in the status bar. kubectl and Helm only run after a choice, in
  * a workspace that the user trusts.
  */
-export function openDeployments(context: ExtensionContext, server: Server, policies: Policies): void {
+export function createDeployments(context: ExtensionContext, server: Server, policies: Policies): void {
   const item = window.createStatusBarItem('whichrule.deployment', StatusBarAlignment.Right, 100)
   const rendered = new EventEmitter<Uri>()
   let deployed: SelectedDeployment | undefined

@@ -41,7 +41,7 @@ const QUICK = 250
 const TYPED: RequestChoice = { kind: 'typed', label: '' }
 
 /** A longer text in the clipboard is not treated as a request. */
-const LONGEST_CLIPBOARD = 20_000
+const MAX_CLIPBOARD_LENGTH = 20_000
 
 /** Lets the user choose or type a request, and shows its answer, or what is wrong with it, while typing. */
 export function askForRequest(asking: RequestInput): Promise<string | undefined> {
@@ -53,7 +53,7 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
     Object.assign(offer, change)
     showChoices(picker, requestChoices(offer))
   }
-  const judge = serially(async () => {
+  const evaluate = serially(async () => {
     const typed = picker.value
     const [said, completions] =
       typed.trim() === '' ? [] : await Promise.all([asking.explain(typed), asking.complete?.(typed)])
@@ -63,12 +63,12 @@ export function askForRequest(asking: RequestInput): Promise<string | undefined>
   picker.placeholder = placeholder
   picker.value = asking.start
   show({})
-  judge()
+  evaluate()
   asking.examples.then(examples => show({ examples }))
   if (!offer.paste) clipboardRequest(asking).then(clipboard => clipboard !== undefined && show({ clipboard }))
   return chosen(picker, asking, () => {
     show({ typed: picker.value, said: undefined, completions: [] })
-    judge()
+    evaluate()
   })
 }
 
@@ -131,7 +131,7 @@ const mayBeNone = ({ kind }: RequestChoice): boolean => kind === 'typed' || kind
 /** The clipboard's text, if it is a request. */
 async function clipboardRequest(asking: RequestInput): Promise<string | undefined> {
   const text = (await env.clipboard.readText()).trim()
-  if (text === '' || text.length > LONGEST_CLIPBOARD || asking.recent.includes(text)) return undefined
+  if (text === '' || text.length > MAX_CLIPBOARD_LENGTH || asking.recent.includes(text)) return undefined
   return isAnswer(await asking.explain(text)) ? text : undefined
 }
 

@@ -35,7 +35,7 @@ const PAGES: Readonly<Record<Page, string>> = {
 }
 
 /** Asks for a request, with an initial text in the box, and shows its answer. */
-export function openAsking(
+export function createAsking(
   context: ExtensionContext,
   server: Server,
   show: (question: ExplainedRequest) => Promise<void>,

@@ -16,20 +16,20 @@ import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { completeSteps } from '../first-steps.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
-import { aboutCursor, openAsking } from './asking.ts'
+import { aboutCursor, createAsking } from './asking.ts'
 import { decorate } from './decorate.ts'
 import { type Explained, type ExplainedRequest, visibleExplanations } from './explained.ts'
 import { pinComment } from './pin.ts'
 import { reveal, revealDeciding } from './reveal.ts'
-import { type ExplainSession, openSession } from './session.ts'
+import { createSession, type ExplainSession } from './session.ts'
 import { openView } from './view.ts'
 
 /** "Explain": its commands, its view, and the notes in the editor. */
-export function openExplaining(context: ExtensionContext, server: Server, policies: Policies): void {
-  const session = openSession(context, server, policies)
+export function createExplaining(context: ExtensionContext, server: Server, policies: Policies): void {
+  const session = createSession(context, server, policies)
   decorate(context, session)
-  const show = openShowing(context, session)
-  const ask = openAsking(context, server, show)
+  const show = createShowing(context, session)
+  const ask = createAsking(context, server, show)
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
   const { registerCommand } = commands
   context.subscriptions.push(
@@ -63,7 +63,7 @@ export function openExplaining(context: ExtensionContext, server: Server, polici
 }
 
 /** Explains a request in the view and in the editor. */
-function openShowing(
+function createShowing(
   context: ExtensionContext,
   session: ExplainSession,
 ): (question: ExplainedRequest) => Promise<void> {

@@ -23,10 +23,11 @@ export type Tone = 'match' | 'near' | 'other'
 
 const SIGNS: Record<TraceStep['result'], string> = { match: '✓', 'no-match': '✗', 'not-reached': '–', depends: '?' }
 
-const LONGEST = 120
+const MAX_LENGTH = 120
 
 /** The request or connection is not allowed. */
-export const isRefusal = (outcome: Explanation['outcome']): boolean => 'allowed' in outcome && outcome.allowed === false
+export const isRejection = (outcome: Explanation['outcome']): boolean =>
+  'allowed' in outcome && outcome.allowed === false
 
 /** The steps with notes. Conditions have none, because the reason of their rule names the one that decides. */
 const notable = (trace: readonly TraceStep[]): TraceStep[] =>
@@ -69,7 +70,7 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
 /** What to show first: the rules that match. If nothing is allowed, near misses and what denies the request. */
 export function deciding({ outcome, trace }: Explanation): TraceStep[] {
   const steps = notable(trace)
-  const order = isRefusal(outcome) ? [isNear, isMiss, isMatch] : [isMatchWithConditions, isNear, isMatch]
+  const order = isRejection(outcome) ? [isNear, isMiss, isMatch] : [isMatchWithConditions, isNear, isMatch]
   return order.flatMap(isFirst => steps.filter(isFirst))
 }
 
@@ -117,4 +118,4 @@ export const TONES: readonly Tone[] = ['match', 'near', 'other']
 
 const toneOf = ({ result, near }: TraceStep): Tone => (result === 'match' ? 'match' : near ? 'near' : 'other')
 
-const shortened = (text: string): string => (text.length > LONGEST ? `${text.slice(0, LONGEST - 1)}…` : text)
+const shortened = (text: string): string => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text)

@@ -3,7 +3,7 @@ import type { ProposedFix } from '../../../server/src/api/problem.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import type { Answered, Explained } from './explained.ts'
 import { fileNames } from './file-names.ts'
-import { isRefusal } from './marks.ts'
+import { isRejection } from './marks.ts'
 
 /** A row of the tree, as data. */
 export interface TreeRow {
@@ -50,7 +50,7 @@ const NOTHING = 'No policy in this file applies to this request.'
 function engineNode({ engine, verdict, uri, trace, outcome }: Answered['explanations'][number]): TreeRow {
   const names = fileNames([uri, ...urisIn(trace)])
   const description = names.size === 1 ? `${verdict}  ${names.get(uri)}` : verdict
-  const top = { names, isTop: true, isRefused: isRefusal(outcome) }
+  const top = { names, isTop: true, isRejected: isRejection(outcome) }
   const around: Around = names.size === 1 ? { ...top, uri } : top
   return { label: engine, description, icon: 'engine', open: true, children: trace.map(step => stepNode(step, around)) }
 }
@@ -64,7 +64,7 @@ interface Around {
   names: ReadonlyMap<string, string>
   isTop: boolean
   /** The whole answer is a denial. */
-  isRefused: boolean
+  isRejected: boolean
 }
 
 /** A row names its file if it differs from the one above. Rows that only group others do not. */
@@ -86,8 +86,8 @@ function stepNode(step: TraceStep, around: Around): TreeRow {
 /**
  * Expands the steps that decide, and near misses. If the request is denied, the half that allows it stays collapsed.
  */
-function isExpanded(step: TraceStep, { isTop, isRefused }: Around): boolean {
-  if (isTop && step.result === 'match') return !isRefused
+function isExpanded(step: TraceStep, { isTop, isRejected }: Around): boolean {
+  if (isTop && step.result === 'match') return !isRejected
   return step.result === 'match' || (step.role === 'group' && step.result !== 'not-reached') || holdsNear(step)
 }
 

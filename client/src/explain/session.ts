@@ -21,7 +21,7 @@ export interface ExplainSession {
  * Follows the files: asks again after each change, after a server restart, and after changed settings. The answer
  * stays with its question, whichever file is active.
  */
-export function openSession(context: ExtensionContext, server: Server, policies: Policies): ExplainSession {
+export function createSession(context: ExtensionContext, server: Server, policies: Policies): ExplainSession {
   const changed = new EventEmitter<Explained | undefined>()
   let question: ExplainedRequest | undefined
   let version: string | undefined

@@ -17,7 +17,7 @@ import { pageOf } from './page.ts'
 import { type DiagramScope, type ScopeGroup, scopeGroups, scopeTitle } from './scopes.ts'
 
 /** "Show Allowed Connections" of all workloads, a namespace, or the workload at the cursor. */
-export function openReaching(context: ExtensionContext, server: Server): void {
+export function createReaching(context: ExtensionContext, server: Server): void {
   const panel = openPanel(context, server)
   // "Explain" passes the file's URI, and the workload if the cursor is in one.
   const show = async (uri?: unknown, workload?: string) => {

@@ -1,6 +1,6 @@
 import type { Who } from '../api/permissions.ts'
 import type { ApiRequest, Request } from '../api/request.ts'
-import type { Steps } from '../base/task.ts'
+import type { Task } from '../base/task.ts'
 import type { ManifestCluster } from '../cluster/cluster.ts'
 import type { Workload } from '../cluster/workload.ts'
 import type { Minor } from '../kubernetes/version.ts'
@@ -8,19 +8,19 @@ import type { KubernetesObject } from '../objects/object.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
 import { beyondCorrection } from './corrections.ts'
-import type { RelatedObjects } from './deployed-objects.ts'
+import type { DeployedObjects } from './deployed-objects.ts'
 import { type Editing, SCHEMA_ONLY } from './editing.ts'
-import type { KindId, PlacedExplanation, PlacedStep } from './explanation.ts'
+import type { AnalyzerId, ExplanationDraft, StepDraft } from './explanation.ts'
 import type { Finding } from './finding.ts'
-import type { PlacedHolders, PlacedPermissions } from './permissions.ts'
-import type { PlacedReach, ReachScope } from './reach.ts'
+import type { HoldersDraft, PermissionsDraft } from './permissions.ts'
+import type { ReachDraft, ReachScope } from './reach.ts'
 import type { Reference } from './reference.ts'
 import type { Risk } from './risk.ts'
-import { type Rule, type RuleInfo, sharedFor } from './rule.ts'
+import { memoFor, type Rule, type RuleInfo } from './rule.ts'
 
 /** A kind of document, without the type of its model. */
-export interface Kind {
-  id: KindId
+export interface Analyzer {
+  id: AnalyzerId
   /** The title of its answers: "Audit". */
   title: string
   /** The API group and kinds that it supports. */
@@ -41,51 +41,48 @@ export interface Kind {
   rules: readonly RuleInfo[]
   check(object: KubernetesObject, context: CheckContext): Finding[]
   /** What is missing for a workload, if no object of the kind can have the problem. Its namespace is its key of `neighbours`. */
-  checkWorkload?(workload: Workload, around: RelatedObjects, version: Minor): Finding[]
+  checkWorkload?(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[]
   /** The problems of a workload that depend on no other object. */
   checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
   /** The risks of replacing `before` with `after`, which the author has to decide; [] if the change is safe. */
   risks(before: KubernetesObject, after: KubernetesObject, context: CheckContext): Risk[]
   /** The object as the API server stores it; undefined if it is rejected. Omitted for kinds that no server stores. */
-  serve?(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined
+  applyDefaults?(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined
   /** The cluster-scoped kinds. */
   clusterScoped?: readonly string[]
   /**
    * The problems of an object can depend on the cluster and on objects with the same key. If this is omitted, they
    * depend only on the object.
    */
-  neighbours?(object: KubernetesObject): string
+  partitionKey?(object: KubernetesObject): string
   /** Reads the objects once, and returns a function that explains one request. There may be no objects. */
-  explain(
-    objects: readonly KubernetesObject[],
-    context: ExplainContext,
-  ): (request: Request) => Steps<PlacedExplanation[]>
+  explain(objects: readonly KubernetesObject[], context: ExplainContext): (request: Request) => Task<ExplanationDraft[]>
   /** Steps that its objects add to an answer of another kind. */
-  completes?(objects: readonly KubernetesObject[], answer: PlacedExplanation): PlacedStep[]
+  completes?(objects: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[]
   /** The Kubernetes version of those of its objects that use a file. */
   versionFor?(uri: string, objects: readonly KubernetesObject[]): Minor | undefined
   /** Where an object of any kind names or selects others, as far as that concerns this kind. `own`: its objects. */
   references?(object: KubernetesObject, own: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
   /** The connections that its objects allow between workloads. Only for kinds that control connections. */
-  reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Steps<PlacedReach>
+  reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Task<ReachDraft>
   /** The permissions of a user. */
-  permissions?(objects: readonly KubernetesObject[], context: ExplainContext, who: Required<Who>): PlacedPermissions
+  permissions?(objects: readonly KubernetesObject[], context: ExplainContext, who: Required<Who>): PermissionsDraft
   /** Everyone who can send a request, regardless of its user. */
-  holders?(objects: readonly KubernetesObject[], context: ExplainContext, request: ApiRequest): PlacedHolders
+  holders?(objects: readonly KubernetesObject[], context: ExplainContext, request: ApiRequest): HoldersDraft
   editing: Editing
 }
 
-export interface KindDefinition<Model> extends Omit<Kind, 'check' | 'risks' | 'rules' | 'editing'> {
+export interface AnalyzerDefinition<Model> extends Omit<Analyzer, 'check' | 'risks' | 'rules' | 'editing'> {
   rules: readonly Rule<Model>[]
   /** Editor features that the schema does not provide. */
   editing?: Partial<Editing>
   /** Returns the model of the object, and all errors and warnings from the API server. */
   read(object: KubernetesObject, context: CheckContext): { model: Model; findings: Finding[] }
-  /** `Kind.risks` of an object that the API server accepts. */
+  /** `Analyzer.risks` of an object that the API server accepts. */
   risks(before: Model, after: Model, context: CheckContext): Risk[]
 }
 
-export function defineKind<Model>(definition: KindDefinition<Model>): Kind {
+export function defineAnalyzer<Model>(definition: AnalyzerDefinition<Model>): Analyzer {
   return {
     ...definition,
     editing: { ...SCHEMA_ONLY, ...definition.editing },
@@ -93,9 +90,9 @@ export function defineKind<Model>(definition: KindDefinition<Model>): Kind {
       const { model, findings } = definition.read(object, context)
       // After a syntax error the content is partly guessed, so rules are not run on it.
       if (object.document.problems.length > 0) return findings
-      const shared = sharedFor(model, context.version)
+      const memo = memoFor(model, context.version)
       const advice: Finding[] = []
-      for (const rule of definition.rules) for (const one of rule.run(model, context.version, shared)) advice.push(one)
+      for (const rule of definition.rules) for (const one of rule.run(model, context.version, memo)) advice.push(one)
       // The model does not contain fields that the server drops or rejects, so fixes of rules may be wrong.
       const misread = findings.some(({ severity }) => severity === 'error')
       return [...findings, ...(misread ? advice.map(withoutPreferred) : advice)]

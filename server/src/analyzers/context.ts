@@ -2,7 +2,7 @@ import type { BucketPermission } from '../api/bucket-permission.ts'
 import type { ManifestCluster } from '../cluster/cluster.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import type { RelatedObjects } from './deployed-objects.ts'
+import type { DeployedObjects } from './deployed-objects.ts'
 
 export interface CheckContext {
   version: Minor
@@ -17,7 +17,7 @@ export interface CheckContext {
   /** Another object before the change; undefined if there is no baseline. */
   before?: ((object: KubernetesObject) => KubernetesObject | undefined) | undefined
   /** What else is in the files that are checked together; undefined if a document is checked alone. */
-  around?: (() => RelatedObjects) | undefined
+  deployed?: (() => DeployedObjects) | undefined
 }
 
 export interface ExplainContext extends CheckContext {

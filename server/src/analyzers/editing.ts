@@ -6,7 +6,7 @@ import type { Path, Place } from '../yaml/path.ts'
 import type { Spot } from '../yaml/spot.ts'
 import type { Span } from '../yaml/tree.ts'
 import type { CheckContext } from './context.ts'
-import type { PlacedExplanation } from './explanation.ts'
+import type { ExplanationDraft } from './explanation.ts'
 
 /**
  * What a kind provides to editors for one of its objects, as paths in the object's document and Markdown, never ranges.
@@ -42,7 +42,7 @@ export interface Editing {
   /** A few example requests for the object. */
   examples(object: KubernetesObject, context: CheckContext): Request[]
   /** "Metadata · rule 2 of 9" */
-  answer(explanation: PlacedExplanation): string
+  answer(explanation: ExplanationDraft): string
   /** What empty and missing parts mean. It must not depend on other objects. */
   hints(object: KubernetesObject, context: CheckContext): Hint[]
 }

@@ -4,12 +4,12 @@ import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
 
 /** The kinds that answer requests. */
-export type AnsweringKind = Explanation['kind']
+export type AnsweringAnalyzer = Explanation['kind']
 
-export type KindId = AnsweringKind | 'kube-apiserver'
+export type AnalyzerId = AnsweringAnalyzer | 'kube-apiserver'
 
 /** A step of a trace before it has ranges. */
-export interface PlacedStep {
+export interface StepDraft {
   /** Default: a condition. A step at the place of its whole object becomes a note. */
   role?: Exclude<StepRole, 'note'>
   label: string
@@ -26,15 +26,15 @@ export interface PlacedStep {
   fix?: FixPlan
   /** Its object, if it is not that of the parent step. */
   object?: KubernetesObject
-  steps?: PlacedStep[]
+  steps?: StepDraft[]
 }
 
 /**
  * The explanation of a kind, before it has ranges: its steps have paths in `object`. The answers to thousands of requests
  * are compared without their texts, so these are only written on demand.
  */
-export type PlacedExplanation = {
-  [K in AnsweringKind]: {
+export type ExplanationDraft = {
+  [K in AnsweringAnalyzer]: {
     kind: K
     object: KubernetesObject
     /** With the condition under which the verdict is right: "these files are applied to shop". */
@@ -42,6 +42,6 @@ export type PlacedExplanation = {
     outcome: Extract<Explanation, { kind: K }>['outcome']
     /** The outcome may be another one, because of template values or unreadable text. */
     isOpen?: boolean
-    trace(): PlacedStep[]
+    trace(): StepDraft[]
   }
-}[AnsweringKind]
+}[AnsweringAnalyzer]

@@ -2,7 +2,7 @@ import { nearest } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { fieldOf } from '../yaml/fields.ts'
-import type { Kind } from './analyzer.ts'
+import type { Analyzer } from './analyzer.ts'
 import type { CheckContext } from './context.ts'
 import { HOST_PLACES } from './hosts.ts'
 
@@ -13,12 +13,12 @@ export type DetectionSettings = Pick<CheckContext, 'bucketPermission'>
  * The kind of an object, by its apiVersion and kind, even if they are misspelled, or omitted but clear from its fields.
  * undefined: not a supported object, so it is ignored.
  */
-export function detectKind(
+export function findAnalyzer(
   object: KubernetesObject,
-  kinds: readonly Kind[],
+  analyzers: readonly Analyzer[],
   settings: DetectionSettings = {},
-): Kind | undefined {
-  return kinds.find(kind => isOf(object, kind, settings))
+): Analyzer | undefined {
+  return analyzers.find(analyzer => isOf(object, analyzer, settings))
 }
 
 /** Kinds with embedded objects that can omit apiVersion and kind. */
@@ -27,14 +27,14 @@ const HOSTS = HOST_PLACES.flatMap(({ kind, implied }) => (kind !== undefined && 
 /** false if no object in the text can be supported. A quick search for words, for files with many documents. */
 export const mayContainSupportedObject = (
   text: string,
-  kinds: readonly Kind[],
+  analyzers: readonly Analyzer[],
   settings: DetectionSettings = {},
 ): boolean =>
   HOSTS.some(word => text.includes(word)) ||
-  kinds.some(
-    ({ group, kinds: names, serve, words, also = [], groupBesides }) =>
+  analyzers.some(
+    ({ group, kinds: names, applyDefaults, words, also = [], groupBesides }) =>
       text.includes(group) ||
-      (serve && names.some(name => text.includes(name))) ||
+      (applyDefaults && names.some(name => text.includes(name))) ||
       words.some(word => text.includes(word)) ||
       also.some(other => other.kinds.some(name => mentionsKind(text, name))) ||
       (groupBesides !== undefined && text.includes(groupBesides(settings))),
@@ -44,24 +44,31 @@ export const mayContainSupportedObject = (
 const mentionsKind = (text: string, name: string): boolean =>
   text.includes(name) || new RegExp(`kind["']?: *["']?${name}`, 'i').test(text)
 
-function isOf(object: KubernetesObject, kind: Kind, settings: DetectionSettings): boolean {
-  if (kind.isOwn) return kind.isOwn(object)
+function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionSettings): boolean {
+  if (analyzer.isOwn) return analyzer.isOwn(object)
   const { apiVersion, root } = object
-  const named = object.kind !== undefined && kind.kinds.includes(object.kind)
-  if (isOfOtherGroup(object, kind)) return true
-  if (apiVersion === undefined) return (object.kind === undefined || named) && kind.looksLike(root)
+  const named = object.kind !== undefined && analyzer.kinds.includes(object.kind)
+  if (isOfOtherGroup(object, analyzer)) return true
+  if (apiVersion === undefined) return (object.kind === undefined || named) && analyzer.looksLike(root)
   const group = groupOf(apiVersion)
-  if (kind.groupBesides?.(settings) === group) return object.kind !== undefined
-  if (group === kind.group || apiVersion === kind.group) {
-    return named || isMisspelt(object.kind, kind.kinds) || kind.looksLike(root)
+  if (analyzer.groupBesides?.(settings) === group) return object.kind !== undefined
+  if (group === analyzer.group || apiVersion === analyzer.group) {
+    return named || isMisspelt(object.kind, analyzer.kinds) || analyzer.looksLike(root)
   }
-  return named && isWrongGroup(group, kind.group) && (isUnserved(apiVersion, group, kind) || kind.looksLike(root))
+  return (
+    named &&
+    isWrongGroup(group, analyzer.group) &&
+    (isUnserved(apiVersion, group, analyzer) || analyzer.looksLike(root))
+  )
 }
 
 const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
 
 /** One of the kinds in `also`, in any case, unless its group can have a custom resource with that name. */
-function isOfOtherGroup({ apiVersion, kind: written, root }: KubernetesObject, { also, group: own }: Kind): boolean {
+function isOfOtherGroup(
+  { apiVersion, kind: written, root }: KubernetesObject,
+  { also, group: own }: Analyzer,
+): boolean {
   if (!also?.some(({ kinds }) => kinds.some(name => name.toLowerCase() === written?.toLowerCase()))) return false
   // Without metadata it can be a subject.
   if (apiVersion === undefined) return fieldOf(root, 'metadata') !== undefined
@@ -73,8 +80,8 @@ function isOfOtherGroup({ apiVersion, kind: written, root }: KubernetesObject, {
  * kubectl does not find this kind in this group, regardless of the rest of the object. Kinds that are only read from files
  * have common names ("Policy"), which other programs also use.
  */
-const isUnserved = (apiVersion: string, group: string, { serve, group: right }: Kind): boolean =>
-  serve !== undefined &&
+const isUnserved = (apiVersion: string, group: string, { applyDefaults, group: right }: Analyzer): boolean =>
+  applyDefaults !== undefined &&
   (group === '' ? apiVersion === 'v1' : isBuiltInGroup(group) || nearest(group, [right]) !== undefined)
 
 /** "policy" for Policy, or no kind. */

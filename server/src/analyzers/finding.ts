@@ -4,7 +4,7 @@ import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
 
 /** The maximum for one rule and object, far more than are listed. A small file can have hundreds of thousands. */
-export const MOST_FINDINGS = 1_000
+export const MAX_FINDINGS = 1_000
 
 /** A preset that is off by default. */
 export type OptionalPreset = Exclude<Preset, 'recommended'>

@@ -1,4 +1,4 @@
-import type { Kind } from './analyzer.ts'
+import type { Analyzer } from './analyzer.ts'
 import auditPolicy from './audit-policy/analyzer.ts'
 import csiDriver from './csi-driver/analyzer.ts'
 import kubeApiServer from './kube-apiserver/analyzer.ts'
@@ -6,4 +6,4 @@ import networkPolicy from './network-policy/analyzer.ts'
 import rbac from './rbac/analyzer.ts'
 
 /** All kinds of documents that Whichrule supports. */
-export const kinds: readonly Kind[] = [auditPolicy, networkPolicy, rbac, csiDriver, kubeApiServer]
+export const analyzers: readonly Analyzer[] = [auditPolicy, networkPolicy, rbac, csiDriver, kubeApiServer]

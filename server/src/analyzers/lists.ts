@@ -9,10 +9,10 @@ export interface TextList {
 }
 
 /** The maximum number of items that are searched. audit/no-effect reports duplicates in longer lists. */
-const MOST_LOOKED_THROUGH = 200
+const MAX_LOOKED_THROUGH = 200
 
 export const isListed = ({ items }: TextList, word: string): boolean =>
-  items.slice(0, MOST_LOOKED_THROUGH).includes(word)
+  items.slice(0, MAX_LOOKED_THROUGH).includes(word)
 
 /** Replaces one item with `words`, or removes it if there are none. */
 export function replaceItem(list: TextList, index: number, words: readonly string[]): Change[] {

@@ -1,7 +1,7 @@
 import type { Range } from '../api/text.ts'
 import { type Minor, NEWEST } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import { remembering } from '../objects/object.ts'
+import { createObject } from '../objects/object.ts'
 import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
 import { type Embedding, embeddedDocuments, embeddedRange } from '../yaml/embedded.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
@@ -9,7 +9,7 @@ import { keyName } from '../yaml/key.ts'
 import { rangeOf } from '../yaml/lines.ts'
 import { locatorOf, type NodeLocator, nodeAt, pathAt } from '../yaml/locate.ts'
 import type { Path } from '../yaml/path.ts'
-import { HOLE } from '../yaml/placeholder.ts'
+import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import type { MappingNode, Node, ScalarNode, Span } from '../yaml/tree.ts'
 import { EMBEDDED_KIND, EMBEDDED_TEXTS, HOST_PLACES, RULE_LISTS, VERSION_PLACES } from './hosts.ts'
 
@@ -89,14 +89,14 @@ function itemType({ apiVersion, kind = '' }: TypeMeta): TypeMeta | undefined {
 function kindOf(root: MappingNode): string | undefined {
   const kinds = textsAt(root, 'kind')
   const isChosen = ['Role', 'RoleBinding'].some(kind => kinds.includes(kind) && kinds.includes(`Cluster${kind}`))
-  return isChosen ? HOLE : kinds.at(-1)
+  return isChosen ? PLACEHOLDER : kinds.at(-1)
 }
 
 function objectOf({ root, path, typeMeta }: Candidate, place: DocumentInFile): KubernetesObject {
   const kind = kindOf(root)
   const isImplied = kind === undefined && (typeMeta !== undefined || isInDefinition(root, place.document))
   const { uri, index, outer, document, outerPath, embedding, toRange } = place
-  return remembering({
+  return createObject({
     uri,
     index,
     outer,

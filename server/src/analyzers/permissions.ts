@@ -5,12 +5,12 @@ import type { Place } from '../yaml/path.ts'
 /** `Permissions` and `Holders` before they have ranges. */
 export type WithLocation<T> = Omit<T, 'uri' | 'document' | 'range' | 'path'> & { object: KubernetesObject; at: Place }
 
-export interface PlacedPermissions extends Omit<Permissions, 'permissions' | 'unknown'> {
+export interface PermissionsDraft extends Omit<Permissions, 'permissions' | 'unknown'> {
   permissions: WithLocation<Permission>[]
   unknown: WithLocation<UnknownRole>[]
 }
 
-export interface PlacedHolders extends Omit<Holders, 'holders' | 'unknown'> {
+export interface HoldersDraft extends Omit<Holders, 'holders' | 'unknown'> {
   holders: WithLocation<Holder>[]
   unknown: WithLocation<UnknownRole>[]
 }

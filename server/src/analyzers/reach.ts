@@ -12,13 +12,13 @@ export interface ReachScope {
 }
 
 /** `Reach` before it has ranges: everything in a file has an object and a place in it. */
-export interface PlacedReach extends Omit<Reach, 'ends' | 'policies' | 'rules'> {
-  ends: PlacedEnd[]
+export interface ReachDraft extends Omit<Reach, 'ends' | 'policies' | 'rules'> {
+  ends: EndpointDraft[]
   policies: (Unplaced<ReachPolicy> & InObject)[]
   rules: (Unplaced<ReachRule> & { at: Place })[]
 }
 
-export type PlacedEnd = (Unplaced<ReachWorkload> & InObject) | OtherPods
+export type EndpointDraft = (Unplaced<ReachWorkload> & InObject) | OtherPods
 
 type Unplaced<T> = Omit<T, 'uri' | 'document' | 'range' | 'path'>
 

@@ -3,7 +3,7 @@ import { readerOf } from '../objects/struct-reader.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt, pathAt } from '../yaml/locate.ts'
 import { atValue, type Path, type Place } from '../yaml/path.ts'
-import { hasHole } from '../yaml/placeholder.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 
 /** A place in an object. */
 export interface ObjectPlace {
@@ -19,12 +19,12 @@ export interface Reference extends ObjectPlace {
 /** The object whose name is at a path; [] if there is no name. If either has no namespace, they can be applied to the same. */
 export function byName(object: KubernetesObject, path: Path, kind: string, namespace = ''): Reference[] {
   const node = deref(nodeAt(object.document.root, path))
-  if (node?.type !== 'scalar' || node.text === '' || hasHole(node.text)) return []
+  if (node?.type !== 'scalar' || node.text === '' || hasPlaceholder(node.text)) return []
   const leadsTo = (target: KubernetesObject): boolean => {
     const metadata = target.kind === kind ? readerOf(target.root, []).struct('metadata') : undefined
     if (metadata?.text('name') !== node.text) return false
     const home = metadata.text('namespace')
-    return home === namespace || [home, namespace].some(one => one === '' || hasHole(one))
+    return home === namespace || [home, namespace].some(one => one === '' || hasPlaceholder(one))
   }
   return [{ object, at: atValue(path), leadsTo }]
 }

@@ -1,9 +1,9 @@
 import type { ApiServerVerdict, ProblemTag, Severity } from '../api/problem.ts'
-import { sharing } from '../base/memoize.ts'
+import { createMemo } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
-import { type Finding, MOST_FINDINGS, type OptionalPreset, type RelatedPath } from './finding.ts'
+import { type Finding, MAX_FINDINGS, type OptionalPreset, type RelatedPath } from './finding.ts'
 
 /** The content of the rule's page. `bad` and `good` are complete files that the tests check. */
 export interface RuleDocs {
@@ -33,11 +33,11 @@ export interface RuleInfo {
 }
 
 /** Computes a value once for all rules that run on the same model. */
-export type Shared<Model> = <T>(work: (model: Model, version: Minor) => T) => T
+export type Memo<Model> = <T>(work: (model: Model, version: Minor) => T) => T
 
 export interface RuleContext<Model, MessageId extends string> {
   version: Minor
-  shared: Shared<Model>
+  memo: Memo<Model>
   /** `data` fills the {placeholders} of the message. */
   report(message: MessageId, at: Place, data?: Record<string, string | number>, extra?: ReportExtra): void
 }
@@ -55,7 +55,7 @@ export interface ReportExtra {
 
 /** A rule without its message types, for the list of a kind. */
 export interface Rule<Model> extends RuleInfo {
-  run(model: Model, version: Minor, shared?: Shared<Model>): Finding[]
+  run(model: Model, version: Minor, memo?: Memo<Model>): Finding[]
 }
 
 /** Sorts rules alphabetically. */
@@ -71,14 +71,14 @@ export interface CheckDefinition<Model, MessageId extends string> {
 }
 
 /** A check without its message types. It reports under the id of the rule that lists it. */
-export type Check<Model> = (rule: RuleInfo, model: Model, version: Minor, shared: Shared<Model>) => Finding[]
+export type Check<Model> = (rule: RuleInfo, model: Model, version: Minor, memo: Memo<Model>) => Finding[]
 
 /** A rule is its own check, or a list of checks that a user would switch off together. */
 export type RuleDefinition<Model, MessageId extends string> = RuleInfo &
   (CheckDefinition<Model, MessageId> | { checks: readonly Check<Model>[] })
 
 /** The cache for the rules that run on one model. */
-export const sharedFor = <Model>(model: Model, version: Minor): Shared<Model> => sharing(model, version)
+export const memoFor = <Model>(model: Model, version: Minor): Memo<Model> => createMemo(model, version)
 
 export const defineRule =
   <Model>() =>
@@ -90,8 +90,8 @@ export const defineRule =
       ...(preset && { preset }),
       severity,
       docs,
-      run: (model, version, shared = sharedFor(model, version)) =>
-        checks.flatMap(check => check(definition, model, version, shared)),
+      run: (model, version, memo = memoFor(model, version)) =>
+        checks.flatMap(check => check(definition, model, version, memo)),
     }
   }
 
@@ -99,17 +99,17 @@ export const defineCheck =
   <Model>() =>
   <MessageId extends string>(definition: CheckDefinition<Model, MessageId>): Check<Model> => {
     const writers = messageWriters(definition.messages)
-    return (rule, model, version, shared) => {
+    return (rule, model, version, memo) => {
       const { severity = rule.severity, tags } = definition
       const findings: Finding[] = []
       const context: RuleContext<Model, MessageId> = {
         version,
-        shared,
+        memo,
         report(message, at, data = {}, extra = {}) {
           const finding: Finding = { rule: rule.id, severity, message: writers[message](data), at }
           if (tags) finding.tags = tags
           findings.push(Object.assign(finding, extra))
-          if (findings.length === MOST_FINDINGS) throw ENOUGH
+          if (findings.length === MAX_FINDINGS) throw ENOUGH
         },
       }
       try {

@@ -3,13 +3,13 @@ import type { Minor } from '../kubernetes/version.ts'
 import { type Schema, schemaIn } from '../objects/schema-terms.ts'
 import { auditPolicySchema } from './audit-policy/schema.ts'
 import { driverSchema } from './csi-driver/schema.ts'
-import type { KindId } from './explanation.ts'
+import type { AnalyzerId } from './explanation.ts'
 import { apiServerSchema } from './kube-apiserver/schema.ts'
 import { networkPolicySchema } from './network-policy/schema.ts'
 import { schemas as rbacSchemas } from './rbac/schema.ts'
 
 /** The schemas of the objects of each kind, for all versions. ajv's validators have the same names. */
-export const schemasByKind: Readonly<Record<KindId, Readonly<Record<string, Schema>>>> = {
+export const schemasByKind: Readonly<Record<AnalyzerId, Readonly<Record<string, Schema>>>> = {
   'audit-policy': { Policy: auditPolicySchema },
   'network-policy': { NetworkPolicy: networkPolicySchema },
   rbac: rbacSchemas,
@@ -20,7 +20,7 @@ export const schemasByKind: Readonly<Record<KindId, Readonly<Record<string, Sche
 const inVersion = memoize((minor: Minor) => memoize((schema: Schema) => schemaIn(minor, schema)))
 
 /** The schema of a kind in a minor version; `of`: for which of its objects, if they differ. */
-export function schemaOf(kind: KindId, minor: Minor, of?: string): Schema {
+export function schemaOf(kind: AnalyzerId, minor: Minor, of?: string): Schema {
   const schemas = schemasByKind[kind]
   const [first] = Object.values(schemas)
   return inVersion(minor)((of === undefined ? first : schemas[of]) as Schema)

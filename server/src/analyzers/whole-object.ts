@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { remembering } from '../objects/object.ts'
+import { createObject } from '../objects/object.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { deref, fieldsOf } from '../yaml/fields.ts'
 import { rangeOf } from '../yaml/lines.ts'
@@ -12,7 +12,7 @@ export function wholeObject(uri: string, place: StreamDocument): KubernetesObjec
 }
 
 export function objectOfRoot(uri: string, place: StreamDocument, root: MappingNode): KubernetesObject {
-  return remembering({
+  return createObject({
     uri,
     index: place.index,
     outer: place.document,

@@ -11,7 +11,7 @@ export function memoize<Question, Answer>(ask: (question: Question) => Answer): 
 }
 
 /** Most requests are about up to three namespaces. */
-const MOST_KEPT = 4
+const MAX_KEPT = 4
 
 /** The same for any number of different questions: only the last few results are kept. */
 export function memoizeLast<Answer>(ask: (question: string) => Answer): (question: string) => Answer {
@@ -20,7 +20,7 @@ export function memoizeLast<Answer>(ask: (question: string) => Answer): (questio
     const answer = answers.get(question) ?? ask(question)
     answers.delete(question)
     answers.set(question, answer)
-    if (answers.size > MOST_KEPT) answers.delete(answers.keys().next().value as string)
+    if (answers.size > MAX_KEPT) answers.delete(answers.keys().next().value as string)
     return answer
   }
 }
@@ -49,7 +49,7 @@ export function once<T>(make: () => T): () => T {
 }
 
 /** Computes each value from a subject once. The functions must not depend on anything else. */
-export function sharing<Subject extends unknown[]>(...subject: Subject): <T>(work: (...subject: Subject) => T) => T {
+export function createMemo<Subject extends unknown[]>(...subject: Subject): <T>(work: (...subject: Subject) => T) => T {
   let known: Map<unknown, unknown> | undefined
   return <T>(work: (...subject: Subject) => T): T => {
     known ??= new Map()

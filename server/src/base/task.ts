@@ -2,10 +2,10 @@
  * Work that can pause after each step, so that the language server can answer other requests or cancel it. A step can yield
  * its cost: about a microsecond for each unit, but estimated from sizes, so that limits are the same on every machine.
  */
-export type Steps<T> = Generator<number | undefined, T, void>
+export type Task<T> = Generator<number | undefined, T, void>
 
 /** Runs all steps without pausing. */
-export function finish<T>(steps: Steps<T>): T {
+export function runSync<T>(steps: Task<T>): T {
   for (;;) {
     const step = steps.next()
     if (step.done) return step.value
@@ -13,7 +13,7 @@ export function finish<T>(steps: Steps<T>): T {
 }
 
 /** `flatMap`, a step for each item. */
-export function* flatMapInSteps<T, U>(items: Iterable<T>, work: (item: T) => readonly U[]): Steps<U[]> {
+export function* flatMapTask<T, U>(items: Iterable<T>, work: (item: T) => readonly U[]): Task<U[]> {
   const found: U[] = []
   for (const item of items) {
     for (const one of work(item)) found.push(one)
@@ -23,7 +23,7 @@ export function* flatMapInSteps<T, U>(items: Iterable<T>, work: (item: T) => rea
 }
 
 /** `map` for work that has steps of its own. */
-export function* mapInSteps<T, U>(items: Iterable<T>, work: (item: T) => Steps<U>): Steps<U[]> {
+export function* mapTask<T, U>(items: Iterable<T>, work: (item: T) => Task<U>): Task<U[]> {
   const found: U[] = []
   for (const item of items) {
     found.push(yield* work(item))
@@ -33,9 +33,9 @@ export function* mapInSteps<T, U>(items: Iterable<T>, work: (item: T) => Steps<U
 }
 
 /** Does the work once for all callers. If one is canceled, the next one continues where it stopped. */
-export function onceInSteps<T>(start: () => Steps<T>): () => Steps<T> {
-  let steps: Steps<T> | undefined
-  let last: ReturnType<Steps<T>['next']> | undefined
+export function onceTask<T>(start: () => Task<T>): () => Task<T> {
+  let steps: Task<T> | undefined
+  let last: ReturnType<Task<T>['next']> | undefined
   return function* () {
     while (!last?.done) {
       // After an exception, the next caller starts again.
@@ -50,7 +50,7 @@ export function onceInSteps<T>(start: () => Steps<T>): () => Steps<T> {
 }
 
 /** The same work, at a fraction of its cost. */
-export function* withCostShare<T>(steps: Steps<T>, share: number): Steps<T> {
+export function* withCostShare<T>(steps: Task<T>, share: number): Task<T> {
   for (;;) {
     const step = steps.next()
     if (step.done) return step.value

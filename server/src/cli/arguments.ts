@@ -6,7 +6,7 @@ type Options = NonNullable<ParseArgsConfig['options']>
 
 /** Parses the options and paths of a command line. Throws a CommandError that names the wrong word. */
 export function readArguments<T extends Options>(args: string[], options: T) {
-  refuseOdd(args, options)
+  rejectOdd(args, options)
   try {
     return parseArgs({ args, options, allowPositionals: true, strict: true })
   } catch (error) {
@@ -14,7 +14,7 @@ export function readArguments<T extends Options>(args: string[], options: T) {
   }
 }
 
-function refuseOdd(args: string[], options: Options): void {
+function rejectOdd(args: string[], options: Options): void {
   const { tokens } = parseArgs({ args, options, allowPositionals: true, strict: false, tokens: true })
   for (const token of tokens) {
     if (token.kind !== 'option') continue

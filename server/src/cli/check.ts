@@ -7,10 +7,10 @@ import { isCause } from '../features/fix/fix-rounds.ts'
 import { fixTexts } from '../features/fix/fix-texts.ts'
 import { formatMinor, NEWEST } from '../kubernetes/version.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { LARGEST_FOUND, readFile } from '../node/files/read-file.ts'
+import { MAX_FOUND_FILE_SIZE, readFile } from '../node/files/read-file.ts'
 import { PRESETS } from '../rules/presets.ts'
 import { hasSupportedObjects } from '../workspace/supported-objects.ts'
-import { openStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/stream.ts'
 import { readArguments } from './arguments.ts'
 import { readBaseline } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
@@ -146,7 +146,7 @@ interface GroupResult {
   texts: SourceText[]
   problems: Problem[]
   fixed: ReadonlyMap<string, string[]>
-  refused: string[]
+  rejected: string[]
 }
 
 function checkGroup(group: FileGroup, given: CheckOptions, { fix, unsafe = false, least }: FixOptions): GroupResult {
@@ -154,7 +154,7 @@ function checkGroup(group: FileGroup, given: CheckOptions, { fix, unsafe = false
   const texts = group.files.map(({ uri, text }) => ({ uri, text }))
   const checkAmong = (changed: readonly SourceText[]) => checkTexts([...changed, ...group.around], options)
   if (!fix || group.config?.isComplete === false)
-    return { group, texts, problems: checkAmong(texts), fixed: new Map(), refused: [] }
+    return { group, texts, problems: checkAmong(texts), fixed: new Map(), rejected: [] }
   const writable = new Set(group.files.filter(file => file.writable).map(({ uri }) => uri))
   return {
     group,
@@ -167,7 +167,7 @@ function checkGroup(group: FileGroup, given: CheckOptions, { fix, unsafe = false
  * unchanged.
  */
 async function writeFixed(result: GroupResult, given: CheckOptions, terminal: Terminal): Promise<GroupResult> {
-  const { group, fixed, refused } = result
+  const { group, fixed, rejected } = result
   const files = new Map<string, TextFile>(group.files.map(file => [file.uri, file]))
   const write = async (source: SourceText): Promise<SourceText> => {
     const file = files.get(source.uri)
@@ -182,7 +182,7 @@ async function writeFixed(result: GroupResult, given: CheckOptions, terminal: Te
   }
   const texts: SourceText[] = []
   for (const source of result.texts) texts.push(await write(source))
-  for (const uri of refused) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
+  for (const uri of rejected) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
   const isWritten = texts.every((source, i) => source === result.texts[i])
   return isWritten
     ? result
@@ -209,7 +209,7 @@ function writeLeft(problems: readonly Problem[], unsafe: boolean, terminal: Term
 }
 
 function toReport(
-  { groups, ignored, unread, leadBack }: FilesToCheck,
+  { groups, ignored, unread, toSources }: FilesToCheck,
   results: GroupResult[],
   given: CheckOptions,
   terminal: Terminal,
@@ -218,12 +218,12 @@ function toReport(
   const configs = groups.flatMap(({ config }) => (config ? [config] : []))
   const texts = results.flatMap(result => result.texts)
   const versions = groups.map(group => optionsOf(group, given).kubernetesVersion ?? formatMinor(NEWEST))
-  const found = leadBack(results.flatMap(result => result.problems))
+  const found = toSources(results.flatMap(result => result.problems))
   const problems = [...configs.flatMap(config => config.problems), ...found]
   const known = new Set(texts.map(({ uri }) => uri))
   const led = [...new Set(found.map(({ uri }) => uri))]
     .filter(uri => !known.has(uri))
-    .map(uri => ({ uri, text: decodeText(readFile(resolve(terminal.cwd, uri), LARGEST_FOUND)).text }))
+    .map(uri => ({ uri, text: decodeText(readFile(resolve(terminal.cwd, uri), MAX_FOUND_FILE_SIZE)).text }))
   return {
     kubernetesVersion: [...new Set(versions)].join(', ') || (given.kubernetesVersion ?? formatMinor(NEWEST)),
     problems,
@@ -231,7 +231,7 @@ function toReport(
     files: files.map(({ uri }) => uri),
     writable: new Set(files.filter(({ writable }) => writable).map(({ uri }) => uri)),
     notUtf8: new Set(files.filter(({ path, writable }) => path !== undefined && !writable).map(({ uri }) => uri)),
-    documents: () => texts.reduce((sum, { text }) => sum + openStream(text).documents.length, 0),
+    documents: () => texts.reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
     empty: () => groups.reduce((sum, group, i) => sum + emptyFiles(results[i], optionsOf(group, given)), 0),
     ignored,
     unread,

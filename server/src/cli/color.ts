@@ -10,7 +10,7 @@ export interface Paint {
 }
 
 const ESCAPE = '\u001b['
-const RESET = { colour: `${ESCAPE}39m`, weight: `${ESCAPE}22m` }
+const RESET = { color: `${ESCAPE}39m`, weight: `${ESCAPE}22m` }
 const SEVERITY: Record<Severity, number> = { error: 31, warning: 33, information: 36, hint: 34 }
 const RESULT: Record<TraceStep['result'], number> = { match: 32, 'no-match': 31, depends: 33, 'not-reached': 90 }
 
@@ -20,13 +20,13 @@ export const COLOUR_CODES: ReadonlySet<string> = new Set([
   ...Object.values(RESET),
 ])
 
-export function paintFor(colour: boolean): Paint {
+export function paintFor(color: boolean): Paint {
   const plain = (text: string) => text
-  if (!colour) return { bold: plain, dim: plain, severity: (_, text) => text, result: (_, text) => text }
+  if (!color) return { bold: plain, dim: plain, severity: (_, text) => text, result: (_, text) => text }
   return {
     bold: text => `${ESCAPE}1m${text}${RESET.weight}`,
     dim: text => `${ESCAPE}2m${text}${RESET.weight}`,
-    severity: (severity, text) => `${ESCAPE}${SEVERITY[severity]}m${text}${RESET.colour}`,
-    result: (result, text) => `${ESCAPE}${RESULT[result]}m${text}${RESET.colour}`,
+    severity: (severity, text) => `${ESCAPE}${SEVERITY[severity]}m${text}${RESET.color}`,
+    result: (result, text) => `${ESCAPE}${RESULT[result]}m${text}${RESET.color}`,
   }
 }

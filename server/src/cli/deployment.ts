@@ -9,7 +9,7 @@ import { inFolder } from '../node/deployments/paths.ts'
 import { render } from '../node/deployments/render.ts'
 import { deploymentTitle, renderedText } from '../node/deployments/rendering.ts'
 import { RenderError } from '../node/deployments/run-tool.ts'
-import { type LeadBack, openLeadBack } from '../node/deployments/source-map.ts'
+import { createSourceMap, type SourceMap } from '../node/deployments/source-map.ts'
 import { configurationFinder, withSlashes } from '../node/files/configuration.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
 import { CommandError } from './command.ts'
@@ -84,7 +84,7 @@ export function deploymentSources({ kustomize = [], helm, context, ...values }: 
 
 export interface RenderedFile {
   file: TextFile
-  leadBack: LeadBack
+  toSources: SourceMap
 }
 
 export async function renderSource(
@@ -104,7 +104,7 @@ export async function renderSource(
     const uriOf = (file: string) => withSlashes(relative(realpathSync(cwd), file))
     return {
       file: { ...source, path: undefined, byteOrderMark: false, writable: false },
-      leadBack: openLeadBack(source, rendering, uriOf),
+      toSources: createSourceMap(source, rendering, uriOf),
     }
   } catch (error) {
     if (error instanceof RenderError) throw new CommandError(`${option}: ${error.message}`, error.details)

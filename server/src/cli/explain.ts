@@ -1,6 +1,6 @@
 import type { ExplainOptions, Explanation } from '../api/explanation.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
-import { openExplainer } from '../features/query/explain.ts'
+import { createExplainer } from '../features/query/explain.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { filesOf } from '../workspace/request-files.ts'
 import { readArguments } from './arguments.ts'
@@ -90,7 +90,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     namespace: namespaceOption(values.namespace),
   }
   requireSource(values, positionals)
-  const { answer, ...context } = await openAnswers(positionals, values, options, terminal)
+  const { answer, ...context } = await createAnswers(positionals, values, options, terminal)
   const source = requestSource(values, context, terminal)
   let status: ExitStatus = 0
   let between = ''
@@ -143,18 +143,18 @@ function requestExcerpt(text: string, { offset }: RequestProblem): string {
 }
 
 /** Everything that is in the files and can answer, ready for many requests. */
-async function openAnswers(
+async function createAnswers(
   paths: string[],
   deployment: DeploymentValues,
   options: ExplainOptions,
   terminal: Terminal,
 ): Promise<RequestContext & { answer(request: Request): Explanation[] }> {
-  const { groups, leadBack } = await readFilesToCheck(paths, terminal, deployment, options)
+  const { groups, toSources } = await readFilesToCheck(paths, terminal, deployment, options)
   reportMissingBases(groups, terminal)
   const settings = groups.map(group => optionsOf(group, options))
-  const explainers = groups.map((group, i) => openExplainer(allTexts(group), settings[i]))
+  const explainers = groups.map((group, i) => createExplainer(allTexts(group), settings[i]))
   return {
-    answer: request => leadBack(explainers.flatMap(explainer => explainer(request))),
+    answer: request => toSources(explainers.flatMap(explainer => explainer(request))),
     files: filesOf(groups.flatMap(group => group.files)),
     namespace: settings[0]?.namespace,
   }

@@ -2,10 +2,10 @@ import { posix, resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { limitToNewest } from '../kubernetes/version.ts'
-import type { LeadBack } from '../node/deployments/source-map.ts'
+import type { SourceMap } from '../node/deployments/source-map.ts'
 import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { LARGEST_FOUND, readFile } from '../node/files/read-file.ts'
+import { MAX_FOUND_FILE_SIZE, readFile } from '../node/files/read-file.ts'
 import { KUSTOMIZATION_FILES } from '../workspace/kustomize/kustomization.ts'
 import { type DeploymentValues, deploymentSources, renderSource } from './deployment.ts'
 import { findFiles } from './files.ts'
@@ -29,7 +29,7 @@ export interface FilesToCheck {
   /** The number of files that were not read. Each was reported. */
   unread: number
   /** For answers about rendered manifests. */
-  leadBack: LeadBack
+  toSources: SourceMap
 }
 
 /** Reads all readable files that the command line names, and what it asks to render for these options. */
@@ -50,12 +50,12 @@ export async function readFilesToCheck(
     if (group) group.push(file)
     else groups.set(config, [file])
   }
-  const ways: LeadBack[] = []
+  const ways: SourceMap[] = []
   for (const source of sources) {
     const config = configOf({ path: resolve(terminal.cwd, source.path, 'rendered') })
     const rendered = await renderSource(source, optionsOf({ config }, given), terminal)
     add(config, rendered.file)
-    ways.push(rendered.leadBack)
+    ways.push(rendered.toSources)
   }
   for (const file of read) add(configOf(file), file)
   const list = Array.from(groups, ([config, files]) => ({
@@ -74,7 +74,7 @@ export async function readFilesToCheck(
     groups: list,
     ignored: found.length - wanted.length,
     unread: wanted.length - read.length,
-    leadBack: answer => ways.reduce((led, leadBack) => leadBack(led), answer),
+    toSources: answer => ways.reduce((led, toSources) => toSources(led), answer),
   }
 }
 
@@ -110,7 +110,7 @@ function kustomizationsAround(uris: readonly string[], cwd: string): SourceText[
     .flatMap(uri => {
       try {
         const path = resolve(cwd, uri)
-        return typeAt(path) === 'file' ? [{ uri, text: decodeText(readFile(path, LARGEST_FOUND)).text }] : []
+        return typeAt(path) === 'file' ? [{ uri, text: decodeText(readFile(path, MAX_FOUND_FILE_SIZE)).text }] : []
       } catch {
         return []
       }

@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { withSlashes } from '../node/files/configuration.ts'
-import { isDamaged, isManifest, LARGEST_FOUND, LARGEST_NAMED } from '../node/files/read-file.ts'
+import { isDamaged, isManifest, MAX_FOUND_FILE_SIZE, MAX_NAMED_FILE_SIZE } from '../node/files/read-file.ts'
 import { CommandError } from './command.ts'
 import { type FoundFile, filesBelow, typeAt } from './walk.ts'
 
@@ -46,12 +46,12 @@ function filesOf(word: string, cwd: string): InputFile[] {
   if (word === '') throw new CommandError('PATH cannot be empty.')
   const descriptor = descriptorOf(word)
   if (descriptor !== undefined) {
-    return [{ uri: word === '-' ? STDIN_URI : word, path: undefined, descriptor, limit: LARGEST_NAMED }]
+    return [{ uri: word === '-' ? STDIN_URI : word, path: undefined, descriptor, limit: MAX_NAMED_FILE_SIZE }]
   }
   const path = resolve(cwd, word)
   const type = typeOf(path)
   if (type === 'folder') return inFolder(word, path)
-  if (type || isDamaged(path)) return [{ uri: withSlashes(word), path, limit: LARGEST_NAMED }]
+  if (type || isDamaged(path)) return [{ uri: withSlashes(word), path, limit: MAX_NAMED_FILE_SIZE }]
   if (isGlob(word)) return ofGlob(word, cwd)
   throw new CommandError(`${word}: no such file or folder.`)
 }
@@ -91,4 +91,9 @@ function ofGlob(word: string, cwd: string): InputFile[] {
   return found.map(({ file, name }) => inputOf(prefix + name, file))
 }
 
-const inputOf = (uri: string, { path, problem }: FoundFile): InputFile => ({ uri, limit: LARGEST_FOUND, path, problem })
+const inputOf = (uri: string, { path, problem }: FoundFile): InputFile => ({
+  uri,
+  limit: MAX_FOUND_FILE_SIZE,
+  path,
+  problem,
+})

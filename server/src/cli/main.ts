@@ -1,7 +1,7 @@
 import { run } from './run.ts'
-import { openTerminal } from './terminal.ts'
+import { createTerminal } from './terminal.ts'
 
-const terminal = openTerminal(process)
+const terminal = createTerminal(process)
 
 // Node would end with 0 if the command never finishes, and with 1 after an exception. Both are answers about the files.
 process.exitCode = 2

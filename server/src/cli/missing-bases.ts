@@ -1,4 +1,4 @@
-import { placedDocuments } from '../objects/source-documents.ts'
+import { sourceDocuments } from '../objects/source-documents.ts'
 import {
   filesOf,
   isKustomization,
@@ -13,7 +13,7 @@ import type { Terminal } from './terminal.ts'
 export function reportMissingBases(groups: readonly FileGroup[], { err }: Terminal): void {
   const files = groups.flatMap(group => group.files)
   const given = new Set(files.flatMap(({ uri }) => withFolders(pathOf(uri))))
-  for (const kustomization of placedDocuments(files.filter(({ uri }) => isKustomization(uri))).flatMap(
+  for (const kustomization of sourceDocuments(files.filter(({ uri }) => isKustomization(uri))).flatMap(
     readKustomization,
   )) {
     const { folder, remote } = kustomization

@@ -1,6 +1,6 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
 import { listOr } from '../base/wording.ts'
-import { gateMeant } from '../kubernetes/feature-gates.ts'
+import { suggestGate } from '../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import {
   describeNewerVersion,
@@ -82,8 +82,8 @@ export function gatesOption(texts: readonly string[] | undefined): Record<string
 function gatePair(pair: string): [string, boolean] {
   const match = /^\s*([A-Za-z][A-Za-z0-9]*)=(true|false)\s*$/.exec(pair)
   if (!match?.[1]) throw new CommandError(`"${pair}" is not a feature gate. Use Name=true or Name=false.`)
-  const meant = gateMeant(match[1])
-  if (meant !== undefined) throw new CommandError(`unknown feature gate ${match[1]}. Did you mean ${meant}?`)
+  const suggestion = suggestGate(match[1])
+  if (suggestion !== undefined) throw new CommandError(`unknown feature gate ${match[1]}. Did you mean ${suggestion}?`)
   return [match[1], match[2] === 'true']
 }
 

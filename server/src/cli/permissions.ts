@@ -67,13 +67,13 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     throw new CommandError('permissions needs either --as USER or --request TEXT.')
   }
   const given = { namespace: namespaceOption(values.namespace) }
-  const { groups, leadBack } = await readFilesToCheck(positionals, terminal, values, given)
+  const { groups, toSources } = await readFilesToCheck(positionals, terminal, values, given)
   reportMissingBases(groups, terminal)
   const files = groups.flatMap(allTexts)
   const options = groups[0] ? optionsOf(groups[0], given) : given
   if (values.request !== undefined) return tellHolders(values.request, files, options, format, terminal)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
-  const found = leadBack(permissionsOf(files, who, options))
+  const found = toSources(permissionsOf(files, who, options))
   await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : permissionsText(found, terminal), format)
   // Answers name service accounts like this, but for the API server it is the name of another user.
   if (found.permissions.length === 0 && /^[a-z0-9-]+\/[a-z0-9.-]+$/.test(who.user)) {

@@ -10,13 +10,13 @@ const REPLACEMENT = '\ufffd'
 const UNPRINTABLE = /(?![\n\t])([\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}])((?:\[\d\d?m)?)/gu
 
 /**
- * A command's output without the characters that control a terminal, except line breaks, tabs and, if `coloured`, the
+ * A command's output without the characters that control a terminal, except line breaks, tabs and, if `colored`, the
  * program's own colors. Formats with escape sequences keep such characters as escapes.
  */
-export function printableOutput(output: string, format: string, coloured: boolean): string {
+export function printableOutput(output: string, format: string, colored: boolean): string {
   const escaped = ESCAPES[format] ?? (() => REPLACEMENT)
   return output.replace(UNPRINTABLE, (found: string, char: string, rest: string) =>
-    coloured && COLOUR_CODES.has(found) ? found : escaped(char.charCodeAt(0)) + rest,
+    colored && COLOUR_CODES.has(found) ? found : escaped(char.charCodeAt(0)) + rest,
   )
 }
 

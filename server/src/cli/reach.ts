@@ -1,4 +1,4 @@
-import { openReach, READABLE, type ReachedWorkload } from '../features/query/reach.ts'
+import { createReach, READABLE, type ReachedWorkload } from '../features/query/reach.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { titleIn } from '../objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../output/connections/formats.ts'
@@ -72,12 +72,12 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     featureGates: gatesOption(values['feature-gates']),
     namespace: namespaceOption(values.namespace),
   }
-  const { groups, leadBack } = await readFilesToCheck(positionals, terminal, values, options)
+  const { groups, toSources } = await readFilesToCheck(positionals, terminal, values, options)
   reportMissingBases(groups, terminal)
   const texts = groups.flatMap(allTexts)
-  const { workloads, ask } = openReach(texts, groups[0] ? optionsOf(groups[0], options) : options)
-  refuseUnknown(workloads, workload)
-  const found = leadBack(ask({ workload }, format === 'json' ? undefined : READABLE))
+  const { workloads, ask } = createReach(texts, groups[0] ? optionsOf(groups[0], options) : options)
+  rejectUnknown(workloads, workload)
+  const found = toSources(ask({ workload }, format === 'json' ? undefined : READABLE))
   if (found.inScope === 0) {
     terminal.err('whichrule: no workloads in these files.')
     return 1
@@ -87,7 +87,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
 }
 
 /** An unknown name is more likely a typo than a request for an empty answer. */
-function refuseUnknown(workloads: readonly ReachedWorkload[], workload: string | undefined): void {
+function rejectUnknown(workloads: readonly ReachedWorkload[], workload: string | undefined): void {
   if (workloads.length === 0 || workload === undefined) return
   if (!/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
     throw new CommandError(`--workload ${workload}: use NAMESPACE/NAME, NAMESPACE/KIND/NAME or 'NAMESPACE/*'.`)

@@ -29,7 +29,7 @@ export interface CheckReport {
 
 /** What a format needs to know about its output. */
 export interface View {
-  colour: boolean
+  color: boolean
 }
 
 export type CheckFormat = (report: CheckReport, view: View) => string

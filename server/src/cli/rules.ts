@@ -24,7 +24,7 @@ export const rulesCommand: Command = {
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const { positionals } = readArguments(args, {})
-  const paint = paintFor(terminal.colour)
+  const paint = paintFor(terminal.color)
   const parts = positionals.length === 0 ? [list(rulePages, paint)] : positionals.map(word => named(word, paint))
   await terminal.out(parts.join('\n'))
   return 0

@@ -8,7 +8,7 @@ import { printable, printableOutput } from './printable.ts'
 export interface Terminal {
   cwd: string
   /** Whether stdout shows colors. */
-  colour: boolean
+  color: boolean
   /**
    * `format` is the command's --format. Resolves when more can be written, so that a slow reader slows down the
    * command.
@@ -28,8 +28,8 @@ export interface Terminal {
 
 const ERASE_LINE = '\u001b[K'
 
-export function openTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Process): Terminal {
-  const colour = wantsColour(env, stdout.isTTY)
+export function createTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Process): Terminal {
+  const color = wantsColor(env, stdout.isTTY)
   let failed = false
   let closed = false
   let progress = ''
@@ -49,10 +49,10 @@ export function openTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Process
   }
   return {
     cwd: cwd(),
-    colour,
+    color,
     async out(text, format = 'text') {
       if (text === '' || closed) return
-      if (!stdout.write(printableOutput(text, format, colour))) await once(stdout, 'drain').catch(throwUnlessClosed)
+      if (!stdout.write(printableOutput(text, format, color))) await once(stdout, 'drain').catch(throwUnlessClosed)
     },
     err,
     fail(line, details) {
@@ -71,7 +71,7 @@ function throwUnlessClosed(error: NodeJS.ErrnoException): void {
 }
 
 /** FORCE_COLOR overrides NO_COLOR, as in Node itself. Otherwise colors need a terminal that is not "dumb". */
-export function wantsColour(env: NodeJS.ProcessEnv, isTerminal: boolean): boolean {
+export function wantsColor(env: NodeJS.ProcessEnv, isTerminal: boolean): boolean {
   const { FORCE_COLOR: force, NO_COLOR: no, TERM: term } = env
   if (force !== undefined) return force !== '0' && force !== 'false'
   if (no !== undefined && no !== '') return false

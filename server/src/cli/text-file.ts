@@ -1,10 +1,10 @@
 import { createReadStream } from 'node:fs'
 import { groupBy } from '../base/group-by.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/decode.ts'
-import { LARGEST_FOUND, readFile, readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
+import { MAX_FOUND_FILE_SIZE, readFile, readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { replaceFile } from '../node/files/replace-file.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
-import { LARGEST_TOTAL, openManifestRoom } from '../workspace/manifest-room.ts'
+import { createManifestRoom, MAX_TOTAL_SIZE } from '../workspace/manifest-room.ts'
 import type { InputFile } from './files.ts'
 import type { Terminal } from './terminal.ts'
 import { OutsideError } from './walk.ts'
@@ -16,7 +16,7 @@ export interface TextFile extends DecodedText {
   path: string | undefined
 }
 
-const TOO_MANY = `the manifests in the folders have more than ${LARGEST_TOTAL / 1_000_000} MB in total`
+const TOO_MANY = `the manifests in the folders have more than ${MAX_TOTAL_SIZE / 1_000_000} MB in total`
 
 /**
  * Reads all readable files. The others are reported, and the command fails at its end. It does not fail because of files that are
@@ -24,10 +24,10 @@ const TOO_MANY = `the manifests in the folders have more than ${LARGEST_TOTAL / 
  */
 export async function readFiles(files: readonly InputFile[], terminal: Terminal): Promise<TextFile[]> {
   const read: TextFile[] = []
-  const hasRoom = openManifestRoom()
+  const hasRoom = createManifestRoom()
   const skipped: { uri: string; reason: string }[] = []
   for (const file of files) {
-    const isFound = file.limit === LARGEST_FOUND
+    const isFound = file.limit === MAX_FOUND_FILE_SIZE
     try {
       const input = await readInput(file, terminal.stdin)
       if (!isFound || hasRoom(file.uri, input.text)) read.push(input)
@@ -49,11 +49,11 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   return read
 }
 
-const MOST_NAMED = 10
+const MAX_NAMED = 10
 
 function describeSkipped([first, ...others]: readonly string[], reason: string): string {
-  const rest = others.length > MOST_NAMED ? ` and ${others.length - MOST_NAMED} more` : ''
-  const more = others.length > 0 ? ` The same applies to ${others.slice(0, MOST_NAMED).join(', ')}${rest}.` : ''
+  const rest = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : ''
+  const more = others.length > 0 ? ` The same applies to ${others.slice(0, MAX_NAMED).join(', ')}${rest}.` : ''
   return `${first} was skipped: ${reason}. To read it, pass its path.${more}`
 }
 

@@ -4,7 +4,7 @@ import type { Workload } from './workload.ts'
 
 /** Pods whose service account has a binding probably call kube-apiserver. */
 export const isApiClient = (workload: Workload, cluster: ManifestCluster): boolean =>
-  cluster.shared(boundAccounts).has(`${workload.namespace}/${podTexts(workload).serviceAccountName}`)
+  cluster.memo(boundAccounts).has(`${workload.namespace}/${podTexts(workload).serviceAccountName}`)
 
 const boundAccounts = ({ access }: ManifestCluster): Set<string> =>
   new Set(access.flatMap(one => ('role' in one ? one.serviceAccounts : [])))

@@ -1,5 +1,5 @@
 import { groupBy } from '../base/group-by.ts'
-import { memoizeByObject, memoizeLast, sharing } from '../base/memoize.ts'
+import { createMemo, memoizeByObject, memoizeLast } from '../base/memoize.ts'
 import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
@@ -60,7 +60,7 @@ export interface ManifestCluster {
   /** The cluster after the files are applied to a namespace. */
   appliedTo(namespace: string): ManifestCluster
   /** Computes a value once for this cluster. */
-  shared<T>(work: (cluster: ManifestCluster) => T): T
+  memo<T>(work: (cluster: ManifestCluster) => T): T
 }
 
 export const EMPTY_PART: ClusterPart = {
@@ -135,9 +135,9 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
         parts.map(part => (part.open.length > 0 ? partIn(part)(namespace) : part)),
         namespace,
       ),
-    shared: work => shared(work),
+    memo: work => memo(work),
   }
-  const shared = sharing(cluster)
+  const memo = createMemo(cluster)
   return cluster
 }
 
@@ -145,11 +145,13 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
 export const EMPTY_CLUSTER: ManifestCluster = clusterOf([])
 
 /** Objects whose name the server generates or a template fills in are all different. */
-function latest<T extends { kind: string; namespace: string; name: string; partial: boolean }>(all: readonly T[]): T[] {
+function latest<T extends { kind: string; namespace: string; name: string; incomplete: boolean }>(
+  all: readonly T[],
+): T[] {
   const named = new Map<string, T>()
   const others: T[] = []
   for (const one of all) {
-    if (one.name === '' || one.partial) others.push(one)
+    if (one.name === '' || one.incomplete) others.push(one)
     else named.set(`${one.kind}/${one.namespace}/${one.name}`, one)
   }
   return [...named.values(), ...others]

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../objects/object.ts'
 import { type LabelSelector, readSelector } from '../objects/selectors.ts'
 import { readerOf, type StructReader } from '../objects/struct-reader.ts'
-import { legible } from '../yaml/placeholder.ts'
+import { displayText } from '../yaml/placeholder.ts'
 import { NAMESPACE_NAME_LABEL } from './read-namespace.ts'
 
 /**
@@ -48,8 +48,8 @@ export function readOtherPolicy(object: KubernetesObject): OtherPolicy[] {
   const metadata = own.struct('metadata')
   const namespace = known.isNamespaced ? metadata?.text('namespace') || 'default' : undefined
   const listed = own.items('specs').map(({ node, path }) => readerOf(node, path))
-  const single = own.struct('spec') ?? (listed.length > 0 && !own.partial() ? [] : readerOf(undefined, []))
-  const title = legible(`${kind} ${namespace === undefined ? '' : `${namespace}/`}${metadata?.text('name') ?? ''}`)
+  const single = own.struct('spec') ?? (listed.length > 0 && !own.incomplete() ? [] : readerOf(undefined, []))
+  const title = displayText(`${kind} ${namespace === undefined ? '' : `${namespace}/`}${metadata?.text('name') ?? ''}`)
   // A policy with a nodeSelector is about nodes, not pods.
   return listed
     .concat(single)
@@ -77,7 +77,7 @@ function sidesOf(spec: StructReader): OtherPolicy['sides'] {
       types.includes(side) ||
       spec.struct('enableDefaultDeny')?.bool(side),
   )
-  return sides.length > 0 && !spec.partial() ? sides : SIDES
+  return sides.length > 0 && !spec.incomplete() ? sides : SIDES
 }
 
 const OF_NAMESPACE = 'io.cilium.k8s.namespace.labels.'

@@ -17,7 +17,7 @@ export interface PodStorage {
   seLinuxChangePolicy: string
   volumes: PodVolume[]
   /** A template may add or change any of this. */
-  partial: boolean
+  incomplete: boolean
 }
 
 export type PodVolume = { name: string; path: Path; readOnly: boolean } & (

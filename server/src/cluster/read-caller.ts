@@ -34,10 +34,10 @@ export function readCaller(object: KubernetesObject): Route | undefined {
   const read = READERS[`${groupOf(apiVersion)} ${kind}`]
   if (!read) return undefined
   const own = readerOf(object.root, object.path)
-  const { name, namespace: written, partial } = readObjectMeta(own)
+  const { name, namespace: written, incomplete } = readObjectMeta(own)
   const namespace = written || 'default'
   const targets = read(own, namespace)
-  return targets && { object, kind, name, namespace, partial, gateways: undefined, ...targets }
+  return targets && { object, kind, name, namespace, incomplete, gateways: undefined, ...targets }
 }
 
 const calledByApiServer = (clients: readonly (StructReader | undefined)[]): ReturnType<ReadTargets> => ({
@@ -53,7 +53,7 @@ const calledByApiServer = (clients: readonly (StructReader | undefined)[]): Retu
 })
 
 /** Each endpoint is read for at most this many namespaces. */
-const MOST_NAMESPACES = 10
+const MAX_NAMESPACES = 10
 
 /** The namespace of a backend that is in all of them. */
 export const ANY_NAMESPACE = '*'
@@ -64,7 +64,7 @@ function monitor(key: string, selected: 'services' | 'pods'): ReadTargets {
     const written = spec?.struct('selector')
     const scope = spec?.struct('namespaceSelector')
     const named = scope?.bool('any') ? [ANY_NAMESPACE] : (scope?.texts('matchNames') ?? [])
-    const namespaces = named.length > 0 ? named.slice(0, MOST_NAMESPACES) : [home]
+    const namespaces = named.length > 0 ? named.slice(0, MAX_NAMESPACES) : [home]
     const selector = written && readSelector(written)
     const backends = structs(spec, key).flatMap(endpoint => {
       const port = endpoint.text('port') || endpoint.int32('portNumber')

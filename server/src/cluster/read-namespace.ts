@@ -11,14 +11,14 @@ export const withNameLabel = (name: string, labels: Labels = new Map()): Labels 
   new Map([...labels, [NAMESPACE_NAME_LABEL, name]])
 
 /** Every namespace has the label with its name, so asking whether it exists excludes none. */
-export const selectsAllNamespaces = ({ matchLabels, matchExpressions, partial }: LabelSelector): boolean =>
-  !partial &&
+export const selectsAllNamespaces = ({ matchLabels, matchExpressions, incomplete }: LabelSelector): boolean =>
+  !incomplete &&
   matchLabels.size === 0 &&
   matchExpressions.every(({ key, operator }) => key === NAMESPACE_NAME_LABEL && operator === 'Exists')
 
 /** undefined if it is not a core Namespace. */
 export function readNamespace(object: KubernetesObject): Namespace | undefined {
   if (object.kind !== 'Namespace' || object.apiVersion !== 'v1') return undefined
-  const { name, labels, path, partial } = readObjectMeta(readerOf(object.root, object.path))
-  return { object, name, labels: withNameLabel(name, labels), path, partial }
+  const { name, labels, path, incomplete } = readObjectMeta(readerOf(object.root, object.path))
+  return { object, name, labels: withNameLabel(name, labels), path, incomplete }
 }

@@ -23,7 +23,7 @@ export function podStorage(workload: Workload): PodStorage {
     seLinuxChangePolicy: security?.text('seLinuxChangePolicy') ?? '',
     // updateStorage of the StatefulSet controller: a claim replaces a volume with the same name.
     volumes: [...volumes.filter(({ name }) => !templates.some(one => one.name === name)), ...templates],
-    partial: spec.partial() || (security?.partial() ?? false),
+    incomplete: spec.incomplete() || (security?.incomplete() ?? false),
   }
 }
 

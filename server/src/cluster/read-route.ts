@@ -29,10 +29,10 @@ export function readRoute(object: KubernetesObject): Route | undefined {
   const isGatewayRoute = GATEWAY_ROUTES.includes(kind) && apiVersion.startsWith(`${GATEWAY_GROUP}/`)
   if (!ingress && !isGatewayRoute) return undefined
   const own = readerOf(object.root, object.path)
-  const { name, namespace: written, partial } = readObjectMeta(own)
+  const { name, namespace: written, incomplete } = readObjectMeta(own)
   const namespace = written || 'default'
   const spec = own.struct('spec')
-  const route = { object, kind, name, namespace, partial, caller: 'controller' as const }
+  const route = { object, kind, name, namespace, incomplete, caller: 'controller' as const }
   if (!spec) return { ...route, gateways: [], backends: [] }
   return ingress
     ? { ...route, gateways: undefined, backends: ingressBackends(spec, ingress, namespace) }

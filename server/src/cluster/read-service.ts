@@ -37,6 +37,6 @@ export function readService(object: KubernetesObject): Service | undefined {
     ports,
     clusterIPs: addresses.flatMap(text => parseIp(text) ?? []),
     addresses: [...addresses, ...external].flatMap(text => parseIp(text) ?? []),
-    partial: metadata.partial || [own, spec, ...entries].some(reader => reader?.partial()),
+    incomplete: metadata.incomplete || [own, spec, ...entries].some(reader => reader?.incomplete()),
   }
 }

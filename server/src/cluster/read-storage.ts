@@ -43,7 +43,7 @@ function readVolume(object: KubernetesObject, own: StructReader, metadata: Objec
     mountOptions: spec?.texts('mountOptions') ?? [],
     className: spec?.text('storageClassName') ?? '',
     claim: claimName === '' ? '' : `${claim?.text('namespace') || 'default'}/${claimName}`,
-    partial: metadata.partial || [own, spec, csi].some(reader => reader?.partial()),
+    incomplete: metadata.incomplete || [own, spec, csi].some(reader => reader?.incomplete()),
   }
 }
 
@@ -67,7 +67,7 @@ function readClaim(object: KubernetesObject, own: StructReader, metadata: Object
     name: metadata.name,
     namespace: metadata.namespace || 'default',
     spec: readClaimSpec(spec),
-    partial: metadata.partial || own.partial() || spec.partial(),
+    incomplete: metadata.incomplete || own.incomplete() || spec.incomplete(),
   }
 }
 
@@ -93,6 +93,6 @@ function readClass(object: KubernetesObject, own: StructReader, metadata: Object
     parameters: own.textMap('parameters'),
     mountOptions: own.texts('mountOptions'),
     isDefault: metadata.annotations.get(IS_DEFAULT) === 'true',
-    partial: metadata.partial || own.partial(),
+    incomplete: metadata.incomplete || own.incomplete(),
   }
 }

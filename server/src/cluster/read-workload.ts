@@ -16,7 +16,7 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
   const pod = inner(own, place.path)
   const podMetadata = pod === own ? metadata : pod && readObjectMeta(pod)
   const spec = pod?.struct('spec')
-  const containers = spec ? readContainers(spec) : { ports: [], partial: false }
+  const containers = spec ? readContainers(spec) : { ports: [], incomplete: false }
   const addresses = kind === 'Pod' ? readAddresses(own.struct('status')) : { podIPs: [], hostIPs: [] }
   return {
     object,
@@ -30,8 +30,10 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
     hostNetwork: spec?.bool('hostNetwork') ?? false,
     mayUseHostNetwork: isOutputAt(object.root, ...place.path, 'spec', 'hostNetwork'),
     ...addresses,
-    partial:
-      [own, pod, spec].some(reader => reader?.partial()) || (podMetadata?.partial ?? false) || containers.partial,
+    incomplete:
+      [own, pod, spec].some(reader => reader?.incomplete()) ||
+      (podMetadata?.incomplete ?? false) ||
+      containers.incomplete,
   }
 }
 
@@ -45,7 +47,7 @@ function inner(own: StructReader, path: readonly string[]): StructReader | undef
 }
 
 /** Ports of containers and of sidecars, in the order in which Kubernetes searches for a port name. */
-function readContainers(spec: StructReader): { ports: ContainerPort[]; partial: boolean } {
+function readContainers(spec: StructReader): { ports: ContainerPort[]; incomplete: boolean } {
   const containers = spec.items('containers').map(({ node, path }) => readerOf(node, path))
   const initial = spec.items('initContainers').map(({ node, path }) => readerOf(node, path))
   const running = [...containers, ...initial.filter(reader => reader.text('restartPolicy') === 'Always')]
@@ -55,7 +57,7 @@ function readContainers(spec: StructReader): { ports: ContainerPort[]; partial: 
     const named = { path: reader.path, name: reader.text('name'), protocol: reader.text('protocol') || 'TCP' }
     return port === undefined ? [] : [{ ...named, port }]
   })
-  return { ports, partial: [...running, ...entries].some(reader => reader.partial()) }
+  return { ports, incomplete: [...running, ...entries].some(reader => reader.incomplete()) }
 }
 
 function readAddresses(status: StructReader | undefined): Pick<Workload, 'podIPs' | 'hostIPs'> {

@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import { hasHole } from '../yaml/placeholder.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { valueBelow } from '../yaml/template/written.ts'
 
 /**
@@ -35,7 +35,7 @@ export function sharedFolders(uri: string, other: string): number {
 /** The code that writes a value; undefined for a plain value. In one chart, the same code writes the same value. */
 export function codeAt({ uri, root, document }: KubernetesObject, path: readonly string[]): string | undefined {
   const value = document.template ? valueBelow(root, path) : undefined
-  if (value?.type !== 'scalar' || !hasHole(value.text)) return undefined
+  if (value?.type !== 'scalar' || !hasPlaceholder(value.text)) return undefined
   return `${releaseOf(uri)} ${document.text.slice(value.start, value.end).replace(/\b(?:template|include) |[\s"']|\$(?=\.)|\| ?quote/g, '')}`
 }
 

@@ -9,7 +9,7 @@ interface NamedStorage {
   name: string
   /** "" for cluster-scoped objects. */
   namespace: string
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface PersistentVolume extends NamedStorage {
@@ -74,7 +74,7 @@ export function storageOf(all: readonly StorageObject[]): Storage {
   const named = new Map<string, StorageObject>()
   const others: StorageObject[] = []
   for (const one of all) {
-    if (one.name === '' || one.partial) others.push(one)
+    if (one.name === '' || one.incomplete) others.push(one)
     else named.set(`${one.kind}/${one.namespace}/${one.name}`, one)
   }
   const objects = [...named.values(), ...others]

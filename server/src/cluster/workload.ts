@@ -27,7 +27,7 @@ export interface Workload {
   /** status.hostIPs and status.hostIP. */
   hostIPs: IpAddress[]
   /** A template may change the pods' labels or ports, or a part is unreadable. */
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface ContainerPort {
@@ -45,7 +45,7 @@ export interface Namespace {
   /** With kubernetes.io/metadata.name, which the API server sets. */
   labels: Labels
   path: Path
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface Service {
@@ -61,7 +61,7 @@ export interface Service {
   clusterIPs: IpAddress[]
   /** All addresses that lead to its pods, also those of a load balancer. */
   addresses: IpAddress[]
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface ServicePort {
@@ -87,7 +87,7 @@ export interface Route {
   /** The namespaces of its Gateways; empty if there are none. undefined: not a Gateway API route. */
   gateways: readonly string[] | undefined
   backends: Backend[]
-  partial: boolean
+  incomplete: boolean
 }
 
 /** A Service that a route sends to. */

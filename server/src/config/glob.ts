@@ -8,7 +8,7 @@ export type Glob = (path: string) => boolean
 export const isGlob = (text: string): boolean => /[*?{]/.test(text)
 
 export function compileGlob(pattern: string): Glob {
-  const expanded = pattern.length > LONGEST_WITH_BRACES ? undefined : expandBraces(pattern)
+  const expanded = pattern.length > MAX_WITH_BRACES_LENGTH ? undefined : expandBraces(pattern)
   const alternatives = (expanded ?? [pattern]).map(segmentsOf)
   return path => {
     const segments = segmentsOf(path)
@@ -48,8 +48,8 @@ function wildcard(
   return pattern.slice(p).every(rest => rest === star)
 }
 
-const MOST_ALTERNATIVES = 256
-const LONGEST_WITH_BRACES = 1000
+const MAX_ALTERNATIVES = 256
+const MAX_WITH_BRACES_LENGTH = 1000
 
 /** "a{b,c}d" to "abd" and "acd"; braces without a comma are literal. undefined: too many. */
 function expandBraces(pattern: string): string[] | undefined {
@@ -59,7 +59,7 @@ function expandBraces(pattern: string): string[] | undefined {
   const heads = brace.choices.map(expandBraces)
   if (!tails || !heads.every(head => head !== undefined)) return undefined
   const all = heads.flat().flatMap(head => tails.map(tail => brace.before + head + tail))
-  return all.length > MOST_ALTERNATIVES ? undefined : all
+  return all.length > MAX_ALTERNATIVES ? undefined : all
 }
 
 interface Brace {

@@ -7,7 +7,7 @@ import type { StreamDocument } from '../yaml/document.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { rangeOf } from '../yaml/lines.ts'
 import { formatPath } from '../yaml/path.ts'
-import { openStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/stream.ts'
 import type { Span } from '../yaml/tree.ts'
 import type { Config } from './config.ts'
 import { type ConfigFinding, invalidSetting, type SettingContext, unknown } from './reading.ts'
@@ -15,7 +15,7 @@ import { settings } from './settings.ts'
 
 /** Reads a configuration file. Each mistake is reported at its place, and the other settings apply. */
 export function readConfig(source: SourceText, ruleIds: ReadonlySet<string>): { config: Config; problems: Problem[] } {
-  const [first] = openStream(source.text).documents
+  const [first] = parseStream(source.text).documents
   if (!first) return { config: {}, problems: [] }
   const findings: ConfigFinding[] = []
   const config = readSettings(first, { ruleIds, report: finding => findings.push(finding) })

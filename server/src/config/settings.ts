@@ -1,6 +1,6 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
 import type { Preset } from '../api/problem.ts'
-import { gateMeant } from '../kubernetes/feature-gates.ts'
+import { suggestGate } from '../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { describeNewerVersion, KNOWN_VERSIONS, parseVersionRange, versionProblem } from '../kubernetes/version.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
@@ -106,10 +106,10 @@ function readMap<T>(
 }
 
 function readGate(field: Field, value: Located, { report }: SettingContext): boolean | undefined {
-  const meant = gateMeant(field.key)
-  if (meant !== undefined) {
+  const suggestion = suggestGate(field.key)
+  if (suggestion !== undefined) {
     const key = { text: field.key, path: value.path, span: field.entry.key }
-    report(unknown(key, [meant], 'feature gate'))
+    report(unknown(key, [suggestion], 'feature gate'))
     return undefined
   }
   if (value.node.type === 'scalar' && typeof value.node.value === 'boolean') return value.node.value
@@ -127,7 +127,9 @@ function readRule(field: Field, value: Located, { report, ruleIds }: SettingCont
   const setting = RULE_SETTINGS.find(known => known === word)
   if (setting) return setting
   const subject = word === undefined ? 'This' : `"${word}"`
-  report(invalidSetting(value, `${subject} is not a severity. Use one of: ${RULE_SETTINGS.join(', ')}.`, meant(word)))
+  report(
+    invalidSetting(value, `${subject} is not a severity. Use one of: ${RULE_SETTINGS.join(', ')}.`, suggestion(word)),
+  )
   return undefined
 }
 
@@ -141,7 +143,7 @@ const OTHER_WORDS: ReadonlyMap<string, RuleSetting> = new Map([
   ['false', 'off'],
 ])
 
-const meant = (word: string | undefined): RuleSetting | undefined => OTHER_WORDS.get(word?.toLowerCase() ?? '')
+const suggestion = (word: string | undefined): RuleSetting | undefined => OTHER_WORDS.get(word?.toLowerCase() ?? '')
 
 /** The items of a list, or the value itself. */
 const listItems = ({ node, path }: Located): Located[] =>

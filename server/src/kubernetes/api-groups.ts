@@ -6,16 +6,16 @@ import {
   isKnownGroup,
   resourceIn,
   resourcesInGroup,
-  resourcesMeant,
   servedNamed,
+  suggestResources,
 } from './resources.ts'
 import { type Minor, NEWEST } from './version.ts'
-import { groupMeant, groupWithoutResources, isOpenGroup } from './well-known.ts'
+import { groupWithoutResources, isOpenGroup, suggestGroup } from './well-known.ts'
 
 /** Why no request can have an API group that the server accepts silently, and the group that was probably meant. */
 export interface GroupFault {
   fault: 'versioned' | 'unknown'
-  meant: string | undefined
+  suggestion: string | undefined
 }
 
 const VERSION = /^v\d+(?:(?:alpha|beta)\d+)?$/
@@ -24,8 +24,8 @@ const VERSION = /^v\d+(?:(?:alpha|beta)\d+)?$/
 export function groupFault(group: string, resources: readonly string[]): GroupFault | undefined {
   if (group === '' || !isDns1123Subdomain(group) || isRealGroup(group)) return undefined
   const fault = withoutVersion(group) === undefined ? 'unknown' : 'versioned'
-  const couldBeCustom = group.includes('.') && groupMeant(group) === undefined && nearGroup(group) === undefined
-  return fault === 'unknown' && couldBeCustom ? undefined : { fault, meant: nearestGroup(group, resources) }
+  const couldBeCustom = group.includes('.') && suggestGroup(group) === undefined && nearGroup(group) === undefined
+  return fault === 'unknown' && couldBeCustom ? undefined : { fault, suggestion: nearestGroup(group, resources) }
 }
 
 /**
@@ -35,12 +35,13 @@ export function groupFault(group: string, resources: readonly string[]): GroupFa
 export function nearestGroup(written: string, resources: readonly string[] = []): string | undefined {
   const text = written.trim().toLowerCase()
   const base = withoutVersion(text) ?? text
-  const meant =
-    base === '' && text !== 'v1' ? undefined : isRealGroup(base) ? base : (groupMeant(base) ?? nearGroup(base))
+  const suggestion =
+    base === '' && text !== 'v1' ? undefined : isRealGroup(base) ? base : (suggestGroup(base) ?? nearGroup(base))
   const home = commonHome(resources)
-  if (home !== undefined && (meant === undefined || !resources.every(name => groupHasResource(meant, name))))
+  if (home !== undefined && (suggestion === undefined || !resources.every(name => groupHasResource(suggestion, name))))
     return home
-  if (meant !== undefined && (base !== '' || resources.every(name => groupHasResource('', name)))) return meant
+  if (suggestion !== undefined && (base !== '' || resources.every(name => groupHasResource('', name))))
+    return suggestion
   return base !== written && base.includes('.') && isDns1123Subdomain(base) ? base : undefined
 }
 
@@ -94,6 +95,6 @@ function commonHome(resources: readonly string[]): string | undefined {
 /** Also if it is written as the singular, the kind or the short name, which has its own problem. */
 const groupHasResource = (group: string, pattern: string): boolean =>
   resourceIn(group, plain(pattern)) !== undefined ||
-  resourcesMeant(plain(pattern)).some(({ resource }) => resource.group === group)
+  suggestResources(plain(pattern)).some(({ resource }) => resource.group === group)
 
 const plain = (pattern: string): string => pattern.split('/', 1)[0] ?? ''

@@ -25,7 +25,7 @@ const GATES: ReadonlyMap<string, readonly GateStage[]> = new Map(
  * The gate that a misspelled name probably means; undefined for correct names and for all others, because Kubernetes has
  * many more gates.
  */
-export const gateMeant = (name: string): string | undefined =>
+export const suggestGate = (name: string): string | undefined =>
   GATES.has(name) ? undefined : nearest(name, GATES.keys())
 
 /**

@@ -6,12 +6,12 @@
 export function withPrereleases(constraint: string): string | undefined {
   const range = constraint.replace(HYPHEN, '>=$1 <=$2')
   if (/\d-/.test(range)) return undefined
-  const meant = range.replace(
+  const suggestion = range.replace(
     COMPARATOR,
     (word, sign: string | undefined, major: string, minor: string, patch?: string) =>
       comparator(word, sign ?? '=', Number(major), Number(minor), /^\d/.test(patch ?? '') ? Number(patch) : undefined),
   )
-  return meant === range ? undefined : meant
+  return suggestion === range ? undefined : suggestion
 }
 
 /** "1.25 - 1.30" is a range; without spaces it would be a pre-release. */

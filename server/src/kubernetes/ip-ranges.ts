@@ -10,14 +10,14 @@ export interface IpRange {
 
 /** The addresses of a network without its exceptions, in order; adjacent ranges are joined. */
 export function rangesOfCidr({ family, first, last }: Cidr, except: readonly Cidr[] = []): IpRange[] {
-  const holes = except
-    .filter(hole => hole.family === family && hole.last >= first && hole.first <= last)
+  const placeholders = except
+    .filter(placeholder => placeholder.family === family && placeholder.last >= first && placeholder.first <= last)
     .sort((a, b) => (a.first < b.first ? -1 : a.first > b.first ? 1 : 0))
   const ranges: IpRange[] = []
   let next = first
-  for (const hole of holes) {
-    if (hole.first > next) ranges.push({ family, first: next, last: hole.first - 1n })
-    if (hole.last >= next) next = hole.last + 1n
+  for (const placeholder of placeholders) {
+    if (placeholder.first > next) ranges.push({ family, first: next, last: placeholder.first - 1n })
+    if (placeholder.last >= next) next = placeholder.last + 1n
   }
   if (next <= last) ranges.push({ family, first: next, last })
   return ranges

@@ -8,9 +8,9 @@ import {
   isExtraGroup,
   resourceIn,
   resourcesInGroup,
-  resourcesMeant,
   resourcesNamed,
   servedAt,
+  suggestResources,
 } from './resources.ts'
 import type { Minor } from './version.ts'
 import { isOpenGroup, virtualResource } from './well-known.ts'
@@ -18,11 +18,11 @@ import { isOpenGroup, virtualResource } from './well-known.ts'
 /** Why an entry in `resources` matches no request for its group in this minor version. */
 export type ResourceFault =
   /** Another word for a resource of this group: "Pod", "po", "pods.v1". */
-  | { fault: 'word'; meant: string }
+  | { fault: 'word'; suggestion: string }
   /** Not a resource of the group, with the most similar one if any. `sure`: third parties cannot add resources to it. */
-  | { fault: 'unknown'; meant: string | undefined; sure: boolean }
-  | { fault: 'subresource'; resource: string; subresource: string; meant: string | undefined }
-  | { fault: 'wrong-group'; group: string; meant: string }
+  | { fault: 'unknown'; suggestion: string | undefined; sure: boolean }
+  | { fault: 'subresource'; resource: string; subresource: string; suggestion: string | undefined }
+  | { fault: 'wrong-group'; group: string; suggestion: string }
   | { fault: 'not-served'; served: Served; resource: ApiResource }
   /** In an unknown group: no request has uppercase letters in the resource. */
   | { fault: 'upper-case' }
@@ -39,11 +39,11 @@ export function resourceFault(group: string, pattern: string, minor: Minor): Res
   if (known) return faultOfKnown(known, subresource, minor)
   if (isBuiltInGroup(group)) return faultOfUnknown(group, name, pattern, minor)
   if (isExtraGroup(group)) {
-    const meant = resourceMeant(name, group, minor)
-    if (meant?.group !== group) return undefined
+    const suggestion = suggestResource(name, group, minor)
+    if (suggestion?.group !== group) return undefined
     // Programs authorize their own endpoints with names such as "routers/metrics", which only resemble a resource.
     if (subresource !== '' && !SUBRESOURCES.has(subresource)) return undefined
-    return { fault: 'unknown', meant: renamed(pattern, name, meant), sure: false }
+    return { fault: 'unknown', suggestion: renamed(pattern, name, suggestion), sure: false }
   }
   return /[A-Z]/.test(name) ? { fault: 'upper-case' } : undefined
 }
@@ -56,15 +56,15 @@ const SUBRESOURCES: ReadonlySet<string> = new Set(
 function faultOfAny(group: string, subresource: string): ResourceFault | undefined {
   if (subresource === '' || SUBRESOURCES.has(subresource) || virtualResource(group, `*/${subresource}`))
     return undefined
-  const meant = nearest(subresource, SUBRESOURCES)
-  return meant ? { fault: 'subresource', resource: '*', subresource, meant: `*/${meant}` } : undefined
+  const suggestion = nearest(subresource, SUBRESOURCES)
+  return suggestion ? { fault: 'subresource', resource: '*', subresource, suggestion: `*/${suggestion}` } : undefined
 }
 
 /** Custom resources can have any name except a kind. */
 function faultInAnyGroup(name: string, pattern: string): ResourceFault | undefined {
   if (resourcesNamed(name).length > 0) return undefined
-  const [meant] = wordFor(name)
-  if (meant) return { fault: 'word', meant: renamed(pattern, name, meant) }
+  const [suggestion] = wordFor(name)
+  if (suggestion) return { fault: 'word', suggestion: renamed(pattern, name, suggestion) }
   return /[A-Z]/.test(name) ? { fault: 'upper-case' } : undefined
 }
 
@@ -75,8 +75,8 @@ function faultOfKnown(resource: ApiResource, subresource: string, minor: Minor):
   if (known) return servedAt(known, minor) ? undefined : { fault: 'not-served', served: known, resource }
   if (!isBuiltInGroup(resource.group)) return undefined
   const near = nearest(subresource, resource.subresources.keys())
-  const meant = near && `${resource.resource}/${near}`
-  return { fault: 'subresource', resource: resource.resource, subresource, meant }
+  const suggestion = near && `${resource.resource}/${near}`
+  return { fault: 'subresource', resource: resource.resource, subresource, suggestion }
 }
 
 function faultOfUnknown(group: string, name: string, pattern: string, minor: Minor): ResourceFault {
@@ -84,28 +84,28 @@ function faultOfUnknown(group: string, name: string, pattern: string, minor: Min
   if (home && ![home, ...homes].some(resource => servedAt(resource, minor))) {
     return { fault: 'not-served', served: home, resource: home }
   }
-  const meant = resourceMeant(name, group, minor)
-  if (!meant || OF_OPENSHIFT.includes(name)) return { fault: 'unknown', meant: undefined, sure: true }
-  const whole = renamed(pattern, name, meant)
-  if (meant.group !== group) return { fault: 'wrong-group', group: meant.group, meant: whole }
-  return wordFor(name).some(({ resource }) => resource === meant.resource)
-    ? { fault: 'word', meant: whole }
-    : { fault: 'unknown', meant: whole, sure: true }
+  const suggestion = suggestResource(name, group, minor)
+  if (!suggestion || OF_OPENSHIFT.includes(name)) return { fault: 'unknown', suggestion: undefined, sure: true }
+  const whole = renamed(pattern, name, suggestion)
+  if (suggestion.group !== group) return { fault: 'wrong-group', group: suggestion.group, suggestion: whole }
+  return wordFor(name).some(({ resource }) => resource === suggestion.resource)
+    ? { fault: 'word', suggestion: whole }
+    : { fault: 'unknown', suggestion: whole, sure: true }
 }
 
 /** OpenShift had these in the core group. They only resemble namespaces and podtemplates. */
 const OF_OPENSHIFT = ['netnamespaces', 'templates']
 
 /** The pattern with its resource replaced, unless that would result in two subresources. */
-const renamed = (pattern: string, name: string, meant: GroupResource): string =>
-  meant.resource.includes('/') ? meant.resource : meant.resource + pattern.slice(name.length)
+const renamed = (pattern: string, name: string, suggestion: GroupResource): string =>
+  suggestion.resource.includes('/') ? suggestion.resource : suggestion.resource + pattern.slice(name.length)
 
 /**
  * The resource that was probably meant by an entry in `resources` that its group does not have: "deployments.apps"; a kind,
  * singular or short name of the group; the same plural or another name in another group; the kind of a subresource
  * ("tokenrequests": serviceaccounts/token); a typo.
  */
-function resourceMeant(word: string, group: string, minor: Minor): GroupResource | undefined {
+function suggestResource(word: string, group: string, minor: Minor): GroupResource | undefined {
   const served = (resource: ApiResource) => servedAt(resource, minor)
   const words = wordFor(word).filter(served)
   return (
@@ -122,7 +122,7 @@ function resourceMeant(word: string, group: string, minor: Minor): GroupResource
 
 /** The resources for a kind, singular or short name, in any case, and for "pods.v1". */
 const wordFor = (word: string): ApiResource[] =>
-  resourcesMeant(word.split('.', 1)[0] ?? '').map(({ resource }) => resource)
+  suggestResources(word.split('.', 1)[0] ?? '').map(({ resource }) => resource)
 
 const nameOf = ({ resource }: ApiResource): string => resource
 

@@ -43,7 +43,7 @@ export const resourcesNamed = (plural: string): readonly ApiResource[] =>
   joined(builtIn.byPlural, extra.byPlural, plural)
 
 /** The resources with this plural, singular, kind or short name, ignoring case; built-in ones first. */
-export const resourcesMeant = (word: string): readonly NamedResource[] =>
+export const suggestResources = (word: string): readonly NamedResource[] =>
   joined(builtIn.byWord, extra.byWord, word.toLowerCase())
 
 function joined<T>(

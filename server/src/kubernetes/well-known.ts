@@ -62,7 +62,7 @@ const byName = <T extends { name: string }>(list: readonly T[]) => new Map(list.
 const users = byName([...wellKnownUsers, ...wellKnownServiceAccounts])
 const groups = byName(wellKnownGroups)
 const verbMistakes = byName(data.notVerbs)
-const aliases = new Map(data.groupAliases.map(({ written, meant }) => [written, meant]))
+const aliases = new Map(data.groupAliases.map(({ written, suggestion }) => [written, suggestion]))
 const groupsOfFiles = new Map(data.groupsWithoutResources.map(({ group, what }) => [group, what]))
 const openGroups = new Map(data.openGroups.map(({ group, why }) => [group, why]))
 const virtual = new Map(virtualResources.map(entry => [`${entry.group}/${entry.resource}`, entry]))
@@ -72,10 +72,10 @@ export const wellKnownUser = (name: string): WellKnownName | undefined => users.
 export const wellKnownGroup = (name: string): WellKnownName | undefined => groups.get(name)
 
 /** What was probably meant by a word that is not a verb: "read" gives "get, list, watch". */
-export const verbMeant = (word: string): string | undefined => verbMistakes.get(word)?.meant
+export const suggestVerb = (word: string): string | undefined => verbMistakes.get(word)?.suggestion
 
 /** The API group that was meant by a word that is not one: "core" gives "", "rbac" gives "rbac.authorization.k8s.io". */
-export const groupMeant = (written: string): string | undefined => aliases.get(written)
+export const suggestGroup = (written: string): string | undefined => aliases.get(written)
 
 /** The purpose of a group that only files and webhooks use, such as audit.k8s.io. There are no requests for it. */
 export const groupWithoutResources = (group: string): string | undefined => groupsOfFiles.get(group)

@@ -15,7 +15,7 @@ interface Before {
   opened?: { options: CheckOptions; find: FindOld }
 }
 
-export function openBaselines(): Baselines {
+export function createBaselines(): Baselines {
   const known = new Map<string, Before>()
   return {
     put(uri, text) {

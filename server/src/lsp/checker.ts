@@ -1,19 +1,19 @@
 import type { Diagnostic } from 'vscode-languageserver'
-import type { Kind } from '../analyzers/analyzer.ts'
-import type { RelatedObjects } from '../analyzers/deployed-objects.ts'
+import type { Analyzer } from '../analyzers/analyzer.ts'
+import type { DeployedObjects } from '../analyzers/deployed-objects.ts'
 import type { CheckOptions, Problem } from '../api/problem.ts'
-import { finish, type Steps } from '../base/task.ts'
+import { runSync, type Task } from '../base/task.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { readConfig } from '../config/read-config.ts'
-import { checkInSteps, recognised } from '../features/check/diagnostics.ts'
+import { checkTask, supportedObjects } from '../features/check/diagnostics.ts'
 import { finishedProblems } from '../features/check/unfinished.ts'
 import { ruleIds } from '../rules/index.ts'
-import type { FindAround } from '../workspace/around.ts'
+import type { FindDeployed } from '../workspace/around.ts'
 import type { FindOld } from '../workspace/baseline.ts'
 import type { FindKustomizeUse } from '../workspace/kustomize/kustomize-use.ts'
 import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
-import { openStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/stream.ts'
 import type { Baselines } from './baselines.ts'
 import type { Converter } from './convert.ts'
 import { perDocument, type Results } from './per-document.ts'
@@ -36,10 +36,10 @@ export interface Checked {
 }
 
 /** The context of a check: the target cluster and the related files. */
-export interface LookupContext {
+export interface FileContext {
   options: CheckOptions
   /** undefined while the related files are still being read. */
-  around?: FindAround | undefined
+  deployed?: FindDeployed | undefined
   findKustomizeUse?: FindKustomizeUse | undefined
   /** What kustomize does with the file. Equal texts have the same result. */
   use?: string | undefined
@@ -53,22 +53,22 @@ export interface LookupContext {
   writingIn?(document: YamlDocument): number | undefined
 }
 
-export type Checker = Results<Checked, LookupContext>
+export type Checker = Results<Checked, FileContext>
 
-export const openChecker = (converter: Converter, writer: DiagnosticWriter): Checker =>
+export const createChecker = (converter: Converter, writer: DiagnosticWriter): Checker =>
   perDocument(
     converter,
-    function* ({ uri, at, look, toClient, before }) {
-      const { around: findAround } = look
+    function* ({ uri, at, fileContext, toClient, before }) {
+      const { deployed: findDeployed } = fileContext
       // Related files can change during a pause, and then the result is not that of their new state.
-      let state = findAround ? undefined : look.stateOf(at.document)
-      const around = (kind: Kind) => {
-        state ??= look.stateOf(at.document)
-        return findAround?.(kind) as RelatedObjects
+      let state = findDeployed ? undefined : fileContext.stateOf(at.document)
+      const deployed = (analyzer: Analyzer) => {
+        state ??= fileContext.stateOf(at.document)
+        return findDeployed?.(analyzer) as DeployedObjects
       }
-      const all = yield* problemsOf(uri, at, { ...look, around: findAround && around })
-      const writing = look.writingIn?.(at.document)
-      const problems = writing === undefined ? all : yield* finishedIn(uri, at, look, writing, all)
+      const all = yield* problemsOf(uri, at, { ...fileContext, deployed: findDeployed && deployed })
+      const writing = fileContext.writingIn?.(at.document)
+      const problems = writing === undefined ? all : yield* finishedIn(uri, at, fileContext, writing, all)
       const found = problems.map(problem => toDiagnostic(problem, toClient, writer))
       const diagnostics = before && isSameDiagnostics(before.diagnostics, found) ? before.diagnostics : found
       return { problems, diagnostics, elsewhere: documentsOfProblems(problems), state, writing }
@@ -82,16 +82,16 @@ export const openChecker = (converter: Converter, writer: DiagnosticWriter): Che
 function* finishedIn(
   uri: string,
   at: StreamDocument,
-  { options, old, findKustomizeUse }: LookupContext,
+  { options, old, findKustomizeUse }: FileContext,
   line: number,
   all: Problem[],
-): Steps<Problem[]> {
+): Task<Problem[]> {
   const { text, format } = at.document
   // The related files include the current version of this one, which would look like another object next to the changed
   // one.
-  const look = { options, old, findKustomizeUse }
+  const fileContext = { options, old, findKustomizeUse }
   const check = (text: string) =>
-    problemsOf(uri, { ...at, document: parseDocument(text, { templates: true, format }) }, look)
+    problemsOf(uri, { ...at, document: parseDocument(text, { templates: true, format }) }, fileContext)
   return format === 'json' || isConfiguration(uri) ? all : yield* finishedProblems(text, line, all, check)
 }
 
@@ -100,19 +100,19 @@ const isSameDiagnostics = (a: readonly Diagnostic[], b: readonly Diagnostic[]): 
 
 /** The problems of a file that is one document, without related files. */
 export const problemsIn = (uri: string, text: string, options: CheckOptions): Problem[] =>
-  openStream(text).documents.flatMap(at => finish(problemsOf(uri, at, { options })))
+  parseStream(text).documents.flatMap(at => runSync(problemsOf(uri, at, { options })))
 
 const isConfiguration = (uri: string): boolean => uri.endsWith(`/${CONFIG_FILE}`)
 
 function* problemsOf(
   uri: string,
   at: StreamDocument,
-  { options, old, around, findKustomizeUse }: Pick<LookupContext, 'options' | 'old' | 'around' | 'findKustomizeUse'>,
-): Steps<Problem[]> {
+  { options, old, deployed, findKustomizeUse }: Pick<FileContext, 'options' | 'old' | 'deployed' | 'findKustomizeUse'>,
+): Task<Problem[]> {
   const settings = { ...options, ...(findKustomizeUse && { findKustomizeUse }) }
   // The related files are read without a namespace, and both must be the same.
-  const read = () => recognised(uri, at, { ...settings, namespace: undefined })
-  if (!isConfiguration(uri)) return yield* checkInSteps(uri, at, settings, old, around, read())
+  const read = () => supportedObjects(uri, at, { ...settings, namespace: undefined })
+  if (!isConfiguration(uri)) return yield* checkTask(uri, at, settings, old, deployed, read())
   return at.index === 0 ? readConfig({ uri, text: at.document.text }, ruleIds).problems : []
 }
 
@@ -123,15 +123,15 @@ export interface LookupSources {
 }
 
 /** A file with its current related files. */
-export function lookAt(
+export function fileContextOf(
   { workspace, baselines, converter }: LookupSources,
   uri: string,
   options: CheckOptions,
-): LookupContext {
+): FileContext {
   const { index, isRead } = workspace.around(uri)
   return {
     options: optionsFor(uri, index, options),
-    around: isRead ? index.around : undefined,
+    deployed: isRead ? index.deployed : undefined,
     findKustomizeUse: index.findKustomizeUse,
     use: index.findKustomizeUse(uri)?.text,
     old: baselines.find(uri, options),

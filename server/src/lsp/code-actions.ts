@@ -6,11 +6,11 @@ import {
   type WorkspaceEdit,
 } from 'vscode-languageserver'
 import type { Range, TextEdit } from '../api/text.ts'
-import { flatMapInSteps, type Steps } from '../base/task.ts'
+import { flatMapTask, type Task } from '../base/task.ts'
 import { refactoringsAt } from '../features/editor/refactorings.ts'
 import { FIX_ALL } from './capabilities.ts'
 import { isCount, isObject, range, rangeIn } from './params.ts'
-import { type PlacedProblem, problemsAt } from './problems-at.ts'
+import { type LocatedProblem, problemsAt } from './problems-at.ts'
 import { safeEdits } from './safe-edits.ts'
 import type { OpenText } from './session.ts'
 import { suppression } from './suppress.ts'
@@ -20,11 +20,11 @@ import { moveRange } from './to-diagnostic.ts'
 interface PendingAction {
   title: string
   kind: CodeActionKind
-  problem?: PlacedProblem
+  problem?: LocatedProblem
   preferred: boolean
   /** What the client runs instead of edits. */
   command?: Command
-  edits(): Steps<TextEdit[]>
+  edits(): Task<TextEdit[]>
 }
 
 /** The data that the client returns to get the edits of an action. */
@@ -38,9 +38,9 @@ interface ActionData {
 }
 
 /** A longer menu would not help. */
-const MOST_PROBLEMS = 50
+const MAX_PROBLEMS = 50
 
-export function* codeActions(text: OpenText, params: CodeActionParams): Steps<CodeAction[]> {
+export function* codeActions(text: OpenText, params: CodeActionParams): Task<CodeAction[]> {
   const asked = rangeIn(params)
   // Editors ask when the cursor has moved.
   text.session.documents.finish(text.uri, asked.start.line)
@@ -66,7 +66,7 @@ export function* codeActions(text: OpenText, params: CodeActionParams): Steps<Co
 }
 
 /** The action with its edits. It has none if the file has changed since, or if another server offered it. */
-export function* resolveAction(text: OpenText, action: CodeAction): Steps<CodeAction> {
+export function* resolveAction(text: OpenText, action: CodeAction): Task<CodeAction> {
   const data = dataOf(action)
   if (data?.revision !== text.document.revision) return action
   const offers = yield* offersFor(text, data.range, kind => kind === action.kind)
@@ -92,7 +92,7 @@ function wantedKinds({ context }: CodeActionParams): KindFilter {
   return kind => only.some(asked => kind === asked || kind.startsWith(`${asked}.`))
 }
 
-function* offersFor(text: OpenText, clientRange: Range, wanted: KindFilter): Steps<PendingAction[]> {
+function* offersFor(text: OpenText, clientRange: Range, wanted: KindFilter): Task<PendingAction[]> {
   const own = text.session.converter.range(text.stream, clientRange)
   const fixes = wanted(CodeActionKind.QuickFix) ? yield* quickFixes(text, own) : []
   const rewritings = wanted(CodeActionKind.RefactorRewrite) ? refactorings(text, own) : []
@@ -117,27 +117,27 @@ const refactorings = ({ uri, stream, features }: OpenText, { start }: Range): Pe
     title,
     kind: CodeActionKind.RefactorRewrite,
     preferred: false,
-    edits: () => flatMapInSteps(edits, edit => [edit]),
+    edits: () => flatMapTask(edits, edit => [edit]),
   }))
 
-function* quickFixes(text: OpenText, at: Range): Steps<PendingAction[]> {
-  const problems = (yield* problemsAt(text, at)).slice(0, MOST_PROBLEMS)
+function* quickFixes(text: OpenText, at: Range): Task<PendingAction[]> {
+  const problems = (yield* problemsAt(text, at)).slice(0, MAX_PROBLEMS)
   const fixes = problems.flatMap(problem => [...fixesOf(problem), ...explanationOf(text, problem)])
   const first = fixes.findIndex(({ preferred }) => preferred)
   return [...fixes.map((offer, i) => ({ ...offer, preferred: i === first })), ...suppressions(problems)]
 }
 
-const fixesOf = (problem: PlacedProblem): PendingAction[] =>
+const fixesOf = (problem: LocatedProblem): PendingAction[] =>
   problem.problem.fixes.map(({ title, preferred, edits }) => ({
     title,
     kind: CodeActionKind.QuickFix,
     problem,
     preferred,
-    edits: () => flatMapInSteps(edits, edit => [moved(edit, problem)]),
+    edits: () => flatMapTask(edits, edit => [moved(edit, problem)]),
   }))
 
 /** The command belongs to the client, and most clients do not have it. */
-function explanationOf({ session, uri }: OpenText, problem: PlacedProblem): PendingAction[] {
+function explanationOf({ session, uri }: OpenText, problem: LocatedProblem): PendingAction[] {
   const { request } = problem.problem
   if (request === undefined || !session.hasCommands) return []
   const title = 'Show why'
@@ -149,19 +149,19 @@ function explanationOf({ session, uri }: OpenText, problem: PlacedProblem): Pend
       problem,
       preferred: false,
       command,
-      edits: () => flatMapInSteps([], () => []),
+      edits: () => flatMapTask([], () => []),
     },
   ]
 }
 
 /** From the lines of a problem's document to those of the file. */
-const moved = ({ range, newText }: TextEdit, { at }: PlacedProblem): TextEdit => ({
+const moved = ({ range, newText }: TextEdit, { at }: LocatedProblem): TextEdit => ({
   range: moveRange(range, at.line),
   newText,
 })
 
 /** One for each rule and line. */
-function suppressions(problems: readonly PlacedProblem[]): PendingAction[] {
+function suppressions(problems: readonly LocatedProblem[]): PendingAction[] {
   const offered = new Set<string>()
   return problems.flatMap(problem => {
     const edit = suppression(problem)
@@ -175,7 +175,7 @@ function suppressions(problems: readonly PlacedProblem[]): PendingAction[] {
         kind: CodeActionKind.QuickFix,
         problem,
         preferred: false,
-        edits: () => flatMapInSteps([edit], edit => [moved(edit, problem)]),
+        edits: () => flatMapTask([edit], edit => [moved(edit, problem)]),
       },
     ]
   })

@@ -1,6 +1,6 @@
 import type { CodeLens } from 'vscode-languageserver'
 import type { Range } from '../api/text.ts'
-import { flatMapInSteps, type Steps } from '../base/task.ts'
+import { flatMapTask, type Task } from '../base/task.ts'
 import { lensRangesOf, summaryOf } from '../features/editor/code-lens.ts'
 import { objectAt } from '../features/editor/object-at.ts'
 import type { Converter } from './convert.ts'
@@ -10,14 +10,16 @@ import type { OpenText } from './session.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 /** The places of lenses in the client's characters. */
-const openLenses = (converter: Converter): PerDocument<Range[]> =>
-  perSettings(converter, ({ uri, stream, look, toClient }) => lensRangesOf(uri, stream, look).map(toClient))
+const createLenses = (converter: Converter): PerDocument<Range[]> =>
+  perSettings(converter, ({ uri, stream, fileContext, toClient }) =>
+    lensRangesOf(uri, stream, fileContext).map(toClient),
+  )
 
 /** Only if the setting is on: the commands belong to the client, and most clients do not have them. */
-export function* codeLenses({ session, uri, stream, scope, options }: OpenText): Steps<CodeLens[]> {
+export function* codeLenses({ session, uri, stream, scope, options }: OpenText): Task<CodeLens[]> {
   if (scope.settings.codeLens !== true) return []
-  const lenses = session.shared(openLenses)
-  return yield* flatMapInSteps(stream.documents, at =>
+  const lenses = session.memo(createLenses)
+  return yield* flatMapTask(stream.documents, at =>
     lenses.of(uri, at, options).map(range => ({ range: moveRange(range, at.line), data: { uri } })),
   )
 }
@@ -26,9 +28,12 @@ export const lensUri = (lens: unknown): string | undefined =>
   isObject(lens) && isObject(lens.data) && typeof lens.data.uri === 'string' ? lens.data.uri : undefined
 
 /** Editors only resolve the lenses in view, so a keystroke costs the same for any number of objects. */
-export function resolveLens({ session, uri, stream, scope, look, features }: OpenText, lens: CodeLens): CodeLens {
+export function resolveLens(
+  { session, uri, stream, scope, fileContext, features }: OpenText,
+  lens: CodeLens,
+): CodeLens {
   const { start } = rangeIn(lens)
-  const settings = { bucketPermission: features.bucketPermission, findKustomizeUse: look.findKustomizeUse }
+  const settings = { bucketPermission: features.bucketPermission, findKustomizeUse: fileContext.findKustomizeUse }
   const found = objectAt(uri, stream, session.converter.position(stream, start), settings)
   const title = (found && summaryOf(found, { ...features, operations: scope.settings.operations })) ?? EXPLAIN
   return { ...lens, command: { title, tooltip: EXPLAIN, command: 'whichrule.explain', arguments: [uri, start] } }

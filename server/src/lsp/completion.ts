@@ -34,7 +34,7 @@ export interface CompletionData {
 }
 
 /** Longer lists are narrowed down by typing. */
-const MOST_ITEMS = 500
+const MAX_ITEMS = 500
 
 /**
  * While the list is incomplete, the client asks again after each character: for the rest, and because a complete value
@@ -49,9 +49,9 @@ export function completion(text: OpenText, params: unknown): CompletionList {
   if (!isAsked(params, stream, own)) return { isIncomplete: false, items: [] }
   const all = completionsAt(uri, stream, own, features)
   if (all.length > 0) document.suggestedAt = position.line
-  const isLong = all.length > MOST_ITEMS
+  const isLong = all.length > MAX_ITEMS
   const isShown = isLong ? isTyped(lineText(stream, own.line), own) : () => true
-  const shown = all.flatMap((found, index) => (isShown(found) ? [{ found, index }] : [])).slice(0, MOST_ITEMS)
+  const shown = all.flatMap((found, index) => (isShown(found) ? [{ found, index }] : [])).slice(0, MAX_ITEMS)
   const items = shown.map(({ found, index }) => ({
     label: found.label,
     kind: KINDS[found.kind],

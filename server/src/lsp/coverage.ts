@@ -8,7 +8,7 @@ import {
 } from '../features/query/coverage-rows.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { rangeFinder } from '../objects/ranges.ts'
-import { recognised } from '../workspace/supported-objects.ts'
+import { supportedObjects } from '../workspace/supported-objects.ts'
 import { atEntry } from '../yaml/path.ts'
 import type { CoverageResult } from './protocol.ts'
 import type { OpenText } from './session.ts'
@@ -18,8 +18,8 @@ export const policyOf = (open: OpenText): KubernetesObject | undefined => polici
 
 const policiesOf = ({ uri, stream }: OpenText): KubernetesObject[] =>
   stream.documents
-    .flatMap(at => recognised(uri, at))
-    .flatMap(({ kind, object }) => (kind.id === 'audit-policy' ? [object] : []))
+    .flatMap(at => supportedObjects(uri, at))
+    .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
 /** Answers whichrule/coverage. */
 export function coverageRequest(open: OpenText): CoverageResult | null {

@@ -1,9 +1,9 @@
-import type { Steps } from '../base/task.ts'
+import type { Task } from '../base/task.ts'
 import { formatMinor } from '../kubernetes/version.ts'
-import { LARGEST_TOTAL } from '../workspace/manifest-room.ts'
+import { MAX_TOTAL_SIZE } from '../workspace/manifest-room.ts'
 import { versionsOf } from '../workspace/options.ts'
 import { openTextIndex } from '../workspace/text-index.ts'
-import { openStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/stream.ts'
 import { objectParam } from './params.ts'
 import {
   type DeploymentChoice,
@@ -13,7 +13,7 @@ import {
   type RenderedResult,
   RenderedTextRequest,
 } from './protocol.ts'
-import { type HandlerResult, isSteps, type Requests } from './requests.ts'
+import { type HandlerResult, isTask, type Requests } from './requests.ts'
 import type { OpenText, Session } from './session.ts'
 
 /** Lets a client choose what answers are about. */
@@ -53,10 +53,10 @@ async function deploy(
   const rendered = await session.host.deployments?.render(deployment, { uri, kubernetesVersion, signal })
   if (!rendered) return null
   signal.throwIfAborted()
-  if (rendered.text.length > LARGEST_TOTAL)
-    throw new Error(`The objects have more than ${LARGEST_TOTAL / 1_000_000} MB. The command line can read them.`)
+  if (rendered.text.length > MAX_TOTAL_SIZE)
+    throw new Error(`The objects have more than ${MAX_TOTAL_SIZE / 1_000_000} MB. The command line can read them.`)
   const index = openTextIndex()
-  index.put(uri, openStream(rendered.text))
+  index.put(uri, parseStream(rendered.text))
   session.deployed = { ...rendered, index, namespace: deployment.namespace }
   return { uri, sources: rendered.sources, unread: rendered.unread }
 }
@@ -70,15 +70,15 @@ export const aboutDeployment =
     const { session, options } = text
     const { deployed } = session
     if (!deployed) return handler(text, params)
-    const { index, leadBack, namespace = options.namespace } = deployed
+    const { index, toSources, namespace = options.namespace } = deployed
     const workspace = { ...session.workspace, whenRead: async () => index }
     const found = await handler(
       { ...text, session: { ...session, workspace }, options: { ...options, namespace } },
       params,
     )
-    return isSteps(found) ? inSteps(found, leadBack) : leadBack(found)
+    return isTask(found) ? asTask(found, toSources) : toSources(found)
   }
 
-function* inSteps<R>(steps: Steps<R>, leadBack: (answer: R) => R): Steps<R> {
-  return leadBack(yield* steps)
+function* asTask<R>(steps: Task<R>, toSources: (answer: R) => R): Task<R> {
+  return toSources(yield* steps)
 }

@@ -8,7 +8,7 @@ import {
 import type { OpenDocument } from './documents.ts'
 import { type Params, uriIn } from './params.ts'
 import type { Report } from './reports.ts'
-import { refusal } from './requests.ts'
+import { rejection } from './requests.ts'
 import type { Session } from './session.ts'
 import { nextTurn } from './turn.ts'
 
@@ -22,7 +22,7 @@ export function pullDiagnostics({ documents, scopes, reports }: Session) {
     if (!document) return NONE
     const isStale = () => token.isCancellationRequested || documents.get(uri) !== document
     const report = await reports.make(document, await scopes.of(uri), isStale)
-    if (!report) throw refusal(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
+    if (!report) throw rejection(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
     const { previousResultId } = params as Params
     return previousResultId === report.id
       ? { kind: 'unchanged', resultId: report.id }

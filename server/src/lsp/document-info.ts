@@ -1,5 +1,5 @@
-import { flatMapInSteps, type Steps } from '../base/task.ts'
-import { recognised } from '../features/check/diagnostics.ts'
+import { flatMapTask, type Task } from '../base/task.ts'
+import { supportedObjects } from '../features/check/diagnostics.ts'
 import { describeNewerVersion, type Minor } from '../kubernetes/version.ts'
 import { rangeOfPlace } from '../objects/ranges.ts'
 import { formatMinors, minorsOf, versionsOf } from '../workspace/options.ts'
@@ -14,13 +14,13 @@ interface Inventoried extends ObjectInfo {
 }
 
 /** The supported objects in a document. */
-export const openInventory = (converter: Converter): PerDocument<Inventoried[]> =>
-  perSettings(converter, ({ uri, at, look, toClient }) =>
-    recognised(uri, at).map(({ object, kind: { id } }) => ({
+export const createInventory = (converter: Converter): PerDocument<Inventoried[]> =>
+  perSettings(converter, ({ uri, at, fileContext, toClient }) =>
+    supportedObjects(uri, at).map(({ object, analyzer: { id } }) => ({
       kind: id,
       title: kindInWords(id),
       document: object.index,
-      minors: minorsOf(versionsOf(look.kubernetesVersion, object)),
+      minors: minorsOf(versionsOf(fileContext.kubernetesVersion, object)),
       start: toClient(rangeOfPlace(object, { path: object.path, part: 'value' })).start,
     })),
   )
@@ -30,10 +30,10 @@ const kindInWords = (id: string): string =>
   id === 'kube-apiserver' ? id : id.replaceAll('-', ' ').replace(/^(?:rbac|csi)\b|^./, first => first.toUpperCase())
 
 /** Answers whichrule/document: the objects in a file, and the Kubernetes versions that apply to them. */
-export function* documentInfo({ session, uri, stream, options }: OpenText): Steps<DocumentInfo> {
-  const inventory = session.shared(openInventory)
+export function* documentInfo({ session, uri, stream, options }: OpenText): Task<DocumentInfo> {
+  const inventory = session.memo(createInventory)
   const minors = new Set<Minor>()
-  const objects = yield* flatMapInSteps(stream.documents, at =>
+  const objects = yield* flatMapTask(stream.documents, at =>
     inventory.of(uri, at, options).map(({ start, minors: own, ...object }) => {
       for (const minor of own) minors.add(minor)
       return {

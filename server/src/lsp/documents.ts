@@ -46,7 +46,7 @@ interface WrittenLines {
   to: number
 }
 
-export function openDocuments({ units }: Pick<Converter, 'units'>): OpenDocuments {
+export function createDocuments({ units }: Pick<Converter, 'units'>): OpenDocuments {
   const open = new Map<string, EditableDocument>()
   const listeners: ((uri: string) => void)[] = []
   let revisions = 0

@@ -1,7 +1,7 @@
 import type { Position } from '../api/text.ts'
 import type { YamlStream } from '../yaml/document.ts'
 import { lineStartsOf } from '../yaml/lines.ts'
-import { editStream, openStream } from '../yaml/stream.ts'
+import { editStream, parseStream } from '../yaml/stream.ts'
 
 /** A change from the client: of a range in the client's characters, or of the whole text. */
 export interface TextChange {
@@ -31,7 +31,7 @@ export function editText(text: string, units: ToUnits) {
   return {
     /** Parses on demand, not after every edit. */
     stream(saved?: YamlStream): YamlStream {
-      if (!stream) stream = openStream(lines.join(''), saved)
+      if (!stream) stream = parseStream(lines.join(''), saved)
       else if (head < lines.length || tail < lines.length) stream = editStream(stream, { lines, head, tail })
       head = tail = lines.length
       return stream

@@ -36,7 +36,7 @@ interface RenderRequest {
 export interface RenderedDeployment {
   text: string
   /** Replaces places in the text by those in the files that it comes from. */
-  leadBack<T>(answer: T): T
+  toSources<T>(answer: T): T
   /** The files and folders that it depends on. */
   sources: string[]
   /** Why some objects are missing. */

@@ -1,27 +1,25 @@
 import type { Explanation } from '../api/explanation.ts'
 import type { Request } from '../api/request.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
-import type { Steps } from '../base/task.ts'
-import { type Recognised, recognised } from '../features/check/diagnostics.ts'
+import type { Task } from '../base/task.ts'
+import { type SupportedObject, supportedObjects } from '../features/check/diagnostics.ts'
 import { followUpsOf } from '../features/editor/questions/follow-ups.ts'
-import { requestExamplesInSteps } from '../features/editor/request-examples.ts'
-import { explainerOf, titleOfKind } from '../features/query/explain.ts'
+import { requestExamplesTask } from '../features/editor/request-examples.ts'
+import { explainerOf, titleOfAnalyzer } from '../features/query/explain.ts'
 import { overall } from '../features/query/overall.ts'
 import { requestTitle } from '../request/format-request.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { filesOfIndex } from '../workspace/request-files.ts'
 import type { TextIndex } from '../workspace/text-index.ts'
 import type { StreamDocument, YamlStream } from '../yaml/document.ts'
-import { placedObject } from './located-object.ts'
+import { locatedObject } from './located-object.ts'
 import { isCount, isObject, optionalTextIn, textParam } from './params.ts'
 import type { ExplainResult, TitledExplanation } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
-/** Limits an answer to some hundred kilobytes. */
-const MOST_STEPS = 1000
-
 /** Answers whichrule/explain for the files as shown in the editor, saved or not, and the files related to them. */
-export async function explainRequest(text: OpenText, params: unknown): Promise<Steps<ExplainResult>> {
+export async function explainRequest(text: OpenText, params: unknown): Promise<Task<ExplainResult>> {
   return explainFrom(await text.session.workspace.whenRead(text.uri), text, params)
 }
 
@@ -29,7 +27,7 @@ function* explainFrom(
   index: TextIndex,
   { session, options, uri, stream }: OpenText,
   params: unknown,
-): Steps<ExplainResult> {
+): Task<ExplainResult> {
   const shown = session.documents.get(uri)?.stream() ?? stream
   const text = textParam(params, 'request')
   const parsed = parseRequest(text, filesOfIndex(index), options.namespace)
@@ -39,12 +37,14 @@ function* explainFrom(
     {
       ...index.contents(),
       objects: [...loneObjects(uri, shown, params), ...neighbours(index, params)],
-      placed: object => placedObject(object, index, session.converter),
-      mostSteps: MOST_STEPS,
+      placed: object => locatedObject(object, index, session.converter),
+      mostSteps: DISPLAY_LIMITS.steps,
     },
     { kubernetesVersion, featureGates, namespace, ...(bucketPermission && { bucketPermission }) },
   )
-  const asked = once(() => new Set(objectsIn(uri, documentsAsked(shown, params), params).map(({ kind }) => kind.id)))
+  const asked = once(
+    () => new Set(objectsIn(uri, documentsAsked(shown, params), params).map(({ analyzer }) => analyzer.id)),
+  )
   const answers: ({ request: Request } & Parts)[] = []
   for (const request of parsed.requests) answers.push({ request, ...partsOf(yield* answer(request), asked) })
   const main = answers[parsed.main ?? 0]
@@ -64,41 +64,41 @@ interface Parts {
 
 /** If a kind that was asked answers, the other kinds are set aside. */
 function partsOf(found: readonly Explanation[], asked: () => ReadonlySet<string>): Parts {
-  const all = found.map(explanation => ({ ...explanation, engine: titleOfKind(explanation.kind) }))
+  const all = found.map(explanation => ({ ...explanation, engine: titleOfAnalyzer(explanation.kind) }))
   const others = all.length > 1 ? all.filter(({ kind }) => !asked().has(kind)) : []
   if (others.length === 0 || others.length === all.length) return { explanations: all }
   return { explanations: all.filter(({ kind }) => asked().has(kind)), others }
 }
 
 /** Example requests for users who want to ask and do not know the form. */
-export function* requestExamples({ uri, stream, features }: OpenText, params: unknown): Steps<string[]> {
+export function* requestExamples({ uri, stream, features }: OpenText, params: unknown): Task<string[]> {
   const objects = objectsIn(uri, documentsAsked(stream, params), params)
   // The general examples would not be of the kind that is asked.
   if (objects.length === 0 && optionalTextIn(params, 'kind') !== undefined) return []
-  return yield* requestExamplesInSteps(objects, features)
+  return yield* requestExamplesTask(objects, features)
 }
 
 /** Each is evaluated alone, whatever other files contain. The ranges count from its document's first line. */
-const loneObjects = (uri: string, stream: YamlStream, params: unknown): Recognised[] =>
+const loneObjects = (uri: string, stream: YamlStream, params: unknown): SupportedObject[] =>
   objectsIn(
     uri,
     documentsAsked(stream, params).map(at => ({ ...at, offset: 0, line: 0 })),
     params,
-  ).filter(({ kind }) => !kind.neighbours)
+  ).filter(({ analyzer }) => !analyzer.partitionKey)
 
 /** These are evaluated together, whichever of them is asked. */
-const neighbours = (index: TextIndex, params: unknown): Recognised[] =>
-  index.objects().filter(found => found.kind.completes || isAsked(params)(found))
+const neighbours = (index: TextIndex, params: unknown): SupportedObject[] =>
+  index.objects().filter(found => found.analyzer.completes || isAsked(params)(found))
 
 function documentsAsked({ documents }: YamlStream, params: unknown): readonly StreamDocument[] {
   const { document } = isObject(params) ? params : {}
   return isCount(document) ? documents.slice(document, document + 1) : documents
 }
 
-const objectsIn = (uri: string, documents: readonly StreamDocument[], params: unknown): Recognised[] =>
-  documents.flatMap(at => recognised(uri, at)).filter(isAsked(params))
+const objectsIn = (uri: string, documents: readonly StreamDocument[], params: unknown): SupportedObject[] =>
+  documents.flatMap(at => supportedObjects(uri, at)).filter(isAsked(params))
 
-const isAsked = (params: unknown): ((found: Recognised) => boolean) => {
+const isAsked = (params: unknown): ((found: SupportedObject) => boolean) => {
   const { kind } = isObject(params) ? params : {}
-  return found => typeof kind !== 'string' || found.kind.id === kind
+  return found => typeof kind !== 'string' || found.analyzer.id === kind
 }

@@ -1,5 +1,5 @@
 import { type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
-import { LARGEST_TOTAL, openManifestRoom } from '../workspace/manifest-room.ts'
+import { createManifestRoom, MAX_TOTAL_SIZE } from '../workspace/manifest-room.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
 import { FileRequest, FilesRequest } from './protocol.ts'
 
@@ -12,7 +12,7 @@ export interface FileSource {
 }
 
 /** Further files are ignored. */
-export const MOST_FILES = 20_000
+export const MAX_FILES = 20_000
 
 /** The files of a client that provides them: in a browser, or if the workspace is not in a local file system. */
 export const clientFiles = (connection: Connection): FileSource => ({
@@ -31,14 +31,14 @@ export const clientFiles = (connection: Connection): FileSource => ({
  * message about the limit, without file names, because editors turn some text into links.
  */
 export function manifestFiles(source: FileSource, connection: Connection): FileSource {
-  let hasRoom = openManifestRoom()
+  let hasRoom = createManifestRoom()
   let isReported = false
 
   const logUnread = (uri: string, reason: string): void => connection.console.warn(`${uri} was skipped: ${reason}.`)
 
   return {
     list(folders) {
-      hasRoom = openManifestRoom()
+      hasRoom = createManifestRoom()
       return source.list(folders)
     },
     async read(uri) {
@@ -63,4 +63,4 @@ export function manifestFiles(source: FileSource, connection: Connection): FileS
   }
 }
 
-const TOO_LARGE = `The Kubernetes manifests of this workspace have more than ${LARGEST_TOTAL / 1_000_000} MB. The others are only read when they are open, so answers can be incomplete. See the log for their names.`
+const TOO_LARGE = `The Kubernetes manifests of this workspace have more than ${MAX_TOTAL_SIZE / 1_000_000} MB. The others are only read when they are open, so answers can be incomplete. See the log for their names.`

@@ -1,8 +1,8 @@
 import type { FoldingRange } from 'vscode-languageserver'
-import { flatMapInSteps, type Steps } from '../base/task.ts'
+import { flatMapTask, type Task } from '../base/task.ts'
 import { foldingRangesIn } from '../features/editor/folding.ts'
 import type { Converter } from './convert.ts'
-import { openInventory } from './document-info.ts'
+import { createInventory } from './document-info.ts'
 import { type PerDocument, perSettings } from './per-document.ts'
 import type { OpenText } from './session.ts'
 
@@ -10,11 +10,11 @@ const openFolder = (converter: Converter): PerDocument<FoldingRange[]> =>
   perSettings(converter, ({ at }) => foldingRangesIn(at))
 
 /** Whole lines, in files with supported objects. If there is another YAML server, it already folds the whole file. */
-export function* foldingRanges({ session, uri, stream, scope, options }: OpenText): Steps<FoldingRange[]> {
-  const isOurs = stream.documents.some(at => session.shared(openInventory).of(uri, at, options).length > 0)
-  if (!isOurs || scope.settings.otherYamlServer) return []
-  const folder = session.shared(openFolder)
-  const ranges = yield* flatMapInSteps(stream.documents, at =>
+export function* foldingRanges({ session, uri, stream, scope, options }: OpenText): Task<FoldingRange[]> {
+  const isSupported = stream.documents.some(at => session.memo(createInventory).of(uri, at, options).length > 0)
+  if (!isSupported || scope.settings.otherYamlServer) return []
+  const folder = session.memo(openFolder)
+  const ranges = yield* flatMapTask(stream.documents, at =>
     folder.of(uri, at, options).map(range => ({
       ...range,
       startLine: range.startLine + at.line,

@@ -1,10 +1,10 @@
 import type { InlayHint } from 'vscode-languageserver'
-import type { Steps } from '../base/task.ts'
+import type { Task } from '../base/task.ts'
 import { inlayHintsOf } from '../features/editor/inlay-hints.ts'
 import { rangeIn } from './params.ts'
 import type { OpenText } from './session.ts'
 
-export function* inlayHints(text: OpenText, params: unknown): Steps<InlayHint[]> {
+export function* inlayHints(text: OpenText, params: unknown): Task<InlayHint[]> {
   const { session, document, uri, stream, scope, features } = text
   const { converter } = session
   const range = converter.range(stream, rangeIn(params))

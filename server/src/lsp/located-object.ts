@@ -5,7 +5,7 @@ import type { Converter } from './convert.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 /** An object whose document was read as a whole file, at its current place, with ranges in the client's characters. */
-export function placedObject(
+export function locatedObject(
   object: KubernetesObject,
   index: Pick<TextIndex, 'placeOf'>,
   { toClient }: Pick<Converter, 'toClient'>,

@@ -13,9 +13,9 @@ import { answeringPlaces } from '../features/query/comments/definition.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { rangeOfPlace } from '../objects/ranges.ts'
 import { documentAtLine } from './convert.ts'
-import { placedObject } from './located-object.ts'
+import { locatedObject } from './located-object.ts'
 import { positionIn, textParam } from './params.ts'
-import { refusal } from './requests.ts'
+import { rejection } from './requests.ts'
 import type { OpenText } from './session.ts'
 
 export async function definition(text: OpenText, params: unknown): Promise<Location[]> {
@@ -39,24 +39,22 @@ export async function highlights(text: OpenText, params: unknown): Promise<Docum
     ...found.definitions.filter(({ object }) => object.uri === text.uri),
     ...(isSelector ? [] : found.references(text.uri)),
   ]
-  return places.length === 0
-    ? null
-    : places.slice(0, MOST_HIGHLIGHTS).map(place => ({ range: toLocation(place).range }))
+  return places.length === 0 ? null : places.slice(0, MAX_HIGHLIGHTS).map(place => ({ range: toLocation(place).range }))
 }
 
-const MOST_HIGHLIGHTS = 200
+const MAX_HIGHLIGHTS = 200
 
 export async function prepareRename(text: OpenText, params: unknown) {
   const { found, index, toLocation } = await navigate(text, params)
   if (!found?.word) return null
-  return { range: toLocation(found.word).range, placeholder: orRefuse(prepareRenaming(found, index)).name }
+  return { range: toLocation(found.word).range, placeholder: orReject(prepareRenaming(found, index)).name }
 }
 
 export async function rename(text: OpenText, params: unknown): Promise<WorkspaceEdit | null> {
   const { found, index, placed } = await navigate(text, params)
   if (!found) return null
-  const { edits } = orRefuse(
-    renameEdits(orRefuse(prepareRenaming(found, index)), textParam(params, 'newName'), found, placed),
+  const { edits } = orReject(
+    renameEdits(orReject(prepareRenaming(found, index)), textParam(params, 'newName'), found, placed),
   )
   const byFile = Array.from(
     groupBy(edits, ({ uri }) => uri),
@@ -65,8 +63,8 @@ export async function rename(text: OpenText, params: unknown): Promise<Workspace
   return { changes: Object.fromEntries(byFile) }
 }
 
-function orRefuse<T extends object>(result: T | { problem: string }): T {
-  if ('problem' in result) throw refusal(LSPErrorCodes.RequestFailed, result.problem)
+function orReject<T extends object>(result: T | { problem: string }): T {
+  if ('problem' in result) throw rejection(LSPErrorCodes.RequestFailed, result.problem)
   return result
 }
 
@@ -74,14 +72,14 @@ async function navigate({ session: { workspace, converter }, uri, document, opti
   const index = await workspace.whenRead(uri)
   const { line, character } = converter.position(document.stream(), positionIn(params))
   const at = documentAtLine(document.stream(), line)
-  const placed = (object: KubernetesObject) => placedObject(object, index, converter)
+  const placed = (object: KubernetesObject) => locatedObject(object, index, converter)
   return {
     index,
     placed,
     found: at && navigationAt(index, at.document, { line: line - at.line, character }),
     answering: () =>
       at
-        ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, line - at.line, { ...options, around: index.around })
+        ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, line - at.line, { ...options, deployed: index.deployed })
         : [],
     toLocation: ({ object, at }: ObjectPlace): Location => ({
       uri: object.uri,

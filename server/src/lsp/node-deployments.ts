@@ -8,7 +8,7 @@ import { inFolder } from '../node/deployments/paths.ts'
 import { render } from '../node/deployments/render.ts'
 import { deploymentTitle, renderedText } from '../node/deployments/rendering.ts'
 import { RenderError } from '../node/deployments/run-tool.ts'
-import { openLeadBack } from '../node/deployments/source-map.ts'
+import { createSourceMap } from '../node/deployments/source-map.ts'
 import { readDocuments, scalarTextAt } from '../node/deployments/written-objects.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isKustomization } from '../workspace/kustomize/kustomization.ts'
@@ -58,7 +58,7 @@ export const nodeDeployments = (configurationFor: Environment['configurationFor'
     const text = renderedText(rendering)
     return {
       text,
-      leadBack: openLeadBack({ uri, text }, rendering, file => pathToFileURL(file).href),
+      toSources: createSourceMap({ uri, text }, rendering, file => pathToFileURL(file).href),
       sources: rendering.sources.map(path => pathToFileURL(path).href),
       unread: rendering.unread ?? [],
     }

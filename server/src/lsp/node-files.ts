@@ -3,8 +3,8 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { decodeText } from '../node/files/decode.ts'
-import { isManifest, LARGEST_FOUND, readFile } from '../node/files/read-file.ts'
-import { type FileSource, MOST_FILES } from './file-source.ts'
+import { isManifest, MAX_FOUND_FILE_SIZE, readFile } from '../node/files/read-file.ts'
+import { type FileSource, MAX_FILES } from './file-source.ts'
 
 /** Hidden folders, and those of tools, do not contain the user's manifests. */
 const isSkipped = (name: string): boolean => name.startsWith('.') || name === 'node_modules'
@@ -30,7 +30,7 @@ export const nodeFiles: FileSource = {
       const path = pathOf(uri)
       return path === undefined ? [] : [{ path, uri: uri.replace(/\/$/, '') }]
     })
-    for (let folder = waiting.shift(); folder !== undefined && found.length < MOST_FILES; folder = waiting.shift()) {
+    for (let folder = waiting.shift(); folder !== undefined && found.length < MAX_FILES; folder = waiting.shift()) {
       for (const entry of await entriesOf(folder.path)) {
         const uri = `${folder.uri}/${inUri(entry.name)}`
         if (entry.isDirectory()) {
@@ -38,12 +38,12 @@ export const nodeFiles: FileSource = {
         } else if (isManifest(entry.name)) found.push(uri)
       }
     }
-    return found.slice(0, MOST_FILES)
+    return found.slice(0, MAX_FILES)
   },
   async read(uri) {
     const path = pathOf(uri)
     if (path === undefined) return undefined
-    return existsSync(path) ? decodeText(readFile(path, LARGEST_FOUND)).text : undefined
+    return existsSync(path) ? decodeText(readFile(path, MAX_FOUND_FILE_SIZE)).text : undefined
   },
 }
 

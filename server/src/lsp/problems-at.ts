@@ -1,14 +1,14 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { Problem } from '../api/problem.ts'
 import type { Range } from '../api/text.ts'
-import type { Steps } from '../base/task.ts'
+import type { Task } from '../base/task.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { documentAtLine } from './convert.ts'
 import { placeDiagnostic } from './place-diagnostic.ts'
 import type { OpenText } from './session.ts'
 
 /** A problem and the place of its document. The ranges of `problem` count from the document's own first line. */
-export interface PlacedProblem {
+export interface LocatedProblem {
   at: StreamDocument
   problem: Problem
   /** As it was sent to the client. */
@@ -16,16 +16,16 @@ export interface PlacedProblem {
 }
 
 /** The problems that overlap a range of the file, the most severe first. */
-export function* problemsAt({ session, uri, stream, look }: OpenText, range: Range): Steps<PlacedProblem[]> {
+export function* problemsAt({ session, uri, stream, fileContext }: OpenText, range: Range): Task<LocatedProblem[]> {
   const from = documentAtLine(stream, range.start.line)?.index ?? 0
   const to = documentAtLine(stream, range.end.line)?.index ?? -1
-  const found: PlacedProblem[] = []
+  const found: LocatedProblem[] = []
   for (const at of stream.documents.slice(from, to + 1)) {
-    const { problems, diagnostics } = yield* session.checker.inSteps(uri, at, look)
+    const { problems, diagnostics } = yield* session.checker.asTask(uri, at, fileContext)
     for (const [i, problem] of problems.entries()) {
       const diagnostic = diagnostics[i]
       if (diagnostic && touches(problem.range, range, at.line))
-        found.push({ at, problem, diagnostic: placeDiagnostic(diagnostic, problem, at.line, look.locate) })
+        found.push({ at, problem, diagnostic: placeDiagnostic(diagnostic, problem, at.line, fileContext.locate) })
     }
     yield
   }

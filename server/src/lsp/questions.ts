@@ -4,9 +4,9 @@ import { optionalTextIn, positionIn, textParam } from './params.ts'
 import type { OpenText } from './session.ts'
 
 /** Answers whichrule/questions. It does not wait for other files, so that the input box opens at once. */
-export function questions({ session, uri, stream, options, look }: OpenText, params: unknown): Questions {
+export function questions({ session, uri, stream, options, fileContext }: OpenText, params: unknown): Questions {
   const position = session.converter.position(stream, positionIn(params))
-  return questionsAt(uri, stream, position, { ...options, findKustomizeUse: look.findKustomizeUse })
+  return questionsAt(uri, stream, position, { ...options, findKustomizeUse: fileContext.findKustomizeUse })
 }
 
 /** Answers whichrule/requestCompletions. */

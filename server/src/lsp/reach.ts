@@ -1,6 +1,6 @@
 import type { Reach } from '../api/reach.ts'
 import type { Range } from '../api/text.ts'
-import type { Steps } from '../base/task.ts'
+import type { Task } from '../base/task.ts'
 import { READABLE, reachOf } from '../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../output/connections/lists.ts'
 import { markdownOf } from '../output/connections/markdown.ts'
@@ -9,26 +9,26 @@ import { shortListsOf } from '../output/connections/short-lists.ts'
 import { svgOf } from '../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../output/connections/words.ts'
 import type { TextIndex } from '../workspace/text-index.ts'
-import { placedObject } from './located-object.ts'
+import { locatedObject } from './located-object.ts'
 import { isObject, optionalTextIn } from './params.ts'
 import type { ReachList, ReachPart, ReachResult, ReachRow } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
 /** Limits the answer to a page and some hundred kilobytes. */
-const MOST = { lists: 40, rows: 2000 }
+const MAX = { lists: 40, rows: 2000 }
 
 /** Answers whichrule/reach for a file and its related files, as shown in the editor. */
-export async function reachRequest(text: OpenText, params: unknown): Promise<Steps<ReachResult>> {
+export async function reachRequest(text: OpenText, params: unknown): Promise<Task<ReachResult>> {
   return reachFrom(await text.session.workspace.whenRead(text.uri), text, params)
 }
 
-function* reachFrom(index: TextIndex, { session, options }: OpenText, params: unknown): Steps<ReachResult> {
+function* reachFrom(index: TextIndex, { session, options }: OpenText, params: unknown): Task<ReachResult> {
   const { kubernetesVersion, featureGates, namespace } = options
   const [place, workload] = [optionalTextIn(params, 'namespace'), optionalTextIn(params, 'workload')]
   const found = yield* reachOf(
     {
       ...index.contents(),
-      placed: object => placedObject(object, index, session.converter),
+      placed: object => locatedObject(object, index, session.converter),
     },
     {
       kubernetesVersion,
@@ -38,8 +38,8 @@ function* reachFrom(index: TextIndex, { session, options }: OpenText, params: un
     },
     READABLE,
   )
-  const reach = session.deployed?.leadBack(found) ?? found
-  const short = yield* shortListsOf(reach, MOST)
+  const reach = session.deployed?.toSources(found) ?? found
+  const short = yield* shortListsOf(reach, MAX)
   return {
     title: reachTitle(reach),
     svg: pictureOf(reach, params),

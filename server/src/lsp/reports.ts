@@ -1,14 +1,14 @@
 import type { Diagnostic } from 'vscode-languageserver'
-import type { Steps } from '../base/task.ts'
-import type { Checked, Checker, LookupContext } from './checker.ts'
-import { type LookupSources, lookAt } from './checker.ts'
+import type { Task } from '../base/task.ts'
+import type { Checked, Checker, FileContext } from './checker.ts'
+import { fileContextOf, type LookupSources } from './checker.ts'
 import type { Client } from './client.ts'
 import { documentAtLine } from './convert.ts'
 import type { OpenDocument } from './documents.ts'
 import { mostDiagnostics } from './most-diagnostics.ts'
 import { placeDiagnostic } from './place-diagnostic.ts'
 import type { FileSettings } from './scopes.ts'
-import { drive, nextTurn } from './turn.ts'
+import { nextTurn, runCancellable } from './turn.ts'
 
 /** The problems of a file in one of its states. */
 export interface Report {
@@ -38,7 +38,7 @@ export interface Reports {
 /** A client that cannot be notified of further problems has to wait for all of them. */
 const canBeTold = ({ pullsDiagnostics, refreshes }: Client): boolean => !pullsDiagnostics || refreshes.diagnostics
 
-export function openReports(client: Client, checker: Checker, surroundings: LookupSources): Reports {
+export function createReports(client: Client, checker: Checker, clusterContext: LookupSources): Reports {
   const tells = canBeTold(client)
   const atOnce = tells ? AT_ONCE : Number.POSITIVE_INFINITY
   const listeners: ((uri: string) => void)[] = []
@@ -47,7 +47,7 @@ export function openReports(client: Client, checker: Checker, surroundings: Look
   let ids = 0
 
   /** Most documents stay where they are. */
-  function itemsOf({ checked, line }: Parts[number], { locate }: LookupContext): Diagnostic[] {
+  function itemsOf({ checked, line }: Parts[number], { locate }: FileContext): Diagnostic[] {
     const { problems, diagnostics, elsewhere } = checked
     const before = placed.get(diagnostics)
     if (before?.line === line && elsewhere.length === 0) return before.items
@@ -70,18 +70,18 @@ export function openReports(client: Client, checker: Checker, surroundings: Look
   /** `most`: how many unchanged documents are checked again if their related files have changed. */
   function* partsOf(
     document: OpenDocument,
-    look: LookupContext,
+    fileContext: FileContext,
     most: number,
-  ): Steps<{ parts: Parts; isBehind: boolean }> {
+  ): Task<{ parts: Parts; isBehind: boolean }> {
     const { uri } = document
     const parts: { checked: Checked; line: number }[] = []
     let again = 0
     for (const at of document.stream().documents) {
-      let checked = checker.known(at.document, look)
-      const before = checked ?? checker.lately(at.document, look)
+      let checked = checker.known(at.document, fileContext)
+      const before = checked ?? checker.lately(at.document, fileContext)
       if (!checked && before && ++again > most) checked = before
       if (!checked) {
-        checked = yield* checker.inSteps(uri, at, look)
+        checked = yield* checker.asTask(uri, at, fileContext)
         yield
       }
       if (checked.diagnostics.length > 0) parts.push({ checked, line: at.line })
@@ -90,29 +90,36 @@ export function openReports(client: Client, checker: Checker, surroundings: Look
   }
 
   /** Checks the documents that an answer left out. If the file changes meanwhile, the next answer includes them. */
-  async function catchUp(document: OpenDocument, look: LookupContext): Promise<void> {
+  async function catchUp(document: OpenDocument, fileContext: FileContext): Promise<void> {
     const { uri, revision } = document
     await nextTurn()
     const isOver = () => document.revision !== revision || !last.has(uri)
-    const found = isOver() ? undefined : await drive(partsOf(document, look, Number.POSITIVE_INFINITY), isOver)
+    const found = isOver()
+      ? undefined
+      : await runCancellable(partsOf(document, fileContext, Number.POSITIVE_INFINITY), isOver)
     const said = last.get(uri)
     if (!found || !said) return
-    const items = found.parts.map(part => itemsOf(part, look))
+    const items = found.parts.map(part => itemsOf(part, fileContext))
     if (!isSame(said.items, items)) for (const listener of listeners) listener(uri)
   }
 
   return {
     async make(document, { options, silent }, isStale) {
       for (;;) {
-        if (!(await surroundings.workspace.whenBuilt(document.uri, isStale))) return undefined
+        if (!(await clusterContext.workspace.whenBuilt(document.uri, isStale))) return undefined
         const { revision, version, uri } = document
-        const look = { ...lookAt(surroundings, uri, options), ...(tells && { writingIn: writingIn(document) }) }
-        const found = silent ? { parts: [], isBehind: false } : await drive(partsOf(document, look, atOnce), isStale)
+        const fileContext = {
+          ...fileContextOf(clusterContext, uri, options),
+          ...(tells && { writingIn: writingIn(document) }),
+        }
+        const found = silent
+          ? { parts: [], isBehind: false }
+          : await runCancellable(partsOf(document, fileContext, atOnce), isStale)
         if (!found) return undefined
         if (document.revision !== revision) continue
-        const items = found.parts.map(part => itemsOf(part, look))
+        const items = found.parts.map(part => itemsOf(part, fileContext))
         const report = { version, id: idOf(uri, items), items: mostDiagnostics(items.flat()) }
-        if (found.isBehind) void catchUp(document, look)
+        if (found.isBehind) void catchUp(document, fileContext)
         return report
       }
     },
@@ -121,7 +128,7 @@ export function openReports(client: Client, checker: Checker, surroundings: Look
   }
 }
 
-function writingIn({ writing, stream }: OpenDocument): LookupContext['writingIn'] {
+function writingIn({ writing, stream }: OpenDocument): FileContext['writingIn'] {
   const at = writing === undefined ? undefined : documentAtLine(stream(), writing)
   return document => (writing !== undefined && at?.document === document ? writing - at.line : undefined)
 }

@@ -7,16 +7,16 @@ import {
   type RequestType,
   ResponseError,
 } from 'vscode-languageserver'
-import type { Steps } from '../base/task.ts'
-import { lookAt } from './checker.ts'
+import type { Task } from '../base/task.ts'
+import { fileContextOf } from './checker.ts'
 import { uriIn } from './params.ts'
 import type { ConnectionState, OpenText, Session } from './session.ts'
-import { drive } from './turn.ts'
+import { runCancellable } from './turn.ts'
 
 type Type<P, R, PR, E, RO> = ProtocolRequestType<P, R, PR, E, RO> | RequestType<P, R, E>
 
 /** Work that may take long is done in steps. It stops if the request is canceled, or its file has changed. */
-export type HandlerResult<R> = R | Steps<R> | Promise<R | Steps<R>>
+export type HandlerResult<R> = R | Task<R> | Promise<R | Task<R>>
 
 /** Answers requests while the server is running, unless they were canceled. `P` is not validated yet. */
 export interface Requests {
@@ -38,13 +38,13 @@ export interface Requests {
   ): void
 }
 
-export function openRequests(connection: Connection, session: Session, lifecycle: ConnectionState): Requests {
+export function createRequests(connection: Connection, session: Session, lifecycle: ConnectionState): Requests {
   const answer: Requests['answer'] = (type, handler) => {
     // A request without parameters adds no argument before the token.
     connection.onRequest(type.method, async (...given: unknown[]): Promise<unknown> => {
       const token = given.pop() as CancellationToken
       const params = given[0] as Parameters<typeof handler>[0]
-      if (lifecycle.state === 'down') throw refusal(ErrorCodes.InvalidRequest, 'The server was shut down.')
+      if (lifecycle.state === 'down') throw rejection(ErrorCodes.InvalidRequest, 'The server was shut down.')
       throwIfCancelled(token)
       return handler(params, token)
     })
@@ -67,15 +67,15 @@ export function openRequests(connection: Connection, session: Session, lifecycle
 
 async function inFull<R>(answer: HandlerResult<R>, { document }: OpenText, token: CancellationToken): Promise<R> {
   const found = await answer
-  if (!isSteps(found)) return found
+  if (!isTask(found)) return found
   const { revision } = document
-  const result = await drive(found, () => token.isCancellationRequested || document.revision !== revision)
+  const result = await runCancellable(found, () => token.isCancellationRequested || document.revision !== revision)
   if (result !== undefined) return result
   throwIfCancelled(token)
   throw modified()
 }
 
-export const isSteps = <R>(answer: R | Steps<R>): answer is Steps<R> =>
+export const isTask = <R>(answer: R | Task<R>): answer is Task<R> =>
   typeof answer === 'object' && answer !== null && 'next' in answer && Symbol.iterator in answer
 
 async function openText(session: Session, uri: string, token: CancellationToken): Promise<OpenText | undefined> {
@@ -90,16 +90,16 @@ async function openText(session: Session, uri: string, token: CancellationToken)
   await session.workspace.whenBuilt(uri, () => token.isCancellationRequested || isChanged())
   throwIfCancelled(token)
   if (isChanged()) throw modified()
-  const look = lookAt(session, uri, scope.options)
-  const { options } = look
-  const features = { ...options, around: look.around }
-  return { session, document, uri, stream: document.stream(), scope, options, look, features }
+  const fileContext = fileContextOf(session, uri, scope.options)
+  const { options } = fileContext
+  const features = { ...options, deployed: fileContext.deployed }
+  return { session, document, uri, stream: document.stream(), scope, options, fileContext, features }
 }
 
-export const refusal = (code: number, message: string): ResponseError<void> => new ResponseError(code, message)
+export const rejection = (code: number, message: string): ResponseError<void> => new ResponseError(code, message)
 
-const modified = () => refusal(LSPErrorCodes.ContentModified, 'The text has changed.')
+const modified = () => rejection(LSPErrorCodes.ContentModified, 'The text has changed.')
 
 function throwIfCancelled(token: CancellationToken): void {
-  if (token.isCancellationRequested) throw refusal(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
+  if (token.isCancellationRequested) throw rejection(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
 }

@@ -1,21 +1,21 @@
 import type { TextEdit } from '../api/text.ts'
-import type { Steps } from '../base/task.ts'
+import type { Task } from '../base/task.ts'
 import { fixDocument } from '../features/fix/fix-document.ts'
 import { problemsIn } from './checker.ts'
 import type { OpenText } from './session.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 /** The safe fixes of the whole file. Documents without problems are not checked again. */
-export function* safeEdits({ session, uri, stream, look }: OpenText): Steps<TextEdit[]> {
+export function* safeEdits({ session, uri, stream, fileContext }: OpenText): Task<TextEdit[]> {
   const found: TextEdit[] = []
   for (const at of stream.documents) {
-    const { problems } = yield* session.checker.inSteps(uri, at, look)
+    const { problems } = yield* session.checker.asTask(uri, at, fileContext)
     yield
     if (problems.length === 0) continue
     // The related files include the current version of this one, which would look like another object next to the fixed
     // one.
     const edits = yield* fixDocument(at.document, text =>
-      text === at.document.text ? problems : problemsIn(uri, text, look.options),
+      text === at.document.text ? problems : problemsIn(uri, text, fileContext.options),
     )
     for (const { range, newText } of edits) found.push({ range: moveRange(range, at.line), newText })
   }

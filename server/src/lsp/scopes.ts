@@ -27,7 +27,7 @@ export interface SettingsSource {
   ask: ((uri: string) => Promise<unknown>) | undefined
 }
 
-export function openScopes({ host, initial, ask }: SettingsSource): Scopes {
+export function createScopes({ host, initial, ask }: SettingsSource): Scopes {
   const known = new Map<string, Promise<FileSettings>>()
   const base = readSettings(initial)
   let pushed: EditorSettings = {}

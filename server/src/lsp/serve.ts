@@ -4,17 +4,17 @@ import { answerRequests } from './answers.ts'
 import { capabilitiesFor } from './capabilities.ts'
 import type { Environment } from './environment.ts'
 import { handleNotifications } from './notifications.ts'
-import { openRequests, refusal } from './requests.ts'
-import { type ConnectionState, openSession } from './session.ts'
+import { createRequests, rejection } from './requests.ts'
+import { type ConnectionState, createSession } from './session.ts'
 
 /** Serves one client until it exits. Requests before initialize and after shutdown are rejected. */
 export function serve(connection: Connection, host: Environment): void {
   const lifecycle: ConnectionState = { state: 'new' }
   connection.onInitialize((params: InitializeParams): InitializeResult => {
-    if (lifecycle.state !== 'new') throw refusal(ErrorCodes.InvalidRequest, 'The server is already initialized.')
-    const session = openSession(connection, host, params)
+    if (lifecycle.state !== 'new') throw rejection(ErrorCodes.InvalidRequest, 'The server is already initialized.')
+    const session = createSession(connection, host, params)
     lifecycle.state = 'running'
-    answerRequests(openRequests(connection, session, lifecycle), session)
+    answerRequests(createRequests(connection, session, lifecycle), session)
     handleNotifications(connection, session)
     return {
       capabilities: capabilitiesFor(session.client),
@@ -22,8 +22,9 @@ export function serve(connection: Connection, host: Environment): void {
     }
   })
   connection.onRequest(method => {
-    if (lifecycle.state === 'new') throw refusal(ErrorCodes.ServerNotInitialized, 'The server is not initialized yet.')
-    throw refusal(ErrorCodes.MethodNotFound, `Unknown request ${method}.`)
+    if (lifecycle.state === 'new')
+      throw rejection(ErrorCodes.ServerNotInitialized, 'The server is not initialized yet.')
+    throw rejection(ErrorCodes.MethodNotFound, `Unknown request ${method}.`)
   })
   connection.onShutdown(() => {
     lifecycle.state = 'down'

@@ -1,20 +1,20 @@
 import { ConfigurationRequest, type Connection, type InitializeParams } from 'vscode-languageserver'
 import type { CheckOptions } from '../api/problem.ts'
-import { sharing } from '../base/memoize.ts'
+import { createMemo } from '../base/memoize.ts'
 import type { FeatureOptions } from '../workspace/feature-options.ts'
 import type { TextIndex } from '../workspace/text-index.ts'
 import type { YamlStream } from '../yaml/document.ts'
-import { type Baselines, openBaselines } from './baselines.ts'
-import { type Checker, type LookupContext, openChecker } from './checker.ts'
+import { type Baselines, createBaselines } from './baselines.ts'
+import { type Checker, createChecker, type FileContext } from './checker.ts'
 import { type Client, readClient } from './client.ts'
 import { type Converter, converterFor } from './convert.ts'
-import { type OpenDocument, type OpenDocuments, openDocuments } from './documents.ts'
+import { createDocuments, type OpenDocument, type OpenDocuments } from './documents.ts'
 import type { Environment, RenderedDeployment } from './environment.ts'
 import { clientFiles, manifestFiles } from './file-source.ts'
 import { isObject, urisIn } from './params.ts'
-import { openReports, type Reports } from './reports.ts'
-import { type FileSettings, openScopes, type Scopes } from './scopes.ts'
-import { openWorkspace, type Workspace } from './workspace.ts'
+import { createReports, type Reports } from './reports.ts'
+import { createScopes, type FileSettings, type Scopes } from './scopes.ts'
+import { type Workspace, watchWorkspace } from './workspace.ts'
 
 /** The state of the connection. */
 export interface ConnectionState {
@@ -33,17 +33,17 @@ export interface Session {
   checker: Checker
   reports: Reports
   /** Creates a value once for the connection, such as the cache of a request. */
-  shared<T>(open: (converter: Converter) => T): T
+  memo<T>(open: (converter: Converter) => T): T
   /** The folders of the workspace when the client connected. */
   folders: readonly string[]
   workspace: Workspace
   baselines: Baselines
   /** What answers are about instead of the files, if the user chose it. */
-  deployed?: DeployedObjects | undefined
+  deployed?: SelectedDeployment | undefined
 }
 
 /** A deployment as kubectl or Helm rendered it. */
-export interface DeployedObjects extends RenderedDeployment {
+export interface SelectedDeployment extends RenderedDeployment {
   index: TextIndex
   namespace: string | undefined
 }
@@ -56,26 +56,26 @@ export interface OpenText {
   stream: YamlStream
   scope: FileSettings
   options: CheckOptions
-  look: LookupContext
+  fileContext: FileContext
   /** The options of editor features, with the file's related files. */
   features: FeatureOptions
 }
 
 export const SECTION = 'whichrule'
 
-export function openSession(connection: Connection, host: Environment, params: InitializeParams): Session {
+export function createSession(connection: Connection, host: Environment, params: InitializeParams): Session {
   const initial: unknown = params.initializationOptions
   const client = readClient(params)
   const converter = converterFor(client.encoding)
-  const checker = openChecker(converter, { client, docsBase: docsBase(initial) ?? host.docsBase })
+  const checker = createChecker(converter, { client, docsBase: docsBase(initial) ?? host.docsBase })
   const ask = (uri: string) =>
     connection
       .sendRequest(ConfigurationRequest.type, { items: [{ scopeUri: uri, section: SECTION }] })
       .then(([settings]): unknown => settings)
-  const documents = openDocuments(converter)
+  const documents = createDocuments(converter)
   const files = isObject(initial) && initial.files === true ? clientFiles(connection) : host.files
-  const workspace = openWorkspace({ host, files: files && manifestFiles(files, connection), documents })
-  const baselines = openBaselines()
+  const workspace = watchWorkspace({ host, files: files && manifestFiles(files, connection), documents })
+  const baselines = createBaselines()
   return {
     client,
     hasCommands: isObject(initial) && initial.commands === true,
@@ -84,10 +84,10 @@ export function openSession(connection: Connection, host: Environment, params: I
     documents,
     workspace,
     baselines,
-    scopes: openScopes({ host, initial, ask: client.answersConfiguration ? ask : undefined }),
+    scopes: createScopes({ host, initial, ask: client.answersConfiguration ? ask : undefined }),
     checker,
-    reports: openReports(client, checker, { workspace, baselines, converter }),
-    shared: sharing(converter),
+    reports: createReports(client, checker, { workspace, baselines, converter }),
+    memo: createMemo(converter),
     folders: foldersIn(params),
   }
 }

@@ -3,13 +3,13 @@ import { cannotBeDisabled } from '../features/check/suppression/comment.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt, pathAt } from '../yaml/locate.ts'
 import { BOM } from '../yaml/scan/characters.ts'
-import type { PlacedProblem } from './problems-at.ts'
+import type { LocatedProblem } from './problems-at.ts'
 
 /**
  * The comment that disables a problem's rule, on a separate line above the problem, in lines of the document. undefined
  * if a comment is not possible there or would have no effect.
  */
-export function suppression({ at, problem }: PlacedProblem): TextEdit | undefined {
+export function suppression({ at, problem }: LocatedProblem): TextEdit | undefined {
   const { document } = at
   const { line } = problem.range.start
   const start = document.lineStarts[line]

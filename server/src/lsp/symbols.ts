@@ -1,7 +1,7 @@
 import { type DocumentSymbol, type SymbolInformation, SymbolKind } from 'vscode-languageserver'
 import type { Range } from '../api/text.ts'
 import { shorten, type TreeShape } from '../base/shorten.ts'
-import { flatMapInSteps, type Steps } from '../base/task.ts'
+import { flatMapTask, type Task } from '../base/task.ts'
 import { type DocumentSymbolData, symbolsOf } from '../features/editor/symbols.ts'
 import type { Converter } from './convert.ts'
 import { type PerDocument, perSettings } from './per-document.ts'
@@ -10,9 +10,9 @@ import { moveRange } from './to-diagnostic.ts'
 
 const KINDS: Record<DocumentSymbolData['kind'], SymbolKind> = { object: SymbolKind.Object, item: SymbolKind.Key }
 
-const openOutliner = (converter: Converter): PerDocument<DocumentSymbol[]> =>
-  perSettings(converter, ({ uri, stream, look, toClient }) =>
-    symbolsOf(uri, stream, look).map(symbol => toSymbol(symbol, toClient)),
+const createOutliner = (converter: Converter): PerDocument<DocumentSymbol[]> =>
+  perSettings(converter, ({ uri, stream, fileContext, toClient }) =>
+    symbolsOf(uri, stream, fileContext).map(symbol => toSymbol(symbol, toClient)),
   )
 
 function toSymbol(symbol: DocumentSymbolData, toClient: (range: Range) => Range): DocumentSymbol {
@@ -28,7 +28,7 @@ function toSymbol(symbol: DocumentSymbolData, toClient: (range: Range) => Range)
 }
 
 /** A longer outline does not help, and its client would be slow. */
-const MOST_SYMBOLS = 2000
+const MAX_SYMBOLS = 2000
 
 /** The item for those that are not shown has the place of the first of them. */
 const OUTLINE: TreeShape<DocumentSymbol> = {
@@ -46,12 +46,12 @@ export function* documentSymbols({
   uri,
   stream,
   options,
-}: OpenText): Steps<DocumentSymbol[] | SymbolInformation[]> {
-  const outliner = session.shared(openOutliner)
-  const all = yield* flatMapInSteps(stream.documents, at =>
+}: OpenText): Task<DocumentSymbol[] | SymbolInformation[]> {
+  const outliner = session.memo(createOutliner)
+  const all = yield* flatMapTask(stream.documents, at =>
     outliner.of(uri, at, options).map(symbol => moved(symbol, at.line)),
   )
-  const symbols = [...shorten(all, MOST_SYMBOLS, OUTLINE)]
+  const symbols = [...shorten(all, MAX_SYMBOLS, OUTLINE)]
   return session.client.nestedSymbols ? symbols : symbols.flatMap(flat(uri, undefined))
 }
 

@@ -1,4 +1,4 @@
-import type { Steps } from '../base/task.ts'
+import type { Task } from '../base/task.ts'
 
 /** Lets waiting messages be handled first, including cancellations. */
 export const nextTurn = (): Promise<void> =>
@@ -14,7 +14,7 @@ const BREATH_MS = 10
  * Does work that may take long, and handles messages meanwhile. Returns undefined as soon as the answer is no longer
  * needed.
  */
-export async function drive<T>(steps: Steps<T>, isStale: () => boolean): Promise<T | undefined> {
+export async function runCancellable<T>(steps: Task<T>, isStale: () => boolean): Promise<T | undefined> {
   let begun = performance.now()
   for (;;) {
     const step = steps.next()

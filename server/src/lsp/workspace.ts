@@ -1,11 +1,11 @@
-import type { Steps } from '../base/task.ts'
+import type { Task } from '../base/task.ts'
 import { openTextIndex, type TextIndex } from '../workspace/text-index.ts'
-import { openStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/stream.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'
 import type { FileSource } from './file-source.ts'
 import { RENDERED_SCHEME } from './protocol.ts'
-import { drive, nextTurn } from './turn.ts'
+import { nextTurn, runCancellable } from './turn.ts'
 
 /**
  * The contents of the files related to the open ones. Files are related if they share a configuration file, or without
@@ -36,10 +36,10 @@ export interface WorkspaceSource {
 /** Reading this long without checking for messages is not noticeable. */
 const BREATH_MS = 10
 
-export function openWorkspace({ host, files, documents }: WorkspaceSource): Workspace {
+export function watchWorkspace({ host, files, documents }: WorkspaceSource): Workspace {
   const listeners: (() => void)[] = []
   const tell = () => listeners.map(listener => listener())
-  let world = emptyWorld([])
+  let world = emptyState([])
 
   const groupOf = (uri: string): string => {
     // What is deployed is another state of the same objects.
@@ -74,7 +74,7 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
   }
 
   /** Files can be edited during each pause. */
-  function* build(uri: string): Steps<true> {
+  function* build(uri: string): Task<true> {
     for (;;) {
       sync()
       const index = indexOf(uri)
@@ -84,13 +84,13 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
   }
 
   async function whenBuilt(uri: string, isStale = () => false): Promise<boolean> {
-    return (await drive(build(uri), isStale)) ?? false
+    return (await runCancellable(build(uri), isStale)) ?? false
   }
 
-  async function readFile(uri: string, at: World): Promise<void> {
+  async function readFile(uri: string, at: WorkspaceState): Promise<void> {
     const text = isIgnored(uri) ? undefined : await files?.read(uri)
     if (at !== world || documents.get(uri)) return
-    indexOf(uri).put(uri, text === undefined ? undefined : openStream(text))
+    indexOf(uri).put(uri, text === undefined ? undefined : parseStream(text))
   }
 
   async function readAgain(uris: readonly string[]): Promise<void> {
@@ -100,7 +100,7 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
     if (at === world && at.isRead && (await totalOf(at)) !== before) tell()
   }
 
-  async function readAll(at: World): Promise<void> {
+  async function readAll(at: WorkspaceState): Promise<void> {
     let begun = performance.now()
     for (const uri of (await files?.list(at.folders)) ?? []) {
       if (at !== world) return
@@ -120,7 +120,7 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
       return { index: indexOf(uri), isRead: world.isRead }
     },
     async whenRead(uri) {
-      for (let at: World | undefined; at !== world; ) {
+      for (let at: WorkspaceState | undefined; at !== world; ) {
         at = world
         await at.reading
         await whenBuilt(uri)
@@ -132,14 +132,14 @@ export function openWorkspace({ host, files, documents }: WorkspaceSource): Work
     folders: () => world.folders,
     onRead: listener => void listeners.push(listener),
     restart(folders = world.folders) {
-      world = emptyWorld(folders)
+      world = emptyState(folders)
       world.reading = readAll(world)
     },
   }
 }
 
 /** All cached data, which is discarded as a whole. */
-interface World {
+interface WorkspaceState {
   folders: readonly string[]
   groups: Map<string, TextIndex>
   /** The open files, as they are in the indexes. */
@@ -150,7 +150,7 @@ interface World {
   reading: Promise<void>
 }
 
-const emptyWorld = (folders: readonly string[]): World => ({
+const emptyState = (folders: readonly string[]): WorkspaceState => ({
   folders,
   groups: new Map(),
   revisions: new Map(),
@@ -159,7 +159,7 @@ const emptyWorld = (folders: readonly string[]): World => ({
   reading: Promise.resolve(),
 })
 
-function* sumStates({ groups }: World): Steps<number> {
+function* sumStates({ groups }: WorkspaceState): Task<number> {
   let sum = 0
   for (const index of groups.values()) {
     while (index.buildStep()) yield
@@ -168,7 +168,7 @@ function* sumStates({ groups }: World): Steps<number> {
   return sum
 }
 
-const totalOf = (world: World) => drive(sumStates(world), () => false)
+const totalOf = (world: WorkspaceState) => runCancellable(sumStates(world), () => false)
 
 const folderOf = (uri: string, folders: readonly string[]): string | undefined =>
   folders.findLast(folder => uri.startsWith(folder.endsWith('/') ? folder : `${folder}/`))

@@ -1,10 +1,10 @@
 import { builtInResources, extraResources } from '../kubernetes/resources.ts'
 import { isDeep } from '../yaml/deep.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
-import { hasHole, legible } from '../yaml/placeholder.ts'
+import { displayText, hasPlaceholder } from '../yaml/placeholder.ts'
 import type { MappingNode, Node } from '../yaml/tree.ts'
 import { withText } from './changed-tree.ts'
-import { type KubernetesObject, remembering } from './object.ts'
+import { createObject, type KubernetesObject } from './object.ts'
 
 /**
  * The namespace that files are applied to, as long as it is unknown. Objects that name no namespace are in it. No
@@ -14,7 +14,7 @@ export const FILES_NAMESPACE = 'the namespace of these files'
 
 /** "shop/web", or "web" if the namespace is unknown. Template values are {{…}}. */
 export const titleIn = (namespace: string, name: string): string =>
-  legible(namespace === FILES_NAMESPACE ? name : `${namespace}/${name}`)
+  displayText(namespace === FILES_NAMESPACE ? name : `${namespace}/${name}`)
 
 /**
  * The object after its file is applied to a namespace: `metadata.namespace` is set if the file does not set it, and
@@ -24,14 +24,14 @@ export function appliedTo(object: KubernetesObject, namespace: string): Kubernet
   const { document, root: written } = object
   const released = document.template && !isDeep(written) ? withRelease(written, document.text, namespace) : written
   const root = isNamespaced(object) ? withNamespace(released, namespace) : released
-  return root === written ? object : remembering({ ...object, root })
+  return root === written ? object : createObject({ ...object, root })
 }
 
 /** The object after a kustomization sets its namespace, which replaces that in the file, and the name of a Namespace. */
 export function inTargetNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
   const field = object.kind === 'Namespace' ? 'name' : 'namespace'
   if (field === 'namespace' ? !isNamespaced(object) : namespace === '') return object
-  return remembering({ ...object, root: withText(object.root, ['metadata', field], namespace) })
+  return createObject({ ...object, root: withText(object.root, ['metadata', field], namespace) })
 }
 
 /** Whether the object depends on the namespace that its file is applied to. */
@@ -63,7 +63,7 @@ const RELEASE = /^["']?\{\{-?\s*\$?\.Release\.Namespace\s*(?:\|\s*quote\s*)?-?\}
 function withRelease<T extends Node>(node: T, text: string, namespace: string): T {
   const replaced = (value: Node): Node => withRelease(value, text, namespace)
   if (node.type === 'scalar') {
-    const isRelease = hasHole(node.text) && RELEASE.test(text.slice(node.start, node.end).trim())
+    const isRelease = hasPlaceholder(node.text) && RELEASE.test(text.slice(node.start, node.end).trim())
     return isRelease ? { ...node, text: namespace, value: namespace } : node
   }
   if (node.type === 'mapping') {

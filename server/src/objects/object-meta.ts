@@ -17,7 +17,7 @@ export interface ObjectMeta {
   finalizers: string[]
   ownerReferences: OwnerReference[]
   /** A template may add fields or keys, or a part is unreadable. */
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface OwnerReference {
@@ -28,7 +28,7 @@ export interface OwnerReference {
   name: string
   uid: string
   controller: boolean
-  partial: boolean
+  incomplete: boolean
 }
 
 /** `object` reads the object that has the metadata. */
@@ -45,8 +45,8 @@ export function readObjectMeta(object: StructReader): ObjectMeta {
     finalizers: reader.texts('finalizers'),
     ownerReferences: reader.items('ownerReferences').map(readOwner),
   }
-  const partial = object.partial() || reader.partial() || meta.ownerReferences.some(owner => owner.partial)
-  return { ...meta, partial }
+  const incomplete = object.incomplete() || reader.incomplete() || meta.ownerReferences.some(owner => owner.incomplete)
+  return { ...meta, incomplete }
 }
 
 function readOwner({ node, path, index }: { node: Parameters<typeof readerOf>[0]; path: Path; index: number }) {
@@ -59,6 +59,6 @@ function readOwner({ node, path, index }: { node: Parameters<typeof readerOf>[0]
     name: reader.text('name'),
     uid: reader.text('uid'),
     controller: reader.bool('controller') ?? false,
-    partial: reader.partial(),
+    incomplete: reader.incomplete(),
   }
 }

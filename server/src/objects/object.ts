@@ -1,5 +1,5 @@
 import type { Range } from '../api/text.ts'
-import { sharing } from '../base/memoize.ts'
+import { createMemo } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import type { Embedding } from '../yaml/embedded.ts'
@@ -41,7 +41,7 @@ export interface KubernetesObject {
   /** Converts a span of `document` to a range in the file at `uri`. */
   toRange(span: Span): Range
   /** Computes a value once for this object. It must not depend on anything else. */
-  shared<T>(work: (object: KubernetesObject) => T): T
+  memo<T>(work: (object: KubernetesObject) => T): T
 }
 
 /** The value at `path` of an object's root is written in another object, at `at`. */
@@ -52,7 +52,7 @@ export interface PatchedValue {
 }
 
 /** Where a place of an object is written: in its own file, or in a patch. */
-export function writtenAt(object: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
+export function sourceOf(object: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
   const own = at.path.slice(object.path.length)
   const patch = object.patches?.findLast(({ path }) => isSamePath(path, own.slice(0, path.length)))
   if (!patch) return { object, at }
@@ -68,12 +68,12 @@ export interface AddedLabels {
 }
 
 /** An object that caches values computed from it. */
-export function remembering(given: Omit<KubernetesObject, 'shared'>): KubernetesObject {
+export function createObject(given: Omit<KubernetesObject, 'memo'>): KubernetesObject {
   // A spread that adds a property gives each object a shape of its own in V8, which slows down all code that reads them.
   const object: KubernetesObject = Object.assign({}, given, {
-    shared: <T>(work: (object: KubernetesObject) => T): T => shared(work),
+    memo: <T>(work: (object: KubernetesObject) => T): T => memo(work),
   })
-  const shared = sharing(object)
+  const memo = createMemo(object)
   return object
 }
 

@@ -3,7 +3,7 @@ import { readerOf, type StructReader } from './struct-reader.ts'
 
 /**
  * metav1.LabelSelector after decoding. Objects must meet all conditions; without conditions, every object matches. Strings
- * that a template fills in contain the hole mark (yaml/hole.ts).
+ * that a template fills in contain the placeholder mark (yaml/placeholder.ts).
  */
 export interface LabelSelector {
   /** The path from the root of the document. */
@@ -11,7 +11,7 @@ export interface LabelSelector {
   matchLabels: Labels
   matchExpressions: SelectorRequirement[]
   /** A template may add conditions, or a part is unreadable, so it is unknown what it selects. */
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface SelectorRequirement {
@@ -20,14 +20,14 @@ export interface SelectorRequirement {
   /** In, NotIn, Exists, DoesNotExist; as written, "" if missing. */
   operator: string
   values: string[]
-  partial: boolean
+  incomplete: boolean
 }
 
 export type Labels = ReadonlyMap<string, string>
 
 /** Whether there are no conditions, so that it selects everything. */
-export const selectsAll = ({ matchLabels, matchExpressions, partial }: LabelSelector): boolean =>
-  matchLabels.size === 0 && matchExpressions.length === 0 && !partial
+export const selectsAll = ({ matchLabels, matchExpressions, incomplete }: LabelSelector): boolean =>
+  matchLabels.size === 0 && matchExpressions.length === 0 && !incomplete
 
 /** Whether an object with these labels is selected: LabelSelectorAsSelector and Requirement.Matches of apimachinery. */
 export const selects = (selector: LabelSelector, labels: Labels): boolean => {
@@ -59,7 +59,7 @@ export function readSelector(reader: StructReader): LabelSelector {
     path: reader.path,
     matchLabels,
     matchExpressions: requirements,
-    partial: reader.partial() || requirements.some(({ partial }) => partial),
+    incomplete: reader.incomplete() || requirements.some(({ incomplete }) => incomplete),
   }
 }
 
@@ -69,6 +69,6 @@ function readRequirement(reader: StructReader): SelectorRequirement {
     key: reader.text('key'),
     operator: reader.text('operator'),
     values: reader.texts('values'),
-    partial: reader.partial(),
+    incomplete: reader.incomplete(),
   }
 }

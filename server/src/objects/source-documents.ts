@@ -1,12 +1,12 @@
 import type { SourceText } from '../api/text.ts'
 import type { StreamDocument } from '../yaml/document.ts'
-import { openStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/stream.ts'
 
 /** A document and the file that contains it. */
-export interface PlacedDocument {
+export interface SourceDocument {
   uri: string
   document: StreamDocument
 }
 
-export const placedDocuments = (texts: readonly SourceText[]): PlacedDocument[] =>
-  texts.flatMap(({ uri, text }) => openStream(text).documents.map(document => ({ uri, document })))
+export const sourceDocuments = (texts: readonly SourceText[]): SourceDocument[] =>
+  texts.flatMap(({ uri, text }) => parseStream(text).documents.map(document => ({ uri, document })))

@@ -1,6 +1,6 @@
 import { deref, fieldOf, fieldsOf } from '../yaml/fields.ts'
 import type { Path } from '../yaml/path.ts'
-import { hasHole } from '../yaml/placeholder.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { isMergeKey } from '../yaml/resolve.ts'
 import type { Item, MappingNode, Node } from '../yaml/tree.ts'
 
@@ -29,7 +29,7 @@ export interface StructReader {
   /** A struct that is set, including {}. */
   struct(key: string): StructReader | undefined
   /** Whether anything read so far was incomplete, templated or of the wrong type. Call it after reading. */
-  partial(): boolean
+  incomplete(): boolean
 }
 
 type ValueNode = ReturnType<typeof deref>
@@ -40,7 +40,7 @@ export const readerOf = (node: Node | undefined, path: Path): StructReader => ne
 class NodeReader implements StructReader {
   readonly empty: boolean
   #mapping: MappingNode | undefined
-  #partial: boolean
+  #incomplete: boolean
 
   constructor(
     node: ValueNode,
@@ -48,7 +48,7 @@ class NodeReader implements StructReader {
   ) {
     this.#mapping = node?.type === 'mapping' ? node : undefined
     this.empty = this.#mapping ? isEmptyStruct(this.#mapping) : isNothing(node)
-    this.#partial = this.#mapping ? this.#mapping.open || mergesHole(this.#mapping) : !isNothing(node)
+    this.#incomplete = this.#mapping ? this.#mapping.open || mergesPlaceholder(this.#mapping) : !isNothing(node)
   }
 
   given(key: string): boolean {
@@ -82,7 +82,7 @@ class NodeReader implements StructReader {
   texts(key: string): string[] {
     return this.#list(key).map(({ value }) => {
       const text = decodeString(deref(value)) ?? this.#lost(writtenScalar(deref(value)) ?? '')
-      return hasHole(text) ? this.#lost(text) : text
+      return hasPlaceholder(text) ? this.#lost(text) : text
     })
   }
 
@@ -100,12 +100,12 @@ class NodeReader implements StructReader {
     return found.type === 'mapping' ? readerOf(found, [...this.path, key]) : this.#lost(undefined)
   }
 
-  partial(): boolean {
-    return this.#partial
+  incomplete(): boolean {
+    return this.#incomplete
   }
 
   #lost<T>(value: T): T {
-    this.#partial = true
+    this.#incomplete = true
     return value
   }
 
@@ -118,14 +118,14 @@ class NodeReader implements StructReader {
     const found = this.#at(key)
     if (!found) return undefined
     const taken = found.type === 'scalar' ? take(found.value, found.text) : undefined
-    return taken === undefined || (found.type === 'scalar' && hasHole(found.text)) ? this.#lost(taken) : taken
+    return taken === undefined || (found.type === 'scalar' && hasPlaceholder(found.text)) ? this.#lost(taken) : taken
   }
 
   #list(key: string): readonly Item[] {
     const found = this.#at(key)
     if (!found) return NO_ITEMS
     if (found.type !== 'sequence') return this.#lost(NO_ITEMS)
-    if (found.open) this.#partial = true
+    if (found.open) this.#incomplete = true
     return found.items
   }
 }
@@ -133,7 +133,7 @@ class NodeReader implements StructReader {
 const NO_ITEMS: readonly Item[] = []
 
 const textValue = (value: unknown, text: string): string | undefined =>
-  hasHole(text) ? text : typeof value === 'string' ? value : undefined
+  hasPlaceholder(text) ? text : typeof value === 'string' ? value : undefined
 
 const booleanValue = (value: unknown): boolean | undefined => (typeof value === 'boolean' ? value : undefined)
 
@@ -143,7 +143,7 @@ const integerValue = (value: unknown): number | undefined =>
 const int32Value = (value: unknown): number | undefined =>
   typeof value === 'number' && value === (value | 0) ? value : undefined
 
-/** A list item or map value: null is ""; template holes are kept. undefined: the wrong type. */
+/** A list item or map value: null is ""; template placeholders are kept. undefined: the wrong type. */
 function decodeString(found: ValueNode): string | undefined {
   if (isNothing(found)) return ''
   return found?.type === 'scalar' ? textValue(found.value, found.text) : undefined
@@ -160,15 +160,15 @@ function readTextMap(found: ValueNode, lost: <T>(value: T) => T): Map<string, st
   for (const { key, value } of fieldsOf(found).all) {
     const target = deref(value)
     const text = decodeString(target) ?? lost(writtenScalar(target))
-    if (text === undefined || hasHole(key)) lost(map)
-    else map.set(key, hasHole(text) ? lost(text) : text)
+    if (text === undefined || hasPlaceholder(key)) lost(map)
+    else map.set(key, hasPlaceholder(text) ? lost(text) : text)
   }
   return map
 }
 
 /** `<<: {{ .common }}`: the template may add any field. */
-const mergesHole = (mapping: MappingNode): boolean =>
-  mapping.entries.some(({ key, value }) => isMergeKey(key) && value.type === 'scalar' && hasHole(value.text))
+const mergesPlaceholder = (mapping: MappingNode): boolean =>
+  mapping.entries.some(({ key, value }) => isMergeKey(key) && value.type === 'scalar' && hasPlaceholder(value.text))
 
 /** Whether the mapping has no fields, even if it merges others. */
 const isEmptyStruct = (mapping: MappingNode): boolean =>
@@ -177,4 +177,4 @@ const isEmptyStruct = (mapping: MappingNode): boolean =>
 
 /** Missing or null, and not filled in by a template. */
 export const isNothing = (node: ValueNode): boolean =>
-  node === undefined || (node.type === 'scalar' && node.value === null && !hasHole(node.text))
+  node === undefined || (node.type === 'scalar' && node.value === null && !hasPlaceholder(node.text))

@@ -1,10 +1,10 @@
 import type { StreamDocument } from '../yaml/document.ts'
 import { rangeOf } from '../yaml/lines.ts'
-import { type KubernetesObject, remembering } from './object.ts'
+import { createObject, type KubernetesObject } from './object.ts'
 
 /** The text of a document as an object, because its comments and syntax errors belong to no other one. */
 export const textObject = (uri: string, document: StreamDocument): KubernetesObject =>
-  remembering({
+  createObject({
     uri,
     index: document.index,
     outer: document.document,

@@ -3,7 +3,7 @@ import { generatedName, type NameRule } from '../kubernetes/name-rules.ts'
 import { isAnnotationKey, isDns1123Label, isLabelKey, utf8Length } from '../kubernetes/names.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import { atEntry, atKey, atValue } from '../yaml/path.ts'
-import { hasHole } from '../yaml/placeholder.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import type { ObjectMeta } from './object-meta.ts'
 import { type OwnerFault, ownerErrors } from './validate-owners.ts'
 import { labelErrors } from './validate-selector.ts'
@@ -47,26 +47,26 @@ export function validateObjectMeta(meta: ObjectMeta, rules: ObjectMetaRules): Ob
 }
 
 function nameErrors(meta: ObjectMeta, rule: NameRule): ObjectMetaError[] {
-  const { name, generateName: prefix, partial } = meta
-  if (hasHole(prefix)) return []
+  const { name, generateName: prefix, incomplete } = meta
+  if (hasPlaceholder(prefix)) return []
   const at = atValue([...meta.path, 'generateName'])
   const errors: ObjectMetaError[] = []
   if (prefix !== '' && !rule.isPrefix(prefix)) {
     errors.push({ fault: 'prefix-invalid', prefix, rule, type: 'Invalid', path: 'metadata.generateName', at })
   }
   if (name === '' && prefix === '') {
-    if (partial) return errors
+    if (incomplete) return errors
     const error = required('metadata.name', atEntry(meta.path), 'name or generateName is required')
     return [{ fault: 'name-missing', ...error }]
   }
   const made = name === '' ? generatedName(prefix) : name
-  if (hasHole(made) || rule.isName(made)) return errors
+  if (hasPlaceholder(made) || rule.isName(made)) return errors
   const place = name === '' ? at : atValue([...meta.path, 'name'])
   return [...errors, { fault: 'name-invalid', name: made, rule, type: 'Invalid', path: 'metadata.name', at: place }]
 }
 
 function namespaceErrors({ namespace, path }: ObjectMeta): ObjectMetaError[] {
-  if (namespace === '' || hasHole(namespace) || isDns1123Label(namespace)) return []
+  if (namespace === '' || hasPlaceholder(namespace) || isDns1123Label(namespace)) return []
   const at = atValue([...path, 'namespace'])
   return [{ fault: 'namespace-invalid', namespace, type: 'Invalid', path: 'metadata.namespace', at }]
 }
@@ -95,7 +95,7 @@ const STANDARD_FINALIZERS = ['kubernetes', 'orphan', 'foregroundDeletion']
 function finalizerErrors({ finalizers, path }: ObjectMeta): ObjectMetaError[] {
   const errors: ObjectMetaError[] = []
   for (const [i, finalizer] of finalizers.entries()) {
-    if (hasHole(finalizer)) continue
+    if (hasPlaceholder(finalizer)) continue
     const at = atValue([...path, 'finalizers', i])
     const detail = 'name is neither a standard finalizer name nor is it fully qualified'
     if (!isLabelKey(finalizer)) {
@@ -115,7 +115,7 @@ function finalizerErrors({ finalizers, path }: ObjectMeta): ObjectMetaError[] {
 
 /** Only if both files contain it, because the server sets it. */
 function uidErrors({ uid, path }: ObjectMeta, old: ObjectMeta): ObjectMetaError[] {
-  if (uid === '' || old.uid === '' || uid === old.uid || hasHole(uid) || hasHole(old.uid)) return []
+  if (uid === '' || old.uid === '' || uid === old.uid || hasPlaceholder(uid) || hasPlaceholder(old.uid)) return []
   const error = invalidValue('metadata.uid', atValue([...path, 'uid']), uid, 'field is immutable')
   return [{ fault: 'uid-changed', ...error }]
 }

@@ -1,7 +1,7 @@
 import { type FieldError, invalidValue, required } from '../kubernetes/field-error.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import { atEntry, atKey, atValue } from '../yaml/path.ts'
-import { hasHole } from '../yaml/placeholder.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import type { ObjectMeta, OwnerReference } from './object-meta.ts'
 
 export type OwnerFault =
@@ -36,7 +36,7 @@ export function ownerErrors({ ownerReferences }: ObjectMeta, version: Minor): Ow
 
 function fieldErrors(owner: OwnerReference, version: Minor): OwnerError[] {
   const prefix = version >= WITH_INDEX ? `${OWNERS}[${owner.index}]` : OWNERS
-  const missing = FIELDS.filter(field => owner[field] === '' && !owner.partial).map((field): OwnerError => {
+  const missing = FIELDS.filter(field => owner[field] === '' && !owner.incomplete).map((field): OwnerError => {
     const at = atEntry(owner.path)
     const error =
       version >= WITH_INDEX
@@ -50,7 +50,7 @@ function fieldErrors(owner: OwnerReference, version: Minor): OwnerError[] {
     return { fault: 'owner-field-missing', field, ...error }
   })
   const { apiVersion } = owner
-  if (apiVersion === '' || hasHole(apiVersion) || isGroupVersion(apiVersion)) return missing
+  if (apiVersion === '' || hasPlaceholder(apiVersion) || isGroupVersion(apiVersion)) return missing
   const at = atValue([...owner.path, 'apiVersion'])
   const error = invalidValue(`${prefix}.apiVersion`, at, apiVersion, 'version must not be empty')
   return [...missing, { fault: 'owner-version-invalid', apiVersion, ...error }]

@@ -1,7 +1,7 @@
 import { type FieldError, forbidden, invalidValue, required } from '../kubernetes/field-error.ts'
 import { isLabelKey, isLabelValue } from '../kubernetes/names.ts'
 import { atEntry, atKey, atValue } from '../yaml/path.ts'
-import { hasHole } from '../yaml/placeholder.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { OPERATOR_WORDS } from './label-selector-schema.ts'
 import type { LabelSelector, SelectorRequirement } from './selectors.ts'
 
@@ -46,7 +46,7 @@ export function labelErrors(
     ...(isLabelKey(key)
       ? []
       : [{ fault: 'label-key' as const, key, type: 'Invalid' as const, path, at: atKey([...at, key]) }]),
-    ...(isLabelValue(value) || hasHole(value)
+    ...(isLabelValue(value) || hasPlaceholder(value)
       ? []
       : [{ fault: 'label-value' as const, value, type: 'Invalid' as const, path, at: atValue([...at, key]) }]),
   ])
@@ -55,16 +55,16 @@ export function labelErrors(
 const WITH_VALUES = ['In', 'NotIn']
 
 function operatorErrors(requirement: SelectorRequirement, path: string): SelectorError[] {
-  const { operator, values, partial } = requirement
+  const { operator, values, incomplete } = requirement
   const at = [...requirement.path, 'values']
   if (!Object.hasOwn(OPERATOR_WORDS, operator)) {
-    if (hasHole(operator) || (operator === '' && partial)) return []
+    if (hasPlaceholder(operator) || (operator === '' && incomplete)) return []
     const place = operator === '' ? atEntry(requirement.path) : atValue([...requirement.path, 'operator'])
     const error = invalidValue(`${path}.operator`, place, operator, 'not a valid selector operator')
     return [{ fault: 'operator-unknown', requirement, ...error }]
   }
   if (WITH_VALUES.includes(operator)) {
-    if (values.length > 0 || partial) return []
+    if (values.length > 0 || incomplete) return []
     const error = required(
       `${path}.values`,
       atEntry(requirement.path),
@@ -81,15 +81,15 @@ function operatorErrors(requirement: SelectorRequirement, path: string): Selecto
   return [{ fault: 'values-forbidden', requirement, ...error }]
 }
 
-function keyErrors({ key, path: at, partial }: SelectorRequirement, path: string): SelectorError[] {
-  if (isLabelKey(key) || hasHole(key) || (key === '' && partial)) return []
+function keyErrors({ key, path: at, incomplete }: SelectorRequirement, path: string): SelectorError[] {
+  if (isLabelKey(key) || hasPlaceholder(key) || (key === '' && incomplete)) return []
   const place = key === '' ? atEntry(at) : atValue([...at, 'key'])
   return [{ fault: 'label-key', key, type: 'Invalid', path: `${path}.key`, at: place }]
 }
 
 const valueErrors = ({ values, path: at }: SelectorRequirement, path: string): SelectorError[] =>
   values.flatMap((value, i) =>
-    isLabelValue(value) || hasHole(value)
+    isLabelValue(value) || hasPlaceholder(value)
       ? []
       : [
           {

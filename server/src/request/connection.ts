@@ -2,7 +2,7 @@ import type { Connection, End } from '../api/request.ts'
 import { parseIp } from '../kubernetes/ip.ts'
 import { isDns1123Label, isDns1123Subdomain, isLabelKey, isLabelValue } from '../kubernetes/names.ts'
 import { type FieldType, isFields, isText, isTextMap } from './document/value.ts'
-import { EXAMPLES, type Refused, requestProblem } from './problem.ts'
+import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import { resourceNamed } from './resource-words.ts'
 import type { Word } from './words.ts'
 
@@ -17,7 +17,7 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
  * NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods with these
  * labels. A pod, and labels, can be without a namespace.
  */
-export function parseConnectionLine(line: string, words: readonly Word[]): { requests: [Connection] } | Refused {
+export function parseConnectionLine(line: string, words: readonly Word[]): { requests: [Connection] } | Rejected {
   const [from, arrow, to, ...behind] = words
   if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
     return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
@@ -31,7 +31,7 @@ export function parseConnectionLine(line: string, words: readonly Word[]): { req
   return { requests: [{ from: source, to: target, ...service }] }
 }
 
-function readService(words: readonly Word[], end: number): Pick<Connection, 'protocol' | 'port'> | Refused {
+function readService(words: readonly Word[], end: number): Pick<Connection, 'protocol' | 'port'> | Rejected {
   const [first, second] = words
   if (!first) return requestProblem(end, `A port is missing. Example: ${EXAMPLES.connection}.`)
   const before = PROTOCOLS[first.text.toUpperCase()]
@@ -47,7 +47,7 @@ function readService(words: readonly Word[], end: number): Pick<Connection, 'pro
   return { protocol: named ?? 'TCP', port }
 }
 
-function readEnd(word: Word): End | Refused {
+function readEnd(word: Word): End | Rejected {
   const { text, offset } = word
   if (looksLikeAddress(text)) {
     const ip = text.replace(/^\[|\]$/g, '')
@@ -76,7 +76,7 @@ function readEnd(word: Word): End | Refused {
 const SERVICE_NAME = /^([a-z0-9-]+)\.([a-z0-9-]+)\.svc(?:\.[a-z0-9.-]+)?$/
 
 /** A label key can contain a slash. */
-function readLabels(text: string, offset: number): End | Refused {
+function readLabels(text: string, offset: number): End | Rejected {
   const [, namespace, inner = ''] = /^(?:([^/]+)\/)?\((.*)\)$/.exec(text) ?? []
   const pairs = inner.split(',').map(pair => pair.split('='))
   const sound = pairs.every(pair => pair.length === 2 && isLabelKey(pair[0] ?? '') && isLabelValue(pair[1] ?? ''))

@@ -1,5 +1,5 @@
 import { nearest } from '../kubernetes/nearest.ts'
-import { type Refused, requestProblem } from './problem.ts'
+import { type Rejected, requestProblem } from './problem.ts'
 import type { Word } from './words.ts'
 
 /** Flags by each of their spellings ("--namespace", "-n"); `name` is the long one. */
@@ -34,7 +34,7 @@ export function flagTable(text: string): FlagTable {
 }
 
 /** Reads "--name value", "--name=value", "-nvalue", "-it" and "--" as command-line tools do. */
-export function readFlags(words: readonly Word[], table: FlagTable, end: number): Arguments | Refused {
+export function readFlags(words: readonly Word[], table: FlagTable, end: number): Arguments | Rejected {
   const positional: Word[] = []
   const flags = new Map<string, Word[]>()
   for (let i = 0; i < words.length; i++) {
@@ -56,7 +56,7 @@ export function readFlags(words: readonly Word[], table: FlagTable, end: number)
 }
 
 /** The number of flags and their values before the first other word. */
-export function leadingFlags(words: readonly Word[], table: FlagTable, end: number): number | Refused {
+export function leadingFlags(words: readonly Word[], table: FlagTable, end: number): number | Rejected {
   let at = 0
   for (let word = words[0]; word && !word.quoted && word.text.startsWith('-'); word = words[at]) {
     const read = readFlag(word, words[at + 1], table, end)
@@ -71,7 +71,7 @@ interface Given {
   tookNext: boolean
 }
 
-function readFlag(word: Word, next: Word | undefined, table: FlagTable, end: number): Given | Refused {
+function readFlag(word: Word, next: Word | undefined, table: FlagTable, end: number): Given | Rejected {
   const equals = word.text.indexOf('=')
   const spelling = equals < 0 ? word.text : word.text.slice(0, equals)
   const inline =
@@ -86,7 +86,7 @@ function readFlag(word: Word, next: Word | undefined, table: FlagTable, end: num
 }
 
 /** "-it" is "-i -t"; "-nshop" is "-n shop". */
-function readCluster(word: Word, next: Word | undefined, table: FlagTable, end: number): Given | Refused | undefined {
+function readCluster(word: Word, next: Word | undefined, table: FlagTable, end: number): Given | Rejected | undefined {
   if (word.text.startsWith('--')) return undefined
   const given: Given['given'] = []
   for (let i = 1; i < word.text.length; i++) {
@@ -102,8 +102,8 @@ function readCluster(word: Word, next: Word | undefined, table: FlagTable, end: 
 }
 
 function unknownFlag(spelling: string, table: FlagTable): string {
-  const meant = nearest(spelling, table.keys())
-  return `Unknown flag "${spelling}".${meant === undefined ? '' : ` Did you mean "${meant}"?`}`
+  const suggestion = nearest(spelling, table.keys())
+  return `Unknown flag "${spelling}".${suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`}`
 }
 
 /** If a flag is repeated, the last value counts. */

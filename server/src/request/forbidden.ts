@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../api/request.ts'
-import { type Refused, requestProblem } from './problem.ts'
+import { type Rejected, requestProblem } from './problem.ts'
 import { userNamed } from './user.ts'
 
 /**
@@ -38,7 +38,7 @@ const REJECTIONS: readonly [RegExp, string][] = [
 ]
 
 /** Why no rule of a role decides about an error; undefined if the text is not such an error. */
-export function rejectionIn(text: string): Refused | undefined {
+export function rejectionIn(text: string): Rejected | undefined {
   for (const [words, message] of REJECTIONS) {
     const at = text.search(words)
     if (at >= 0) return requestProblem(at, message)

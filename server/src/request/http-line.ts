@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../api/request.ts'
 import { requestInfo } from '../kubernetes/request-info.ts'
-import { EXAMPLES, type Refused, requestProblem } from './problem.ts'
+import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import { readUserWords, type User } from './user.ts'
 import { wordsOf } from './words.ts'
 
@@ -10,7 +10,7 @@ const LINE = /^\s*(\S+)\s+(\S+)/
 export const isHttpLine = (line: string): boolean => /^\s*\S+\s+(?:\/|https?:\/\/)/.test(line)
 
 /** The method and the URL are used as written, including quotes in the URL. */
-export function parseHttpLine(line: string): { requests: ApiRequest[] } | Refused {
+export function parseHttpLine(line: string): { requests: ApiRequest[] } | Rejected {
   const [start = '', method = '', url = ''] = LINE.exec(line) ?? []
   const words = wordsOf(line, start.length)
   if ('problem' in words) return words

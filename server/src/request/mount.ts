@@ -3,14 +3,14 @@ import { isDns1123Label, isDns1123Subdomain } from '../kubernetes/names.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { KNOWN_VERSIONS, parseVersionRange } from '../kubernetes/version.ts'
 import { type FieldType, isFields, isText } from './document/value.ts'
-import { EXAMPLES, type Refused, requestProblem } from './problem.ts'
+import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import { quoteWord, type Word } from './words.ts'
 
 /**
  * "mount NAMESPACE/POD volume NAME [apiserver VERSION] [kubelet VERSION] [selinux]": the volume of a pod in the
  * files. Driver, claim and everything else are looked up there.
  */
-export function parseMountLine(line: string, words: readonly Word[]): { requests: [Mount] } | Refused {
+export function parseMountLine(line: string, words: readonly Word[]): { requests: [Mount] } | Rejected {
   const [, pod, keyword, volume, ...rest] = words
   if (!pod) return requestProblem(line.length, `A pod is missing. Example: ${EXAMPLES.mount}.`)
   const [namespace = '', name = '', ...more] = pod.text.split('/')
@@ -30,7 +30,7 @@ export function parseMountLine(line: string, words: readonly Word[]): { requests
 const PARTS = ['apiserver', 'kubelet'] as const
 const OPTIONS = [...PARTS, 'selinux']
 
-function readCluster(words: readonly Word[], end: number): Pick<Mount, 'cluster' | 'node'> | Refused {
+function readCluster(words: readonly Word[], end: number): Pick<Mount, 'cluster' | 'node'> | Rejected {
   const cluster: NonNullable<Mount['cluster']> = {}
   let node: Mount['node']
   for (let i = 0; i < words.length; i++) {
@@ -56,10 +56,10 @@ function isVersion(text: string): boolean {
 }
 
 function oddWord(text: string): string {
-  const meant = nearest(text, OPTIONS)
-  return meant === undefined
+  const suggestion = nearest(text, OPTIONS)
+  return suggestion === undefined
     ? `Unexpected "${text}" after the volume. Options: ${OPTIONS.join(', ')}.`
-    : `Unexpected "${text}". Did you mean "${meant}"?`
+    : `Unexpected "${text}". Did you mean "${suggestion}"?`
 }
 
 /** "mount shop/web-0 volume data kubelet 1.34"; can be parsed as a request for the same volume again. */

@@ -1,16 +1,16 @@
 import type { RequestProblem } from '../api/request.ts'
 
-export interface Refused {
+export interface Rejected {
   problem: RequestProblem
 }
 
 /** Why a text is not a request; `offset` (UTF-16) is that of the first invalid word. */
-export const requestProblem = (offset: number, message: string): Refused => ({
-  problem: { message: message.length > LONGEST ? `${message.slice(0, LONGEST)}…` : message, offset },
+export const requestProblem = (offset: number, message: string): Rejected => ({
+  problem: { message: message.length > MAX_LENGTH ? `${message.slice(0, MAX_LENGTH)}…` : message, offset },
 })
 
 /** Messages can quote words of any length. */
-const LONGEST = 300
+const MAX_LENGTH = 300
 
 /** One example for each form of request, for messages. */
 export const EXAMPLES = {

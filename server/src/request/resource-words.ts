@@ -1,4 +1,4 @@
-import { type ApiResource, resourceIn, resourcesInGroup, resourcesMeant, servedAt } from '../kubernetes/resources.ts'
+import { type ApiResource, resourceIn, resourcesInGroup, servedAt, suggestResources } from '../kubernetes/resources.ts'
 import { NEWEST } from '../kubernetes/version.ts'
 import { virtualResource } from '../kubernetes/well-known.ts'
 
@@ -59,7 +59,7 @@ const namedTarget = (known: ApiResource | undefined, group: string, word: string
 
 /** In kubectl's order: built-in resources of the newest Kubernetes, then third-party resources, then the last removed. */
 function preferred(word: string): ApiResource | undefined {
-  const candidates = resourcesMeant(word).map(({ resource }) => resource)
+  const candidates = suggestResources(word).map(({ resource }) => resource)
   const served = candidates.filter(resource => servedAt(resource, NEWEST))
   const last = Math.max(...candidates.map(({ removed }) => removed ?? 0))
   return (

@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../api/request.ts'
 import { AUTHENTICATED, impliedGroups } from '../kubernetes/identities.ts'
 import { nearest } from '../kubernetes/nearest.ts'
-import { type Refused, requestProblem } from './problem.ts'
+import { type Rejected, requestProblem } from './problem.ts'
 import type { Word } from './words.ts'
 
 export type User = Pick<ApiRequest, 'user' | 'groups'>
@@ -31,7 +31,7 @@ export const isDefaultUser = ({ user, groups }: User): boolean =>
  * Reads "as USER", then any number of "groups A,B" and "group C" (whose name can contain a comma), to the end of the
  * line. "--as USER --as-group C" are the same.
  */
-export function readUserWords(given: readonly Word[], end: number): User | Refused {
+export function readUserWords(given: readonly Word[], end: number): User | Rejected {
   const words = given.flatMap(flagAsWords)
   const [as, name] = words
   if (!as) return defaultUser()
@@ -53,7 +53,7 @@ function flagAsWords(word: Word): Word[] {
   return value === undefined ? [keyword] : [keyword, { ...word, text: value, offset: word.offset + flag.length + 1 }]
 }
 
-function readGroups(words: readonly Word[], end: number): string[] | undefined | Refused {
+function readGroups(words: readonly Word[], end: number): string[] | undefined | Rejected {
   if (words.length === 0) return undefined
   const groups: string[][] = []
   for (let i = 0; i < words.length; i += 2) {
@@ -72,7 +72,7 @@ function readGroups(words: readonly Word[], end: number): string[] | undefined |
 const splitList = (text: string): string[] => text.split(',').filter(part => part !== '')
 
 function oddWord(text: string, expected: string[]): string {
-  const meant = nearest(text, expected)
-  const hint = meant === undefined ? '' : ` Did you mean "${meant}"?`
+  const suggestion = nearest(text, expected)
+  const hint = suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`
   return `Unexpected "${text}".${hint} Put the user at the end: as alice groups dev,ops.`
 }

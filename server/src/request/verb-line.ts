@@ -1,9 +1,9 @@
 import type { ParsedRequest } from '../api/request.ts'
 import { parseLabelSelector } from '../kubernetes/label-selector.ts'
 import { nearest } from '../kubernetes/nearest.ts'
-import { resourceVerbs, specialVerbs, urlVerbs, verbMeant } from '../kubernetes/well-known.ts'
+import { resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
 import { type Arguments, flagSet, flagTable, flagValue, readFlags } from './flags.ts'
-import { EXAMPLES, type Refused, requestProblem } from './problem.ts'
+import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import {
   type FindResource,
   isVirtual,
@@ -78,14 +78,14 @@ function withoutSubresource(resource: Word, objects: Word[], find: FindResource 
 
 const CAN_I = 'kubectl auth can-i get pods'
 
-const withoutResource = ({ text }: Word, offset: number): Refused =>
+const withoutResource = ({ text }: Word, offset: number): Rejected =>
   requestProblem(offset, `A resource is missing after "${text}". Example: ${EXAMPLES.verb}.`)
 
 /** `args` start with the resource. */
 function requestFor(
   verb: string,
   args: Arguments,
-  user: User | Refused,
+  user: User | Rejected,
   place: string,
   find: FindResource | undefined,
 ): ParsedRequest {
@@ -122,7 +122,7 @@ function splitClauses(words: readonly Word[]): Clauses {
 
 const takesValue = (word: Word | undefined): boolean => word !== undefined && FLAGS.get(word.text)?.takes === 'value'
 
-function userOf(args: Arguments, sender: User): User | Refused {
+function userOf(args: Arguments, sender: User): User | Rejected {
   const name = args.flags.get('--as')?.at(-1)
   const groups = args.flags.get('--as-group')
   if (!name) return groups?.[0] ? requestProblem(groups[0].offset, '"--as-group" needs a user: --as USER.') : sender
@@ -134,7 +134,7 @@ function userOf(args: Arguments, sender: User): User | Refused {
 }
 
 /** The labels of the object: "-l app=web,tier=front". */
-function labelsOf({ flags }: Arguments): { labels: Record<string, string> } | undefined | Refused {
+function labelsOf({ flags }: Arguments): { labels: Record<string, string> } | undefined | Rejected {
   const word = flags.get('--selector')?.at(-1)
   if (!word) return undefined
   const terms = parseLabelSelector(word.text)
@@ -145,7 +145,7 @@ function labelsOf({ flags }: Arguments): { labels: Record<string, string> } | un
 
 type RequestedObject = NamedTarget & { subresource: string; name: string }
 
-function readRequestedObject(args: Arguments, find: FindResource | undefined): RequestedObject | Refused {
+function readRequestedObject(args: Arguments, find: FindResource | undefined): RequestedObject | Rejected {
   const [first, second, third] = args.positional
   if (third) return requestProblem(third.offset, `Unexpected "${third.text}": a request can have only one object name.`)
   const text = first?.text ?? ''
@@ -153,8 +153,9 @@ function readRequestedObject(args: Arguments, find: FindResource | undefined): R
   const head = slash < 0 ? text : text.slice(0, slash)
   const target = resourceNamed(head, find)
   const tail = slash < 0 ? '' : text.slice(slash + 1)
-  const meant = target.known ? undefined : resourceBehindGroup(head, tail)
-  if (first && meant) return requestProblem(first.offset, `"${text}" is not a resource. Did you mean "${meant}"?`)
+  const suggestion = target.known ? undefined : resourceBehindGroup(head, tail)
+  if (first && suggestion)
+    return requestProblem(first.offset, `"${text}" is not a resource. Did you mean "${suggestion}"?`)
   if (first && target.isUnknown) return requestProblem(first.offset, unknownResource(head))
   const flag = flagValue(args, '--subresource')
   const isSubresource = flag === undefined && (second !== undefined || isKnownSubresource(target, tail))
@@ -185,7 +186,7 @@ function targetNamespace(verb: string, target: RequestedObject, args: Arguments,
   return place
 }
 
-function unknownVerb(line: string, verb: Word | undefined, next: Word | undefined): Refused {
+function unknownVerb(line: string, verb: Word | undefined, next: Word | undefined): Rejected {
   const { text, offset } = verb ?? { text: '', offset: 0 }
   if (/^[A-Z]+$/.test(text) && next) {
     return requestProblem(
@@ -193,11 +194,11 @@ function unknownVerb(line: string, verb: Word | undefined, next: Word | undefine
       `"${next.text}" is not a URL path, which starts with "/". Example: ${EXAMPLES.http}.`,
     )
   }
-  const meant = verbMeant(text)
-  if (meant !== undefined) {
+  const suggestion = suggestVerb(text)
+  if (suggestion !== undefined) {
     return requestProblem(
       offset,
-      `"${text}" is not an API verb. It corresponds to ${meant}. Example: ${EXAMPLES.verb}.`,
+      `"${text}" is not an API verb. It corresponds to ${suggestion}. Example: ${EXAMPLES.verb}.`,
     )
   }
   const guess = nearest(text, [...LINE_VERBS, 'kubectl'])

@@ -1,4 +1,4 @@
-import { type Refused, requestProblem } from './problem.ts'
+import { type Rejected, requestProblem } from './problem.ts'
 
 export interface Word {
   /** Without quotes and backslashes. */
@@ -10,7 +10,7 @@ export interface Word {
 }
 
 /** Splits a line as a shell does, with spaces, quotes and backslashes; `from` is the start of the line. */
-export function wordsOf(line: string, from = 0): Word[] | Refused {
+export function wordsOf(line: string, from = 0): Word[] | Rejected {
   const words: Word[] = []
   let at = skipBlanks(line, from)
   while (at < line.length) {
@@ -31,7 +31,7 @@ function skipBlanks(line: string, at: number): number {
   return next
 }
 
-function readWord(line: string, offset: number): { word: Word; end: number } | Refused {
+function readWord(line: string, offset: number): { word: Word; end: number } | Rejected {
   let text = ''
   let quoted = false
   let at = offset

@@ -1,4 +1,4 @@
-import { kinds } from '../analyzers/index.ts'
+import { analyzers } from '../analyzers/index.ts'
 import { apiServerRules } from './api-server.ts'
 import { configRules } from './config.ts'
 import { expectRules } from './expect.ts'
@@ -8,7 +8,7 @@ import { yamlRules } from './yaml.ts'
 
 /** All rules in the order of the documentation: advice first, then what the API server reports. */
 export const rulePages: readonly RulePage[] = [
-  ...kinds.flatMap(kind => kind.rules),
+  ...analyzers.flatMap(analyzer => analyzer.rules),
   ...expectRules,
   ...apiServerRules,
   ...yamlRules,

@@ -1,28 +1,28 @@
-import type { Kind } from '../analyzers/analyzer.ts'
-import { findRelatedObjects, type RelatedObjects } from '../analyzers/deployed-objects.ts'
+import type { Analyzer } from '../analyzers/analyzer.ts'
+import { createDeployedObjects, type DeployedObjects } from '../analyzers/deployed-objects.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, once } from '../base/memoize.ts'
 import { clusterOf } from '../cluster/cluster.ts'
-import type { PlacedDocument } from '../objects/source-documents.ts'
+import type { SourceDocument } from '../objects/source-documents.ts'
 import { clusterPartIn } from './document-contents.ts'
-import { type ReadSettings, recognised } from './supported-objects.ts'
+import { type ReadSettings, supportedObjects } from './supported-objects.ts'
 
-export type FindAround = (kind: Kind) => RelatedObjects
+export type FindDeployed = (analyzer: Analyzer) => DeployedObjects
 
 /** The contents of all documents that are checked together. They are read when the first rule needs them. */
 export function openAround(
-  documents: readonly PlacedDocument[],
+  documents: readonly SourceDocument[],
   settings: ReadSettings = {},
-  read = memoize(({ uri, document }: PlacedDocument) => recognised(uri, document, settings)),
-): FindAround {
+  read = memoize(({ uri, document }: SourceDocument) => supportedObjects(uri, document, settings)),
+): FindDeployed {
   const cluster = once(() => clusterOf(documents.map(({ uri, document }) => clusterPartIn(uri, document, settings))))
-  const objectsOf = (kind: Kind) =>
-    documents.flatMap(one => read(one).flatMap(found => (found.kind === kind ? [found.object] : [])))
-  return memoize(kind => {
-    const objects = objectsOf(kind)
-    const groups = once(() => groupBy(objects, object => kind.neighbours?.(object) ?? ''))
-    const neighbours = (key: string) => groups().get(key) ?? []
+  const objectsOf = (analyzer: Analyzer) =>
+    documents.flatMap(one => read(one).flatMap(found => (found.analyzer === analyzer ? [found.object] : [])))
+  return memoize(analyzer => {
+    const objects = objectsOf(analyzer)
+    const groups = once(() => groupBy(objects, object => analyzer.partitionKey?.(object) ?? ''))
+    const partition = (key: string) => groups().get(key) ?? []
     const keys = () => [...groups().keys()]
-    return findRelatedObjects({ cluster: cluster(), objects, neighbours, keys, documents: () => documents })
+    return createDeployedObjects({ cluster: cluster(), objects, partition, keys, documents: () => documents })
   })
 }

@@ -1,18 +1,18 @@
-import type { Kind } from '../analyzers/analyzer.ts'
+import type { Analyzer } from '../analyzers/analyzer.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import type { SourceText } from '../api/text.ts'
 import { once } from '../base/memoize.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { deref } from '../yaml/fields.ts'
 import { nodeAt } from '../yaml/locate.ts'
-import { openStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/stream.ts'
 import type { Node } from '../yaml/tree.ts'
 import { contextOf, type FeatureOptions } from './feature-options.ts'
-import { recognised } from './supported-objects.ts'
+import { supportedObjects } from './supported-objects.ts'
 
 /** The object before the change; undefined if it did not exist. */
 export interface FindOld {
-  (object: KubernetesObject, kind: Kind): KubernetesObject | undefined
+  (object: KubernetesObject, analyzer: Analyzer): KubernetesObject | undefined
   /** The same for objects of other kinds; absent if there is no baseline. */
   other?: (object: KubernetesObject) => KubernetesObject | undefined
 }
@@ -21,19 +21,19 @@ export interface FindOld {
  * Pairs objects with those before the change, by API group, kind, namespace and name. If several have the same name,
  * the last one applies, as for kubectl apply.
  */
-export function openBaseline(texts: readonly SourceText[] = []): FindOld {
+export function createBaseline(texts: readonly SourceText[] = []): FindOld {
   if (texts.length === 0) return () => undefined
   const byIdentity = new Map<string, KubernetesObject>()
   for (const { uri, text } of texts) {
-    for (const document of openStream(text).documents) {
-      for (const { object, kind } of recognised(uri, document)) {
-        const identity = identityOf(object, kind)
+    for (const document of parseStream(text).documents) {
+      for (const { object, analyzer } of supportedObjects(uri, document)) {
+        const identity = identityOf(object, analyzer)
         if (identity !== undefined) byIdentity.set(identity, object)
       }
     }
   }
-  const find: FindOld = (object, kind) => {
-    const identity = identityOf(object, kind)
+  const find: FindOld = (object, analyzer) => {
+    const identity = identityOf(object, analyzer)
     return identity === undefined ? undefined : byIdentity.get(identity)
   }
   return Object.assign(find, { other: openOthers(texts) })
@@ -43,7 +43,7 @@ export function openBaseline(texts: readonly SourceText[] = []): FindOld {
 function openOthers(texts: readonly SourceText[]): NonNullable<FindOld['other']> {
   const known = once(() => {
     const objects = texts.flatMap(({ uri, text }) =>
-      openStream(text).documents.flatMap(document => objectsOf(uri, document)),
+      parseStream(text).documents.flatMap(document => objectsOf(uri, document)),
     )
     return new Map(objects.map(object => [otherIdentity(object), object]))
   })
@@ -63,17 +63,17 @@ const otherIdentity = ({ root, apiVersion, kind }: KubernetesObject): string =>
  * justify later changes.
  */
 export function acceptedBaseline(texts: readonly SourceText[], options: FeatureOptions): FindOld {
-  const find = openBaseline(texts)
+  const find = createBaseline(texts)
   const context = contextOf(options)
   const known = new Map<KubernetesObject, boolean>()
-  const isStored = (old: KubernetesObject, kind: Kind): boolean => {
-    const stored = known.get(old) ?? !kind.check(old, context).some(({ apiServer }) => apiServer?.fatal)
+  const isStored = (old: KubernetesObject, analyzer: Analyzer): boolean => {
+    const stored = known.get(old) ?? !analyzer.check(old, context).some(({ apiServer }) => apiServer?.fatal)
     known.set(old, stored)
     return stored
   }
-  const findStored: FindOld = (object, kind) => {
-    const old = find(object, kind)
-    return old && isStored(old, kind) ? old : undefined
+  const findStored: FindOld = (object, analyzer) => {
+    const old = find(object, analyzer)
+    return old && isStored(old, analyzer) ? old : undefined
   }
   return Object.assign(findStored, find.other && { other: find.other })
 }
@@ -82,13 +82,13 @@ export function acceptedBaseline(texts: readonly SourceText[], options: FeatureO
  * As the file names it: its namespace can be another one when it is deployed. undefined without a name, because such an
  * object is always new.
  */
-function identityOf({ document, path, kind: written }: KubernetesObject, kind: Kind): string | undefined {
+function identityOf({ document, path, kind: written }: KubernetesObject, analyzer: Analyzer): string | undefined {
   const root = nodeAt(document.root, path)
   const name = stringValueAt(root, ['metadata', 'name'])
   if (name === undefined) return undefined
-  const stands = !kind.clusterScoped?.includes(written ?? '')
+  const stands = !analyzer.clusterScoped?.includes(written ?? '')
   const namespace = stands ? (stringValueAt(root, ['metadata', 'namespace']) ?? 'default') : ''
-  return JSON.stringify([kind.group, written ?? kind.kinds[0], namespace, name])
+  return JSON.stringify([analyzer.group, written ?? analyzer.kinds[0], namespace, name])
 }
 
 function stringValueAt(root: Node | undefined, path: readonly string[]): string | undefined {

@@ -1,25 +1,25 @@
-import type { Kind } from '../analyzers/analyzer.ts'
+import type { Analyzer } from '../analyzers/analyzer.ts'
 import type { CheckContext } from '../analyzers/context.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import type { FindAround } from './around.ts'
+import type { FindDeployed } from './around.ts'
 import { versionsOf } from './options.ts'
 
 /** The options of editor features. For a version range they use its newest version, as explain does. */
 export interface FeatureOptions
   extends Pick<CheckOptions, 'kubernetesVersion' | 'featureGates' | 'bucketPermission' | 'namespace'> {
   /** The contents of other files; absent if unknown. */
-  around?: FindAround | undefined
+  deployed?: FindDeployed | undefined
 }
 
 /** The context that a kind gets. Other objects are read when it asks for them. */
 export const contextOf = (
-  { kubernetesVersion, featureGates, bucketPermission, around }: FeatureOptions,
-  kind?: Kind,
+  { kubernetesVersion, featureGates, bucketPermission, deployed }: FeatureOptions,
+  analyzer?: Analyzer,
   object?: KubernetesObject,
 ): CheckContext => ({
   version: versionsOf(kubernetesVersion, object).to,
   gates: featureGates ?? {},
   bucketPermission,
-  ...(around && kind && { around: () => around(kind) }),
+  ...(deployed && analyzer && { deployed: () => deployed(analyzer) }),
 })

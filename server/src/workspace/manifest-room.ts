@@ -1,16 +1,16 @@
 import { mayBeManifest } from './supported-objects.ts'
 
 /** In characters. The data that is kept about a manifest takes 40 to 80 times its size in memory. */
-export const LARGEST_TOTAL = 20_000_000
+export const MAX_TOTAL_SIZE = 20_000_000
 
 /** Limits the total size of the manifests that are found in folders. Returns whether there is room for another text. */
-export function openManifestRoom(): (uri: string, text: string) => boolean {
+export function createManifestRoom(): (uri: string, text: string) => boolean {
   const sizes = new Map<string, number>()
   let sum = 0
   return (uri, text) => {
     const size = mayBeManifest({ uri, text }) ? text.length : 0
     const others = sum - (sizes.get(uri) ?? 0)
-    const fits = others + size <= LARGEST_TOTAL
+    const fits = others + size <= MAX_TOTAL_SIZE
     sizes.set(uri, fits ? size : 0)
     sum = others + (fits ? size : 0)
     return fits

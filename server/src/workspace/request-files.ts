@@ -9,14 +9,14 @@ import { readObjectMeta } from '../objects/object-meta.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
-import { hasHole } from '../yaml/placeholder.ts'
-import { openStream } from '../yaml/stream.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
+import { parseStream } from '../yaml/stream.ts'
 import type { TextIndex } from './text-index.ts'
 
 /** Files that are read when a request names one of them, or a resource that is not built in. */
 export function filesOf(texts: readonly SourceText[]): RequestFiles {
   const objectsIn = ({ uri, text }: SourceText) =>
-    openStream(text).documents.flatMap(document => objectsOf(uri, document))
+    parseStream(text).documents.flatMap(document => objectsOf(uri, document))
   const all = once(() => texts.flatMap(objectsIn))
   return {
     objectsAt: path => objectsAt(path, texts, objectsIn),
@@ -79,9 +79,9 @@ function resourceFinder(
     )
     if (defined) return { apiGroup: defined.group, resource: defined.resource, namespaced: defined.namespaced }
     if (group !== undefined) return undefined
-    const meant = named().filter(({ resource }) => resource === lower || resource === pluralOf(lower))
-    const [first] = meant
-    if (!first || meant.some(one => one.group !== first.group)) return undefined
+    const suggestion = named().filter(({ resource }) => resource === lower || resource === pluralOf(lower))
+    const [first] = suggestion
+    if (!first || suggestion.some(one => one.group !== first.group)) return undefined
     const { namespaced = true } = resourceIn(first.group, first.resource) ?? {}
     return { apiGroup: first.group, resource: first.resource, namespaced }
   }
@@ -93,7 +93,7 @@ function namedIn(object: KubernetesObject): { group: string; resource: string }[
   if (!access || !('rules' in access)) return []
   return access.rules.flatMap(({ apiGroups, resources }) =>
     apiGroups
-      .filter(group => group !== '*' && !hasHole(group) && !isBuiltInGroup(group))
+      .filter(group => group !== '*' && !hasPlaceholder(group) && !isBuiltInGroup(group))
       .flatMap(group => resources.map(resource => ({ group, resource }))),
   )
 }

@@ -1,6 +1,6 @@
-import type { Kind } from '../analyzers/analyzer.ts'
-import { detectKind, mayContainSupportedObject } from '../analyzers/find-analyzer.ts'
-import { kinds } from '../analyzers/index.ts'
+import type { Analyzer } from '../analyzers/analyzer.ts'
+import { findAnalyzer, mayContainSupportedObject } from '../analyzers/find-analyzer.ts'
+import { analyzers } from '../analyzers/index.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import { wholeObject } from '../analyzers/whole-object.ts'
 import type { CheckOptions } from '../api/problem.ts'
@@ -8,17 +8,17 @@ import type { SourceText } from '../api/text.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { mayHoldParts } from '../cluster/pod-places.ts'
 import { appliedTo } from '../objects/applied-to.ts'
-import { type KubernetesObject, remembering } from '../objects/object.ts'
+import { createObject, type KubernetesObject } from '../objects/object.ts'
 import type { StreamDocument } from '../yaml/document.ts'
-import { openStream } from '../yaml/stream.ts'
+import { parseStream } from '../yaml/stream.ts'
 import { mayHaveDeployer } from './kustomize/deployers.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
 import { kustomized } from './kustomize/kustomized.ts'
 
-export interface Recognised {
+export interface SupportedObject {
   object: KubernetesObject
-  kind: Kind
+  analyzer: Analyzer
 }
 
 /** What the objects of a document depend on, in addition to its text. */
@@ -28,37 +28,44 @@ export interface ReadSettings extends Pick<CheckOptions, 'as' | 'bucketPermissio
 }
 
 /** The supported objects of a document, including embedded ones, as they are deployed. */
-export const recognised = (uri: string, document: StreamDocument, settings: ReadSettings = {}): Recognised[] =>
-  recognisedIn(uri, document, settings).map(({ object, kind }) => ({ object: asDeployed(object, settings), kind }))
+export const supportedObjects = (
+  uri: string,
+  document: StreamDocument,
+  settings: ReadSettings = {},
+): SupportedObject[] =>
+  supportedAsWritten(uri, document, settings).map(({ object, analyzer }) => ({
+    object: asDeployed(object, settings),
+    analyzer,
+  }))
 
 /** The object after kustomize changes it, and after its file is applied to the namespace. */
 export function asDeployed(object: KubernetesObject, { namespace, findKustomizeUse }: ReadSettings): KubernetesObject {
   const use = findKustomizeUse?.(object.uri)
   const isMovable = use?.namespace === '' && use.accounts.length > 1
-  const built = kustomized(isMovable ? remembering({ ...object, isMovable }) : object, use)
+  const built = kustomized(isMovable ? createObject({ ...object, isMovable }) : object, use)
   return namespace === undefined ? built : appliedTo(built, namespace)
 }
 
-function recognisedIn(
+function supportedAsWritten(
   uri: string,
   document: StreamDocument,
   options: Pick<CheckOptions, 'as' | 'bucketPermission'>,
-): Recognised[] {
+): SupportedObject[] {
   if (isForcedAuditPolicy(document, options)) {
     const object = wholeObject(uri, document)
-    const kind = kinds.find(({ id }) => id === options.as)
-    return object && kind ? [{ object, kind }] : []
+    const analyzer = analyzers.find(({ id }) => id === options.as)
+    return object && analyzer ? [{ object, analyzer }] : []
   }
-  if (!mayContainSupportedObject(document.document.text, kinds, options)) return []
+  if (!mayContainSupportedObject(document.document.text, analyzers, options)) return []
   return objectsOf(uri, document).flatMap(object => {
-    const kind = detectKind(object, kinds, options)
-    return kind ? [{ object, kind }] : []
+    const analyzer = findAnalyzer(object, analyzers, options)
+    return analyzer ? [{ object, analyzer }] : []
   })
 }
 
 /** Whether a file can contain an object that matters to any answer. A quick text search, because most files do not. */
 export const mayBeManifest = ({ uri, text }: SourceText): boolean =>
-  mayContainSupportedObject(text, kinds) ||
+  mayContainSupportedObject(text, analyzers) ||
   mayHoldParts(text) ||
   isKustomization(uri) ||
   OF_KUSTOMIZE.test(text) ||
@@ -74,14 +81,17 @@ const OF_KUSTOMIZE = /\bop"?:|\bfield(?:Paths|Specs):|\bpath: (?:spec|metadata|s
 
 /** Whether a file contains a supported object. */
 export const hasSupportedObjects = ({ uri, text }: SourceText): boolean =>
-  mayContainSupportedObject(text, kinds) &&
-  openStream(text).documents.some(document => recognised(uri, document).length > 0)
+  mayContainSupportedObject(text, analyzers) &&
+  parseStream(text).documents.some(document => supportedObjects(uri, document).length > 0)
 
 /** Only the first document of a file is read as the option requires. */
 export const isForcedAuditPolicy = (document: StreamDocument, { as }: Pick<CheckOptions, 'as'>): boolean =>
   as !== undefined && document.index === 0
 
 /** The objects of each kind. */
-export const objectsByKind = memoizeByObject((all: readonly Recognised[]) =>
-  kinds.map(kind => ({ kind, own: all.filter(found => found.kind === kind).map(({ object }) => object) })),
+export const objectsByAnalyzer = memoizeByObject((all: readonly SupportedObject[]) =>
+  analyzers.map(analyzer => ({
+    analyzer,
+    own: all.filter(found => found.analyzer === analyzer).map(({ object }) => object),
+  })),
 )

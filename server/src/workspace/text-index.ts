@@ -1,22 +1,22 @@
-import type { Kind } from '../analyzers/analyzer.ts'
-import { findRelatedObjects, type RelatedObjects } from '../analyzers/deployed-objects.ts'
-import { kinds } from '../analyzers/index.ts'
+import type { Analyzer } from '../analyzers/analyzer.ts'
+import { createDeployedObjects, type DeployedObjects } from '../analyzers/deployed-objects.ts'
+import { analyzers } from '../analyzers/index.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize } from '../base/memoize.ts'
-import { finish, type Steps } from '../base/task.ts'
+import { runSync, type Task } from '../base/task.ts'
 import { type ClusterPart, clusterOf, EMPTY_PART, type ManifestCluster } from '../cluster/cluster.ts'
 import { expectedRequests, hasExpectations } from '../features/query/comments/read.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
-import { HOLE } from '../yaml/placeholder.ts'
+import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import { hasSameContent } from '../yaml/same-content.ts'
-import type { FindAround } from './around.ts'
+import type { FindDeployed } from './around.ts'
 import { readContents } from './document-contents.ts'
 import { mayHaveDeployer } from './kustomize/deployers.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import { type FindKustomizeUse, kustomizeInput, readKustomizations } from './kustomize/kustomize-use.ts'
 import type { Contents } from './scenarios/target-namespaces.ts'
-import type { Recognised } from './supported-objects.ts'
+import type { SupportedObject } from './supported-objects.ts'
 
 /**
  * The contents of many files, updated file by file: an edit only costs the documents that it touches. Objects are
@@ -29,10 +29,10 @@ export interface TextIndex {
   /** Does one step of building the changed kustomizations, and returns whether more are left. Questions do the rest at once. */
   buildStep(): boolean
   cluster(): ManifestCluster
-  around: FindAround
+  deployed: FindDeployed
   findKustomizeUse: FindKustomizeUse
   /** Every object whose kind depends on related objects, in the order of the files. */
-  objects(): readonly Recognised[]
+  objects(): readonly SupportedObject[]
   /** Everything that answers are about. */
   contents(): Contents
   /** Increases with every change that can affect the document's problems; 0 if nothing else affects them. */
@@ -48,7 +48,7 @@ export interface TextIndex {
 interface Held {
   part: ClusterPart
   /** Objects whose kind depends on related objects. */
-  objects: readonly Recognised[]
+  objects: readonly SupportedObject[]
   /** The names of the groups of related objects that they belong to, with the members of each. */
   groups: ReadonlyMap<string, readonly KubernetesObject[]>
   /** These groups, and those of objects whose namespace is missing or a template value, which can be in any. */
@@ -70,9 +70,9 @@ export function openTextIndex(): TextIndex {
   const known = new WeakMap<YamlDocument, Held>()
   const replaced = new WeakSet<YamlDocument>()
   const groups = new Map<string, GroupState>()
-  const arounds = new Map<Kind, { state: number; around: RelatedObjects }>()
+  const arounds = new Map<Analyzer, { state: number; deployed: DeployedObjects }>()
   let findUse: FindKustomizeUse = () => undefined
-  let building: Steps<void> | undefined
+  let building: Task<void> | undefined
   let hasKustomization = false
   let edits = 0
   let state = 0
@@ -122,7 +122,7 @@ export function openTextIndex(): TextIndex {
   }
 
   /** After a change of kustomizations, reads the files again with which kustomize now does something else. */
-  function* build(): Steps<void> {
+  function* build(): Task<void> {
     const before = findUse
     const after = yield* readKustomizations(documentsNow(edits))
     for (const uri of texts.keys()) if (after(uri)) yield
@@ -139,7 +139,7 @@ export function openTextIndex(): TextIndex {
   }
 
   function applyUses(): void {
-    if (building) finish(building)
+    if (building) runSync(building)
     building = undefined
   }
 
@@ -152,16 +152,16 @@ export function openTextIndex(): TextIndex {
       .flatMap(stream => heldIn(stream).filter(held => held.groups.has(name)))
       .flatMap(held => held.groups.get(name) ?? [])
 
-  const aroundNow = (kind: Kind): RelatedObjects =>
-    findRelatedObjects({
+  const aroundNow = (analyzer: Analyzer): DeployedObjects =>
+    createDeployedObjects({
       cluster: clusterNow(clusterState),
       get objects() {
-        return objects(state).flatMap(found => (found.kind === kind ? [found.object] : []))
+        return objects(state).flatMap(found => (found.analyzer === analyzer ? [found.object] : []))
       },
       documents: () => documentsNow(edits),
-      neighbours: memoize((key: string) => inGroup(groupName(kind, key))),
+      partition: memoize((key: string) => inGroup(groupName(analyzer, key))),
       keys() {
-        const prefix = groupName(kind, '')
+        const prefix = groupName(analyzer, '')
         return [...groups].flatMap(([name, { documents }]) =>
           documents.size > 0 && name.startsWith(prefix) ? [name.slice(prefix.length)] : [],
         )
@@ -212,13 +212,13 @@ export function openTextIndex(): TextIndex {
       applyUses()
       return findUse(uri)
     },
-    around(kind) {
+    deployed(analyzer) {
       applyUses()
-      const before = arounds.get(kind)
-      if (before?.state === state) return before.around
-      const around = aroundNow(kind)
-      arounds.set(kind, { state, around })
-      return around
+      const before = arounds.get(analyzer)
+      if (before?.state === state) return before.deployed
+      const deployed = aroundNow(analyzer)
+      arounds.set(analyzer, { state, deployed })
+      return deployed
     },
     objects() {
       applyUses()
@@ -282,23 +282,23 @@ const haveSameContent = (gone: StreamDocuments, come: StreamDocuments): boolean 
   gone.every(({ document }, i) => hasSameContent(document, (come[i] as StreamDocument).document))
 
 function readHeld(uri: string, at: StreamDocument, findKustomizeUse: FindKustomizeUse): Held {
-  const { ours, part } = readContents(uri, at, { findKustomizeUse })
-  const objects = ours.filter(({ kind }) => kind.neighbours !== undefined)
+  const { supported, part } = readContents(uri, at, { findKustomizeUse })
+  const objects = supported.filter(({ analyzer }) => analyzer.partitionKey !== undefined)
   if (objects.length === 0 && part === EMPTY_PART) return NOTHING
   const groups = new Map<string, KubernetesObject[]>()
-  for (const [name, found] of groupBy(objects, ({ kind, object }) => groupOf(kind, object))) {
+  for (const [name, found] of groupBy(objects, ({ analyzer, object }) => groupOf(analyzer, object))) {
     groups.set(
       name,
       found.map(({ object }) => object),
     )
   }
-  const movable = objects.flatMap(({ kind, object }) => (object.isMovable ? groupName(kind, HOLE) : []))
+  const movable = objects.flatMap(({ analyzer, object }) => (object.isMovable ? groupName(analyzer, PLACEHOLDER) : []))
   // Like an object whose namespace a template fills in, a movable one concerns all others.
   for (const name of movable) if (!groups.has(name)) groups.set(name, [])
   const dependsOnAll = objects.length > 0 && hasExpectations(at.document)
-  const open = objects.flatMap(({ kind }) => ['default', HOLE].map(key => groupName(kind, key)))
+  const open = objects.flatMap(({ analyzer }) => ['default', PLACEHOLDER].map(key => groupName(analyzer, key)))
   const ofWorkloads = part.workloads.flatMap(({ namespace }) =>
-    kinds.flatMap(kind => (kind.checkWorkload ? groupName(kind, namespace) : [])),
+    analyzers.flatMap(analyzer => (analyzer.checkWorkload ? groupName(analyzer, namespace) : [])),
   )
   return {
     part,
@@ -310,9 +310,10 @@ function readHeld(uri: string, at: StreamDocument, findKustomizeUse: FindKustomi
   }
 }
 
-const groupName = (kind: Kind, key: string): string => `${kind.id} ${key}`
+const groupName = (analyzer: Analyzer, key: string): string => `${analyzer.id} ${key}`
 
-const groupOf = (kind: Kind, object: KubernetesObject): string => groupName(kind, kind.neighbours?.(object) ?? '')
+const groupOf = (analyzer: Analyzer, object: KubernetesObject): string =>
+  groupName(analyzer, analyzer.partitionKey?.(object) ?? '')
 
 /** Computes a value again if the state has changed. */
 function keptFor<T>(work: () => T): (state: number) => T {

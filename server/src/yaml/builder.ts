@@ -31,7 +31,7 @@ export interface Builder {
   decodeProblems: SyntaxProblem[]
   /** Contains something that decoding may reject. */
   suspicious: boolean
-  /** The text has template parts: marks in a scalar are holes. */
+  /** The text has template parts: marks in a scalar are placeholders. */
   readonly templated: boolean
 }
 

@@ -1,6 +1,6 @@
 import { type Builder, innermost } from './builder.ts'
 import type { Properties } from './parse/properties.ts'
-import { collapseHoles, hasHole } from './placeholder.ts'
+import { collapsePlaceholders, hasPlaceholder } from './placeholder.ts'
 import { isMergeKey, resolvePlain } from './resolve.ts'
 import { resolveTagged } from './resolve-tag.ts'
 import type { Token } from './scan/token.ts'
@@ -57,7 +57,7 @@ const remember = (b: Builder, node: Node): void => {
 }
 
 export function addScalar(b: Builder, token: Token, properties: Properties | undefined): void {
-  const text = b.templated ? collapseHoles(token.text) : token.text
+  const text = b.templated ? collapsePlaceholders(token.text) : token.text
   const node: ScalarNode = {
     type: 'scalar',
     start: token.start,
@@ -78,7 +78,7 @@ export function addScalar(b: Builder, token: Token, properties: Properties | und
 }
 
 function resolveWithTag(b: Builder, node: ScalarNode, uri: string): void {
-  if (b.templated && hasHole(node.text)) return
+  if (b.templated && hasPlaceholder(node.text)) return
   const resolved = resolveTagged(uri, node.text)
   b.suspicious = true
   if ('error' in resolved) b.decodeProblems.push({ message: resolved.error, start: node.start, end: node.end })

@@ -9,7 +9,7 @@ import { collectionAt } from './edit/target.ts'
 import { keyName } from './key.ts'
 import { parseDocument, staysReadable } from './parse-document.ts'
 import type { Path } from './path.ts'
-import { hasHole } from './placeholder.ts'
+import { hasPlaceholder } from './placeholder.ts'
 import { childrenOf, type Node } from './tree.ts'
 
 export { applyEdits, type SpanEdit } from './edit/span-edit.ts'
@@ -22,7 +22,7 @@ export { applyEdits, type SpanEdit } from './edit/span-edit.ts'
  */
 export function editsFor(document: YamlDocument, changes: readonly Change[]): SpanEdit[] {
   if (document.root && isDeep(document.root)) return []
-  if (changes.some(change => 'value' in change && holdsHole(change.value))) return []
+  if (changes.some(change => 'value' in change && holdsPlaceholder(change.value))) return []
   const plan = changes.map(change => settled(document, change))
   const cut = isOneStep(plan) ? undefined : cutOut(document, plan)
   const edits = cut ? moved(editsIn(cut.part, cut.changes), cut.offset) : editsIn(document, plan)
@@ -31,16 +31,16 @@ export function editsFor(document: YamlDocument, changes: readonly Change[]): Sp
 }
 
 /** The number of characters of a document in which fixes are tried. Larger ones are written by programs, in ordinary YAML. */
-const MOST_TRIED = 20_000
+const MAX_TRIED = 20_000
 
 /** A tag, an anchor or a template part can be in the way of new text. */
 const isReadable = (document: YamlDocument, edits: readonly SpanEdit[]): boolean =>
-  document.text.length > MOST_TRIED || staysReadable(document, applyEdits(document.text, edits))
+  document.text.length > MAX_TRIED || staysReadable(document, applyEdits(document.text, edits))
 
 /** If a syntax error disappears with an entry, it was in the rest of that entry, which now belongs to another one. */
 const hidesSyntaxError = ({ text, problems, format }: YamlDocument, edits: readonly SpanEdit[]): boolean =>
   problems.length > 0 &&
-  text.length <= MOST_TRIED &&
+  text.length <= MAX_TRIED &&
   parseDocument(applyEdits(text, edits), { templates: true, format }).problems.length < problems.length
 
 /**
@@ -67,7 +67,7 @@ function editsIn(document: DocumentPart, plan: readonly Change[]): SpanEdit[] {
 const moved = (edits: readonly SpanEdit[], by: number): SpanEdit[] =>
   edits.map(({ span, newText }) => ({ span: { start: span.start + by, end: span.end + by }, newText }))
 
-const holdsHole = (value: Json): boolean => hasHole(JSON.stringify(value))
+const holdsPlaceholder = (value: Json): boolean => hasPlaceholder(JSON.stringify(value))
 
 /** The change without parts that depend on earlier changes: no path through an alias, no "first", no "last". */
 function settled(document: YamlDocument, change: Change): Change {

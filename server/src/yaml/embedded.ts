@@ -5,7 +5,7 @@ import { editsOfHost } from './embedded/host-edits.ts'
 import { hostSpan, offsetInScalar, type ScalarText } from './embedded/runs.ts'
 import { scalarText } from './embedded/scalar-text.ts'
 import { rangeOf } from './lines.ts'
-import { openStream } from './stream.ts'
+import { parseStream } from './stream.ts'
 import type { ScalarNode, Span } from './tree.ts'
 
 /** The place of a document that a string of another document contains. */
@@ -28,7 +28,7 @@ export interface EmbeddedDocument {
 export function embeddedDocuments(host: StreamDocument, node: ScalarNode): EmbeddedDocument[] {
   const scalar = node.style === 'plain' ? undefined : scalarText(host.document, node)
   if (!scalar) return []
-  return openStream(scalar.text).documents.map(({ document, offset }) => ({
+  return parseStream(scalar.text).documents.map(({ document, offset }) => ({
     document,
     embedding: { host, node, scalar, offset, toRange: span => rangeOf(host, span) },
   }))

@@ -1,6 +1,6 @@
 import { memoizeByObject } from '../base/memoize.ts'
 import { keyName } from './key.ts'
-import { HOLE } from './placeholder.ts'
+import { PLACEHOLDER } from './placeholder.ts'
 import { isMergeKey } from './resolve.ts'
 import type { Entry, MappingNode, Node, ScalarNode, SequenceNode } from './tree.ts'
 
@@ -100,7 +100,7 @@ export function fieldsOf(mapping: MappingNode): Fields {
 function eitherOf(one: Node, other: Node): Node {
   if (other.type === 'mapping' || other.type === 'sequence') return { ...other, open: true }
   if (other.type !== 'scalar' || (one.type === 'scalar' && one.value === other.value)) return other
-  return { ...other, text: HOLE, value: HOLE }
+  return { ...other, text: PLACEHOLDER, value: PLACEHOLDER }
 }
 
 const hasMerge = ({ entries }: MappingNode): boolean => entries.some(({ key }) => isMergeKey(key))

@@ -14,7 +14,7 @@ import { unitsOf } from './units.ts'
 export interface ParseOptions {
   /** Default: 'yaml'. */
   format?: 'yaml' | 'json'
-  /** Parts of Helm, Jinja and Flux are holes. Otherwise they are text, like in kube-apiserver. */
+  /** Parts of Helm, Jinja and Flux are placeholders. Otherwise they are text, like in kube-apiserver. */
   templates?: boolean
 }
 

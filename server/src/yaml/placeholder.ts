@@ -1,5 +1,5 @@
 /** Represents template output in a scalar's text. */
-export const HOLE = '\ue000'
+export const PLACEHOLDER = '\ue000'
 
 /** While parsing, replaces each character of a template line without output. */
 export const CONTROL_LINE = '\ue001'
@@ -8,14 +8,14 @@ export const CONTROL_LINE = '\ue001'
 export const OUTPUT_LINE = '\ue002'
 
 /** Whether a template writes a part of the text. */
-export const hasHole = (text: string): boolean => text.includes(HOLE)
+export const hasPlaceholder = (text: string): boolean => text.includes(PLACEHOLDER)
 
 /** The text for people: "{{…}}-viewer". */
-export const legible = (text: string): string => text.replaceAll(HOLE, '{{…}}')
+export const displayText = (text: string): string => text.replaceAll(PLACEHOLDER, '{{…}}')
 
-/** Whether the text can be this one after the template fills in its holes. */
+/** Whether the text can be this one after the template fills in its placeholders. */
 export function canBecome(text: string, filled: string): boolean {
-  const [start = '', ...others] = text.split(HOLE)
+  const [start = '', ...others] = text.split(PLACEHOLDER)
   const end = others.pop()
   if (end === undefined) return text === filled
   let from = start.length
@@ -30,4 +30,4 @@ export function canBecome(text: string, filled: string): boolean {
 const MARKS = /[\ue000-\ue002]+/g
 
 /** Replaces consecutive marks with a single one. */
-export const collapseHoles = (text: string): string => text.replace(MARKS, HOLE)
+export const collapsePlaceholders = (text: string): string => text.replace(MARKS, PLACEHOLDER)

@@ -5,7 +5,7 @@ import { lineAt } from './lines.ts'
 import { parseDocumentNode } from './parse/document.ts'
 import { peekToken } from './scan/peek.ts'
 import { takeToken } from './scan/queue.ts'
-import { Refusal } from './scan/rejection.ts'
+import { Rejection } from './scan/rejection.ts'
 import { createScanner, type Scanner } from './scan/scanner.ts'
 import { DOCUMENT_END, STREAM_END } from './scan/token.ts'
 import { scanToNextToken } from './scan/whitespace.ts'
@@ -38,7 +38,7 @@ const MAX_PROBLEMS = 100
 interface Attempt {
   scanner: Scanner
   builder: Builder
-  refusal: SyntaxProblem | undefined
+  rejection: SyntaxProblem | undefined
   unread: Span | undefined
 }
 
@@ -53,11 +53,11 @@ function scanTrailer(scanner: Scanner): Span | undefined {
 }
 
 /** Without error recovery, parsing ends at an invalid character. */
-function scannerOf({ text, units: { codes, refused }, templateLines }: TextToRead, tolerant: boolean): Scanner {
-  if (tolerant || refused < 0) return createScanner(text, codes, text.length, tolerant, templateLines)
-  const upToThere = codes.slice(0, refused + 1)
-  upToThere[refused] = 0
-  return createScanner(text, upToThere, refused, tolerant, templateLines)
+function scannerOf({ text, units: { codes, rejected }, templateLines }: TextToRead, tolerant: boolean): Scanner {
+  if (tolerant || rejected < 0) return createScanner(text, codes, text.length, tolerant, templateLines)
+  const upToThere = codes.slice(0, rejected + 1)
+  upToThere[rejected] = 0
+  return createScanner(text, upToThere, rejected, tolerant, templateLines)
 }
 
 function attempt(source: TextToRead, tolerant: boolean): Attempt {
@@ -65,16 +65,16 @@ function attempt(source: TextToRead, tolerant: boolean): Attempt {
   const builder = createBuilder(source.templateLines !== undefined)
   try {
     parseDocumentNode(scanner, builder)
-    return { scanner, builder, refusal: undefined, unread: scanTrailer(scanner) }
-  } catch (refusal) {
-    if (!(refusal instanceof Refusal)) throw refusal
+    return { scanner, builder, rejection: undefined, unread: scanTrailer(scanner) }
+  } catch (rejection) {
+    if (!(rejection instanceof Rejection)) throw rejection
     closeAll(builder)
-    return { scanner, builder, refusal: refusal.problem, unread: undefined }
+    return { scanner, builder, rejection: rejection.problem, unread: undefined }
   }
 }
 
 /** Whether parsing without error recovery reached an invalid character. */
-const isStopped = ({ scanner }: Attempt, refused: number): boolean => refused >= 0 && scanner.pos >= refused
+const isStopped = ({ scanner }: Attempt, rejected: number): boolean => rejected >= 0 && scanner.pos >= rejected
 
 const controlCharacter = (at: number): SyntaxProblem => ({
   message: 'control characters are not allowed',
@@ -83,9 +83,9 @@ const controlCharacter = (at: number): SyntaxProblem => ({
 })
 
 /** One problem per line, in the order of the text. Error recovery can find the cause of an error before its place. */
-function onePerLine(refusal: SyntaxProblem, faults: readonly SyntaxProblem[], lineStarts: readonly number[]) {
-  const known = faults[0] !== undefined && faults[0].start <= refusal.start
-  const problems = known ? [...faults] : [refusal, ...faults]
+function onePerLine(rejection: SyntaxProblem, faults: readonly SyntaxProblem[], lineStarts: readonly number[]) {
+  const known = faults[0] !== undefined && faults[0].start <= rejection.start
+  const problems = known ? [...faults] : [rejection, ...faults]
   problems.sort((a, b) => a.start - b.start)
   return problems.filter(({ start }, i) => {
     const before = problems[i - 1]
@@ -99,10 +99,10 @@ function onePerLine(refusal: SyntaxProblem, faults: readonly SyntaxProblem[], li
  */
 export function readText(source: TextToRead): Reading {
   const strict = attempt(source, false)
-  const { refused, lineStarts } = source.units
-  const stopped = isStopped(strict, refused)
-  const refusal = stopped ? controlCharacter(refused) : strict.refusal
-  if (refusal === undefined) {
+  const { rejected, lineStarts } = source.units
+  const stopped = isStopped(strict, rejected)
+  const rejection = stopped ? controlCharacter(rejected) : strict.rejection
+  if (rejection === undefined) {
     const { scanner, builder } = strict
     const problems = [...builder.problems, ...decodeProblems(builder)].slice(0, MAX_PROBLEMS)
     const { unread } = strict
@@ -110,7 +110,7 @@ export function readText(source: TextToRead): Reading {
   }
   const { scanner, builder } = attempt(source, true)
   decodeAliases(builder)
-  const faults = stopped ? [refusal, ...scanner.problems] : scanner.problems
-  const problems = onePerLine(refusal, faults, lineStarts)
+  const faults = stopped ? [rejection, ...scanner.problems] : scanner.problems
+  const problems = onePerLine(rejection, faults, lineStarts)
   return { root: builder.root, comments: scanner.comments, problems, broken: true }
 }

@@ -13,7 +13,7 @@ const WORDS: ReadonlyMap<string, ScalarValue> = new Map<string, ScalarValue>([
   ...['-.inf', '-.Inf', '-.INF'].map(w => [w, Number.NEGATIVE_INFINITY] as const),
 ])
 
-const LONGEST_WORD = 5
+const MAX_WORD_LENGTH = 5
 
 /** The first characters of words and numbers. All other plain scalars are strings. */
 const HINTS = new Uint8Array(128)
@@ -22,7 +22,7 @@ for (const character of 'yYnNtTfFoO~') HINTS[character.charCodeAt(0)] = 1
 
 /** The value of a word; undefined for other texts. */
 export const wordValue = (text: string): ScalarValue | undefined =>
-  text.length <= LONGEST_WORD ? WORDS.get(text) : undefined
+  text.length <= MAX_WORD_LENGTH ? WORDS.get(text) : undefined
 
 /** Whether resolve.go tries to parse the text as a number. */
 export const mayBeNumber = (text: string): boolean => HINTS[text.charCodeAt(0)] === 2

@@ -85,7 +85,7 @@ function isJson(text: string): boolean {
  * Parses all documents of a text. A text that is one JSON object is a single document in that format. After an edit, the
  * documents of the stream `before` that have not changed are the same objects.
  */
-export function openStream(text: string, before?: YamlStream): YamlStream {
+export function parseStream(text: string, before?: YamlStream): YamlStream {
   if (isJson(text)) return { documents: place([parseDocument(text, { format: 'json' })]) }
   return { documents: place(readDocuments(text, before?.documents ?? [])) }
 }
@@ -98,7 +98,7 @@ export interface EditedLines {
 }
 
 /**
- * `openStream` that only looks at the documents around the edits. What follows an untouched "---" line is split in the same
+ * `parseStream` that only looks at the documents around the edits. What follows an untouched "---" line is split in the same
  * way, whatever is before that line.
  */
 export function editStream(before: YamlStream, { lines, head, tail }: EditedLines): YamlStream {
@@ -111,7 +111,7 @@ export function editStream(before: YamlStream, { lines, head, tail }: EditedLine
   const next = documents.find(at => at.line >= count - tail && isMarked(at))
   const end = next && documents.find(at => at.index > next.index && isMarked(at))
   const text = lines.slice(first?.line, end && end.line - count).join('')
-  if (!first && !end) return openStream(text, before)
+  if (!first && !end) return parseStream(text, before)
   const [from, to] = [first?.index ?? 0, end?.index ?? documents.length]
   const all = documents.map(({ document }) => document)
   return { documents: place(all.slice(0, from).concat(readDocuments(text, documents.slice(from, to)), all.slice(to))) }

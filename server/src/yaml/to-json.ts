@@ -12,8 +12,8 @@ export function yamlToJson(text: string): { values: unknown[] } | { error: strin
   let line = 1
   for (const { start, end } of cutDocuments(text)) {
     const { root, problems, lineStarts } = parseDocument(text.slice(start, end))
-    const refusal = problems[0]
-    if (refusal) return { error: refusal.message, line: line + lineAt(lineStarts, refusal.start) }
+    const rejection = problems[0]
+    if (rejection) return { error: rejection.message, line: line + lineAt(lineStarts, rejection.start) }
     values.push(toValue(root))
     line += lineStarts.length - 1
   }

@@ -27,7 +27,7 @@ export interface ScalarNode extends NodeOf {
 }
 
 /**
- * A missing key or value is a plain scalar without a width whose value is null, or a hole if a template may write it.
+ * A missing key or value is a plain scalar without a width whose value is null, or a placeholder if a template may write it.
  */
 export interface MappingNode extends NodeOf {
   type: 'mapping'

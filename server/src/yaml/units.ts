@@ -1,4 +1,4 @@
-import { CR, isRefused, LF } from './scan/characters.ts'
+import { CR, isRejected, LF } from './scan/characters.ts'
 
 /** The result of one pass over a text. */
 export interface TextUnits {
@@ -7,7 +7,7 @@ export interface TextUnits {
   /** The offset of each line's first character, as editors count them: LF, CR LF or CR ends a line. */
   lineStarts: number[]
   /** The offset of the first rejected one; -1 for none. */
-  refused: number
+  rejected: number
 }
 
 const REPLACEMENT = 0xfffd
@@ -16,17 +16,17 @@ export function unitsOf(text: string): TextUnits {
   const { length } = text
   const codes = new Uint16Array(length + 1)
   const lineStarts = [0]
-  let refused = -1
+  let rejected = -1
   for (let i = 0; i < length; i++) {
     const code = text.charCodeAt(i)
     codes[i] = code
     if (code === LF) lineStarts.push(i + 1)
     else if (code === CR) {
       if (text.charCodeAt(i + 1) !== LF) lineStarts.push(i + 1)
-    } else if (isRefused(code)) {
+    } else if (isRejected(code)) {
       codes[i] = REPLACEMENT
-      if (refused < 0) refused = i
+      if (rejected < 0) rejected = i
     }
   }
-  return { codes, lineStarts, refused }
+  return { codes, lineStarts, rejected }
 }

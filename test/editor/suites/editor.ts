@@ -32,7 +32,7 @@ export function inFolder(path: string, index = 0): Uri {
 
 /** "error apiserver/unknown-field verb": severity, rule and the underlined text, from top to bottom. */
 export const problems = (document: TextDocument): string[] =>
-  ours(document.uri)
+  supported(document.uri)
     .toSorted((a, b) => a.range.start.compareTo(b.range.start))
     .map(found => `${severities[found.severity]} ${ruleOf(found)} ${document.getText(found.range).split('\n')[0]}`)
 
@@ -45,7 +45,7 @@ export async function reported(document: TextDocument): Promise<string[]> {
   })
 }
 
-export const ours = (uri: Uri): Diagnostic[] =>
+export const supported = (uri: Uri): Diagnostic[] =>
   languages.getDiagnostics(uri).filter(({ source }) => source === 'whichrule')
 
 const severities = {

@@ -18,7 +18,7 @@ import {
   workspace,
 } from 'vscode'
 import { eventually } from '../vscode/gestures/eventually.ts'
-import { actions, applied, inFolder, offered, open, ours, problems, rangeOf, reported, ruleOf } from './editor.ts'
+import { actions, applied, inFolder, offered, open, problems, rangeOf, reported, ruleOf, supported } from './editor.ts'
 
 describe('a policy that is opened', () => {
   it('has its problems reported, each on the words that it is about', async () => {
@@ -34,7 +34,7 @@ describe('a policy that is opened', () => {
   it('has rules that are never reached faded, with the rule that answers before them', async () => {
     const document = await open('mistakes.yaml')
     await reported(document)
-    const found = ours(document.uri).find(({ tags }) => tags?.includes(DiagnosticTag.Unnecessary))
+    const found = supported(document.uri).find(({ tags }) => tags?.includes(DiagnosticTag.Unnecessary))
     assert.equal(found && ruleOf(found), 'audit/unreachable-rule')
     const [related] = found?.relatedInformation ?? []
     assert.equal(related?.location.uri.toString(), document.uri.toString())
@@ -44,7 +44,7 @@ describe('a policy that is opened', () => {
   it('links each rule id to its page', async () => {
     const document = await open('mistakes.yaml')
     await reported(document)
-    const [first] = ours(document.uri)
+    const [first] = supported(document.uri)
     assert.ok(typeof first?.code === 'object' && first.code.target.scheme === 'command')
   })
 

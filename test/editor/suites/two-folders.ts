@@ -4,7 +4,7 @@ import childProcess from 'node:child_process'
 import { before, describe, it } from 'mocha'
 import { commands, extensions, languages, Position, Range, type TextDocument, Uri, window, workspace } from 'vscode'
 import { eventually } from '../vscode/gestures/eventually.ts'
-import { inFolder, offered, ours, problems, reported, ruleOf } from './editor.ts'
+import { inFolder, offered, problems, reported, ruleOf, supported } from './editor.ts'
 
 const [STRICT, LENIENT] = [0, 1]
 
@@ -102,9 +102,9 @@ describe("together with Red Hat's YAML extension", () => {
       assert.deepEqual(found, ['YAML'])
     })
     await workspace.getConfiguration('whichrule').update('otherYamlServer', 'never')
-    await eventually(() => assert.ok(ours(broken.uri).some(found => ruleOf(found) === 'yaml/syntax')))
+    await eventually(() => assert.ok(supported(broken.uri).some(found => ruleOf(found) === 'yaml/syntax')))
     await workspace.getConfiguration('whichrule').update('otherYamlServer', undefined)
-    await eventually(() => assert.deepEqual(ours(broken.uri), []))
+    await eventually(() => assert.deepEqual(supported(broken.uri), []))
   })
 
   it('a policy has a schema, so that it does not look for one that exists nowhere', async () => {

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, it } from 'vitest'
 import type { AcceptedPolicy } from '../../../server/src/features/query/coverage.ts'
 import { countEvents } from '../../../server/src/node/audit-log/count-events.ts'
 import { auditLogQuery, ENGINES } from '../../../server/src/node/audit-log/sql.ts'
-import { openTally } from '../../../server/src/node/audit-log/tally.ts'
+import { createTally } from '../../../server/src/node/audit-log/tally.ts'
 import type { RequestAttributes } from '../../../server/src/request/normalize.ts'
 import { openEngine, type Query, type Row } from '../../install/sql-engines.ts'
 import { anyPolicy, anyRequest } from '../audit-policy/arbitraries.ts'
@@ -43,7 +43,7 @@ const LINES = [
 const TEXT = `${LINES.join('\n')}\n`
 
 function expectedRows(accepted: AcceptedPolicy): Row[] {
-  const tally = openTally(accepted)
+  const tally = createTally(accepted)
   tally.add(countEvents(Buffer.from(TEXT), new Set(tally.names)))
   return tally.result().rules.map(({ rule, level, isStageOmitted, events, bytes }) => ({
     ...{ rule: `${rule + 1}`, level: isStageOmitted ? 'stage omitted' : level === 'None' ? 'not logged' : level },

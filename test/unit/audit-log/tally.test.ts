@@ -3,7 +3,7 @@ import { it } from 'vitest'
 import type { AuditLevel, AuditStage } from '../../../server/src/api/explanation.ts'
 import { acceptedPolicyOf, policyIn } from '../../../server/src/features/query/coverage.ts'
 import { coverage } from '../../../server/src/index.ts'
-import { openTally } from '../../../server/src/node/audit-log/tally.ts'
+import { createTally } from '../../../server/src/node/audit-log/tally.ts'
 import { mainRequest, parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const policyOf = (...rules: object[]) => ({
@@ -19,7 +19,7 @@ function resultOf(
 ) {
   const accepted = acceptedPolicyOf(policyIn(policy), { operations })
   assert(accepted)
-  const tally = openTally(accepted)
+  const tally = createTally(accepted)
   for (const [bytes, text, level = 'Metadata', stage = 'ResponseComplete'] of events) {
     const request = mainRequest(parseRequest(text))
     tally.add(new Map([[JSON.stringify({ level, stage, request }), { events: 1, bytes }]]))
@@ -123,7 +123,7 @@ it('No suggested rule drops an operation of the coverage table, whoever sends it
 it('An event with a control character in a name counts as damaged', () => {
   const accepted = acceptedPolicyOf(policyIn(policyOf({ level: 'Metadata' })), {})
   assert(accepted)
-  const tally = openTally(accepted)
+  const tally = createTally(accepted)
   tally.add(new Map([['{"request":{"user":"a\0"}}', { events: 2, bytes: 100 }]]))
   assert.equal(tally.result().unread, 2)
 })

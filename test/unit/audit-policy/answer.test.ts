@@ -5,7 +5,7 @@ import { auditRuleCovers } from '../../../server/src/analyzers/audit-policy/cove
 import { ruleAnswer } from '../../../server/src/analyzers/audit-policy/match/answer.ts'
 import { ruleMatches } from '../../../server/src/analyzers/audit-policy/match/conditions.ts'
 import type { AuditRule } from '../../../server/src/analyzers/audit-policy/model.ts'
-import { HOLE } from '../../../server/src/yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { anyRequest, anyRule, RUNS } from './arbitraries.ts'
 import { ruleOf } from './policy-of.ts'
 
@@ -28,20 +28,23 @@ function withTexts(rule: AuditRule, textOf: (text: string) => string): AuditRule
   }
 }
 
-/** Every text that a template may write in the place of a hole. */
+/** Every text that a template may write in the place of a placeholder. */
 const FILLINGS = ['*', 'pods', 'log', 'alice', 'get', 'shop', '', '/healthz', 'web-0', 'apps', 'dev', '/']
 
-/** A rule with holes, and what a template may make of it. */
+/** A rule with placeholders, and what a template may make of it. */
 const template = fc
   .tuple(
     anyRule,
-    fc.array(fc.constantFrom('', '', HOLE, `${HOLE}/*`, `*/${HOLE}`, `/${HOLE}*`), { minLength: 20, maxLength: 20 }),
+    fc.array(fc.constantFrom('', '', PLACEHOLDER, `${PLACEHOLDER}/*`, `*/${PLACEHOLDER}`, `/${PLACEHOLDER}*`), {
+      minLength: 20,
+      maxLength: 20,
+    }),
     fc.array(fc.constantFrom(...FILLINGS), { minLength: 20, maxLength: 20 }),
   )
-  .map(([literal, holes, fillings]) => {
+  .map(([literal, placeholders, fillings]) => {
     let number = 0
-    const open = withTexts(ruleOf(literal), text => holes[number++ % holes.length] || text)
-    const filled = withTexts(open, text => text.replaceAll(HOLE, fillings[number++ % fillings.length] ?? ''))
+    const open = withTexts(ruleOf(literal), text => placeholders[number++ % placeholders.length] || text)
+    const filled = withTexts(open, text => text.replaceAll(PLACEHOLDER, fillings[number++ % fillings.length] ?? ''))
     return { open, filled }
   })
 
@@ -74,7 +77,7 @@ test('a rule that covers another does so whatever a template fills in', () => {
 })
 
 test('nothing is certain of a rule that may get more conditions', () => {
-  const rule = ruleOf({ verbs: ['get'], partial: true })
+  const rule = ruleOf({ verbs: ['get'], incomplete: true })
   const [request] = fc.sample(anyRequest, { ...RUNS, numRuns: 1 })
   assert(request)
   assert.equal(ruleAnswer(rule, request, 37), 'depends')

@@ -19,7 +19,7 @@ interface Row {
   id: string
   title: string
   good: boolean
-  refused?: boolean
+  rejected?: boolean
   kubernetesVersion?: string
   policy: object
   blindSpots: { rule: number; or?: number[] }[] | null
@@ -38,7 +38,7 @@ const problemsOf = (row: Row, text = textOf(row), { kubernetesVersion } = row): 
 describe('coverage', () => {
   const wanted: { id: string; requests: { request: string }[] }[] = table('operations').operations
 
-  for (const row of rows.filter(({ refused }) => !refused)) {
+  for (const row of rows.filter(({ rejected }) => !rejected)) {
     it(row.title, () => {
       const text = JSON.stringify(row.policy)
       const found = coverage({ uri: 'policy.json', text }, { kubernetesVersion: row.kubernetesVersion })
@@ -69,7 +69,7 @@ it('rules that depend on template values are left out, because they can match an
 })
 
 describe('audit/blind-spot', () => {
-  for (const row of rows.filter(({ refused }) => !refused)) {
+  for (const row of rows.filter(({ rejected }) => !rejected)) {
     it(row.title, () => {
       const found = problemsOf(row).filter(({ rule }) => rule === 'audit/blind-spot')
       const places = found.map(({ path }) => (path === 'rules' ? -1 : Number(/^rules\[(\d+)\]$/.exec(path)?.[1])))

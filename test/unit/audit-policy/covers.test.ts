@@ -4,7 +4,7 @@ import { test } from 'vitest'
 import { auditRuleCovers } from '../../../server/src/analyzers/audit-policy/cover/covers.ts'
 import { firstCovering } from '../../../server/src/analyzers/audit-policy/cover/first-covering.ts'
 import { ruleMatches } from '../../../server/src/analyzers/audit-policy/match/conditions.ts'
-import { HOLE } from '../../../server/src/yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { anyPolicy, anyRequest, anyRule, RUNS } from './arbitraries.ts'
 import { policyOf, type RuleLiteral, ruleOf } from './policy-of.ts'
 
@@ -19,7 +19,7 @@ type Case = [what: string, a: RuleLiteral, b: RuleLiteral]
 
 const covering: Case[] = [
   ['a rule without conditions covers any other', {}, { users: ['x'], ...pods }],
-  ['a rule without conditions covers one that a template may still change', {}, { partial: true }],
+  ['a rule without conditions covers one that a template may still change', {}, { incomplete: true }],
   ['more users cover fewer', { users: ['alice', 'bob'] }, { users: ['bob'], ...pods }],
   ['a user in any group is that user', { users: ['alice'] }, { users: ['alice'], userGroups: ['dev'] }],
   ['more verbs cover fewer', { verbs: ['get', 'list'], ...pods }, { verbs: ['list'], ...pods }],
@@ -60,8 +60,8 @@ const covering: Case[] = [
     { resources: [{ group: 'apps' }, {}] },
   ],
   ['the group "*" covers a namespace', { resources: [{ group: '*' }] }, { namespaces: ['shop'] }],
-  ['what a template fills in is covered by no condition', pods, { ...pods, users: [HOLE] }],
-  ['a pattern that a template fills in is covered by its group', patterns('*'), patterns(HOLE)],
+  ['what a template fills in is covered by no condition', pods, { ...pods, users: [PLACEHOLDER] }],
+  ['a pattern that a template fills in is covered by its group', patterns('*'), patterns(PLACEHOLDER)],
   ['patterns that match nothing are left out', pods, patterns('pods', 'pods/', 'pods/log/x')],
 ]
 
@@ -80,10 +80,10 @@ const separate: Case[] = [
   ['a namespace is not all', { ...pods, namespaces: ['shop'] }, pods],
   ['/api/* leaves /api', urls('/api/*'), urls('/api')],
   ['/* leaves the empty path', urls('/*'), urls('*')],
-  ['a rule that a template may change is not certain', { partial: true }, pods],
-  ['the same hole may be filled in with different texts', { users: [HOLE] }, { users: [HOLE] }],
-  ['a user that a template fills in may be anybody', { users: ['alice'] }, { users: [HOLE] }],
-  ['a pattern that a template fills in may be any', patterns('pods'), patterns(HOLE)],
+  ['a rule that a template may change is not certain', { incomplete: true }, pods],
+  ['the same hole may be filled in with different texts', { users: [PLACEHOLDER] }, { users: [PLACEHOLDER] }],
+  ['a user that a template fills in may be anybody', { users: ['alice'] }, { users: [PLACEHOLDER] }],
+  ['a pattern that a template fills in may be any', patterns('pods'), patterns(PLACEHOLDER)],
   ['a rule that no request matches is not covered', pods, { verbs: ['GET'], ...pods }],
   ['patterns that match nothing are not covered', pods, patterns('pods/')],
 ]
@@ -136,7 +136,7 @@ test('the first rule that covers another is the one that comparing all pairs giv
 })
 
 test('nothing is said of a policy to which a template may add rules', () => {
-  assert.equal(firstCovering(policyOf({ partial: true, rules: [{}, {}] }), 37).size, 0)
+  assert.equal(firstCovering(policyOf({ incomplete: true, rules: [{}, {}] }), 37).size, 0)
   assert.deepEqual([...firstCovering(policyOf({ rules: [{}, {}] }), 37)], [[1, 0]])
 })
 

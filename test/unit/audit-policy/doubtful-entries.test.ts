@@ -1,33 +1,43 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { rules } from '../../../server/src/analyzers/audit-policy/rules/index.ts'
-import { HOLE } from '../../../server/src/yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'
 
 const said = (rule: RuleLiteral) => {
-  const policy = policyOf({ omitStages: ['RequestReceived'], rules: [{ level: 'Metadata', ...rule }], partial: true })
+  const policy = policyOf({
+    omitStages: ['RequestReceived'],
+    rules: [{ level: 'Metadata', ...rule }],
+    incomplete: true,
+  })
   return rules.flatMap(one => one.run(policy, 37)).map(({ rule: id, severity }) => `${severity} ${id}`)
 }
 
 /** Each would be reported if the template had no say in it. */
 const doubtful: [string, RuleLiteral][] = [
-  ['a verb from a template', { verbs: [HOLE, `${HOLE}*`] }],
-  ['a user with a star behind a part from a template', { users: [`${HOLE}:*`, `system:serviceaccount:${HOLE}`] }],
-  ['a namespace from a template', { namespaces: [HOLE], resources: [{ group: '', resources: ['nodes'] }] }],
-  ['a URL with a part from a template', { nonResourceURLs: [`/api/v1/${HOLE}`, `/healthz?${HOLE}`] }],
-  ['two entries from a template', { users: [HOLE, HOLE] }],
+  ['a verb from a template', { verbs: [PLACEHOLDER, `${PLACEHOLDER}*`] }],
+  [
+    'a user with a star behind a part from a template',
+    { users: [`${PLACEHOLDER}:*`, `system:serviceaccount:${PLACEHOLDER}`] },
+  ],
+  ['a namespace from a template', { namespaces: [PLACEHOLDER], resources: [{ group: '', resources: ['nodes'] }] }],
+  ['a URL with a part from a template', { nonResourceURLs: [`/api/v1/${PLACEHOLDER}`, `/healthz?${PLACEHOLDER}`] }],
+  ['two entries from a template', { users: [PLACEHOLDER, PLACEHOLDER] }],
   [
     'names beside a verb from a template',
-    { verbs: [HOLE, 'create'], resources: [{ group: 'apps', resources: ['deployments'], resourceNames: ['web'] }] },
+    {
+      verbs: [PLACEHOLDER, 'create'],
+      resources: [{ group: 'apps', resources: ['deployments'], resourceNames: ['web'] }],
+    },
   ],
 ]
 
 for (const [name, rule] of doubtful) {
-  it(`${name} is left alone`, () => assert.deepEqual(said({ ...rule, partial: true }), []))
+  it(`${name} is left alone`, () => assert.deepEqual(said({ ...rule, incomplete: true }), []))
 }
 
 it('a rule that a template may guard is not said to log credentials', () => {
-  const policy = policyOf({ rules: [{ level: 'RequestResponse' }], partial: true })
+  const policy = policyOf({ rules: [{ level: 'RequestResponse' }], incomplete: true })
   assert.deepEqual(
     rules.flatMap(one => one.run(policy, 37)).filter(({ rule }) => rule === 'audit/credentials-logged'),
     [],
@@ -35,6 +45,6 @@ it('a rule that a template may guard is not said to log credentials', () => {
 })
 
 it('a verb that no request has is reported although a template may add others, but the rule is not called dead', () => {
-  assert.deepEqual(said({ verbs: ['lst'], partial: true }), ['warning audit/verb-never-sent'])
+  assert.deepEqual(said({ verbs: ['lst'], incomplete: true }), ['warning audit/verb-never-sent'])
   assert.ok(said({ verbs: ['lst'] }).includes('warning audit/verb-never-sent'))
 })

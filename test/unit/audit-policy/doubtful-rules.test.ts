@@ -1,23 +1,26 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { rules } from '../../../server/src/analyzers/audit-policy/rules/index.ts'
-import { HOLE } from '../../../server/src/yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { policyOf, type RuleLiteral } from './policy-of.ts'
 
 /** Each would be reported if the template had no say in it. */
 const doubtful: [string, RuleLiteral][] = [
-  ['a group that a template fills in', { resources: [{ group: HOLE, resources: ['deployments'] }] }],
-  ['a group with a part from a template', { resources: [{ group: `apps.${HOLE}`, resources: ['pods'] }] }],
-  ['a resource with a part from a template', { resources: [{ group: '', resources: [`${HOLE}s`, `pods/${HOLE}*`] }] }],
-  ['a level from a template', { level: HOLE, omitStages: ['ResponseComplete'], users: ['alice'] }],
+  ['a group that a template fills in', { resources: [{ group: PLACEHOLDER, resources: ['deployments'] }] }],
+  ['a group with a part from a template', { resources: [{ group: `apps.${PLACEHOLDER}`, resources: ['pods'] }] }],
+  [
+    'a resource with a part from a template',
+    { resources: [{ group: '', resources: [`${PLACEHOLDER}s`, `pods/${PLACEHOLDER}*`] }] },
+  ],
+  ['a level from a template', { level: PLACEHOLDER, omitStages: ['ResponseComplete'], users: ['alice'] }],
 ]
 
 for (const [name, rule] of doubtful) {
   it(`${name} is left alone`, () => {
     const policy = policyOf({
       omitStages: ['RequestReceived'],
-      rules: [{ level: 'Metadata', ...rule, partial: true }],
-      partial: true,
+      rules: [{ level: 'Metadata', ...rule, incomplete: true }],
+      incomplete: true,
     })
     assert.deepEqual(
       rules.flatMap(one => one.run(policy, 37)).map(finding => `${finding.rule}: ${finding.message}`),
@@ -38,10 +41,10 @@ it('a rule to which a template may add is left alone', () => {
       { group: '', resources: ['deployments', 'Pod'] },
     ],
     omitStages: ['ResponseComplete'],
-    partial: true,
+    incomplete: true,
   }
   assert.deepEqual(
-    rules.flatMap(one => one.run(policyOf({ rules: [rule], partial: true }), 37)).map(finding => finding.rule),
+    rules.flatMap(one => one.run(policyOf({ rules: [rule], incomplete: true }), 37)).map(finding => finding.rule),
     [],
   )
 })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { explainPolicy } from '../../../server/src/analyzers/audit-policy/explain.ts'
-import { remembering } from '../../../server/src/objects/object.ts'
+import { createObject } from '../../../server/src/objects/object.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
-import { HOLE } from '../../../server/src/yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { type PolicyLiteral, policyOf } from './policy-of.ts'
 
 const request = { user: 'alice', groups: ['dev'], verb: 'get', resource: 'pods', namespace: 'shop', name: 'web-0' }
@@ -12,7 +12,7 @@ function explained(literal: PolicyLiteral, template = true) {
   const document = { ...parseDocument(''), template }
   const root = { type: 'mapping' as const, flow: false, entries: [], open: true, start: 0, end: 0 }
   const start = { line: 0, character: 0 }
-  const object = remembering({
+  const object = createObject({
     uri: 'policy.yaml',
     index: 0,
     outer: document,
@@ -40,55 +40,55 @@ const DEPENDS = 'Depends on template values'
 const cases: Case[] = [
   {
     what: 'a rule that fails by its verbs fails whatever its users will be',
-    policy: { rules: [{ users: [HOLE], verbs: ['create'] }, {}] },
+    policy: { rules: [{ users: [PLACEHOLDER], verbs: ['create'] }, {}] },
     verdict: METADATA,
     results: ['no-match', 'match'],
   },
   {
     what: 'a rule matches by what stands beside a hole',
-    policy: { rules: [{ users: [HOLE, 'alice'] }, {}] },
+    policy: { rules: [{ users: [PLACEHOLDER, 'alice'] }, {}] },
     verdict: 'Metadata by rule 1 of 2: RequestReceived, ResponseComplete; no bodies',
     results: ['match', 'not-reached'],
   },
   {
     what: 'a URL that is filled in takes no resource request',
-    policy: { rules: [{ nonResourceURLs: [HOLE] }, {}] },
+    policy: { rules: [{ nonResourceURLs: [PLACEHOLDER] }, {}] },
     verdict: METADATA,
     results: ['no-match', 'match'],
   },
   {
     what: 'a rule whose users are filled in may match',
-    policy: { rules: [{ users: [HOLE], verbs: ['get'] }, {}] },
+    policy: { rules: [{ users: [PLACEHOLDER], verbs: ['get'] }, {}] },
     verdict: `${DEPENDS}; rule 1 may match, otherwise ${METADATA}`,
     results: ['depends', 'match'],
   },
   {
     what: 'a resource that is filled in may be any',
-    policy: { rules: [{ resources: [{ resources: [`${HOLE}/log`] }] }, {}] },
+    policy: { rules: [{ resources: [{ resources: [`${PLACEHOLDER}/log`] }] }, {}] },
     verdict: `${DEPENDS}; rule 1 may match, otherwise ${METADATA}`,
     results: ['depends', 'match'],
   },
   {
     what: 'a rule that a template may give more conditions may not match',
-    policy: { partial: true, rules: [{ partial: true }, { partial: true, verbs: ['list'] }] },
+    policy: { incomplete: true, rules: [{ incomplete: true }, { incomplete: true, verbs: ['list'] }] },
     verdict: `${DEPENDS}; rules 1, 2 may match, otherwise no rule matches: nothing is logged`,
     results: ['depends', 'depends'],
   },
   {
     what: 'a template that may add rules decides too',
-    policy: { partial: true, rules: [{ verbs: ['list'] }, {}] },
+    policy: { incomplete: true, rules: [{ verbs: ['list'] }, {}] },
     verdict: `${DEPENDS}; as written, ${METADATA}`,
     results: ['no-match', 'match'],
   },
   {
     what: 'the level is filled in',
-    policy: { rules: [{ level: HOLE }] },
+    policy: { rules: [{ level: PLACEHOLDER }] },
     verdict: 'Rule 1 of 1 matches, at a level from the template',
     results: ['match'],
   },
   {
     what: 'the stages are filled in',
-    policy: { omitStages: [HOLE], rules: [{}] },
+    policy: { omitStages: [PLACEHOLDER], rules: [{}] },
     verdict: 'Metadata by rule 1 of 1: the stages depend on template values',
     results: ['match'],
   },
@@ -107,16 +107,16 @@ for (const { what, policy, verdict, results } of cases) {
 
 test('of a policy that could not be read whole the verdict says so', () => {
   assert.equal(
-    explained({ partial: true, rules: [{}] }, false).verdict(),
+    explained({ incomplete: true, rules: [{}] }, false).verdict(),
     'Part of the policy is unreadable; as written, Metadata by rule 1 of 1: RequestReceived, ResponseComplete; no bodies',
   )
 })
 
 test('a hole is shown as a gap in the text around it', () => {
-  const { trace } = explained({ rules: [{ users: [`${HOLE}-admin`], verbs: ['list'] }] })
+  const { trace } = explained({ rules: [{ users: [`${PLACEHOLDER}-admin`], verbs: ['list'] }] })
   assert.equal(trace()[0]?.reason, 'verbs: get is not list')
   const { trace: other } = explained({
-    rules: [{ verbs: ['list'], userGroups: [`team-${HOLE}`] }, { namespaces: [HOLE] }],
+    rules: [{ verbs: ['list'], userGroups: [`team-${PLACEHOLDER}`] }, { namespaces: [PLACEHOLDER] }],
   })
   assert.equal(other()[1]?.reason, 'namespaces: depends on template values')
 })

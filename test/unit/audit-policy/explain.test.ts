@@ -219,7 +219,7 @@ test('a stage that is omitted everywhere leaves nothing to write', () => {
   )
 })
 
-const refused: [what: string, rules: string, verdict: string][] = [
+const rejected: [what: string, rules: string, verdict: string][] = [
   ['no rules', '[]', 'The policy has no rules, so kube-apiserver rejects it'],
   [
     'a level in lower case',
@@ -228,7 +228,7 @@ const refused: [what: string, rules: string, verdict: string][] = [
   ],
   ['no level', '[{verbs: [get]}]', 'Rule 1 of 1 matches, but kube-apiserver rejects the policy: the rule has no level'],
 ]
-for (const [what, rules, verdict] of refused) {
+for (const [what, rules, verdict] of rejected) {
   test(`a policy with ${what} is explained as far as it goes`, () =>
     assert.equal(
       answer(`apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: ${rules}\n`, { ...alice, verb: 'get', path: '/' })

@@ -1,16 +1,16 @@
 import type { AuditPolicy, AuditRule, GroupResources } from '../../../server/src/analyzers/audit-policy/model.ts'
 
-type Literal<T> = Partial<Omit<T, 'index' | 'path' | 'partial'>>
+type Literal<T> = Partial<Omit<T, 'index' | 'path' | 'incomplete'>>
 
 export interface RuleLiteral extends Literal<Omit<AuditRule, 'resources'>> {
   resources?: Literal<GroupResources>[]
-  partial?: boolean
+  incomplete?: boolean
 }
 
 export interface PolicyLiteral {
   omitStages?: string[]
   omitManagedFields?: boolean
-  partial?: boolean
+  incomplete?: boolean
   rules: RuleLiteral[]
 }
 
@@ -25,7 +25,7 @@ export function policyOf(literal: PolicyLiteral): AuditPolicy {
     omitStages: literal.omitStages ?? [],
     omitManagedFields: literal.omitManagedFields,
     rules: literal.rules.map(ruleOf),
-    partial: literal.partial ?? false,
+    incomplete: literal.incomplete ?? false,
   }
 }
 
@@ -41,7 +41,7 @@ export function ruleOf(literal: RuleLiteral, index = 0): AuditRule {
     nonResourceURLs: [],
     omitStages: [],
     omitManagedFields: undefined,
-    partial: false,
+    incomplete: false,
     ...literal,
     index,
     path,

@@ -32,7 +32,7 @@ for (const [list, entry, why, name] of mistakes) {
   it(`${entry} among ${list} is a mistake`, () => {
     const mistake = identityMistake(list, entry)
     assert.equal(mistake?.why, why)
-    if (name !== undefined) assert.equal(mistake && 'meant' in mistake && mistake.meant.name, name)
+    if (name !== undefined) assert.equal(mistake && 'suggestion' in mistake && mistake.suggestion.name, name)
   })
 }
 

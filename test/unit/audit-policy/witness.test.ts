@@ -8,7 +8,7 @@ import {
   witnesses,
 } from '../../../server/src/analyzers/audit-policy/sample/example-request.ts'
 import { formatRequest } from '../../../server/src/request/format-request.ts'
-import { HOLE } from '../../../server/src/yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { anyPolicy, RUNS } from './arbitraries.ts'
 import { type PolicyLiteral, policyOf, type RuleLiteral } from './policy-of.ts'
 
@@ -74,14 +74,14 @@ const lost: [what: string, ...rules: RuleLiteral[]][] = [
   ['with a verb that no request carries', { verbs: ['*'], ...core('pods') }],
   ['for a creation with a name', { verbs: ['create'], resources: [{ resources: ['pods'], resourceNames: ['web-0'] }] }],
   ['for nodes in a namespace', { ...core('nodes'), namespaces: ['shop'] }],
-  ['whose users a template fills in', { users: [HOLE] }],
-  ['behind one that may take every request', { users: [HOLE] }, {}],
+  ['whose users a template fills in', { users: [PLACEHOLDER] }],
+  ['behind one that may take every request', { users: [PLACEHOLDER] }, {}],
 ]
 for (const [what, ...rules] of lost)
   test(`a rule ${what} has no example`, () => assert.equal(example(...rules), undefined))
 
 test('a policy that a template may add rules to has no examples', () => {
-  const policy = policyOf({ partial: true, rules: [{}] })
+  const policy = policyOf({ incomplete: true, rules: [{}] })
   assert.equal(exampleFor(policy, 0, 37), undefined)
   assert.deepEqual(witnesses(policy, { apiGroup: '', resource: 'pods', verbs: ['get'] }, 37), [])
 })

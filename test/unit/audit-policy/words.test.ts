@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { ruleInWords } from '../../../server/src/analyzers/audit-policy/editor/words.ts'
-import { HOLE } from '../../../server/src/yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { type RuleLiteral, ruleOf } from './policy-of.ts'
 
 const cases: [words: string, rule: RuleLiteral][] = [
@@ -51,7 +51,7 @@ const cases: [words: string, rule: RuleLiteral][] = [
     { verbs: ['create', 'update', 'patch', 'delete', 'deletecollection'] },
   ],
   ['every request, by a, b and 3 more', { users: ['a', 'b', 'c', 'd', 'e'] }],
-  ['every request, by {{…}}, apart from what template values change', { users: [HOLE] }],
+  ['every request, by {{…}}, apart from what template values change', { users: [PLACEHOLDER] }],
 ]
 for (const [words, rule] of cases) test(words, () => assert.equal(ruleInWords(ruleOf(rule), 37), words))
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { wantsColour } from '../../../server/src/cli/terminal.ts'
+import { wantsColor } from '../../../server/src/cli/terminal.ts'
 import { decodeText } from '../../../server/src/node/files/decode.ts'
 
-const colours: [env: Record<string, string>, isTerminal: boolean, colour: boolean][] = [
+const colours: [env: Record<string, string>, isTerminal: boolean, color: boolean][] = [
   [{}, true, true],
   [{}, false, false],
   [{ TERM: 'dumb' }, true, false],
@@ -16,10 +16,10 @@ const colours: [env: Record<string, string>, isTerminal: boolean, colour: boolea
   [{ FORCE_COLOR: '1', NO_COLOR: '1' }, false, true],
 ]
 
-for (const [env, isTerminal, colour] of colours) {
+for (const [env, isTerminal, color] of colours) {
   const place = isTerminal ? 'a terminal' : 'a pipe'
-  test(`colours are ${colour ? 'shown' : 'left out'} in ${place} with ${JSON.stringify(env)}`, () => {
-    assert.equal(wantsColour(env, isTerminal), colour)
+  test(`colours are ${color ? 'shown' : 'left out'} in ${place} with ${JSON.stringify(env)}`, () => {
+    assert.equal(wantsColor(env, isTerminal), color)
   })
 }
 

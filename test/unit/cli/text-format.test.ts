@@ -49,7 +49,7 @@ test('the text format shows place, message, rule, versions, related places and t
     },
   ])
   assert.equal(
-    text(report, { colour: false }),
+    text(report, { color: false }),
     `policy.yaml:2:12: error: "none" is no level. [apiserver/required]
   2 |   - level: none
     |            ^^^^
@@ -66,7 +66,7 @@ To skip tests and archives, list them under "ignore" in .whichrule.yaml.
 
 test('the text format says how many files are clean or left out', () => {
   const report = reportOn('', [], { files: ['a', 'b'], ignored: 3 })
-  assert.equal(text(report, { colour: false }), 'No problems in 2 files (3 more ignored).\n')
+  assert.equal(text(report, { color: false }), 'No problems in 2 files (3 more ignored).\n')
 })
 
 test('the text format counts by severity', () => {
@@ -76,20 +76,20 @@ test('the text format counts by severity', () => {
     severities.map(severity => ({ severity })),
   )
   assert.match(
-    text(report, { colour: false }),
+    text(report, { color: false }),
     /^5 problems \(1 error, 2 warnings, 1 informational, 1 hint\) in 1 file\.$/m,
   )
 })
 
 test('control characters in a file never reach the terminal', () => {
   const report = reportOn(HOSTILE, [{ message: HOSTILE, uri: 'policy.yaml', range: range(0, 0, 3) }])
-  assert.doesNotMatch(text(report, { colour: false }), /[^\P{Cc}\n]|\p{Bidi_Control}|\p{Cs}/u)
+  assert.doesNotMatch(text(report, { color: false }), /[^\P{Cc}\n]|\p{Bidi_Control}|\p{Cs}/u)
 })
 
 test('colours come only when asked for', () => {
   const report = reportOn('a', [{}])
-  assert.ok(text(report, { colour: true }).includes('\u001b[31merror\u001b[39m'))
-  assert.ok(!text(report, { colour: false }).includes('\u001b'))
+  assert.ok(text(report, { color: true }).includes('\u001b[31merror\u001b[39m'))
+  assert.ok(!text(report, { color: false }).includes('\u001b'))
 })
 
 const totals: [files: string[], empty: number, said: string][] = [
@@ -101,6 +101,6 @@ const totals: [files: string[], empty: number, said: string][] = [
 ]
 for (const [files, empty, said] of totals) {
   test(`the text format says of ${files.length} files with ${empty} of others: ${said}`, () => {
-    assert.equal(text(reportOn('', [], { files, empty: () => empty }), { colour: false }), `${said}\n`)
+    assert.equal(text(reportOn('', [], { files, empty: () => empty }), { color: false }), `${said}\n`)
   })
 }

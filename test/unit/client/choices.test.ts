@@ -3,7 +3,7 @@ import { test } from 'vitest'
 import { type RequestSuggestion, requestChoices } from '../../../client/src/explain/choices.ts'
 import { withRequest } from '../../../client/src/explain/history.ts'
 import { historiesOf, textsFor } from '../../../client/src/explain/kind-texts.ts'
-import { kinds } from '../../../server/src/analyzers/index.ts'
+import { analyzers } from '../../../server/src/analyzers/index.ts'
 import { explain, parseRequest } from '../../../server/src/index.ts'
 
 const { forms } = textsFor(['audit-policy'])
@@ -46,7 +46,7 @@ test('the first row, which Enter accepts, has no heading', () => {
   )
 })
 
-for (const { id } of kinds) {
+for (const { id } of analyzers) {
   test(`forms and placeholder for ${id} are valid requests`, () => {
     const { placeholder, forms } = textsFor([id])
     const requests = [placeholder, ...forms.flatMap(({ request }) => (request === '' ? [] : [request]))]
@@ -60,7 +60,7 @@ for (const { id } of kinds) {
 
 test('a file with several kinds has the forms of all of them, without repetition', () => {
   const labels = (ids: readonly string[]) => textsFor(ids).forms.map(({ label }) => label)
-  const ids = kinds.map(({ id }) => id)
+  const ids = analyzers.map(({ id }) => id)
   assert.deepEqual(new Set(labels(ids)), new Set(ids.flatMap(id => labels([id]))))
   assert.equal(new Set(labels(ids)).size, labels(ids).length)
   assert.deepEqual(labels(['network-policy', 'network-policy']), labels(['network-policy']))

@@ -9,8 +9,8 @@ const said = (source: string, code: string | undefined, line: number, character 
   range: { start: { line, character }, end: { line } },
 })
 
-const kept = (ours: DiagnosticKey[], others: DiagnosticKey[]): DiagnosticKey[] =>
-  withoutRepeats(ours, others, one => one)
+const kept = (supported: DiagnosticKey[], others: DiagnosticKey[]): DiagnosticKey[] =>
+  withoutRepeats(supported, others, one => one)
 
 const syntax = said('whichrule', 'yaml/syntax', 4)
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { type FileAccess, LARGEST_FILE, MOST_FILES, openFiles } from '../../../client/src/files.ts'
+import { type FileAccess, MAX_FILE_SIZE, MAX_FILES, openFiles } from '../../../client/src/files.ts'
 
 /** Files by their path in the only folder of the workspace, "a:/". */
 function access(files: { [path: string]: string }, found: readonly string[] = []): FileAccess {
@@ -52,8 +52,8 @@ for (const [what, find] of searches) {
 }
 
 test('the list has a limit', async () => {
-  const many = Object.fromEntries(Array.from({ length: MOST_FILES + 5 }, (_, n) => [`${n}.yaml`, '']))
-  assert.equal((await openFiles(access(many)).list()).length, MOST_FILES)
+  const many = Object.fromEntries(Array.from({ length: MAX_FILES + 5 }, (_, n) => [`${n}.yaml`, '']))
+  assert.equal((await openFiles(access(many)).list()).length, MAX_FILES)
 })
 
 test('a folder that cannot be read does not hide the others', async () => {
@@ -71,5 +71,5 @@ const texts: [what: string, uri: string, text: string | undefined][] = [
 ]
 for (const [what, uri, text] of texts) {
   test(`${what} is read as ${text === undefined ? 'nothing' : 'its text'}`, async () =>
-    assert.equal(await openFiles(access({ ...manifests, 'big.json': ' '.repeat(LARGEST_FILE) })).read(uri), text))
+    assert.equal(await openFiles(access({ ...manifests, 'big.json': ' '.repeat(MAX_FILE_SIZE) })).read(uri), text))
 }

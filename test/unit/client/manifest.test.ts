@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
-import { kinds } from '../../../server/src/analyzers/index.ts'
+import { analyzers } from '../../../server/src/analyzers/index.ts'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 const text = readFileSync(`${root}package.json`, 'utf8')
@@ -81,7 +81,7 @@ test('menus use context keys that the extension sets', () => {
   const held = all(/'setContext', `(whichrule\.\w+)\.\$\{kind\}`/g, sources)
   const set = new Set([
     ...all(/'setContext', '(whichrule\.\w+)'/g, sources),
-    ...held.flatMap(key => kinds.map(({ id }) => `${key}.${id}`)),
+    ...held.flatMap(key => analyzers.map(({ id }) => `${key}.${id}`)),
   ])
   const waited = Object.values(menus).flatMap(items =>
     items.flatMap(({ when = '' }) => all(/(whichrule\.[\w.-]+)/g, when)),

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { Buffer } from 'node:buffer'
 import { test } from 'vitest'
 import { mayContainSupportedObject } from '../../../client/src/own-text.ts'
-import { kinds } from '../../../server/src/analyzers/index.ts'
+import { analyzers } from '../../../server/src/analyzers/index.ts'
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n  - level: Metadata\n'
 
-const ours: [what: string, text: string][] = [
+const supported: [what: string, text: string][] = [
   ['a policy', POLICY],
   ['a policy in a ConfigMap', `kind: ConfigMap\ndata:\n  policy.yaml: |\n    ${POLICY.replaceAll('\n', '\n    ')}`],
   ['a policy without its header', 'rules:\n  - level: None\n'],
@@ -22,14 +22,14 @@ const ours: [what: string, text: string][] = [
     `data:\n  policy: ${Buffer.from(before + POLICY).toString('base64')}\n`,
   ]),
 ]
-for (const { group, kinds: names, also = [] } of kinds) {
+for (const { group, kinds: names, also = [] } of analyzers) {
   for (const { group: other, kinds: more } of also)
     for (const name of more ?? [])
-      ours.push([`${name} of ${other || 'the core group'}`, `apiVersion: ${other}/v1\nkind: ${name}\n`])
+      supported.push([`${name} of ${other || 'the core group'}`, `apiVersion: ${other}/v1\nkind: ${name}\n`])
 
-  for (const name of names) ours.push([`${name} of ${group}`, `apiVersion: ${group}/v1\nkind: ${name}\n`])
+  for (const name of names) supported.push([`${name} of ${group}`, `apiVersion: ${group}/v1\nkind: ${name}\n`])
 }
-for (const [what, text] of ours) {
+for (const [what, text] of supported) {
   test(`${what} starts the server`, () => assert(mayContainSupportedObject('/cluster/a.yaml', text)))
 }
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { clusterOf } from '../../../server/src/cluster/cluster.ts'
 import { clusterPartIn } from '../../../server/src/workspace/document-contents.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 
-const read = (text: string) => clusterOf(openStream(text).documents.map(at => clusterPartIn('a.yaml', at)))
+const read = (text: string) => clusterOf(parseStream(text).documents.map(at => clusterPartIn('a.yaml', at)))
 
 const POD =
   'metadata: { labels: { app: web } }, spec: { hostNetwork: true, containers: [{ ports: [{ containerPort: 80 }] }] }'
@@ -109,6 +109,6 @@ spec:
     for (const text of ['kind: Pod', '{ apiVersion: v1, kind: Pod, metadata: 3, spec: [x], status: y }', 'kind: [Pod'])
       read(text)
     const [pod] = read('{ apiVersion: v1, kind: Pod, metadata: 3, spec: [x] }').workloads
-    assert.equal(pod?.partial, true)
+    assert.equal(pod?.incomplete, true)
   })
 })

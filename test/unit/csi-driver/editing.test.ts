@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { finish } from '../../../server/src/base/task.ts'
+import { runSync } from '../../../server/src/base/task.ts'
 import { completionsAt } from '../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
 import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
@@ -9,8 +9,8 @@ import { symbolsOf } from '../../../server/src/features/editor/symbols.ts'
 import { explain } from '../../../server/src/index.ts'
 import { openAround } from '../../../server/src/workspace/around.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { recognised } from '../../../server/src/workspace/supported-objects.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { cursorIn } from '../editing/cursor.ts'
 
 const URI = 'file:///driver.yaml'
@@ -52,14 +52,14 @@ function workspace(driver: string): FeatureOptions {
     { uri: URI, text: driver },
     { uri: 'file:///pods.yaml', text: PODS },
   ]
-  const documents = texts.flatMap(({ uri, text }) => openStream(text).documents.map(document => ({ uri, document })))
-  return { around: openAround(documents) }
+  const documents = texts.flatMap(({ uri, text }) => parseStream(text).documents.map(document => ({ uri, document })))
+  return { deployed: openAround(documents) }
 }
 
 describe('the hover of a CSIDriver', () => {
   const hover = (marked: string, options: FeatureOptions = {}): string => {
     const { text, position } = cursorIn(marked)
-    return hoverAt(URI, openStream(text), position, { ...workspace(text), ...options })?.markdown ?? ''
+    return hoverAt(URI, parseStream(text), position, { ...workspace(text), ...options })?.markdown ?? ''
   }
 
   const cases: { it: string; at: [from: string, to: string]; version?: string; says: RegExp[] }[] = [
@@ -125,7 +125,7 @@ describe('the hover of a CSIDriver', () => {
 describe('completion in a CSIDriver', () => {
   const labels = (marked: string, options: FeatureOptions = {}): string[] => {
     const { text, position } = cursorIn(marked)
-    return completionsAt(URI, openStream(text), position, { ...workspace(text), ...options }).map(({ label }) => label)
+    return completionsAt(URI, parseStream(text), position, { ...workspace(text), ...options }).map(({ label }) => label)
   }
   const spec = (line: string): string =>
     `apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: a}\nspec:\n  ${line}\n`
@@ -151,7 +151,7 @@ describe('completion in a CSIDriver', () => {
 
 describe('the other parts of an editor for a CSIDriver', () => {
   it('the outline has the fields and the tokens', () => {
-    const [symbol] = symbolsOf(URI, openStream(DRIVER))
+    const [symbol] = symbolsOf(URI, parseStream(DRIVER))
     assert.deepEqual(
       symbol?.children.map(({ name, detail }) => `${name} (${detail})`),
       [
@@ -174,8 +174,8 @@ describe('the other parts of an editor for a CSIDriver', () => {
   it('hints show how tokens are passed, and what an empty audience means', () => {
     const all = { start: { line: 0, character: 0 }, end: { line: 100, character: 0 } }
     const hints = (text: string, version?: string) =>
-      finish(inlayHintsOf(URI, openStream(text), all, version ? { kubernetesVersion: version } : {})).map(({ label }) =>
-        label.trim(),
+      runSync(inlayHintsOf(URI, parseStream(text), all, version ? { kubernetesVersion: version } : {})).map(
+        ({ label }) => label.trim(),
       )
     assert.deepEqual(hints(DRIVER), ['in secrets', 'the API server'])
     assert.ok(hints(DRIVER.replace('Secrets: true', 'Secrets: false')).includes('in volume_context'))
@@ -188,7 +188,7 @@ describe('the other parts of an editor for a CSIDriver', () => {
   })
 
   it('the volumes of the files are the examples', () => {
-    const objects = openStream(DRIVER).documents.flatMap(document => recognised(URI, document))
+    const objects = parseStream(DRIVER).documents.flatMap(document => supportedObjects(URI, document))
     assert.deepEqual(requestExamplesOf(objects, workspace(DRIVER)), [
       'mount shop/web volume creds',
       'mount shop/web-0 volume data',
@@ -196,14 +196,14 @@ describe('the other parts of an editor for a CSIDriver', () => {
   })
 
   it('an answer is short', () => {
-    const [object] = openStream(DRIVER).documents.flatMap(document => recognised(URI, document))
+    const [object] = parseStream(DRIVER).documents.flatMap(document => supportedObjects(URI, document))
     const texts = [
       { uri: URI, text: DRIVER },
       { uri: 'file:///pods.yaml', text: PODS },
     ]
     const [explanation] = explain(texts, 'mount shop/web volume creds')
     assert.ok(object && explanation)
-    const answer = object.kind.editing.answer({ ...explanation, object: object.object, trace: [] } as never)
+    const answer = object.analyzer.editing.answer({ ...explanation, object: object.object, trace: [] } as never)
     assert.equal(answer, 'tokens in secrets · not attached · Ephemeral')
   })
 })

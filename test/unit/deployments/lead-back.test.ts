@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, test } from 'vitest'
 import type { Range } from '../../../server/src/api/text.ts'
-import { openLeadBack } from '../../../server/src/node/deployments/source-map.ts'
+import { createSourceMap } from '../../../server/src/node/deployments/source-map.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whichrule-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -56,7 +56,7 @@ const rendering = {
   patches: [fileOf('patch.yaml')],
   sources: [],
 }
-const leadBack = openLeadBack({ uri: 'rendered', text: RENDERED }, rendering, file => basename(file))
+const toSources = createSourceMap({ uri: 'rendered', text: RENDERED }, rendering, file => basename(file))
 
 /** The range of the first place with this text. */
 function rangeIn(text: string, part: string): Range {
@@ -83,7 +83,7 @@ const places: [where: string, rendered: string, uri: keyof typeof FILES, written
 
 for (const [where, rendered, uri, written] of places) {
   test(`a place in a rendered object leads to ${where}`, () => {
-    const led = leadBack({ steps: [{ uri: 'rendered', range: rangeIn(RENDERED, rendered) }] })
+    const led = toSources({ steps: [{ uri: 'rendered', range: rangeIn(RENDERED, rendered) }] })
     const { range } = led.steps[0] ?? {}
     assert.deepEqual(led, { steps: [{ uri, range: range && { ...range } }] })
     const lines = FILES[uri].split('\n')
@@ -94,7 +94,7 @@ for (const [where, rendered, uri, written] of places) {
 test('Other places stay, and fixes of rendered text are left out', () => {
   const range = rangeIn(RENDERED, 'app: web')
   const fix = { title: 'Rename', edits: [{ uri: 'rendered', range, newText: 'x' }] }
-  assert.deepEqual(leadBack({ uri: 'policy.yaml', range }), { uri: 'policy.yaml', range })
-  assert.deepEqual(Object.keys(leadBack({ uri: 'rendered', range, fix })), ['uri', 'range'])
-  assert.deepEqual(leadBack({ uri: 'rendered', range, fixes: [fix] }).fixes, [])
+  assert.deepEqual(toSources({ uri: 'policy.yaml', range }), { uri: 'policy.yaml', range })
+  assert.deepEqual(Object.keys(toSources({ uri: 'rendered', range, fix })), ['uri', 'range'])
+  assert.deepEqual(toSources({ uri: 'rendered', range, fixes: [fix] }).fixes, [])
 })

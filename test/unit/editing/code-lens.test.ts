@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { recognised } from '../../../server/src/features/check/diagnostics.ts'
+import { supportedObjects } from '../../../server/src/features/check/diagnostics.ts'
 import { lensRangesOf } from '../../../server/src/features/editor/code-lens.ts'
 import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { policy } from './cursor.ts'
 
 const POLICY = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'
@@ -12,7 +12,7 @@ const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, 
 /** "LINE TEXT" */
 function lenses(text: string): string[] {
   const lines = text.split('\n')
-  return lensRangesOf('file:///policy.yaml', openStream(text)).map(
+  return lensRangesOf('file:///policy.yaml', parseStream(text)).map(
     range => `${range.start.line}: ${lines[range.start.line]?.slice(range.start.character)}`,
   )
 }
@@ -52,7 +52,9 @@ describe('code lens', () => {
 
 describe('request examples', () => {
   const examplesOf = (text: string): string[] =>
-    requestExamplesOf(openStream(text).documents.flatMap(document => recognised('file:///policy.yaml', document)))
+    requestExamplesOf(
+      parseStream(text).documents.flatMap(document => supportedObjects('file:///policy.yaml', document)),
+    )
 
   it('each rule that something reaches has one, as a line to type', () => {
     const text = policy(

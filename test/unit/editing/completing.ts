@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { completionsAt } from '../../../server/src/features/editor/completion.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { withEdits } from '../ranges.ts'
 import { cursorIn, policy } from './cursor.ts'
 
@@ -12,7 +12,7 @@ export const URI = 'file:///policy.yaml'
 /** What is offered at the mark in a text, and the text without it. */
 export function completions(marked: string, options: FeatureOptions = {}): { text: string; found: Completion[] } {
   const { text, position } = cursorIn(marked)
-  const found = completionsAt(URI, openStream(text), position, options)
+  const found = completionsAt(URI, parseStream(text), position, options)
   for (const { range } of found) {
     assert.equal(range.start.line, position.line)
     assert.equal(range.end.line, position.line)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { check } from '../../../server/src/index.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { chosen, completions, rule, URI } from './completing.ts'
 import { policy } from './cursor.ts'
 
@@ -83,7 +83,7 @@ describe('completion: a whole policy', () => {
         check([{ uri: URI, text: after }]).map(({ message }) => message),
         [],
       )
-      assert.equal(openStream(after).documents[0]?.document.problems.length, 0)
+      assert.equal(parseStream(after).documents[0]?.document.problems.length, 0)
     })
   }
 

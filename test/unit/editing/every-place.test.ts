@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { completionsAt } from '../../../server/src/features/editor/completion.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import type { Node, ScalarNode } from '../../../server/src/yaml/tree.ts'
 import { randomFrom } from '../../random.ts'
 import { withEdits } from '../ranges.ts'
@@ -26,7 +26,7 @@ describe('the editor features, anywhere in the fixtures', () => {
   it('choosing what is there already changes nothing', () => {
     let chosen = 0
     for (const { name, text } of fixtures) {
-      const stream = openStream(text)
+      const stream = parseStream(text)
       const [first] = stream.documents
       // A value with a syntax error, such as */scale without quotes, gets the right form.
       if (!first || first.document.problems.length > 0) continue

@@ -4,7 +4,7 @@ import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
 import { check, type TextEdit } from '../../../server/src/index.ts'
 import { openAround } from '../../../server/src/workspace/around.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { withoutDrawings } from '../../fixture.ts'
 import { withEdits } from '../ranges.ts'
 
@@ -16,12 +16,12 @@ const texts = readdirSync(folder)
 
 /** Every rewriting of a text: by the line that it is offered at first. */
 function rewritings(text: string): Map<string, TextEdit[]> {
-  const stream = openStream(text)
-  const around = openAround(stream.documents.map(document => ({ uri: URI, document })))
+  const stream = parseStream(text)
+  const deployed = openAround(stream.documents.map(document => ({ uri: URI, document })))
   const found = new Map<string, TextEdit[]>()
   for (const [line, content] of text.split('\n').entries()) {
     const position = { line, character: content.search(/\S|$/) + 1 }
-    for (const { title, edits } of refactoringsAt(URI, stream, position, { around })) {
+    for (const { title, edits } of refactoringsAt(URI, stream, position, { deployed })) {
       const key = `${title} ${JSON.stringify(edits)}`
       if (!found.has(key)) found.set(key, edits)
     }
@@ -29,10 +29,10 @@ function rewritings(text: string): Map<string, TextEdit[]> {
   return found
 }
 
-const refusals = (text: string) => check([{ uri: URI, text }]).filter(({ apiServer }) => apiServer?.fatal).length
+const rejections = (text: string) => check([{ uri: URI, text }]).filter(({ apiServer }) => apiServer?.fatal).length
 
 const comments = (text: string): string[] =>
-  openStream(text)
+  parseStream(text)
     .documents.flatMap(({ document }) => document.comments.map(comment => comment.text))
     .toSorted()
 
@@ -44,10 +44,10 @@ describe('every refactoring of the fixtures', () => {
       for (const [title, edits] of all) {
         const after = withEdits(text, edits)
         assert.ok(
-          openStream(after).documents.every(({ document }) => document.problems.length === 0),
+          parseStream(after).documents.every(({ document }) => document.problems.length === 0),
           title,
         )
-        assert.ok(refusals(after) <= refusals(text), `${title}\n${after}`)
+        assert.ok(rejections(after) <= rejections(text), `${title}\n${after}`)
         assert.deepEqual(comments(after), comments(text), title)
       }
       const windows = [...rewritings(text.replaceAll('\n', '\r\n')).values()]

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { completionsAt } from '../../../server/src/features/editor/completion.ts'
 import { openAround } from '../../../server/src/workspace/around.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { withEdits } from '../ranges.ts'
 import { cursorIn } from './cursor.ts'
 
@@ -47,9 +47,9 @@ function completions(marked: string, workspace: string): { text: string; found: 
     { uri: 'file:///workloads.yaml', text: workspace },
     { uri: URI, text },
   ]
-  const documents = texts.flatMap(one => openStream(one.text).documents.map(document => ({ uri: one.uri, document })))
-  const around = openAround(documents)
-  return { text, found: completionsAt(URI, openStream(text), position, { around }) }
+  const documents = texts.flatMap(one => parseStream(one.text).documents.map(document => ({ uri: one.uri, document })))
+  const deployed = openAround(documents)
+  return { text, found: completionsAt(URI, parseStream(text), position, { deployed }) }
 }
 
 const policy = (spec: string, namespace = 'shop'): string =>

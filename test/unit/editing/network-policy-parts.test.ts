@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { finish } from '../../../server/src/base/task.ts'
+import { runSync } from '../../../server/src/base/task.ts'
 import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
 import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
 import { type DocumentSymbolData, symbolsOf } from '../../../server/src/features/editor/symbols.ts'
 import { explain } from '../../../server/src/index.ts'
 import { openAround } from '../../../server/src/workspace/around.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { recognised } from '../../../server/src/workspace/supported-objects.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { textIn } from '../ranges.ts'
 
 const URI = 'file:///policy.yaml'
@@ -22,9 +22,9 @@ const deployment = (namespace: string, name: string, port: number): string =>
 /** Some texts as a workspace. */
 function workspace(...texts: string[]): FeatureOptions {
   const documents = texts.flatMap((text, i) =>
-    openStream(text).documents.map(document => ({ uri: i === 0 ? URI : `file:///${i}.yaml`, document })),
+    parseStream(text).documents.map(document => ({ uri: i === 0 ? URI : `file:///${i}.yaml`, document })),
   )
-  return { around: openAround(documents) }
+  return { deployed: openAround(documents) }
 }
 
 describe('the outline of a network policy', () => {
@@ -33,7 +33,7 @@ describe('the outline of a network policy', () => {
       `${'  '.repeat(depth)}${name}${detail ? ` (${detail})` : ''}`,
       ...contents(children, depth + 1),
     ])
-  const partsOf = (text: string) => symbolsOf(URI, openStream(text))[0]?.children ?? []
+  const partsOf = (text: string) => symbolsOf(URI, parseStream(text))[0]?.children ?? []
 
   const cases: { it: string; spec: string; contents: string[] }[] = [
     {
@@ -83,7 +83,7 @@ describe('examples of connections', () => {
   const FORM = 'shop/web -> db/postgres TCP 5432'
 
   function examplesOf(text: string, ...others: string[]): string[] {
-    const objects = openStream(text).documents.flatMap(document => recognised(URI, document))
+    const objects = parseStream(text).documents.flatMap(document => supportedObjects(URI, document))
     return requestExamplesOf(objects, workspace(text, ...others))
   }
 
@@ -150,7 +150,7 @@ describe('comments that ask for connections', () => {
 
   /** What follows the comments of the first text. */
   const answers = (options: FeatureOptions, text: string): string[] =>
-    finish(inlayHintsOf(URI, openStream(text), range, options))
+    runSync(inlayHintsOf(URI, parseStream(text), range, options))
       .map(({ label }) => label)
       .filter(label => label.startsWith('→'))
 

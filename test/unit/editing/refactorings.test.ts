@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
 import { openAround } from '../../../server/src/workspace/around.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { withEdits } from '../ranges.ts'
 import { cursorIn } from './cursor.ts'
 
@@ -11,9 +11,9 @@ const URI = 'file:///policies.yaml'
 /** What is offered at the cursor, by title, with the text that it makes. The text's own documents are all there is. */
 function offered(marked: string): Map<string, string> {
   const { text, position } = cursorIn(marked)
-  const stream = openStream(text)
-  const around = openAround(stream.documents.map(document => ({ uri: URI, document })))
-  const found = refactoringsAt(URI, stream, position, { around })
+  const stream = parseStream(text)
+  const deployed = openAround(stream.documents.map(document => ({ uri: URI, document })))
+  const found = refactoringsAt(URI, stream, position, { deployed })
   return new Map(found.map(({ title, edits }) => [title, withEdits(text, edits)]))
 }
 
@@ -213,9 +213,9 @@ describe('refactorings', () => {
   it('an action that was taken is not offered again', () => {
     for (const { text, choose, after } of cases) {
       const { position } = cursorIn(text)
-      const stream = openStream(after)
-      const around = openAround(stream.documents.map(document => ({ uri: URI, document })))
-      const again = refactoringsAt(URI, stream, position, { around }).map(({ title }) => title)
+      const stream = parseStream(after)
+      const deployed = openAround(stream.documents.map(document => ({ uri: URI, document })))
+      const again = refactoringsAt(URI, stream, position, { deployed }).map(({ title }) => title)
       assert.ok(!again.includes(choose), `${choose}\n${after}`)
     }
   })

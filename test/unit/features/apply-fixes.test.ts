@@ -124,12 +124,12 @@ test('--fix does not change a file that it would make unreadable, and fixes the 
     { uri: 'a', text: 'bad' },
     { uri: 'b', text: 'bad' },
   ]
-  const { texts, problems, refused } = fixTexts(before, problemsIn)
+  const { texts, problems, rejected } = fixTexts(before, problemsIn)
   assert.deepEqual(
     texts.map(({ text }) => text),
     ['bad', 'good'],
   )
-  assert.deepEqual([problems.length, refused], [1, ['a']])
+  assert.deepEqual([problems.length, rejected], [1, ['a']])
 })
 
 test('--fix leaves what cannot be written', () => {
@@ -145,7 +145,7 @@ test('--fix corrects the name of a field whose value the API server then rejects
     ['annotation', 'annotations', "sdewan-bucket-type-permission: '{}'"],
   ]) {
     const [before, after] = [wrong, right].map(key => role(`  ${key}:`, `    ${entry}`, '    not valid: x'))
-    const { texts, refused } = fixTexts([{ uri: 'a', text: before ?? '' }], check)
-    assert.deepEqual([texts[0]?.text, refused], [after, []])
+    const { texts, rejected } = fixTexts([{ uri: 'a', text: before ?? '' }], check)
+    assert.deepEqual([texts[0]?.text, rejected], [after, []])
   }
 })

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { finish } from '../../../server/src/base/task.ts'
+import { runSync } from '../../../server/src/base/task.ts'
 import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
-import { placedExplainerOf } from '../../../server/src/features/query/answers.ts'
+import { createDraftExplainer } from '../../../server/src/features/query/answers.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { openAround } from '../../../server/src/workspace/around.ts'
 import { readAllContents } from '../../../server/src/workspace/document-contents.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 const uri = 'file:///many.yaml'
 const EVERYWHERE = { start: { line: 0, character: 0 }, end: { line: 1_000_000, character: 0 } }
@@ -31,19 +31,19 @@ rules: [${'{apiGroups: [""], resources: [pods], verbs: [get]},'.repeat(600)}]`,
 
 for (const [expectation, policies] of Object.entries(CASES))
   test(`Too many of "${expectation}" are an error at the same place each time, and have no check mark`, () => {
-    const stream = openStream(`# expect: ${expectation}\n`.repeat(500) + policies)
-    const around = openAround(stream.documents.map(document => ({ uri, document })))
+    const stream = parseStream(`# expect: ${expectation}\n`.repeat(500) + policies)
+    const deployed = openAround(stream.documents.map(document => ({ uri, document })))
     const [first] = stream.documents
     assert.ok(first)
     const check = () =>
-      checkDocument(uri, first, {}, undefined, around)
+      checkDocument(uri, first, {}, undefined, deployed)
         .filter(({ rule }) => rule.startsWith('expect/'))
         .map(({ range, severity, message }) => `${range.start.line} ${severity} ${message}`)
         .join()
     const problems = check()
     assert.match(problems, /^\d{3} error This and the later expectations of this document are not checked/)
     assert.equal(check(), problems)
-    const labels = finish(inlayHintsOf(uri, stream, EVERYWHERE, { around })).map(({ label }) => label)
+    const labels = runSync(inlayHintsOf(uri, stream, EVERYWHERE, { deployed })).map(({ label }) => label)
     assert.match(labels[labels.lastIndexOf('✓') + 1] ?? '', /not answered/)
   })
 
@@ -57,7 +57,7 @@ test('With many overlays, each further one adds to the cost of a request', () =>
       uri: `file:///o${i}/kustomization.yaml`,
       text: `resources: [../many.yaml]\ncommonLabels: {stage: s${i}}`,
     }))
-    const explain = placedExplainerOf(
+    const explain = createDraftExplainer(
       readAllContents([{ uri, text: policy.replace(/matchExp.*?}]/, 'matchLabels: {app: b}') }, ...overlays]),
       {
         namespace: 'shop',

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { type CheckOptions, check } from '../../../server/src/index.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { textIn, withEdits } from '../ranges.ts'
 
 const URI = 'file:///own.yaml'
@@ -183,7 +183,7 @@ for (const [before, title, after] of fixes)
   })
 
 it('nothing is said about connections while the other files are unknown', () => {
-  const stream = openStream(`# expect: shop/web -> shop/db 80 => allowed\n${NETWORK}`)
+  const stream = parseStream(`# expect: shop/web -> shop/db 80 => allowed\n${NETWORK}`)
   assert.deepEqual(
     stream.documents.flatMap(document => checkDocument(URI, document, {})),
     [],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { finish } from '../../../server/src/base/task.ts'
+import { runSync } from '../../../server/src/base/task.ts'
 import { applyFixes, editText } from '../../../server/src/features/fix/apply-fixes.ts'
 import { fixDocument } from '../../../server/src/features/fix/fix-document.ts'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
@@ -83,13 +83,13 @@ const problemsIn = (text: string) => check([{ uri, text }])
 
 for (const { name, rules, fixed } of table) {
   test(`with --fix ${name}`, () => {
-    const { texts, refused } = fixTexts([{ uri, text: HEAD + rules }], check)
+    const { texts, rejected } = fixTexts([{ uri, text: HEAD + rules }], check)
     assert.equal(texts[0]?.text, HEAD + fixed)
-    assert.deepEqual(refused, [])
+    assert.deepEqual(rejected, [])
   })
 
   test(`on saving ${name}`, () => {
-    const edits = finish(fixDocument(parseDocument(HEAD + rules), problemsIn))
+    const edits = runSync(fixDocument(parseDocument(HEAD + rules), problemsIn))
     const edited = editText(HEAD + rules)
     edited.add(edits)
     assert.equal(edited.result(), HEAD + fixed)

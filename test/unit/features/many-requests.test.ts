@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { placedExplainerOf } from '../../../server/src/features/query/answers.ts'
+import { createDraftExplainer } from '../../../server/src/features/query/answers.ts'
 import { readAllContents } from '../../../server/src/workspace/document-contents.ts'
 
 const ROLE = 'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: reader}\n'
@@ -8,7 +8,7 @@ const service = (i: number) => `apiVersion: v1\nkind: Service\nmetadata: {name: 
 
 it('What is read for a namespace is kept for the next requests, but not for any number of namespaces', () => {
   const text = [ROLE, ...Array.from({ length: 1_000 }, (_, i) => service(i))].join('---\n')
-  const explain = placedExplainerOf(readAllContents([{ uri: 'all.yaml', text }]), {})
+  const explain = createDraftExplainer(readAllContents([{ uri: 'all.yaml', text }]), {})
   const readsAgain = (namespace: string) =>
     [...explain({ user: 'ada', verb: 'get', resource: 'pods', namespace })].some((cost = 0) => cost > 1_000)
   assert.deepEqual([readsAgain('first'), readsAgain('first')], [true, false])

@@ -4,7 +4,7 @@ import { checkDocument } from '../../../server/src/features/check/diagnostics.ts
 import { check } from '../../../server/src/index.ts'
 import { openTextIndex, type TextIndex } from '../../../server/src/workspace/text-index.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../../server/src/yaml/document.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { randomFrom } from '../../random.ts'
 import { editStream, streamText } from '../../stream.ts'
 
@@ -42,8 +42,8 @@ const KUSTOMIZATIONS = [
 const said = (problems: readonly { rule: string; path: string; message: string }[]) =>
   problems.map(({ rule, path, message }) => `${rule} ${path} ${message}`)
 
-const problemsOf = (uri: string, at: StreamDocument, { findKustomizeUse, around }: TextIndex) =>
-  checkDocument(uri, at, { findKustomizeUse }, undefined, around)
+const problemsOf = (uri: string, at: StreamDocument, { findKustomizeUse, deployed }: TextIndex) =>
+  checkDocument(uri, at, { findKustomizeUse }, undefined, deployed)
 
 const saidByIndex = (index: TextIndex, streams: ReadonlyMap<string, YamlStream>) =>
   [...streams].flatMap(([uri, { documents }]) => documents.flatMap(at => said(problemsOf(uri, at, index))))
@@ -58,7 +58,7 @@ test('After any changes of any texts, the problems are the same as when all file
   for (let round = 0; round < 150; round++) {
     const uri = `file:///${random(4)}.yaml`
     const text = Array.from({ length: random(4) }, () => DOCUMENTS[random(DOCUMENTS.length)]).join('---\n')
-    const stream = text === '' ? undefined : openStream(text)
+    const stream = text === '' ? undefined : parseStream(text)
     index.put(uri, stream)
     if (stream) streams.set(uri, stream)
     else streams.delete(uri)
@@ -76,7 +76,7 @@ test('The same holds for files that kustomizations take in', () => {
     const isOther = random(4) === 0
     const uri = `file:///${isOther ? 'kustomization' : random(3)}.yaml`
     const texts = isOther ? KUSTOMIZATIONS : documents
-    const stream = openStream(texts[random(texts.length)] ?? '')
+    const stream = parseStream(texts[random(texts.length)] ?? '')
     index.put(uri, stream)
     streams.set(uri, stream)
     const inOrder = new Map([...streams].sort(([a], [b]) => (a < b ? -1 : 1)))
@@ -87,13 +87,13 @@ test('The same holds for files that kustomizations take in', () => {
 test('As long as the state of a document stays the same, the same is said about it', () => {
   const random = randomFrom(11)
   const index = openTextIndex()
-  const streams = new Map(['a', 'b', 'c'].map(uri => [uri, openStream('')]))
+  const streams = new Map(['a', 'b', 'c'].map(uri => [uri, parseStream('')]))
   const before = new Map<YamlDocument, { state: number; said: string[] }>()
   let kept = 0
   for (let round = 0; round < 150; round++) {
     const uri = 'abc'[random(3)] ?? ''
     const text = DOCUMENTS[random(DOCUMENTS.length)] ?? ''
-    const old = streams.get(uri) ?? openStream('')
+    const old = streams.get(uri) ?? parseStream('')
     const length = streamText(old).length
     const isLong = old.documents.length > 4
     const stream = editStream(old, { start: isLong ? 0 : length, end: length, newText: isLong ? text : `---\n${text}` })
@@ -120,7 +120,7 @@ test('As long as the state of a document stays the same, the same is said about 
 test('A comment or other formatting does not change the state of related documents, and a value does', () => {
   const index = openTextIndex()
   const [web = '', api = ''] = APPS.map(app => policy(app, 'shop', app, '[]'))
-  const stream = openStream(`${web}---\n${api}`)
+  const stream = parseStream(`${web}---\n${api}`)
   const neighbour = stream.documents[1]?.document as YamlDocument
   const stateAfter = (newWeb: string): number => {
     index.put('file:///a.yaml', editStream(stream, { start: 0, end: web.length, newText: newWeb }))
@@ -133,10 +133,10 @@ test('A comment or other formatting does not change the state of related documen
 
 test('A policy is checked again after a change of one without a namespace, which may be applied next to it', () => {
   const index = openTextIndex()
-  const own = openStream(policy('a', 'shop', 'web', '[]'))
+  const own = parseStream(policy('a', 'shop', 'web', '[]'))
   index.put('own.yaml', own)
   const stateAfter = (namespace: string) => {
-    index.put('other.yaml', openStream(policy('b', namespace, 'api', '[]')))
+    index.put('other.yaml', parseStream(policy('b', namespace, 'api', '[]')))
     return own.documents.map(({ document }) => index.stateOf(document))
   }
   const before = stateAfter('db')

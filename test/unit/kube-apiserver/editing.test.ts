@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
 import { check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { cursorIn } from '../editing/cursor.ts'
 import { testHovers } from '../editing/hovering.ts'
 import { withEdits } from '../ranges.ts'
@@ -26,7 +26,7 @@ describe('"Set up audit logging"', () => {
   const setUp = (marked: string): string | undefined => {
     const { text, position } = cursorIn(marked)
     const uri = 'file:///server.yaml'
-    const found = refactoringsAt(uri, openStream(text), position).find(({ title }) => title === 'Set up audit logging')
+    const found = refactoringsAt(uri, parseStream(text), position).find(({ title }) => title === 'Set up audit logging')
     return found && withEdits(text, found.edits)
   }
 
@@ -53,7 +53,7 @@ describe('"Set up audit logging"', () => {
     it(`also gives the policy to a kind cluster ${name}`, () => {
       const [uri, text] = ['file:///kind.yaml', `apiVersion: kind.x-k8s.io/v1alpha4\nkind: Cluster\n${rest}`]
       const line = text.split('\n').findIndex(one => one.includes('ClusterConfiguration'))
-      const after = withEdits(text, refactoringsAt(uri, openStream(text), { line, character: 6 })[0]?.edits ?? [])
+      const after = withEdits(text, refactoringsAt(uri, parseStream(text), { line, character: 6 })[0]?.edits ?? [])
       assert.match(after, /audit-log-path[\s\S]*extraMounts:\s+- hostPath: .\/policy.yaml/)
       assert.deepEqual(check([{ uri, text: after }], { presets: PRESETS }), [], after)
     })

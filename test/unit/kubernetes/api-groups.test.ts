@@ -16,9 +16,9 @@ describe('the intended group for one that the server rejects', () => {
     ['core/v1', 'apps', 'deployments'],
     ['???', undefined],
   ]
-  for (const [written, meant, ...resources] of cases) {
-    it(`"${written}" ${resources.join(', ')} is "${meant}"`, () => {
-      assert.equal(nearestGroup(written, resources), meant)
+  for (const [written, suggestion, ...resources] of cases) {
+    it(`"${written}" ${resources.join(', ')} is "${suggestion}"`, () => {
+      assert.equal(nearestGroup(written, resources), suggestion)
     })
   }
 })
@@ -37,9 +37,9 @@ describe('groups that the server takes and no request has', () => {
     ['app', 'unknown', 'apps'],
     ['whatever', 'unknown', undefined],
   ]
-  for (const [group, fault, meant] of cases) {
+  for (const [group, fault, suggestion] of cases) {
     it(`"${group}" is ${fault}`, () => {
-      assert.deepEqual(groupFault(group, []), { fault, meant })
+      assert.deepEqual(groupFault(group, []), { fault, suggestion })
     })
   }
 })

@@ -127,7 +127,7 @@ describe('ranges without their exceptions', () => {
         const ranges = rangesOfCidr(cidr, except)
         let size = 0n
         for (let value = cidr.first; value <= cidr.last; value++) {
-          const isLeft = !except.some(hole => containsIp(hole, { family: 4, value }))
+          const isLeft = !except.some(placeholder => containsIp(placeholder, { family: 4, value }))
           assert.equal(
             ranges.some(({ first, last }) => first <= value && value <= last),
             isLeft,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { withPrereleases } from '../../../server/src/kubernetes/helm-prerelease.ts'
 
-const same: [constraint: string, meant: string][] = [
+const same: [constraint: string, suggestion: string][] = [
   ['>=1.35.0', '>=1.35.0-0'],
   ['>=1.35', '>=1.35.0-0'],
   ['>= 1.35.0', '>=1.35.0-0'],
@@ -22,8 +22,8 @@ const same: [constraint: string, meant: string][] = [
   ['<1.22 || >=1.35', '<1.22.0-0 || >=1.35.0-0'],
   ['1.28 - 1.34', '>=1.28.0-0 <1.35.0-0'],
 ]
-for (const [constraint, meant] of same) {
-  test(`${constraint} takes pre-releases as ${meant}`, () => assert.equal(withPrereleases(constraint), meant))
+for (const [constraint, suggestion] of same) {
+  test(`${constraint} takes pre-releases as ${suggestion}`, () => assert.equal(withPrereleases(constraint), suggestion))
 }
 
 for (const constraint of [

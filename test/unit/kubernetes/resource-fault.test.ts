@@ -33,12 +33,12 @@ const cases: [string, string, string, string?][] = [
 ]
 
 describe('strings that match no request of their group', () => {
-  for (const [group, pattern, kind, meant] of cases) {
-    it(`"${pattern}" in "${group}": ${kind} ${meant ?? ''}`, () => {
+  for (const [group, pattern, kind, suggestion] of cases) {
+    it(`"${pattern}" in "${group}": ${kind} ${suggestion ?? ''}`, () => {
       const fault = resourceFault(group, pattern, 37)
       assert.equal(fault?.fault, kind)
-      const found = fault && 'meant' in fault ? fault.meant : undefined
-      assert.equal(fault?.fault === 'wrong-group' ? `${fault.group} ${found}` : found, meant)
+      const found = fault && 'suggestion' in fault ? fault.suggestion : undefined
+      assert.equal(fault?.fault === 'wrong-group' ? `${fault.group} ${found}` : found, suggestion)
     })
   }
 })

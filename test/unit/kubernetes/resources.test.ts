@@ -13,10 +13,10 @@ import {
   lookUp,
   resourceIn,
   resourcesInGroup,
-  resourcesMeant,
   resourcesNamed,
   servedAt,
   servedNamed,
+  suggestResources,
 } from '../../../server/src/kubernetes/resources.ts'
 import { NEWEST, OLDEST } from '../../../server/src/kubernetes/version.ts'
 
@@ -55,7 +55,7 @@ test('every resource has verbs and versions, and its own words lead back to it',
     assert(resourcesInGroup(resource.group).includes(resource))
     for (const word of [resource.resource, resource.singular || resource.kind, resource.kind, ...resource.shortNames]) {
       assert(
-        resourcesMeant(word).some(named => named.resource === resource),
+        suggestResources(word).some(named => named.resource === resource),
         word,
       )
     }
@@ -78,7 +78,7 @@ const meanings: [word: string, expected: string[]][] = [
 ]
 for (const [word, expected] of meanings) {
   test(`"${word}" may mean ${expected.join(' or ') || 'nothing'}`, () => {
-    const found = resourcesMeant(word).map(({ resource, as }) => `${as} ${full(resource)}`)
+    const found = suggestResources(word).map(({ resource, as }) => `${as} ${full(resource)}`)
     assert.deepEqual(found.sort(), expected.sort())
   })
 }

@@ -3,14 +3,14 @@ import { test } from 'vitest'
 import { impliedGroups, serviceAccountOf } from '../../../server/src/kubernetes/identities.ts'
 import { isBuiltInGroup, isExtraGroup, resourceIn } from '../../../server/src/kubernetes/resources.ts'
 import {
-  groupMeant,
   groupWithoutResources,
   isOpenGroup,
   nonResourceURLs,
   resourceVerbs,
   specialVerbs,
+  suggestGroup,
+  suggestVerb,
   urlVerbs,
-  verbMeant,
   virtualResource,
   virtualResources,
   wellKnownGroup,
@@ -37,16 +37,16 @@ test('the tables of names are whole', () => {
 })
 
 test('no word is a verb and a mistake at once', () => {
-  for (const verb of resourceVerbs) assert.equal(verbMeant(verb), undefined)
-  assert.equal(verbMeant('read'), 'get, list, watch')
-  assert.equal(verbMeant('deleteCollection'), 'deletecollection')
+  for (const verb of resourceVerbs) assert.equal(suggestVerb(verb), undefined)
+  assert.equal(suggestVerb('read'), 'get, list, watch')
+  assert.equal(suggestVerb('deleteCollection'), 'deletecollection')
 })
 
 test('an alias of a group leads to a group', () => {
-  assert.equal(groupMeant('core'), '')
-  assert.equal(groupMeant('rbac'), 'rbac.authorization.k8s.io')
-  assert(isBuiltInGroup(groupMeant('metrics') ?? 'none'))
-  assert.equal(groupMeant('apps'), undefined)
+  assert.equal(suggestGroup('core'), '')
+  assert.equal(suggestGroup('rbac'), 'rbac.authorization.k8s.io')
+  assert(isBuiltInGroup(suggestGroup('metrics') ?? 'none'))
+  assert.equal(suggestGroup('apps'), undefined)
 })
 
 test('groups of files have no resources', () => {

@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { check } from '../../../server/src/index.ts'
 import { PRESETS } from '../../../server/src/rules/presets.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 const checkAll = (texts: Parameters<typeof check>[0]) => check(texts, { presets: PRESETS })
 
@@ -65,7 +65,7 @@ describe('advice on a policy looks at the other files', () => {
   })
 
   it('a document that is looked at alone is not blamed for what others may allow', () => {
-    const [document] = openStream(TO_DB).documents
+    const [document] = parseStream(TO_DB).documents
     const problems = document ? checkDocument('file:///0.yaml', document, {}) : []
     assert.deepEqual(
       problems.map(({ severity, rule }) => `${severity} ${rule}`),

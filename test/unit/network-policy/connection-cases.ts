@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { openExplainer } from '../../../server/src/features/query/explain.ts'
+import { createExplainer } from '../../../server/src/features/query/explain.ts'
 import type { Connection, ConnectionOutcome, Explanation } from '../../../server/src/index.ts'
 
 /** Manifests, and what is known of connections between their pods. */
@@ -25,7 +25,7 @@ export type Answer = Extract<Explanation, { kind: 'network-policy' }>
 export function answererOf({ manifestFiles }: CaseSet, folder: URL): (connection: Connection) => Answer {
   const texts = manifestFiles.map(uri => ({ uri, text: readFileSync(new URL(uri, folder), 'utf8') }))
   // The tables were computed with kubectl's default namespace.
-  const explain = openExplainer(texts, { namespace: 'default' })
+  const explain = createExplainer(texts, { namespace: 'default' })
   return ({ from, to, protocol, port }) => {
     const answers = explain({ from, to, protocol, port })
     const [answer] = answers

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { openExplainer } from '../../../server/src/features/query/explain.ts'
+import { createExplainer } from '../../../server/src/features/query/explain.ts'
 import { check, parseRequest } from '../../../server/src/index.ts'
 
 const folder = new URL('../../../examples/network-policies/', import.meta.url)
@@ -17,7 +17,7 @@ const asked = lines.flatMap((line, i) =>
   line === '' || line.startsWith('#') ? [] : [{ line, expected: (lines[i - 1] ?? '').replace(/^# /, '') }],
 )
 
-const explain = openExplainer(texts)
+const explain = createExplainer(texts)
 
 function answerTo(line: string): string {
   const parsed = parseRequest(line)

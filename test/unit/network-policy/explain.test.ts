@@ -263,7 +263,7 @@ describe('the trace of a connection', () => {
       port: 5432,
     } as const
     assert.equal(
-      explanationFormats.text({ request, explanations: [answer] }, { colour: false }),
+      explanationFormats.text({ request, explanations: [answer] }, { color: false }),
       `shop/web → db/postgres TCP 5432
 └ Network  Denied at ingress by db/p (rule 1: matches the peer, but allows TCP 5433, not TCP 5432)  a.yaml:5
   ├ ✓ egress of shop/web      allowed: no policy isolates shop/web for egress

@@ -67,7 +67,7 @@ const rulesOf = (text: string): PolicyRule[] =>
     resources: [],
     resourceNames: [],
     nonResourceURLs: [],
-    partial: false,
+    incomplete: false,
     ...rule,
   }))
 

@@ -98,7 +98,7 @@ function ruleAllows(one: Rule, asked: ApiRequest): boolean {
   )
 }
 
-function isMeant({ kind, name, namespace }: Subject, home: string, asked: ApiRequest): boolean {
+function isSuggested({ kind, name, namespace }: Subject, home: string, asked: ApiRequest): boolean {
   const who = asked.user as { name: string; groups: string[] }
   if (kind === 'Group') return who.groups.includes(name)
   if (kind === 'User') return who.name === name
@@ -108,7 +108,7 @@ function isMeant({ kind, name, namespace }: Subject, home: string, asked: ApiReq
 const isAllowed = (roles: Role[], bindings: Binding[], asked: ApiRequest): boolean =>
   bindings.some(({ namespace, roleKind, roleName, subjects }) => {
     if (namespace !== '' && namespace !== (asked.namespace ?? '')) return false
-    if (!subjects.some(one => isMeant(one, namespace, asked))) return false
+    if (!subjects.some(one => isSuggested(one, namespace, asked))) return false
     const home = roleKind === 'Role' ? namespace : ''
     if (roleKind === 'Role' && namespace === '') return false
     return roles.some(

@@ -6,8 +6,8 @@ import { symbolsOf } from '../../../server/src/features/editor/symbols.ts'
 import { requestLine } from '../../../server/src/request/request-line.ts'
 import { openAround } from '../../../server/src/workspace/around.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
-import { recognised } from '../../../server/src/workspace/supported-objects.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { cursorIn } from '../editing/cursor.ts'
 
 const URI = 'file:///roles.yaml'
@@ -34,14 +34,14 @@ subjects: [{kind: ServiceAccount, name: web}, {kind: Group, name: dev}]
 function around(text: string): FeatureOptions {
   const files = { [URI]: text, 'file:///others.yaml': OTHERS }
   const documents = Object.entries(files).flatMap(([uri, one]) =>
-    openStream(one).documents.map(document => ({ uri, document })),
+    parseStream(one).documents.map(document => ({ uri, document })),
   )
-  return { around: openAround(documents) }
+  return { deployed: openAround(documents) }
 }
 
 function hovered(marked: string): string {
   const { text, position } = cursorIn(marked)
-  return hoverAt(URI, openStream(text), position, around(text))?.markdown ?? ''
+  return hoverAt(URI, parseStream(text), position, around(text))?.markdown ?? ''
 }
 
 const role = (rule: string): string =>
@@ -151,7 +151,7 @@ describe('In roles and bindings', () => {
   for (const { of, text: marked, first } of completions) {
     it(`completion offers ${of}`, () => {
       const { text, position } = cursorIn(marked)
-      const found = completionsAt(URI, openStream(text), position, around(text))
+      const found = completionsAt(URI, parseStream(text), position, around(text))
       assert.deepEqual(
         found.slice(0, first.length).map(({ label }) => label),
         first,
@@ -160,7 +160,7 @@ describe('In roles and bindings', () => {
   }
 
   it('the outline lists rules, the role and the subjects', () => {
-    const names = symbolsOf(URI, openStream(OTHERS)).map(({ name, children }) => [name, children.map(one => one.name)])
+    const names = symbolsOf(URI, parseStream(OTHERS)).map(({ name, children }) => [name, children.map(one => one.name)])
     assert.deepEqual(names, [
       [
         'Role reader',
@@ -172,14 +172,14 @@ describe('In roles and bindings', () => {
   })
 
   it('examples are requests that the role allows', () => {
-    const context = { version: 37, gates: {}, around: () => findAround(kind) }
-    const documents = openStream(OTHERS).documents.map(document => ({ uri: URI, document }))
-    const findAround = openAround(documents)
-    const [first] = documents.flatMap(({ document }) => recognised(URI, document))
+    const context = { version: 37, gates: {}, deployed: () => findDeployed(analyzer) }
+    const documents = parseStream(OTHERS).documents.map(document => ({ uri: URI, document }))
+    const findDeployed = openAround(documents)
+    const [first] = documents.flatMap(({ document }) => supportedObjects(URI, document))
     assert.ok(first)
-    const { object, kind } = first
+    const { object, analyzer } = first
     assert.deepEqual(
-      kind.editing.examples(object, context).map(request => 'verb' in request && requestLine(request)),
+      analyzer.editing.examples(object, context).map(request => 'verb' in request && requestLine(request)),
       ['get pods example -n shop --as system:serviceaccount:shop:web'],
     )
   })

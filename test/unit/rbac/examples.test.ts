@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
-import { openExplainer } from '../../../server/src/features/query/explain.ts'
+import { createExplainer } from '../../../server/src/features/query/explain.ts'
 import { check, parseRequest, type RbacOutcome } from '../../../server/src/index.ts'
 
 const folder = new URL('../../../examples/rbac/', import.meta.url)
@@ -18,7 +18,7 @@ const asked = lines.flatMap((line, i) =>
   line === '' || line.startsWith('#') ? [] : [{ line, expected: (lines[i - 1] ?? '').replace(/^# /, '') }],
 )
 
-const explain = openExplainer(texts)
+const explain = createExplainer(texts)
 
 function answerTo(line: string, explainer = explain): string {
   const parsed = parseRequest(line)
@@ -74,7 +74,7 @@ describe('the examples of RBAC', () => {
       corrected.problems.map(({ rule }) => rule),
       ['sdewan/binding-ignored'],
     )
-    const explainer = openExplainer(corrected.texts)
+    const explainer = createExplainer(corrected.texts)
     const uplink = asked.flatMap(({ line }) => (line.includes(' uplink ') ? [answerTo(line, explainer)] : []))
     assert.deepEqual(
       uplink.map(answer => answer.split(',')[1] ?? answer),

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { finish } from '../../../server/src/base/task.ts'
+import { runSync } from '../../../server/src/base/task.ts'
 import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
 import { openAround } from '../../../server/src/workspace/around.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 const WORKSPACE = `apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -59,10 +59,10 @@ function answers(text: string): string[] {
     { uri: 'file:///others.yaml', text: WORKSPACE },
   ]
   const documents = texts.flatMap(({ uri, text: one }) =>
-    openStream(one).documents.map(document => ({ uri, document })),
+    parseStream(one).documents.map(document => ({ uri, document })),
   )
   const range = { start: { line: 0, character: 0 }, end: { line: 100, character: 0 } }
-  const hints = finish(inlayHintsOf('file:///own.yaml', openStream(text), range, { around: openAround(documents) }))
+  const hints = runSync(inlayHintsOf('file:///own.yaml', parseStream(text), range, { deployed: openAround(documents) }))
   return hints.map(({ label }) => label)
 }
 
@@ -131,7 +131,7 @@ describe('a comment in a workspace with roles answers for', () => {
 })
 
 it('compares requests and objects without a namespace in the configured one', () => {
-  const stream = openStream(`# explain: get pods web -n shop --as vera
+  const stream = parseStream(`# explain: get pods web -n shop --as vera
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: views}
@@ -139,7 +139,7 @@ roleRef: {kind: ClusterRole, name: cluster-admin}
 subjects: [{kind: User, name: vera}]
 `)
   const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } }
-  const label = (namespace: string) => finish(inlayHintsOf('file:///a.yaml', stream, range, { namespace }))[0]?.label
+  const label = (namespace: string) => runSync(inlayHintsOf('file:///a.yaml', stream, range, { namespace }))[0]?.label
   assert.match(label('shop') ?? '', /^→ allowed/)
   assert.equal(label('ops'), '→ denied')
 })

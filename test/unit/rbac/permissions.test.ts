@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { questionsAt } from '../../../server/src/features/editor/questions/at-position.ts'
 import { permissions, whoMay } from '../../../server/src/index.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 const APPLIED = 'these files are applied to cd'
 
@@ -166,7 +166,7 @@ subjects: [{kind: ServiceAccount, name: server}]
   })
 
   it('are asked about with their configured namespace', () => {
-    const account = openStream('apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: server}\n')
+    const account = parseStream('apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: server}\n')
     const { questions } = questionsAt(URI, account, { line: 0, character: 0 }, { namespace: 'cd' })
     assert.deepEqual(questions, [{ title: 'What can server do?', page: 'permissions', about: server }])
   })

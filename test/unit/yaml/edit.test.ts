@@ -30,9 +30,9 @@ const tables: Record<string, EditCase[]> = {
 
 for (const [name, cases] of Object.entries(tables)) {
   describe(name, () => {
-    for (const { it: title, before, changes, after, format, templates: holes } of cases) {
+    for (const { it: title, before, changes, after, format, templates: placeholders } of cases) {
       it(title, () => {
-        const edits = editsFor(parseDocument(before, { format, templates: holes }), changes)
+        const edits = editsFor(parseDocument(before, { format, templates: placeholders }), changes)
         if (after === undefined) assert.deepEqual(edits, [])
         else assert.equal(applyEdits(before, edits), after)
       })

@@ -21,9 +21,9 @@ describe('ordinary manifests are read as the yaml package reads them', () => {
       const documents = parseAllDocuments(text, { version: '1.1', uniqueKeys: false, logLevel: 'silent' })
       if (documents.some(({ errors }) => errors.length > 0)) continue
       it(file, () => {
-        const ours = yamlToJson(text)
+        const supported = yamlToJson(text)
         assert.deepEqual(
-          'values' in ours && ours.values,
+          'values' in supported && supported.values,
           documents.map(document => document.toJS()),
         )
       })

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { rangeOf } from '../../../server/src/yaml/lines.ts'
-import { openStream } from '../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { editStream, streamText } from '../../stream.ts'
 
-const texts = (text: string): string[] => openStream(text).documents.map(({ document }) => document.text)
+const texts = (text: string): string[] => parseStream(text).documents.map(({ document }) => document.text)
 
 const cuts: { text: string; documents: string[]; when: string }[] = [
   { when: 'an empty text is one document', text: '', documents: [''] },
@@ -67,7 +67,7 @@ for (const { when, text, documents } of cuts) {
 }
 
 test('a document knows its index, offset and line', () => {
-  const { documents } = openStream('a: 1\r\n---\r\nb: 2\r---\n')
+  const { documents } = parseStream('a: 1\r\n---\r\nb: 2\r---\n')
   assert.deepEqual(
     documents.map(({ index, offset, line }) => ({ index, offset, line })),
     [
@@ -79,7 +79,7 @@ test('a document knows its index, offset and line', () => {
 })
 
 test('a span becomes a range of the whole text', () => {
-  const second = openStream('a: 1\n---\nbc: de\n').documents[1]
+  const second = parseStream('a: 1\n---\nbc: de\n').documents[1]
   assert.ok(second?.document.root)
   assert.deepEqual(rangeOf(second, second.document.root), {
     start: { line: 2, character: 0 },
@@ -88,19 +88,19 @@ test('a span becomes a range of the whole text', () => {
 })
 
 test('content after "..." without "---"', () => {
-  const { documents } = openStream('a: 1\n...\nb: 2\n')
+  const { documents } = parseStream('a: 1\n...\nb: 2\n')
   assert.equal(documents[0]?.document.problems.length, 0)
   assert.equal(documents[1]?.document.problems[0]?.message, 'did not find expected <document start>')
 })
 
 test('a JSON object has its own format, and flow YAML does not', () => {
-  assert.equal(openStream('{"a": 1}').documents[0]?.document.format, 'json')
-  assert.equal(openStream("{'a': 1}").documents[0]?.document.format, 'yaml')
+  assert.equal(parseStream('{"a": 1}').documents[0]?.document.format, 'json')
+  assert.equal(parseStream("{'a': 1}").documents[0]?.document.format, 'yaml')
 })
 
 test('an edit of one document of many leaves the others the same objects', () => {
   const text = Array.from({ length: 100 }, (_, i) => `---\nname: n${i}\nlevel: None\n`).join('')
-  const before = openStream(text)
+  const before = parseStream(text)
   const at = text.indexOf('n50') + 3
   const after = editStream(before, { start: at, end: at, newText: 'x' })
   const changed = after.documents.filter(({ document }, i) => document !== before.documents[i]?.document)
@@ -112,7 +112,7 @@ test('an edit of one document of many leaves the others the same objects', () =>
 })
 
 test('a line break more moves the documents below without reading them', () => {
-  const before = openStream('a: 1\n---\nb: 2\n---\nc: 3\n---\nd: 4\n')
+  const before = parseStream('a: 1\n---\nb: 2\n---\nc: 3\n---\nd: 4\n')
   const after = editStream(before, { start: 4, end: 4, newText: '\n' })
   assert.equal(after.documents[3]?.document, before.documents[3]?.document)
   assert.equal(after.documents[3]?.line, 6)
@@ -164,13 +164,13 @@ const edit = fc.record({
 test('an edited stream is the one that the edited text makes', () => {
   const property = fc.property(soup, fc.array(edit, { minLength: 1, maxLength: 6 }), (start, edits) => {
     let text = start
-    let stream = openStream(text)
+    let stream = parseStream(text)
     for (const { at, length, newText } of edits) {
       const from = text.length === 0 ? 0 : at % (text.length + 1)
       const to = Math.min(from + length, text.length)
       text = text.slice(0, from) + newText + text.slice(to)
       stream = editStream(stream, { start: from, end: to, newText })
-      assert.deepEqual(stream, openStream(text))
+      assert.deepEqual(stream, parseStream(text))
     }
   })
   fc.assert(property, { seed: 7, numRuns: 3000 })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { fieldsOf } from '../../../server/src/yaml/fields.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
-import { HOLE, hasHole } from '../../../server/src/yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { outline } from './support/outline.ts'
 
 const read = (text: string) => parseDocument(text, { templates: true })
@@ -232,7 +232,7 @@ test('the text of a hole tells', () => {
   const { root } = read('- {{ .a }}')
   assert.ok(root?.type === 'sequence')
   const [item] = root.items
-  assert.ok(item?.value.type === 'scalar' && hasHole(item.value.text))
+  assert.ok(item?.value.type === 'scalar' && hasPlaceholder(item.value.text))
 })
 
 test('a key in two branches of a template has an unknown value, unless both set the same', () => {
@@ -240,7 +240,7 @@ test('a key in two branches of a template has an unknown value, unless both set 
   assert.equal(root?.type, 'mapping')
   const values = fieldsOf(root).all.map(({ key, value }) => [key, value.type === 'scalar' && value.value])
   assert.deepEqual(values, [
-    ['a', HOLE],
+    ['a', PLACEHOLDER],
     ['b', 2],
   ])
 })

@@ -2,8 +2,8 @@ import type { GroupResource } from '../../kubernetes/resource-table.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
-import { type Check, type CheckDefinition, defineCheck, type Shared, sharedFor } from '../rule.ts'
-import type { IdentityList, Meant } from './identities.ts'
+import { type Check, type CheckDefinition, defineCheck, type Memo, memoFor } from '../rule.ts'
+import type { IdentityList, Suggestion } from './identities.ts'
 
 /**
  * The lists of API groups and resources in an audit policy or a role, in the same form for both. The checks in `checks/`
@@ -15,7 +15,7 @@ export interface AccessLists<List extends ResourceList = ResourceList> extends L
   identities: readonly Identity[]
   repeatable(): Iterable<Repeatable>
   /** Computes a value once for all rules. */
-  shared: Shared<AccessLists<List>>
+  memo: Memo<AccessLists<List>>
 }
 
 export interface ListForm {
@@ -55,7 +55,7 @@ export interface Identity {
   list: IdentityList
   name: string
   /** The fix that writes the intended name. */
-  changeTo(meant: Meant, preferred: boolean): FixPlan[]
+  changeTo(suggestion: Suggestion, preferred: boolean): FixPlan[]
 }
 
 /** A list in which an item can repeat another one. */
@@ -66,7 +66,7 @@ export interface Repeatable {
   /** What an item is called if it is a mapping. */
   of?: 'entry' | 'subject'
   /** Items that could not be read are empty. */
-  partial: boolean
+  incomplete: boolean
   /** The patterns that match everything that an item does. */
   patternsFor?(item: string): readonly string[]
 }
@@ -78,11 +78,11 @@ export interface CorrectedResource {
 }
 
 export function accessLists<List extends ResourceList>(
-  given: Omit<AccessLists<List>, 'shared'>,
+  given: Omit<AccessLists<List>, 'memo'>,
   minor: Minor,
 ): AccessLists<List> {
-  const lists: AccessLists<List> = { ...given, shared: work => shared(work) }
-  const shared = sharedFor(lists, minor)
+  const lists: AccessLists<List> = { ...given, memo: work => memo(work) }
+  const memo = memoFor(lists, minor)
   return lists
 }
 
@@ -103,9 +103,9 @@ export const defineListCheck =
     const own = Object.entries<string>(definition.messages).map(([id, message]) => [id, inWords(message)])
     const messages = Object.fromEntries(own) as Record<MessageId, string>
     const check = defineCheck<AccessLists>()({ ...definition, messages })
-    return (rule, _model, version, shared) => {
-      const lists = shared(listsOf)
-      return check(rule, lists, version, lists.shared)
+    return (rule, _model, version, memo) => {
+      const lists = memo(listsOf)
+      return check(rule, lists, version, lists.memo)
     }
   }
 

@@ -12,7 +12,7 @@ export interface DeadGroup<List extends ResourceList = ResourceList> {
   index: number
   group: string
   why: 'versioned' | 'unknown' | 'pattern' | 'without-resources'
-  meant: string | undefined
+  suggestion: string | undefined
   /** Whether the list also has the intended group. */
   isListed: boolean
 }
@@ -22,7 +22,7 @@ export const deadGroups = <List extends ResourceList>({ resources }: AccessLists
     const listed = new Set(list.groups)
     return list.groups.flatMap((group, index) => {
       const fault = faultOf(group, list.resources)
-      const isListed = listed.has('*') || (fault?.meant !== undefined && listed.has(fault.meant))
+      const isListed = listed.has('*') || (fault?.suggestion !== undefined && listed.has(fault.suggestion))
       return fault ? [{ list, index, group, isListed, ...fault }] : []
     })
   })
@@ -35,38 +35,38 @@ export const servedGroups = (
 
 /** The groups that are probably meant by those that cannot exist. */
 export const intendedGroups = ({ groups, resources }: Pick<ResourceList, 'groups' | 'resources'>): string[] =>
-  groups.flatMap(group => faultOf(group, resources)?.meant ?? [])
+  groups.flatMap(group => faultOf(group, resources)?.suggestion ?? [])
 
 /** The number of resources that are compared to find the intended group. */
 const TELLING = 50
 
-function faultOf(group: string, ofList: readonly string[]): Pick<DeadGroup, 'why' | 'meant'> | undefined {
+function faultOf(group: string, ofList: readonly string[]): Pick<DeadGroup, 'why' | 'suggestion'> | undefined {
   if (group === '' || group === '*') return undefined
-  if (groupWithoutResources(group) !== undefined) return { why: 'without-resources', meant: undefined }
+  if (groupWithoutResources(group) !== undefined) return { why: 'without-resources', suggestion: undefined }
   const resources = ofList.slice(0, TELLING)
   if (isDns1123Subdomain(group)) {
     const found = groupFault(group, resources)
-    return found && { why: found.fault, meant: likely(group, found.meant) }
+    return found && { why: found.fault, suggestion: likely(group, found.suggestion) }
   }
-  if (group.includes('*')) return { why: 'pattern', meant: undefined }
-  const meant = likely(group, nearestGroup(group, resources))
-  return { why: group.includes('/') ? 'versioned' : 'unknown', meant }
+  if (group.includes('*')) return { why: 'pattern', suggestion: undefined }
+  const suggestion = likely(group, nearestGroup(group, resources))
+  return { why: group.includes('/') ? 'versioned' : 'unknown', suggestion }
 }
 
 /** A well-known custom resource with the same plural is little evidence: "shop.example.com/v1" is "shop.example.com". */
-function likely(group: string, meant: string | undefined): string | undefined {
-  if (meant === undefined || isBuiltInGroup(meant)) return meant
+function likely(group: string, suggestion: string | undefined): string | undefined {
+  if (suggestion === undefined || isBuiltInGroup(suggestion)) return suggestion
   const base = group.split('/').find(part => part.includes('.') && isDns1123Subdomain(part))
   return base !== undefined && base !== group
     ? base
-    : group.includes(meant) || meant.startsWith(`${group}.`)
-      ? meant
+    : group.includes(suggestion) || suggestion.startsWith(`${group}.`)
+      ? suggestion
       : undefined
 }
 
-export function groupFixes({ list, index, group, meant, isListed }: DeadGroup): FixPlan[] {
+export function groupFixes({ list, index, group, suggestion, isListed }: DeadGroup): FixPlan[] {
   const path = list.groupPath(index)
   if (isListed) return [{ title: `Remove "${group}" (no effect)`, preferred: true, changes: [{ op: 'remove', path }] }]
-  if (meant === undefined) return []
-  return [{ title: `Change to "${meant}"`, preferred: true, changes: [{ op: 'set', path, value: meant }] }]
+  if (suggestion === undefined) return []
+  return [{ title: `Change to "${suggestion}"`, preferred: true, changes: [{ op: 'set', path, value: suggestion }] }]
 }

@@ -3,7 +3,7 @@ import { groupAbsence } from '../../kubernetes/api-groups.ts'
 import { type ResourceFault, resourceFault } from '../../kubernetes/resource-fault.ts'
 import { resourceIn } from '../../kubernetes/resources.ts'
 import type { Minor } from '../../kubernetes/version.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { type AccessLists, plainName, type ResourceList } from './access-lists.ts'
 import { intendedGroups, servedGroups } from './dead-groups.ts'
 
@@ -41,7 +41,7 @@ export function faultyItems<List extends ResourceList>(
     const groups = (served.length > 0 ? served : intendedGroups(list)).map(faultsIn)
     if (groups.length === 0) return []
     return list.resources.flatMap((item, index) => {
-      if (hasHole(item) || !live.test(item) || list.reported?.has(plainName(item))) return []
+      if (hasPlaceholder(item) || !live.test(item) || list.reported?.has(plainName(item))) return []
       const fault = isOfRemovedGroup(list, item, minor) ? undefined : faultOf(item, groups)
       const isOfGroup = served.length === 0 && fault?.fault === 'wrong-group'
       return fault && !isOfGroup ? [{ list, index, item, fault }] : []

@@ -6,16 +6,16 @@ import { type WellKnownName, wellKnownGroups, wellKnownUsers } from '../../kuber
 export type IdentityList = 'users' | 'userGroups'
 
 /** The intended entry, and its list. */
-export interface Meant {
+export interface Suggestion {
   list: IdentityList
   name: string
 }
 
 /** Why no user or group has this name. */
 export type IdentityMistake =
-  | { why: 'group-in-users' | 'user-in-groups' | 'misspelt'; meant: Meant }
+  | { why: 'group-in-users' | 'user-in-groups' | 'misspelt'; suggestion: Suggestion }
   /** `form` is how users of this type are named. */
-  | { why: 'no-name'; meant: Meant; form: string }
+  | { why: 'no-name'; suggestion: Suggestion; form: string }
   | { why: 'impossible' | 'impossible-group' }
 
 /** Only names with "system:" are reserved by Kubernetes; any other name may exist. */
@@ -32,24 +32,24 @@ const USER_FORM = /^system:(?:node|bootstrap):[^:]+$/
 /** Recognizes an entry that matches no user or group, because it is misspelled or in the wrong list. */
 export function identityMistake(list: IdentityList, entry: string): IdentityMistake | undefined {
   const pattern = entry.includes('*') ? groupOfPattern(entry) : undefined
-  if (pattern !== undefined) return { why: 'misspelt', meant: group(pattern) }
+  if (pattern !== undefined) return { why: 'misspelt', suggestion: group(pattern) }
   return list === 'users' ? mistakeInUsers(entry) : mistakeInGroups(entry)
 }
 
 function mistakeInUsers(entry: string): IdentityMistake | undefined {
-  if (isGroup(entry)) return { why: 'group-in-users', meant: group(entry) }
+  if (isGroup(entry)) return { why: 'group-in-users', suggestion: group(entry) }
   const account = accountParts(entry)
   if (account?.length === 2) {
     const name = `system:serviceaccount:${account.join(':')}`
     if (!isAccount(account)) return { why: 'impossible' }
-    return name === entry ? undefined : { why: 'misspelt', meant: user(name) }
+    return name === entry ? undefined : { why: 'misspelt', suggestion: user(name) }
   }
   if (account) {
     if (!isNamespaces(account)) return { why: 'impossible' }
-    return { why: 'no-name', meant: accountsGroup(account), form: 'system:serviceaccount:NAMESPACE:NAME' }
+    return { why: 'no-name', suggestion: accountsGroup(account), form: 'system:serviceaccount:NAMESPACE:NAME' }
   }
   const all = NAMED_USERS.get(entry.replace(/:$/, ''))
-  if (all !== undefined) return { why: 'no-name', meant: group(all.group), form: all.form }
+  if (all !== undefined) return { why: 'no-name', suggestion: group(all.group), form: all.form }
   return misspelt(entry, USERS_EVERYWHERE, user)
 }
 
@@ -63,20 +63,21 @@ function mistakeInGroups(entry: string): IdentityMistake | undefined {
   if (isGroup(entry)) return undefined
   const account = accountParts(entry)
   if (account) {
-    if (isNamespaces(account)) return { why: 'misspelt', meant: accountsGroup(account) }
+    if (isNamespaces(account)) return { why: 'misspelt', suggestion: accountsGroup(account) }
     if (!isAccount(account)) return { why: 'impossible-group' }
     const name = `system:serviceaccount:${account.join(':')}`
-    return { why: name === entry ? 'user-in-groups' : 'misspelt', meant: user(name) }
+    return { why: name === entry ? 'user-in-groups' : 'misspelt', suggestion: user(name) }
   }
-  if (USERS.has(entry) || USER_FORM.test(entry)) return { why: 'user-in-groups', meant: user(entry) }
+  if (USERS.has(entry) || USER_FORM.test(entry)) return { why: 'user-in-groups', suggestion: user(entry) }
   return misspelt(entry, GROUPS_EVERYWHERE, group)
 }
 
 const isGroup = (name: string): boolean => GROUPS.has(name) || GROUP_FORM.test(name)
 
-const group = (name: string): Meant => ({ list: 'userGroups', name })
-const user = (name: string): Meant => ({ list: 'users', name })
-const accountsGroup = (namespace: readonly string[]): Meant => group(['system:serviceaccounts', ...namespace].join(':'))
+const group = (name: string): Suggestion => ({ list: 'userGroups', name })
+const user = (name: string): Suggestion => ({ list: 'users', name })
+const accountsGroup = (namespace: readonly string[]): Suggestion =>
+  group(['system:serviceaccounts', ...namespace].join(':'))
 
 const ACCOUNT = 'serviceaccount'
 
@@ -108,12 +109,12 @@ const GROUPS_EVERYWHERE = everywhere(wellKnownGroups)
 function misspelt(
   entry: string,
   names: ReadonlySet<string>,
-  meant: (name: string) => Meant,
+  suggestion: (name: string) => Suggestion,
 ): IdentityMistake | undefined {
   const name = entry.slice(SYSTEM.length)
   if (!entry.startsWith(SYSTEM) || names.has(name)) return undefined
   const near = nearest(name, names)
-  return near === undefined ? undefined : { why: 'misspelt', meant: meant(SYSTEM + near) }
+  return near === undefined ? undefined : { why: 'misspelt', suggestion: suggestion(SYSTEM + near) }
 }
 
 /** The group that a name with "*" was meant to match, in either list: neither supports wildcards. */

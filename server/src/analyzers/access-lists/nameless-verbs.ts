@@ -1,4 +1,4 @@
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 
 /** A create request has the object's name in its body, and deletecollection has none, so resourceNames never matches. */
 export const NEVER_NAMED: readonly string[] = ['create', 'deletecollection']
@@ -8,4 +8,4 @@ export const RARELY_NAMED: readonly string[] = ['list', 'watch']
 
 /** Without subresources, whose create requests have the object's name in their URL. */
 export const areOnlyObjects = (resources: readonly string[]): boolean =>
-  !resources.some(item => /[/*]/.test(item) || hasHole(item))
+  !resources.some(item => /[/*]/.test(item) || hasPlaceholder(item))

@@ -36,14 +36,14 @@ export function verbMistake(
 ): VerbMistake {
   const word = verb.trim().toLowerCase()
   if (WILDCARDS.has(word)) return { why: 'wildcard', verbs: isKnown('*') ? ['*'] : [] }
-  const forUrls = requests === 'url' ? urlVerbsMeant(word) : undefined
+  const forUrls = requests === 'url' ? suggestUrlVerbs(word) : undefined
   if (forUrls) return { why: 'object-verb', verbs: forUrls }
   if (isKnown(verb.toLowerCase())) return { why: 'case', verbs: [word] }
   const words = word.split(/[\s,;]+/).filter(one => one !== '')
   if (words.length > 1 && words.every(isKnown)) return { why: 'several', verbs: words }
   const plain = word.replaceAll(/[-_ ]/g, '')
   if (isKnown(plain)) return { why: 'misspelt', verbs: [plain] }
-  const meaning = requests === 'url' ? undefined : verbsMeant(plain)
+  const meaning = requests === 'url' ? undefined : suggestVerbs(plain)
   if (meaning) return { why: 'other-word', ...meaning }
   if (OF_PERMISSIONS.has(plain)) return { why: 'permission', verbs: [] }
   const near = nearest(plain, VERBS[requests])
@@ -102,7 +102,7 @@ const FOR_URLS = new Map<string, readonly string[]>([
 ])
 
 /** The verbs of resource requests for a lowercase word: "apply" is create and patch. */
-const verbsMeant = (word: string): VerbMeaning | undefined => FOR_OBJECTS.get(word)
+const suggestVerbs = (word: string): VerbMeaning | undefined => FOR_OBJECTS.get(word)
 
 /** The same for non-resource requests. */
-const urlVerbsMeant = (word: string): readonly string[] | undefined => FOR_URLS.get(word)
+const suggestUrlVerbs = (word: string): readonly string[] | undefined => FOR_URLS.get(word)

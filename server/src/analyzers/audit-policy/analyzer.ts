@@ -1,19 +1,19 @@
-import { flatMapInSteps } from '../../base/task.ts'
+import { flatMapTask } from '../../base/task.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { sizeOf } from '../../yaml/size.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { defineKind } from '../analyzer.ts'
+import { defineAnalyzer } from '../analyzer.ts'
 import { policyRisks } from './cover/risks.ts'
 import { editing } from './editor/editing.ts'
 import { explainPolicy } from './explain.ts'
 import { findingsOf } from './loading/findings.ts'
-import { refusedBefore } from './loading/rejections.ts'
+import { rejectedBefore } from './loading/rejections.ts'
 import { validateFile } from './loading/validate-file.ts'
 import type { AuditPolicy } from './model.ts'
 import { rules } from './rules/index.ts'
 
 /** The file that --audit-policy-file names: which requests are logged, and in how much detail. */
-export default defineKind<AuditPolicy>({
+export default defineAnalyzer<AuditPolicy>({
   id: 'audit-policy',
   title: 'Audit',
   group: 'audit.k8s.io',
@@ -23,10 +23,10 @@ export default defineKind<AuditPolicy>({
   editing,
   looksLike,
   read(object, { version, isVersionAssumed = false }) {
-    const examination = validateFile(object, version)
-    const findings = findingsOf(object, examination)
-    const { policy } = examination
-    return { model: policy, findings: isVersionAssumed ? [...findings, ...refusedBefore(policy, version)] : findings }
+    const analysis = validateFile(object, version)
+    const findings = findingsOf(object, analysis)
+    const { policy } = analysis
+    return { model: policy, findings: isVersionAssumed ? [...findings, ...rejectedBefore(policy, version)] : findings }
   },
   risks: (before, after, { version }) => policyRisks(before, after, version),
   explain(objects, { version }) {
@@ -35,7 +35,7 @@ export default defineKind<AuditPolicy>({
     return function* (request) {
       if (!('verb' in request)) return []
       yield cost
-      return yield* flatMapInSteps(policies, ({ object, policy }) => [explainPolicy(policy, object, request, version)])
+      return yield* flatMapTask(policies, ({ object, policy }) => [explainPolicy(policy, object, request, version)])
     }
   },
 })

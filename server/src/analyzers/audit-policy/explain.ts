@@ -6,8 +6,8 @@ import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../request/user.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
-import type { PlacedExplanation } from '../explanation.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { ExplanationDraft } from '../explanation.ts'
 import { formatShortList, quoteIfNeeded } from '../quoting.ts'
 import { isUncertain, ruleAnswer } from './match/answer.ts'
 import { ruleMatches } from './match/conditions.ts'
@@ -26,9 +26,9 @@ export function explainPolicy(
   object: KubernetesObject,
   request: ApiRequest,
   version: Minor,
-): PlacedExplanation {
+): ExplanationDraft {
   const attributes = normalizeRequest(request)
-  const rule = policy.rules.find(one => !one.partial && ruleMatches(one, attributes, version))
+  const rule = policy.rules.find(one => !one.incomplete && ruleMatches(one, attributes, version))
   const open = uncertainRules(policy).filter(
     one => one.index < (rule?.index ?? policy.rules.length) && ruleAnswer(one, attributes, version) === 'depends',
   )
@@ -78,7 +78,7 @@ interface PolicyDecision {
 function verdictOf(decision: PolicyDecision): string {
   const { policy, open } = decision
   const answer = decided(decision)
-  if (open.length === 0 && !policy.partial) return capital(answer)
+  if (open.length === 0 && !policy.incomplete) return capital(answer)
   const cause = decision.template ? 'Depends on template values' : 'Part of the policy is unreadable'
   return `${cause}; ${open.length === 0 ? 'as written,' : `${ruleNumbers(open.map(({ index }) => index + 1))} may match, otherwise`} ${answer}`
 }
@@ -90,13 +90,13 @@ function decided({ policy, rule, outcome }: PolicyDecision): string {
   const by = `rule ${rule.index + 1} of ${count}`
   if (levelOf(rule) === undefined) return unknownLevel(rule, by)
   if (outcome.level === 'None') return `None by ${by}: nothing is logged`
-  if ([...policy.omitStages, ...rule.omitStages].some(hasHole))
+  if ([...policy.omitStages, ...rule.omitStages].some(hasPlaceholder))
     return `${outcome.level} by ${by}: the stages depend on template values`
   return `${outcome.level} by ${by}: ${eventsInWords(outcome.events ?? [])}`
 }
 
 function unknownLevel({ level }: AuditRule, by: string): string {
-  if (hasHole(level)) return `${by} matches, at a level from the template`
+  if (hasPlaceholder(level)) return `${by} matches, at a level from the template`
   if (level === '') return `${by} matches, but kube-apiserver rejects the policy: the rule has no level`
   return `${by} matches, but kube-apiserver rejects the policy: ${quoteIfNeeded(level)} is not a level`
 }

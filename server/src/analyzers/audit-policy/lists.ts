@@ -1,6 +1,6 @@
 import { isDns1123Subdomain } from '../../kubernetes/names.ts'
 import type { Minor } from '../../kubernetes/version.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import {
   type AccessLists,
   accessLists,
@@ -9,7 +9,7 @@ import {
   type Repeatable,
   type ResourceList,
 } from '../access-lists/access-lists.ts'
-import type { Meant } from '../access-lists/identities.ts'
+import type { Suggestion } from '../access-lists/identities.ts'
 import { correctIdentityFix } from './lint/identities/identity-fixes.ts'
 import { moveToGroups } from './lint/resources/regroup.ts'
 import { ruleGroups } from './lint/resources/rule-groups.ts'
@@ -32,7 +32,7 @@ export function listsOf(policy: AuditPolicy, minor: Minor): AccessLists<EntryRes
     rule,
     entry,
     path: entry.path,
-    groups: rule.partial || !isGroup(entry.group) ? [] : [entry.group],
+    groups: rule.incomplete || !isGroup(entry.group) ? [] : [entry.group],
     isGroupGiven: entry.groupGiven,
     groupPath: () => [...entry.path, 'group'],
     resources: entry.resources,
@@ -48,27 +48,28 @@ const identitiesOf = (rule: AuditRule): Identity[] =>
   (['users', 'userGroups'] as const).flatMap(list =>
     rule[list].flatMap((name, index) => {
       // audit/literal-wildcard reports names with a star.
-      if (hasHole(name) || name.includes('*')) return []
-      const changeTo = (meant: Meant, preferred: boolean) => correctIdentityFix({ rule, list, index }, meant, preferred)
+      if (hasPlaceholder(name) || name.includes('*')) return []
+      const changeTo = (suggestion: Suggestion, preferred: boolean) =>
+        correctIdentityFix({ rule, list, index }, suggestion, preferred)
       return [{ path: [...rule.path, list, index], list, name, changeTo }]
     }),
   )
 
 function* repeatable(policy: AuditPolicy): Generator<Repeatable> {
-  const { omitStages, path, partial } = policy
-  yield { path: [...path, 'omitStages'], items: omitStages, partial }
+  const { omitStages, path, incomplete } = policy
+  yield { path: [...path, 'omitStages'], items: omitStages, incomplete }
   for (const rule of policy.rules) {
-    const { resources, partial } = rule
-    for (const list of RULE_LISTS) yield { path: [...rule.path, list], items: rule[list], partial }
+    const { resources, incomplete } = rule
+    for (const list of RULE_LISTS) yield { path: [...rule.path, list], items: rule[list], incomplete }
     const entries = resources.length > 1 ? resources.map(signature) : []
-    if (!partial) yield { path: [...rule.path, 'resources'], items: entries, of: 'entry', partial }
+    if (!incomplete) yield { path: [...rule.path, 'resources'], items: entries, of: 'entry', incomplete }
     const seen = new Set<string>()
     for (const [index, entry] of resources.entries()) {
       // The lists of an entry that is a duplicate as a whole need no problems of their own.
       const text = entries[index] ?? ''
       if (seen.has(text)) continue
       seen.add(text)
-      for (const list of ENTRY_LISTS) yield { path: [...entry.path, list], items: entry[list], partial }
+      for (const list of ENTRY_LISTS) yield { path: [...entry.path, list], items: entry[list], incomplete }
     }
   }
 }

@@ -4,7 +4,7 @@ import type { entryFields, ruleFields } from './schema.ts'
 /**
  * An audit policy as kube-apiserver has it after decoding: absent, null and empty are the same. Item numbers are those
  * of the file, so the place of `users[1]` is `[...rule.path, 'users', 1]`. A string that a template fills in contains
- * the hole mark (yaml/hole.ts).
+ * the placeholder mark (yaml/placeholder.ts).
  */
 export interface AuditPolicy {
   /** The place of the object in its document; [] if it is the document. */
@@ -21,7 +21,7 @@ export interface AuditPolicy {
   omitManagedFields: boolean | undefined
   rules: AuditRule[]
   /** A template may add or remove rules, or a part is unreadable: report nothing about the whole policy. */
-  partial: boolean
+  incomplete: boolean
 }
 
 /** Does not compile without each field of the schema. */
@@ -44,7 +44,7 @@ export interface AuditRule extends Record<keyof typeof ruleFields, unknown> {
   /** A misspelled key is probably a condition: kube-apiserver ignores it, and the rule matches more than its author wants. */
   losesCondition?: boolean
   /** A template may add conditions or entries, or a part is unreadable: what the rule matches is unknown. */
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface GroupResources extends Record<keyof typeof entryFields, unknown> {

@@ -36,7 +36,7 @@ export function readPolicy(root: MappingNode, where: SourceLocation): AuditPolic
     omitStages: reader.texts('omitStages'),
     omitManagedFields: reader.bool('omitManagedFields'),
     rules,
-    partial: !where.complete || reader.partial() || rules.some(rule => rule.partial),
+    incomplete: !where.complete || reader.incomplete() || rules.some(rule => rule.incomplete),
   }
 }
 
@@ -44,7 +44,7 @@ export function readPolicy(root: MappingNode, where: SourceLocation): AuditPolic
 export function readRule(node: Node, index: number, path: Path): AuditRule {
   const reader = readerOf(node, path)
   const level = reader.text('level')
-  const levelKnown = !reader.partial()
+  const levelKnown = !reader.incomplete()
   const resources = reader.items('resources').map(entry => readEntry(entry.node, entry.path))
   return {
     index,
@@ -60,7 +60,7 @@ export function readRule(node: Node, index: number, path: Path): AuditRule {
     omitStages: reader.texts('omitStages'),
     omitManagedFields: reader.bool('omitManagedFields'),
     losesCondition: hasMisspelled(node, RULE_KEYS),
-    partial: reader.partial() || resources.some(entry => entry.partial),
+    incomplete: reader.incomplete() || resources.some(entry => entry.incomplete),
   }
 }
 
@@ -74,10 +74,10 @@ function hasMisspelled(node: Node, keys: readonly string[]): boolean {
   )
 }
 
-function readEntry(node: Node, path: Path): { resources: GroupResources; partial: boolean } {
+function readEntry(node: Node, path: Path): { resources: GroupResources; incomplete: boolean } {
   const reader = readerOf(node, path)
   const texts = reader.texts('resources')
-  const resourcesKnown = !reader.partial()
+  const resourcesKnown = !reader.incomplete()
   const resources: GroupResources = {
     path,
     group: reader.text('group'),
@@ -87,5 +87,5 @@ function readEntry(node: Node, path: Path): { resources: GroupResources; partial
     resourcesKnown,
     resourceNames: reader.texts('resourceNames'),
   }
-  return { resources, partial: reader.partial() }
+  return { resources, incomplete: reader.incomplete() }
 }

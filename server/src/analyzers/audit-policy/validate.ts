@@ -3,7 +3,7 @@ import { goJson, goQuote, goStrings } from '../../kubernetes/go-text.ts'
 import { dns1123SubdomainProblem } from '../../kubernetes/names.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import { atKey, atValue, type Path, type Place } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { LEVELS, STAGES } from './levels.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
 
@@ -58,7 +58,7 @@ function levelErrors(rule: AuditRule, path: string): AuditPolicyError[] {
 }
 
 function urlErrors(rule: AuditRule, url: string, index: number): AuditPolicyError[] {
-  if (url === '*' || hasHole(url)) return NONE
+  if (url === '*' || hasPlaceholder(url)) return NONE
   const isInside = url.slice(0, -1).includes('*')
   if (url.startsWith('/') && !isInside) return NONE
   const path = `rules[${rule.index}].nonResourceURLs[${index}]`
@@ -79,7 +79,7 @@ function entryErrors(rule: AuditRule, entry: GroupResources, path: string, versi
   const errors: AuditPolicyError[] = []
   const { group } = entry
   const anyGroup = group === '*' && version >= 36
-  if (group !== '' && !anyGroup && !hasHole(group)) {
+  if (group !== '' && !anyGroup && !hasPlaceholder(group)) {
     for (const problem of dns1123SubdomainProblem(group)) {
       const message = `Invalid value: ${goQuote(group)}: ${problem}`
       const at = atValue([...entry.path, 'group'])
@@ -103,7 +103,7 @@ function entryErrors(rule: AuditRule, entry: GroupResources, path: string, versi
 
 function stageErrors(stages: readonly string[], path: string, owner: { path: Path }): AuditPolicyError[] {
   return stages.flatMap((stage, i): AuditPolicyError[] => {
-    if (hasHole(stage) || STAGES.some(known => known === stage)) return []
+    if (hasPlaceholder(stage) || STAGES.some(known => known === stage)) return []
     const message = `Invalid value: ${goQuote(stage)}: allowed stages are ${STAGES.join(',')}`
     const at = atValue([...owner.path, 'omitStages', i])
     return [{ fault: 'stage-unknown', stage, stages, index: i, path: `${path}[${i}]`, type: 'Invalid', message, at }]

@@ -1,21 +1,21 @@
 import { locatorOf } from '../../yaml/locate.ts'
 import { atKey, type Place } from '../../yaml/path.ts'
 import { conditionsAround } from '../../yaml/template/conditions.ts'
-import type { DriverReviewContext } from './driver-context.ts'
+import type { DriverRuleContext } from './driver-context.ts'
 import { type CsiDriver, fieldPath, type SpecField, type Switch, specPath } from './model.ts'
 
 /** The field is unset, and no template can add it. */
-export const isUnset = (driver: CsiDriver, field: SpecField): boolean => !driver.given.has(field) && !driver.partial
+export const isUnset = (driver: CsiDriver, field: SpecField): boolean => !driver.given.has(field) && !driver.incomplete
 
 /** false or unset, and no template can add it. */
 export const isOff = (driver: CsiDriver, field: Switch): boolean =>
-  driver.given.has(field) ? driver[field] === false : !driver.partial
+  driver.given.has(field) ? driver[field] === false : !driver.incomplete
 
 /** The modes after defaulting; undefined if a template decides. */
 export function modesOf(driver: CsiDriver): readonly string[] | undefined {
-  const { volumeLifecycleModes: modes, partial } = driver
+  const { volumeLifecycleModes: modes, incomplete } = driver
   if (modes.length > 0) return modes
-  return partial ? undefined : ['Persistent']
+  return incomplete ? undefined : ['Persistent']
 }
 
 /** The field's key, or the spec if the field is unset. */
@@ -23,7 +23,7 @@ export const fieldOrSpecPlace = (driver: CsiDriver, field: SpecField): Place =>
   atKey(driver.given.has(field) ? fieldPath(driver, field) : specPath(driver))
 
 /** The template conditions around a field, the innermost first. */
-export const guardsOf = ({ object, driver }: DriverReviewContext, field: SpecField) =>
+export const guardsOf = ({ object, driver }: DriverRuleContext, field: SpecField) =>
   conditionsAround(
     object.document.text,
     locatorOf(object.document.root).spanOf(atKey(fieldPath(driver, field))).start,

@@ -7,7 +7,7 @@ import type { CheckContext } from '../context.ts'
 import type { Finding } from '../finding.ts'
 import { schemaOf } from '../schemas.ts'
 import { objectMetaFinding } from '../validation/object-meta-rejections.ts'
-import { refusalOf } from '../validation/rejection.ts'
+import { rejectionOf } from '../validation/rejection.ts'
 import { outsideOf, type StructureProblem, structureProblems } from '../validation/structure.ts'
 import { structureFindings } from '../validation/structure-findings.ts'
 import type { DriverError } from './faults.ts'
@@ -16,12 +16,12 @@ import { driverHeaderFindings, unknownVerdict } from './header.ts'
 import { misplaced } from './misplaced.ts'
 import type { CsiDriver } from './model.ts'
 import { readDriver } from './read.ts'
-import { hasNoOwnRule, refusalFinding } from './rejections.ts'
+import { hasNoOwnRule, toRejectionFinding } from './rejections.ts'
 import { validateDriver } from './validate.ts'
 import { driverWarnings } from './warnings.ts'
 
 /** What kubectl and the API server report for an object. */
-export interface Examined {
+export interface Analysis {
   model: CsiDriver
   serving: Serving
   /** In the order in which the server checks. */
@@ -32,10 +32,10 @@ export interface Examined {
   tooNew: string[]
   /** Everything that kubectl and the server report, including what the rules in `rules/` report. */
   verdicts: ApiServerVerdict[]
-  refused: boolean
+  rejected: boolean
 }
 
-export function examine(object: KubernetesObject, context: CheckContext): Examined {
+export function analyze(object: KubernetesObject, context: CheckContext): Analysis {
   const { version, gates } = context
   const schema = schemaOf('csi-driver', version)
   const structure = structureProblems(object.root, CSIDriver, schema)
@@ -53,17 +53,17 @@ export function examine(object: KubernetesObject, context: CheckContext): Examin
       .filter(problem => !isTooNew(problem))
       .flatMap(problem => structureFindings(object, problem, schema, misplaced)),
     ...invalid.filter(outsideOf(structure, object)),
-    ...errors.filter(hasNoOwnRule).map(error => refusalFinding(error, model)),
+    ...errors.filter(hasNoOwnRule).map(error => toRejectionFinding(error, model)),
   ]
-  const examined = {
+  const analysis = {
     model,
     serving,
     findings,
     errors: errors.filter(error => !hasNoOwnRule(error)),
     tooNew: tooNew.map(({ path }) => String(path.at(-1))),
   }
-  const verdicts = verdictsOf(examined)
-  return { ...examined, verdicts, refused: verdicts.some(({ fatal }) => fatal) }
+  const verdicts = verdictsOf(analysis)
+  return { ...analysis, verdicts, rejected: verdicts.some(({ fatal }) => fatal) }
 }
 
 function verdictsOf({
@@ -72,14 +72,14 @@ function verdictsOf({
   findings,
   errors,
   tooNew,
-}: Omit<Examined, 'verdicts' | 'refused'>): ApiServerVerdict[] {
-  const refusals = [
+}: Omit<Analysis, 'verdicts' | 'rejected'>): ApiServerVerdict[] {
+  const rejections = [
     ...findings.flatMap(({ apiServer, message }) => (apiServer ? { message, ...apiServer } : [])),
     ...tooNew.map(unknownVerdict),
-    ...errors.map(refusalOf),
+    ...errors.map(rejectionOf),
   ]
-  const isTaken = !refusals.some(({ fatal, stage }) => fatal && stage !== 'strict')
-  return [...refusals, ...(isTaken ? driverWarnings(withoutCleared(model, serving), serving) : [])]
+  const isTaken = !rejections.some(({ fatal, stage }) => fatal && stage !== 'strict')
+  return [...rejections, ...(isTaken ? driverWarnings(withoutCleared(model, serving), serving) : [])]
 }
 
 /** Fields that have their own rule for versions without them. */

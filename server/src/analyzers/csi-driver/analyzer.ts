@@ -1,18 +1,18 @@
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { defineKind } from '../analyzer.ts'
+import { defineAnalyzer } from '../analyzer.ts'
 import { schemaOf } from '../schemas.ts'
-import { examine } from './analyze.ts'
-import { type DriverReviewContext, driverReviewContextOf } from './driver-context.ts'
+import { analyze } from './analyze.ts'
+import { type DriverRuleContext, driverRuleContextOf } from './driver-context.ts'
 import { editing } from './editor/editing.ts'
 import { mountExplainer } from './explain/explain.ts'
 import { driverReferences } from './references.ts'
 import { driverRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
-import { servedDriver } from './stored.ts'
+import { applyDriverDefaults } from './stored.ts'
 
 /** What Kubernetes does for the volumes of a CSI driver, and what the driver gets. */
-export default defineKind<DriverReviewContext>({
+export default defineAnalyzer<DriverRuleContext>({
   id: 'csi-driver',
   title: 'Mount',
   group: 'storage.k8s.io',
@@ -22,17 +22,17 @@ export default defineKind<DriverReviewContext>({
   rules,
   looksLike,
   read(object, context) {
-    const examined = examine(object, context)
-    return { model: driverReviewContextOf(object, examined, context), findings: examined.findings }
+    const analysis = analyze(object, context)
+    return { model: driverRuleContextOf(object, analysis, context), findings: analysis.findings }
   },
   risks: driverRisks,
-  serve(object, context) {
-    const { model, serving, refused } = examine(object, context)
+  applyDefaults(object, context) {
+    const { model, serving, rejected } = analyze(object, context)
     const schema = schemaOf('csi-driver', context.version)
-    return schema && !model.partial && !refused ? servedDriver(object, model, schema, serving) : undefined
+    return schema && !model.incomplete && !rejected ? applyDriverDefaults(object, model, schema, serving) : undefined
   },
   // There are few CSIDrivers, and each can determine which driver a nearby workload belongs to.
-  neighbours: () => '',
+  partitionKey: () => '',
   editing,
   references: driverReferences,
   explain: mountExplainer,

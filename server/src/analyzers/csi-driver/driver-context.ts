@@ -1,41 +1,41 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { CheckContext } from '../context.ts'
-import type { Examined } from './analyze.ts'
+import type { Analysis } from './analyze.ts'
 import { type DriverContext, driverContextOf } from './cluster/driver-context.ts'
 import { withoutCleared } from './gated-fields.ts'
 import type { CsiDriver } from './model.ts'
 import { specFields } from './schema.ts'
 
 /** A driver, with everything else that the rules in `rules/` need. */
-export interface DriverReviewContext extends Omit<Examined, 'model' | 'findings'> {
+export interface DriverRuleContext extends Omit<Analysis, 'model' | 'findings'> {
   object: KubernetesObject
   /** As written. */
   driver: CsiDriver
   /** As the server stores it: without the fields whose feature gate is off. */
   kept: CsiDriver
   /** undefined: only this object is known. */
-  surroundings: DriverContext | undefined
+  clusterContext: DriverContext | undefined
   before: CheckContext['before']
 }
 
-export function driverReviewContextOf(
+export function driverRuleContextOf(
   object: KubernetesObject,
-  examined: Examined,
+  analysis: Analysis,
   context: CheckContext,
-): DriverReviewContext {
-  const driver = { ...examined.model, partial: examined.model.partial || examined.verdicts.some(isSlip) }
+): DriverRuleContext {
+  const driver = { ...analysis.model, incomplete: analysis.model.incomplete || analysis.verdicts.some(isSlip) }
   return {
     object,
     driver,
-    kept: withoutCleared(driver, examined.serving),
-    surroundings: context.around?.().shared(driverContextOf),
+    kept: withoutCleared(driver, analysis.serving),
+    clusterContext: context.deployed?.().memo(driverContextOf),
     before: context.before,
-    serving: examined.serving,
-    errors: examined.errors,
-    verdicts: examined.verdicts,
-    tooNew: examined.tooNew,
-    refused: examined.refused,
+    serving: analysis.serving,
+    errors: analysis.errors,
+    verdicts: analysis.verdicts,
+    tooNew: analysis.tooNew,
+    rejected: analysis.rejected,
   }
 }
 

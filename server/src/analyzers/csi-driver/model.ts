@@ -32,7 +32,7 @@ export interface CsiDriver extends SpecValues {
   /** Spec fields with a value, even if a template fills it in; not null. */
   given: ReadonlySet<string>
   /** A template may add or remove spec fields, or a part could not be read. */
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface TokenRequest {
@@ -42,7 +42,7 @@ export interface TokenRequest {
   audience: string | undefined
   /** undefined: the kubelet's default applies. */
   expirationSeconds: number | undefined
-  partial: boolean
+  incomplete: boolean
 }
 
 export const specPath = ({ path }: CsiDriver): Path => [...path, 'spec']

@@ -23,7 +23,8 @@ export function readDriver(root: MappingNode, path: CsiDriver['path'], complete:
     volumeLifecycleModes,
     tokenRequests,
     given: new Set(FIELDS.flatMap(([field]) => (spec.given(field) ? [field] : []))),
-    partial: !complete || object.partial() || spec.partial() || tokenRequests.some(request => request.partial),
+    incomplete:
+      !complete || object.incomplete() || spec.incomplete() || tokenRequests.some(request => request.incomplete),
   }
 }
 
@@ -49,5 +50,5 @@ function readValues(spec: StructReader): SpecValues {
 function readToken(reader: StructReader, index: number): TokenRequest {
   const audience = reader.optionalText('audience')
   const expirationSeconds = reader.integer('expirationSeconds')
-  return { index, path: reader.path, audience, expirationSeconds, partial: reader.partial() }
+  return { index, path: reader.path, audience, expirationSeconds, incomplete: reader.incomplete() }
 }

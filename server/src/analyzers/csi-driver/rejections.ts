@@ -10,7 +10,7 @@ import {
   DEFAULT_TOKEN,
   FS_GROUP_POLICIES,
   LIFECYCLE_MODES,
-  LONGEST_TOKEN,
+  MAX_TOKEN_LENGTH,
   SHORTEST_TOKEN,
   SHORTEST_UPDATE_PERIOD,
 } from './words.ts'
@@ -23,7 +23,7 @@ export type PlainError = Exclude<DriverError, { fault: 'changed' }>
 export const hasNoOwnRule = (error: DriverError): error is PlainError => error.fault !== 'changed'
 
 /** The problem and its fixes for a rejection. */
-export const refusalFinding = (error: PlainError, driver: CsiDriver): Finding => ({
+export const toRejectionFinding = (error: PlainError, driver: CsiDriver): Finding => ({
   ...rejectionFinding(error, messageOf(error), fixesFor(error, driver)),
   ...(error.fault === 'audience-duplicate' && {
     related: [{ at: atEntry(error.first.path), message: 'The first request for this audience.' }],
@@ -45,7 +45,7 @@ function messageOf(error: PlainError): string {
     case 'expiration-range':
       return error.seconds < SHORTEST_TOKEN
         ? `${REJECTS}: a token must be valid for at least ${SHORTEST_TOKEN} seconds, not ${error.seconds}.`
-        : `${REJECTS}: a token can be valid for at most ${LONGEST_TOKEN} seconds (2^32).`
+        : `${REJECTS}: a token can be valid for at most ${MAX_TOKEN_LENGTH} seconds (2^32).`
     case 'in-secrets-without-requests':
       return `${REJECTS}: serviceAccountTokenInSecrets needs tokenRequests, whether it is ${error.value} or ${!error.value}.`
   }
@@ -69,7 +69,7 @@ function fixesFor(error: PlainError, driver: CsiDriver): FixPlan[] {
       ]
     case 'expiration-range':
       return [
-        replaceValueFix(error, error.seconds < SHORTEST_TOKEN ? SHORTEST_TOKEN : LONGEST_TOKEN),
+        replaceValueFix(error, error.seconds < SHORTEST_TOKEN ? SHORTEST_TOKEN : MAX_TOKEN_LENGTH),
         replaceValueFix(error, DEFAULT_TOKEN, false),
       ]
     case 'in-secrets-without-requests':

@@ -7,7 +7,7 @@ import { specFields } from './schema.ts'
 import { storedDriver } from './served.ts'
 
 /** The object as stored: with defaults, without the fields that the strategy clears, and without a namespace. */
-export function servedDriver(
+export function applyDriverDefaults(
   object: KubernetesObject,
   driver: CsiDriver,
   schema: Schema,

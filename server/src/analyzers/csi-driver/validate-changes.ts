@@ -1,6 +1,6 @@
 import type { Minor } from '../../kubernetes/version.ts'
 import { atEntry, atValue } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ErrorOf, ImmutableField } from './faults.ts'
 import { type CsiDriver, fieldPath, specPath } from './model.ts'
 
@@ -39,7 +39,7 @@ const quoted = (value: string): string => (value === 'true' || value === 'false'
 
 /** The value after defaulting, for messages: "true", "File", "[Persistent]"; undefined if a template decides. */
 function fieldValue(driver: CsiDriver, field: ImmutableField): string | undefined {
-  if (!driver.given.has(field) && driver.partial) return undefined
+  if (!driver.given.has(field) && driver.incomplete) return undefined
   const { volumeLifecycleModes: modes } = driver
   switch (field) {
     case 'attachRequired':
@@ -48,7 +48,7 @@ function fieldValue(driver: CsiDriver, field: ImmutableField): string | undefine
     case 'fsGroupPolicy':
       return written(driver.fsGroupPolicy ?? 'ReadWriteOnceWithFSType')
     case 'volumeLifecycleModes':
-      return modes.length === 0 && driver.given.has(field) && driver.partial
+      return modes.length === 0 && driver.given.has(field) && driver.incomplete
         ? undefined
         : written(`[${(modes.length > 0 ? modes : ['Persistent']).join(', ')}]`)
   }
@@ -60,4 +60,4 @@ const switchOf = (driver: CsiDriver, field: 'attachRequired' | 'podInfoOnMount')
   return String(value)
 }
 
-const written = (value: string): string | undefined => (hasHole(value) ? undefined : value)
+const written = (value: string): string | undefined => (hasPlaceholder(value) ? undefined : value)

@@ -1,12 +1,18 @@
 import { invalidValue, notSupported } from '../../kubernetes/field-error.ts'
 import { goQuote } from '../../kubernetes/go-text.ts'
 import { atEntry, atKey, atValue } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { DriverError, ErrorOf } from './faults.ts'
 import { type Serving, withoutCleared } from './gated-fields.ts'
 import { type CsiDriver, fieldPath, type TokenRequest } from './model.ts'
 import { validateChanges } from './validate-changes.ts'
-import { FS_GROUP_POLICIES, LIFECYCLE_MODES, LONGEST_TOKEN, SHORTEST_TOKEN, SHORTEST_UPDATE_PERIOD } from './words.ts'
+import {
+  FS_GROUP_POLICIES,
+  LIFECYCLE_MODES,
+  MAX_TOKEN_LENGTH,
+  SHORTEST_TOKEN,
+  SHORTEST_UPDATE_PERIOD,
+} from './words.ts'
 
 /**
  * validateCSIDriverSpec and ValidateCSIDriverUpdate of pkg/apis/storage/validation/validation.go, after the strategy
@@ -25,13 +31,13 @@ export function validateDriver(written: CsiDriver, serving: Serving): DriverErro
 }
 
 /** The maximum number of list items that are checked. */
-const MOST = 1000
+const MAX = 1000
 
 /** The server's path is that of the list, not of the item. */
 function modeErrors(driver: CsiDriver): ErrorOf<'mode-unknown'>[] {
   const at = fieldPath(driver, 'volumeLifecycleModes')
-  return driver.volumeLifecycleModes.slice(0, MOST).flatMap((mode, i) =>
-    LIFECYCLE_MODES.includes(mode) || hasHole(mode)
+  return driver.volumeLifecycleModes.slice(0, MAX).flatMap((mode, i) =>
+    LIFECYCLE_MODES.includes(mode) || hasPlaceholder(mode)
       ? []
       : [
           {
@@ -45,7 +51,7 @@ function modeErrors(driver: CsiDriver): ErrorOf<'mode-unknown'>[] {
 
 function fsGroupErrors(driver: CsiDriver): ErrorOf<'fs-group-unknown'>[] {
   const { fsGroupPolicy: written } = driver
-  if (written === undefined || FS_GROUP_POLICIES.includes(written) || hasHole(written)) return []
+  if (written === undefined || FS_GROUP_POLICIES.includes(written) || hasPlaceholder(written)) return []
   const at = atValue(fieldPath(driver, 'fsGroupPolicy'))
   return [{ fault: 'fs-group-unknown', written, ...notSupported('spec.fsGroupPolicy', at, written, FS_GROUP_POLICIES) }]
 }
@@ -53,9 +59,9 @@ function fsGroupErrors(driver: CsiDriver): ErrorOf<'fs-group-unknown'>[] {
 /** The server does not check the lifetime of a repeated audience. */
 function tokenErrors({ tokenRequests }: CsiDriver): DriverError[] {
   const firsts = new Map<string, TokenRequest>()
-  return tokenRequests.slice(0, MOST).flatMap((request): DriverError[] => {
+  return tokenRequests.slice(0, MAX).flatMap((request): DriverError[] => {
     const { audience, index } = request
-    if ((audience === undefined && request.partial) || hasHole(audience ?? '')) return []
+    if ((audience === undefined && request.incomplete) || hasPlaceholder(audience ?? '')) return []
     const first = firsts.get(audience ?? '')
     if (!first) {
       firsts.set(audience ?? '', request)
@@ -70,7 +76,7 @@ function tokenErrors({ tokenRequests }: CsiDriver): DriverError[] {
 
 function expirationErrors(request: TokenRequest): ErrorOf<'expiration-range'>[] {
   const { expirationSeconds: seconds, index } = request
-  if (seconds === undefined || (seconds >= SHORTEST_TOKEN && seconds <= LONGEST_TOKEN)) return []
+  if (seconds === undefined || (seconds >= SHORTEST_TOKEN && seconds <= MAX_TOKEN_LENGTH)) return []
   const detail =
     seconds < SHORTEST_TOKEN
       ? 'may not specify a duration less than 10 minutes'
@@ -96,8 +102,8 @@ function updatePeriodErrors(driver: CsiDriver): ErrorOf<'update-period'>[] {
 
 /** An error for false as well as for true. */
 function inSecretsErrors(driver: CsiDriver): ErrorOf<'in-secrets-without-requests'>[] {
-  const { serviceAccountTokenInSecrets: value, tokenRequests, partial } = driver
-  if (value === undefined || tokenRequests.length > 0 || partial) return []
+  const { serviceAccountTokenInSecrets: value, tokenRequests, incomplete } = driver
+  if (value === undefined || tokenRequests.length > 0 || incomplete) return []
   const field = 'serviceAccountTokenInSecrets'
   const detail = 'serviceAccountTokenInSecrets is set but no tokenRequests are specified'
   const error = invalidValue(`spec.${field}`, atKey(fieldPath(driver, field)), value, detail)

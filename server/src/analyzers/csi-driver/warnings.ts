@@ -10,8 +10,8 @@ export const canSetInSecrets = (serving: Serving): boolean => isFieldServed(spec
 
 /** Warnings of pkg/registry/storage/csidriver/strategy.go; on update only if tokenRequests changed. `kept`: without the fields of disabled gates. */
 export function driverWarnings(kept: CsiDriver, serving: Serving): ApiServerVerdict[] {
-  const { tokenRequests, given, partial } = kept
-  if (!canSetInSecrets(serving) || tokenRequests.length === 0 || given.has(FIELD) || partial) return []
+  const { tokenRequests, given, incomplete } = kept
+  if (!canSetInSecrets(serving) || tokenRequests.length === 0 || given.has(FIELD) || incomplete) return []
   const { old } = serving
   return old && tokensOf(old.tokenRequests) === tokensOf(tokenRequests) ? [] : [UNSET]
 }

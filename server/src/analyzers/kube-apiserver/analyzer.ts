@@ -1,7 +1,7 @@
-import { flatMapInSteps } from '../../base/task.ts'
+import { flatMapTask } from '../../base/task.ts'
 import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
-import { defineKind } from '../analyzer.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { defineAnalyzer } from '../analyzer.ts'
 import type { CheckContext } from '../context.ts'
 import { destinationsOf } from './destinations.ts'
 import { editing } from './editing.ts'
@@ -10,14 +10,14 @@ import type { ApiServer } from './model.ts'
 import { kubeconfigsOf, reviewOf, serversUsing, serverVersionOf } from './named-files.ts'
 import { readFlags } from './read-flags.ts'
 import { fileReferences } from './references.ts'
-import type { ServerReview } from './review.ts'
+import type { ServerContext } from './review.ts'
 import { fileOf } from './review.ts'
 import { rules } from './rules/index.ts'
 import { serverOf } from './server-of.ts'
-import { withHoles } from './variables.ts'
+import { withPlaceholders } from './variables.ts'
 
 /** How kube-apiserver is started, as far as it concerns auditing. */
-export default defineKind<ServerReview>({
+export default defineAnalyzer<ServerContext>({
   id: 'kube-apiserver',
   title: 'API server',
   group: 'kubeadm.k8s.io',
@@ -26,26 +26,27 @@ export default defineKind<ServerReview>({
   isOwn: object => serverOf(object) !== undefined || isKubeconfig(object),
   looksLike: () => false,
   rules,
-  read: (object, context) => ({ model: object.shared(reviewOf) ?? readWebhook(object, context), findings: [] }),
-  neighbours: () => '',
+  read: (object, context) => ({ model: object.memo(reviewOf) ?? readWebhook(object, context), findings: [] }),
+  partitionKey: () => '',
   risks: () => [],
   editing,
   versionFor: serverVersionOf,
   references: fileReferences,
   completes: destinationsOf,
-  explain: () => () => flatMapInSteps([], () => []),
+  explain: () => () => flatMapTask([], () => []),
 })
 
 /** A kubeconfig is only checked if a server names it. */
-function readWebhook(object: KubernetesObject, { around }: CheckContext): ServerReview {
+function readWebhook(object: KubernetesObject, { deployed }: CheckContext): ServerContext {
   const nothing = { server: NO_SERVER, flags: readFlags([]) }
-  const objects = around?.().objects ?? []
+  const objects = deployed?.().objects ?? []
   const [server] = serversUsing(object.uri, 'audit-webhook-config-file', objects)
   if (!server || !kubeconfigsOf(server, objects).some(({ uri }) => uri === object.uri)) return nothing
-  const usedBy = server.shared(reviewOf)
+  const usedBy = server.memo(reviewOf)
   const path = usedBy && fileOf(usedBy, 'audit-webhook-config-file')?.value
-  if (!usedBy || path === undefined || canDiffer(object) || hasHole(withHoles(object.document.text))) return nothing
+  if (!usedBy || path === undefined || canDiffer(object) || hasPlaceholder(withPlaceholders(object.document.text)))
+    return nothing
   return { ...nothing, webhook: { ...readKubeconfig(object), usedBy, folder: path.slice(0, path.lastIndexOf('/')) } }
 }
 
-const NO_SERVER: ApiServer = { arguments: [], mounts: [], misread: [], partial: true, path: [], add: () => [] }
+const NO_SERVER: ApiServer = { arguments: [], mounts: [], misread: [], incomplete: true, path: [], add: () => [] }

@@ -1,21 +1,21 @@
 import { NEWEST } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { atEntry } from '../../yaml/path.ts'
-import { hasHole, legible } from '../../yaml/placeholder.ts'
-import type { PlacedExplanation, PlacedStep } from '../explanation.ts'
+import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { ExplanationDraft, StepDraft } from '../explanation.ts'
 import { readKubeconfig } from './kubeconfig.ts'
 import { kubeconfigsOf, reviewOf, serversUsing } from './named-files.ts'
-import { fileOf, mountOf, pathOnNode, type ServerReview, STREAMS } from './review.ts'
+import { fileOf, mountOf, pathOnNode, type ServerContext, STREAMS } from './review.ts'
 import { validateFlags } from './validate.ts'
 
 /** Where the servers that use an audit policy write the events that it logs. */
-export function destinationsOf(servers: readonly KubernetesObject[], answer: PlacedExplanation): PlacedStep[] {
+export function destinationsOf(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[] {
   if (answer.kind !== 'audit-policy' || answer.outcome.level === 'None') return []
   const policy = answer.object
   const around = servers.filter(({ outer }) => outer === policy.outer)
   return serversUsing(policy.uri, 'audit-policy-file', around.length > 0 ? around : servers).flatMap(object => {
-    const review = object.shared(reviewOf)
-    return review ? stepsOf(review, webhookOf(object, servers)).map(step => ({ ...step, object })) : []
+    const target = object.memo(reviewOf)
+    return target ? stepsOf(target, webhookOf(object, servers)).map(step => ({ ...step, object })) : []
   })
 }
 
@@ -25,52 +25,52 @@ function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[
     serversUsing(uri, 'audit-webhook-config-file', objects).includes(server),
   )
   const url = found.length === 1 && found[0] ? readKubeconfig(found[0]).cluster?.text('server') : undefined
-  return url && legible(url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/, ''))
+  return url && displayText(url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/, ''))
 }
 
 /** A flag with which the server does not start. The defaults are valid in each version. */
-function faultOf(review: ServerReview): string | undefined {
-  const { flags, server } = review
+function faultOf(target: ServerContext): string | undefined {
+  const { flags, server } = target
   const unusable = ['audit-policy-file', 'audit-webhook-config-file', 'audit-log-path'].find(name => {
-    const file = fileOf(review, name)
-    if (!file || server.partial) return false
-    const mount = mountOf(file.value, review)
+    const file = fileOf(target, name)
+    if (!file || server.incomplete) return false
+    const mount = mountOf(file.value, target)
     return mount?.source === 'none' || (name === 'audit-log-path' ? mount?.readOnly : !mount)
   })
   return flags.bad[0]?.name ?? validateFlags(flags.given, NEWEST)[0]?.flag ?? unusable
 }
 
-function placeOf(log: string, review: ServerReview): string {
-  if (!fileOf(review, 'audit-log-path')) return log
-  const mount = mountOf(log, review)
+function placeOf(log: string, target: ServerContext): string {
+  if (!fileOf(target, 'audit-log-path')) return log
+  const mount = mountOf(log, target)
   const path = mount && pathOnNode(log, mount)
   if (path) return `${path} on the node`
   if (mount?.isShared) return `${log}, in a volume that another container mounts`
-  const isLost = mount ? mount.source === 'pod' : !review.server.partial
+  const isLost = mount ? mount.source === 'pod' : !target.server.incomplete
   return `${log} in the container${isLost ? ', and lost with the pod' : ''}`
 }
 
-function stepsOf(review: ServerReview, url: string | undefined): PlacedStep[] {
-  const { flags, server } = review
-  const steps: PlacedStep[] = []
-  const add = (name: string, label: string, reason: string, result: PlacedStep['result'] = 'match') => {
+function stepsOf(target: ServerContext, url: string | undefined): StepDraft[] {
+  const { flags, server } = target
+  const steps: StepDraft[] = []
+  const add = (name: string, label: string, reason: string, result: StepDraft['result'] = 'match') => {
     const path = flags.given.get(name)?.path ?? server.path
-    steps.push({ role: 'rule', label, result, reason: legible(reason), at: atEntry(path) })
+    steps.push({ role: 'rule', label, result, reason: displayText(reason), at: atEntry(path) })
   }
-  const fault = faultOf(review)
+  const fault = faultOf(target)
   if (fault !== undefined) {
     add(fault, 'audit log', `nothing is written: kube-apiserver does not start with this --${fault}`, 'no-match')
     return steps
   }
   const log = flags.given.get('audit-log-path')
-  if (log?.text) add(log.name, 'audit log', STREAMS.get(log.text) ?? `written to ${placeOf(log.text, review)}`)
+  if (log?.text) add(log.name, 'audit log', STREAMS.get(log.text) ?? `written to ${placeOf(log.text, target)}`)
   const webhook = flags.given.get('audit-webhook-config-file')
   if (webhook && webhook.text !== '') {
     const mode = flags.given.get('audit-webhook-mode')?.text ?? 'batch'
-    const how = hasHole(mode) ? '' : mode === 'batch' ? ', in batches' : ', before the request is answered'
+    const how = hasPlaceholder(mode) ? '' : mode === 'batch' ? ', in batches' : ', before the request is answered'
     add(webhook.name, 'audit webhook', `sent to ${url || `the server in ${webhook.text}`}${how}`)
   }
-  if (steps.length === 0 && !server.partial)
+  if (steps.length === 0 && !server.incomplete)
     add('audit-policy-file', 'audit log', 'nothing is written: --audit-log-path is missing', 'no-match')
   return steps
 }

@@ -24,7 +24,7 @@ function hover(object: KubernetesObject, { path }: { path: Path }, { version }: 
 
 function refactorings(object: KubernetesObject): Refactoring[] {
   const server = serverOf(object)
-  if (!server || server.partial || server.misread.length > 0) return []
+  if (!server || server.incomplete || server.misread.length > 0) return []
   const flags = readFlags(server.arguments)
   return flags.given.size + flags.bad.length > 0 ? [] : setUp({ server, flags })
 }

@@ -1,10 +1,10 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { appended } from './appended.ts'
 import type { ApiServer } from './model.ts'
 import { isWithin } from './review.ts'
-import { withHoles } from './variables.ts'
+import { withPlaceholders } from './variables.ts'
 
 /** If the object is a patch of a kind cluster: the server with what the nodes and the other patches add. */
 export function inKindCluster(server: ApiServer, { outer, outerPath }: KubernetesObject): ApiServer {
@@ -19,19 +19,19 @@ export function inKindCluster(server: ApiServer, { outer, outerPath }: Kubernete
   const nodeFiles = nodes
     .flatMap(node => node.items('extraMounts'))
     .map(mount => readerOf(mount.node, mount.path))
-    .map(mount => ({ containerPath: withHoles(mount.text('containerPath')), hostPath: mount.text('hostPath') }))
+    .map(mount => ({ containerPath: withPlaceholders(mount.text('containerPath')), hostPath: mount.text('hostPath') }))
   const owners = [cluster, ...nodes]
   const patches = owners.flatMap(one => one.texts('kubeadmConfigPatches')).filter(text => text.includes('apiServer:'))
-  const partial =
-    server.partial ||
+  const incomplete =
+    server.incomplete ||
     patches.length > 1 ||
-    owners.some(one => one.given('kubeadmConfigPatchesJSON6902') || one.partial()) ||
-    nodeFiles.some(({ containerPath }) => hasHole(containerPath))
+    owners.some(one => one.given('kubeadmConfigPatchesJSON6902') || one.incomplete()) ||
+    nodeFiles.some(({ containerPath }) => hasPlaceholder(containerPath))
   const addNodeFile = (path: string) => {
     if (nodeFiles.some(({ containerPath }) => isWithin(path, containerPath))) return []
     const extraMounts = [{ hostPath: `.${path.slice(path.lastIndexOf('/'))}`, containerPath: path, readOnly: true }]
     if (nodes.length === 0) return appended(cluster, 'nodes', [{ role: 'control-plane', extraMounts }])
     return nodes.flatMap(node => appended(node, 'extraMounts', extraMounts))
   }
-  return nodes.length === 0 && outerPath[0] === 'nodes' ? server : { ...server, nodeFiles, addNodeFile, partial }
+  return nodes.length === 0 && outerPath[0] === 'nodes' ? server : { ...server, nodeFiles, addNodeFile, incomplete }
 }

@@ -12,7 +12,7 @@ export interface ApiServer {
   /** The changes of the kind cluster that give its nodes this file, from the folder in which kind runs. */
   addNodeFile?(path: string): Change[]
   /** Some arguments or mounts are unknown: a template or another file adds them. */
-  partial: boolean
+  incomplete: boolean
   /** Where its arguments are, or the server itself if it has none. */
   path: Path
   /** The changes that add arguments and mounts. */

@@ -2,12 +2,12 @@ import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isKubeconfig } from './kubeconfig.ts'
 import { readFlags } from './read-flags.ts'
-import { fileOf, mountOf, pathOnNode, type ServerReview } from './review.ts'
+import { fileOf, mountOf, pathOnNode, type ServerContext } from './review.ts'
 import { serverOf } from './server-of.ts'
 
 export type FileFlag = 'audit-policy-file' | 'audit-webhook-config-file'
 
-export function reviewOf(object: KubernetesObject): ServerReview | undefined {
+export function reviewOf(object: KubernetesObject): ServerContext | undefined {
   const server = serverOf(object)
   return server && { server, flags: readFlags(server.arguments) }
 }
@@ -19,13 +19,13 @@ export function reviewOf(object: KubernetesObject): ServerReview | undefined {
 export function serversUsing(uri: string, flag: FileFlag, objects: readonly KubernetesObject[]): KubernetesObject[] {
   return nearestTo(
     uri,
-    objects.slice(0, MOST_SERVERS).filter(server => namesFile(server, flag, uri)),
+    objects.slice(0, MAX_SERVERS).filter(server => namesFile(server, flag, uri)),
   )
 }
 
 /** The kubeconfigs that a server can mean. Others with the same name may be for another webhook. */
 export function kubeconfigsOf(server: KubernetesObject, objects: readonly KubernetesObject[]): KubernetesObject[] {
-  const all = objects.slice(0, MOST_SERVERS).filter(isKubeconfig)
+  const all = objects.slice(0, MAX_SERVERS).filter(isKubeconfig)
   return nearestTo(
     server.uri,
     all.filter(({ uri }) => namesFile(server, 'audit-webhook-config-file', uri)),
@@ -33,7 +33,7 @@ export function kubeconfigsOf(server: KubernetesObject, objects: readonly Kubern
 }
 
 function namesFile(server: KubernetesObject, flag: FileFlag, uri: string): boolean {
-  const names = server.shared(namesOfFiles)[flag]
+  const names = server.memo(namesOfFiles)[flag]
   return names.length > 0 && (server.uri === uri || names.includes(nameOf(uri)))
 }
 
@@ -43,7 +43,7 @@ function nearestTo(uri: string, objects: readonly KubernetesObject[]): Kubernete
 }
 
 /** Each policy is compared with each server. */
-const MOST_SERVERS = 200
+const MAX_SERVERS = 200
 
 /** The version of the servers that use an audit policy, if they agree. */
 export function serverVersionOf(uri: string, objects: readonly KubernetesObject[]): Minor | undefined {
@@ -53,13 +53,13 @@ export function serverVersionOf(uri: string, objects: readonly KubernetesObject[
 
 /** A file can have different names in the container, on the node, and on the computer that runs a kind cluster. */
 function namesOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
-  const review = object.shared(reviewOf)
+  const target = object.memo(reviewOf)
   const namesOf = (flag: FileFlag): string[] => {
-    const path = review && fileOf(review, flag)?.value
-    if (!review || path === undefined) return []
-    const mount = mountOf(path, review)
+    const path = target && fileOf(target, flag)?.value
+    if (!target || path === undefined) return []
+    const mount = mountOf(path, target)
     const onNode = (mount && pathOnNode(path, mount)) ?? path
-    const outside = review.server.nodeFiles?.find(({ containerPath }) => containerPath === onNode)?.hostPath
+    const outside = target.server.nodeFiles?.find(({ containerPath }) => containerPath === onNode)?.hostPath
     return (outside === undefined ? [path, onNode] : [outside]).map(nameOf)
   }
   return {

@@ -1,7 +1,7 @@
 import { readerOf } from '../../objects/struct-reader.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import type { Path } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Node } from '../../yaml/tree.ts'
 import type { ApiServer } from './model.ts'
 
@@ -20,9 +20,9 @@ export function readExtraArgs(
   all: Node | undefined,
   path: Path,
   asList: boolean,
-): Pick<ApiServer, 'arguments' | 'misread' | 'partial'> {
+): Pick<ApiServer, 'arguments' | 'misread' | 'incomplete'> {
   if (all?.type !== 'sequence' && all?.type !== 'mapping')
-    return { arguments: [], misread: [], partial: readerOf(all, path).partial() }
+    return { arguments: [], misread: [], incomplete: readerOf(all, path).incomplete() }
   const entries: ExtraArgument[] =
     all.type === 'sequence'
       ? all.items.map(({ value }, i) => readItem(deref(value), [...path, i]))
@@ -45,19 +45,20 @@ export function readExtraArgs(
       withValue: value => ({ op: 'set', path: at, value }),
     })),
     misread,
-    partial: all.open || entries.some(({ name }) => name === ''),
+    incomplete: all.open || entries.some(({ name }) => name === ''),
   }
 }
 
 function readItem(item: Node | undefined, path: Path): ExtraArgument {
   const value = item?.type === 'mapping' ? deref(fieldOf(item, 'value')?.value) : undefined
-  const isWord = textOf(item) !== '' && !hasHole(textOf(item))
+  const isWord = textOf(item) !== '' && !hasPlaceholder(textOf(item))
   return { isWord, name: readerOf(item, path).text('name'), value, path, at: [...path, 'value'] }
 }
 
 const textOf = (node: Node | undefined): string =>
-  node?.type === 'scalar' && (node.value !== null || hasHole(node.text)) ? node.text : ''
+  node?.type === 'scalar' && (node.value !== null || hasPlaceholder(node.text)) ? node.text : ''
 
 /** kubeadm reads null as "". */
 const isString = (node: Node | undefined): boolean =>
-  !node || (node.type === 'scalar' && (node.value === null || typeof node.value === 'string' || hasHole(node.text)))
+  !node ||
+  (node.type === 'scalar' && (node.value === null || typeof node.value === 'string' || hasPlaceholder(node.text)))

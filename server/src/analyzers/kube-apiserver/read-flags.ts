@@ -1,9 +1,9 @@
 import type { Path } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { definitionOf } from './flags.ts'
 import type { Argument } from './model.ts'
 import { parseValue } from './parse-value.ts'
-import { withHoles } from './variables.ts'
+import { withPlaceholders } from './variables.ts'
 
 /** A flag that is given for auditing. */
 export interface GivenFlag {
@@ -36,9 +36,9 @@ export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Fl
   for (let i = 0; i < words.length; i++) {
     const { text: word, path } = words[i] as Argument
     if (word === '--') break
-    const [, dashes = '', written = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(withHoles(word)) ?? []
+    const [, dashes = '', written = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(withPlaceholders(word)) ?? []
     const name = written.replaceAll('_', '-')
-    if (!name.startsWith('audit-') || hasHole(name)) continue
+    if (!name.startsWith('audit-') || hasPlaceholder(name)) continue
     const definition = definitionOf(name)
     const flag = { path, name }
     if (dashes.length > 2) {
@@ -50,12 +50,12 @@ export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Fl
       bad.push({ ...flag, text: '', fault: dashes === '-' ? 'one-dash' : 'unknown', error })
       continue
     }
-    const text = value ?? (definition.type === 'bool' ? 'true' : words[++i] && withHoles(words[i]?.text ?? ''))
+    const text = value ?? (definition.type === 'bool' ? 'true' : words[++i] && withPlaceholders(words[i]?.text ?? ''))
     if (text === undefined) {
       bad.push({ ...flag, text: '', fault: 'no-value', error: `flag needs an argument: --${name}` })
       continue
     }
-    const parsed = hasHole(text) ? { value: text } : parseValue(definition.type, text)
+    const parsed = hasPlaceholder(text) ? { value: text } : parseValue(definition.type, text)
     if ('value' in parsed) given.set(name, { ...flag, text, value: parsed.value })
     else bad.push({ ...flag, text, fault: 'value', error: invalidArgument(name, text, parsed.error) })
   }

@@ -31,7 +31,7 @@ export function readKubeadm(
   return {
     ...extra,
     mounts: [...mounts.values()],
-    partial: extra.partial || [cluster, server, ...volumes].some(one => one.partial()),
+    incomplete: extra.incomplete || [cluster, server, ...volumes].some(one => one.incomplete()),
     path: server.given('extraArgs') ? [...server.path, 'extraArgs'] : server.path,
     add: parts => addToKubeadm(cluster, server, asList, parts),
   }

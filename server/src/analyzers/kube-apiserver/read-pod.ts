@@ -1,7 +1,7 @@
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Change } from '../../yaml/change.ts'
 import type { Path } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { appended, withFreeNames } from './appended.ts'
 import { sourceOfHostPath } from './host-path.ts'
@@ -26,7 +26,7 @@ export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
     mounts,
     misread: [],
     // A container without any command line is a patch.
-    partial: spec.partial() || container.partial() || words.length === 0 || names.some(hasHole),
+    incomplete: spec.incomplete() || container.incomplete() || words.length === 0 || names.some(hasPlaceholder),
     path: [...container.path, list],
     add: parts => addToPod(spec, container, list, parts),
   }

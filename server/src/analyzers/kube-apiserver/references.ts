@@ -12,7 +12,7 @@ const FILES: readonly [FileFlag, (target: KubernetesObject) => boolean][] = [
 /** The flags of kube-apiserver that name files. */
 export const fileReferences = (object: KubernetesObject, servers: readonly KubernetesObject[]): Reference[] =>
   FILES.flatMap(([flag, isContent]) => {
-    const given = object.shared(reviewOf)?.flags.given.get(flag)
+    const given = object.memo(reviewOf)?.flags.given.get(flag)
     const leadsTo = (target: KubernetesObject) =>
       isContent(target) && serversUsing(target.uri, flag, servers).some(one => isSameObject(one, object))
     return given ? [{ object, at: atEntry(given.path), leadsTo }] : []

@@ -1,16 +1,16 @@
 import type { Minor } from '../../kubernetes/version.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { defaultOf, definitionOf } from './flags.ts'
 import type { Kubeconfig } from './kubeconfig.ts'
 import type { ApiServer, Mount } from './model.ts'
 import type { Flags, GivenFlag } from './read-flags.ts'
 
 /** A kube-apiserver with its flags for auditing. */
-export interface ServerReview {
+export interface ServerContext {
   server: ApiServer
   flags: Flags
   /** If the object is not a server, but the kubeconfig of one: its content, and its folder in the container. */
-  webhook?: Kubeconfig & { usedBy: ServerReview; folder: string }
+  webhook?: Kubeconfig & { usedBy: ServerContext; folder: string }
 }
 
 /** Log paths that are not files, and what happens to the events. */
@@ -22,23 +22,23 @@ export const STREAMS: ReadonlyMap<string, string> = new Map([
 ])
 
 /** A flag with the path of a file; undefined if it has none, or one that a template fills in. */
-export function fileOf({ flags }: ServerReview, name: string): (GivenFlag & { value: string }) | undefined {
+export function fileOf({ flags }: ServerContext, name: string): (GivenFlag & { value: string }) | undefined {
   const flag = flags.given.get(name)
-  const isFile = flag?.text.startsWith('/') === true && !hasHole(flag.text) && !STREAMS.has(flag.text)
+  const isFile = flag?.text.startsWith('/') === true && !hasPlaceholder(flag.text) && !STREAMS.has(flag.text)
   return isFile ? { ...flag, value: flag.text } : undefined
 }
 
 /** Whether a flag is set to something; "" switches a backend off. */
-export const isSet = ({ flags }: ServerReview, name: string): boolean => (flags.given.get(name)?.text ?? '') !== ''
+export const isSet = ({ flags }: ServerContext, name: string): boolean => (flags.given.get(name)?.text ?? '') !== ''
 
 /** The value of a flag, or its default. */
-export function settingOf({ flags }: ServerReview, name: string, version: Minor): string {
+export function settingOf({ flags }: ServerContext, name: string, version: Minor): string {
   const definition = definitionOf(name)
   return flags.given.get(name)?.text ?? (definition ? defaultOf(definition, version) : '')
 }
 
 /** The mount that a path of the container belongs to. Shorter paths are mounted first, so the longest one counts. */
-export function mountOf(path: string, { server }: ServerReview): Mount | undefined {
+export function mountOf(path: string, { server }: ServerContext): Mount | undefined {
   const around = server.mounts.filter(({ mountPath }) => isWithin(path, mountPath))
   return around.sort((a, b) => trimmed(b.mountPath).length - trimmed(a.mountPath).length)[0]
 }

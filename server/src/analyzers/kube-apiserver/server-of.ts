@@ -1,19 +1,19 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { embeddedKind } from './hosts.ts'
 import { inKindCluster } from './kind-cluster.ts'
 import type { ApiServer } from './model.ts'
 import { readKubeadm } from './read-kubeadm.ts'
 import { readPod } from './read-pod.ts'
-import { withHoles } from './variables.ts'
+import { withPlaceholders } from './variables.ts'
 
 /** The kube-apiserver that an object starts. */
 export function serverOf(object: KubernetesObject): ApiServer | undefined {
   const server = readServer(object)
   if (!server) return undefined
   const names = [...server.mounts.map(one => one.mountPath), ...server.arguments.map(({ text }) => text.split('=')[0])]
-  return hasHole(withHoles(names.join(' '))) ? { ...server, partial: true } : server
+  return hasPlaceholder(withPlaceholders(names.join(' '))) ? { ...server, incomplete: true } : server
 }
 
 function readServer(object: KubernetesObject): ApiServer | undefined {

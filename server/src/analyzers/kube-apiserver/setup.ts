@@ -2,7 +2,7 @@ import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import type { ApiServer, NewMount, ServerParts } from './model.ts'
 import type { GivenFlag } from './read-flags.ts'
-import { isMountedItself, type ServerReview } from './review.ts'
+import { isMountedItself, type ServerContext } from './review.ts'
 import { validateFlags } from './validate.ts'
 
 export const POLICY_PATH = '/etc/kubernetes/audit/policy.yaml'
@@ -27,30 +27,30 @@ export const logMount = (path: string): NewMount => ({
   readOnly: false,
 })
 
-export const addPolicy = (review: ServerReview): FixPlan[] =>
-  addMissing(review, `Use the audit policy ${POLICY_PATH}`, {
+export const addPolicy = (target: ServerContext): FixPlan[] =>
+  addMissing(target, `Use the audit policy ${POLICY_PATH}`, {
     arguments: { 'audit-policy-file': POLICY_PATH },
     mounts: [policyMount(POLICY_PATH)],
   })
 
 /** The other flags of the log are only validated once it has a path. There is no fix that stops a running server. */
-export function addLog(review: ServerReview, version: Minor): FixPlan[] {
+export function addLog(target: ServerContext, version: Minor): FixPlan[] {
   const log = { name: 'audit-log-path', path: [], text: LOG_PATH, value: LOG_PATH }
-  if (validateFlags(new Map(review.flags.given).set(log.name, log), version).length > 0) return []
-  return addMissing(review, `Write the audit log to ${LOG_PATH}`, {
+  if (validateFlags(new Map(target.flags.given).set(log.name, log), version).length > 0) return []
+  return addMissing(target, `Write the audit log to ${LOG_PATH}`, {
     arguments: LOG_ARGUMENTS,
     mounts: [logMount(LOG_PATH)],
   })
 }
 
-export const setUp = (review: ServerReview): FixPlan[] =>
-  addMissing(review, 'Set up audit logging', {
+export const setUp = (target: ServerContext): FixPlan[] =>
+  addMissing(target, 'Set up audit logging', {
     arguments: { 'audit-policy-file': POLICY_PATH, ...LOG_ARGUMENTS },
     mounts: [policyMount(POLICY_PATH), logMount(LOG_PATH)],
   })
 
 /** Keeps the values and mounts that the server already has, and fills in empty values. */
-function addMissing({ server, flags }: ServerReview, title: string, parts: ServerParts): FixPlan[] {
+function addMissing({ server, flags }: ServerContext, title: string, parts: ServerParts): FixPlan[] {
   const all = Object.entries(parts.arguments)
   const filled = all.flatMap(([name, value]) => {
     const flag = flags.given.get(name)

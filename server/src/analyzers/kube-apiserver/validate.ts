@@ -1,12 +1,12 @@
 import { listOr } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { defaultOf, definitionOf } from './flags.ts'
 import { parseValue } from './parse-value.ts'
 import type { GivenFlag } from './read-flags.ts'
 
 /** A value with which kube-apiserver does not start. */
-export interface Refusal {
+export interface Rejection {
   /** The flag with the value, which can be a default. */
   flag: string
   /** What is wrong, after the name of the flag. */
@@ -20,7 +20,7 @@ const FORMATS = ['legacy', 'json']
 const VERSION = 'audit.k8s.io/v1'
 
 /** AuditOptions.Validate (k8s.io/apiserver/pkg/server/options/audit.go), with its errors in the same order. */
-export function validateFlags(given: ReadonlyMap<string, GivenFlag>, version: Minor): Refusal[] {
+export function validateFlags(given: ReadonlyMap<string, GivenFlag>, version: Minor): Rejection[] {
   const settingOf = (name: string) => {
     const definition = definitionOf(name)
     const found = given.get(name)?.value
@@ -29,15 +29,15 @@ export function validateFlags(given: ReadonlyMap<string, GivenFlag>, version: Mi
     return 'value' in initial ? initial.value : undefined
   }
   const text = (name: string) => String(settingOf(name) ?? '')
-  const number = (name: string) => (hasHole(text(name)) ? Number.NaN : Number(settingOf(name)))
+  const number = (name: string) => (hasPlaceholder(text(name)) ? Number.NaN : Number(settingOf(name)))
 
-  const errorsOf = (backend: 'log' | 'webhook'): Refusal[] => {
+  const errorsOf = (backend: 'log' | 'webhook'): Rejection[] => {
     const prefix = `audit-${backend}`
-    const positive = (option: string, words: string): Refusal[] => {
+    const positive = (option: string, words: string): Rejection[] => {
       const flag = `${prefix}-${option}`
       if (!(number(flag) <= 0)) return []
       return [
-        refusal(flag, 'must be greater than 0', `invalid audit ${words} ${text(flag)}, must be a positive number`),
+        rejection(flag, 'must be greater than 0', `invalid audit ${words} ${text(flag)}, must be a positive number`),
       ]
     }
     const mode = text(`${prefix}-mode`)
@@ -56,17 +56,19 @@ export function validateFlags(given: ReadonlyMap<string, GivenFlag>, version: Mi
     ]
   }
 
-  const truncation = (prefix: string, event: readonly Refusal[]): readonly Refusal[] => {
+  const truncation = (prefix: string, event: readonly Rejection[]): readonly Rejection[] => {
     const [flag, largest] = [`${prefix}-truncate-max-batch-size`, `${prefix}-truncate-max-event-size`]
     if (event.length > 0 || !(number(flag) < number(largest))) return event
     const words = `invalid audit truncate ${prefix.slice('audit-'.length)} max batch size ${text(flag)}`
     const size = given.get(largest)?.text ?? text(largest)
     const problem = `must be at least --${largest} (${size})`
-    return [refusal(flag, problem, `${words}, must be greater than max event size (${size})`)]
+    return [rejection(flag, problem, `${words}, must be greater than max event size (${size})`)]
   }
 
-  const notNegative = (flag: string): Refusal[] =>
-    number(flag) < 0 ? [refusal(flag, 'cannot be negative', `--${flag} ${text(flag)} can't be a negative number`)] : []
+  const notNegative = (flag: string): Rejection[] =>
+    number(flag) < 0
+      ? [rejection(flag, 'cannot be negative', `--${flag} ${text(flag)} can't be a negative number`)]
+      : []
 
   const format = text('audit-log-format')
   const log = () => [
@@ -80,18 +82,18 @@ export function validateFlags(given: ReadonlyMap<string, GivenFlag>, version: Mi
   ]
 }
 
-const refusal = (flag: string, problem: string, error: string): Refusal => ({ flag, problem, error })
+const rejection = (flag: string, problem: string, error: string): Rejection => ({ flag, problem, error })
 
-function oneOf(flag: string, value: string, words: readonly string[], error: string): Refusal[] {
-  if (words.includes(value) || hasHole(value)) return []
-  return [refusal(flag, `must be ${listOr(words)}`, `${error} "${words.join(',')}"`)]
+function oneOf(flag: string, value: string, words: readonly string[], error: string): Rejection[] {
+  if (words.includes(value) || hasPlaceholder(value)) return []
+  return [rejection(flag, `must be ${listOr(words)}`, `${error} "${words.join(',')}"`)]
 }
 
-function apiVersion(flag: string, value: string): Refusal[] {
-  if (value === VERSION || hasHole(value)) return []
+function apiVersion(flag: string, value: string): Rejection[] {
+  if (value === VERSION || hasPlaceholder(value)) return []
   const isTwo = value.split('/').length <= 2
   const error = isTwo
     ? `invalid group version, allowed versions are ["${VERSION}"]`
     : `unexpected GroupVersion string: ${value}`
-  return [refusal(flag, `must be ${VERSION}`, error)]
+  return [rejection(flag, `must be ${VERSION}`, error)]
 }

@@ -1,6 +1,6 @@
-import { HOLE } from '../../yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 
 const VARIABLE = /\$\([\w.-]+\)|\$\{[^{}]*\}|\$[A-Z_]\w*/g
 
 /** The kubelet replaces $(NAME), and clusterctl, Terraform and envsubst the other forms, so their values are unknown. */
-export const withHoles = (text: string): string => text.replace(VARIABLE, HOLE)
+export const withPlaceholders = (text: string): string => text.replace(VARIABLE, PLACEHOLDER)

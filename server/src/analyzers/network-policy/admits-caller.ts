@@ -26,7 +26,7 @@ export interface CallerContext {
 
 /** Whether a rule may allow the caller: usually pods in another namespace, or nodes. */
 export function admitsCaller(rule: NetworkPolicyRule, context: CallerContext): boolean {
-  if (rule.partial) return true
+  if (rule.incomplete) return true
   if (!opensTo(rule, context)) return false
   return rule.peers.length === 0 || rule.peers.some(peer => mayMeanCaller(peer, context))
 }
@@ -35,15 +35,15 @@ export function admitsCaller(rule: NetworkPolicyRule, context: CallerContext): b
 const opensTo = (rule: NetworkPolicyRule, { pod, port: { protocol, number }, servicePort }: CallerContext): boolean =>
   opensPort(rule, protocol, number) ||
   rule.ports.some(one => {
-    if (one.partial || one.port === servicePort) return true
+    if (one.incomplete || one.port === servicePort) return true
     if (typeof one.port !== 'string') return false
     const named = pod.ports.filter(({ name }) => name === one.port)
     return named.length === 0 || (protocolOf(one) === protocol && named.some(own => own.port === number))
   })
 
 function mayMeanCaller(peer: Peer, { caller, pod, inOwnNamespace, lookup }: CallerContext): boolean {
-  const { ipBlock, namespaceSelector, podSelector, partial } = peer
-  if (partial || ipBlock) return true
+  const { ipBlock, namespaceSelector, podSelector, incomplete } = peer
+  if (incomplete || ipBlock) return true
   if (caller === 'outside') return namespaceSelector !== undefined && selectsOpenShiftNodes(namespaceSelector)
   if (inOwnNamespace || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace))) return true
   if (!podSelector || selectsAll(podSelector)) return false
@@ -72,5 +72,5 @@ export const prometheusNamespaces = ({ routes }: ManifestCluster): ReadonlySet<s
 export function isCallerInNamespace({ caller, gateways }: Route, namespace: string, cluster: ManifestCluster): boolean {
   if (caller === 'apiServer') return namespace === 'kube-system'
   if (caller !== 'prometheus') return gateways?.includes(namespace) ?? false
-  return namespace === 'default' || cluster.shared(prometheusNamespaces).has(namespace)
+  return namespace === 'default' || cluster.memo(prometheusNamespaces).has(namespace)
 }

@@ -9,10 +9,10 @@ import { directionPlace, isSectionGiven, sectionPath, specPath } from './parts.t
 import type { PolicyContext } from './policy-context.ts'
 
 /** Where a missing ingress rule is reported. */
-export const ingressPlace = (review: PolicyContext): Place =>
-  isSectionGiven(review, 'Ingress')
-    ? atKey(sectionPath(review.policy, 'Ingress'))
-    : directionPlace(review.policy, 'Ingress')
+export const ingressPlace = (target: PolicyContext): Place =>
+  isSectionGiven(target, 'Ingress')
+    ? atKey(sectionPath(target.policy, 'Ingress'))
+    : directionPlace(target.policy, 'Ingress')
 
 export const blockedPorts = ({ ports }: BlockedRoute): string =>
   listAnd(ports.map(({ protocol, number }) => `${protocol} ${number}`))
@@ -20,25 +20,25 @@ export const blockedPorts = ({ ports }: BlockedRoute): string =>
 /** Not preferred: the author of the policy decides what it allows. */
 export function allowCaller(
   { route: { caller }, ports: blocked, pod }: BlockedRoute,
-  review: PolicyContext,
+  target: PolicyContext,
 ): FixPlan[] {
   const ports = blocked.map(({ protocol, number }) => ({ protocol, port: number }))
   const onPorts = `on port ${listAnd(ports.map(({ port }) => `${port}`))}`
-  const [namespace] = caller === 'prometheus' ? review.cluster.shared(prometheusNamespaces) : []
+  const [namespace] = caller === 'prometheus' ? target.cluster.memo(prometheusNamespaces) : []
   if (namespace === undefined || !isDns1123Label(namespace)) {
-    const isWide = review.lookup.workloads(pod.namespace, review.policy.podSelector).length > 1
+    const isWide = target.lookup.workloads(pod.namespace, target.policy.podSelector).length > 1
     const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
-    return [{ title, changes: [addIngressRule(review, { ports })] }]
+    return [{ title, changes: [addIngressRule(target, { ports })] }]
   }
   const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
   const title = `Allow namespace ${namespace} ${onPorts}`
-  return [{ title, changes: [addIngressRule(review, { from, ports })] }]
+  return [{ title, changes: [addIngressRule(target, { from, ports })] }]
 }
 
-function addIngressRule(review: PolicyContext, value: Json): Change {
-  const { policy } = review
+function addIngressRule(target: PolicyContext, value: Json): Change {
+  const { policy } = target
   const path = sectionPath(policy, 'Ingress')
   if (policy.ingress.length > 0) return { op: 'append', path, value }
-  if (isSectionGiven(review, 'Ingress')) return { op: 'set', path, value: [value] }
+  if (isSectionGiven(target, 'Ingress')) return { op: 'set', path, value: [value] }
   return { op: 'insert', path: specPath(policy), key: 'ingress', value: [value] }
 }

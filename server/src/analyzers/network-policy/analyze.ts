@@ -6,7 +6,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
 import { validateSelector } from '../../objects/validate-selector.ts'
 import type { CheckContext } from '../context.ts'
-import { type Finding, MOST_FINDINGS } from '../finding.ts'
+import { type Finding, MAX_FINDINGS } from '../finding.ts'
 import { schemaOf } from '../schemas.ts'
 import { headerFindings, type ServedAs } from '../validation/cluster-header.ts'
 import { objectMetaFinding } from '../validation/object-meta-rejections.ts'
@@ -17,7 +17,7 @@ import type { NetworkPolicyError } from './faults.ts'
 import { misplaced } from './misplaced.ts'
 import type { NetworkPolicy } from './model.ts'
 import { readPolicy, readWhole } from './read.ts'
-import { refusalFinding } from './rejections.ts'
+import { toRejectionFinding } from './rejections.ts'
 import { validatePolicy } from './validate.ts'
 import type { PeerValidationOptions } from './validate-peers.ts'
 import { cidrsOf, cidrWarnings } from './warnings.ts'
@@ -34,7 +34,7 @@ const WARNS_OF_CIDRS: Minor = 33
 const CHECKS_SELECTOR_VALUES: Minor = 26
 
 /** The policy, and all errors of kubectl and kube-apiserver, or the warnings if they accept it. */
-export function examine(
+export function analyze(
   object: KubernetesObject,
   context: CheckContext,
 ): { model: NetworkPolicy; findings: Finding[] } {
@@ -45,11 +45,11 @@ export function examine(
   const endPort = old?.usesEndPort || isEnabled('NetworkPolicyEndPort', version, context.gates)
   const complete = structure.every(({ type }) => type !== 'Decode') && object.document.problems.length === 0
   const isWhole = complete && endPort
-  const model = isWhole ? object.shared(readWhole) : readPolicy(object.root, { path: object.path, complete, endPort })
+  const model = isWhole ? object.memo(readWhole) : readPolicy(object.root, { path: object.path, complete, endPort })
   const rules = { name: subdomainName, namespaced: true, version, ...(old && { old: old.policy.metadata }) }
   const invalid = [
     ...validateObjectMeta(model.metadata, rules).map(error => objectMetaFinding(error, 'NetworkPolicy')),
-    ...validatePolicy(model, optionsFor(context, old)).slice(0, MOST_FINDINGS).map(toFinding),
+    ...validatePolicy(model, optionsFor(context, old)).slice(0, MAX_FINDINGS).map(toFinding),
   ]
   const findings = [
     ...headerFindings(object, SERVED),
@@ -62,7 +62,7 @@ export function examine(
 }
 
 const toFinding = (error: ReturnType<typeof validatePolicy>[number]): Finding =>
-  isPolicyError(error) ? refusalFinding(error) : selectorFinding(error)
+  isPolicyError(error) ? toRejectionFinding(error) : selectorFinding(error)
 
 const SELECTOR_FAULTS = ['label-key', 'label-value', 'operator-unknown', 'values-missing', 'values-forbidden']
 

@@ -1,27 +1,27 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { defineKind } from '../analyzer.ts'
+import { defineAnalyzer } from '../analyzer.ts'
 import type { Finding } from '../finding.ts'
 import { schemaOf } from '../schemas.ts'
 import { labelsWithoutValue } from '../validation/label-without-value.ts'
-import { examine } from './analyze.ts'
+import { analyze } from './analyze.ts'
 import { editing } from './editor/editing.ts'
 import { connectionExplainer } from './explain/explain.ts'
 import { indexPolicies, namespaceIn, neighborKey, policiesByNamespace } from './explain/policies.ts'
 import type { NetworkPolicy } from './model.ts'
 import { allRules } from './parts.ts'
-import { type PolicyContext, policyContextOf, surroundingsOf } from './policy-context.ts'
+import { clusterContextOf, type PolicyContext, policyContextOf } from './policy-context.ts'
 import { policyOf } from './policy-of.ts'
 import { reachIn } from './reach/reach.ts'
 import { selectorReferences } from './references.ts'
 import { networkRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 import { withoutPolicies } from './rules/unprotected-workloads.ts'
-import { servedPolicy } from './stored.ts'
+import { applyPolicyDefaults } from './stored.ts'
 
 /** NetworkPolicies: which traffic pods accept and send. */
-export default defineKind<PolicyContext>({
+export default defineAnalyzer<PolicyContext>({
   id: 'network-policy',
   title: 'Network',
   group: 'networking.k8s.io',
@@ -30,21 +30,21 @@ export default defineKind<PolicyContext>({
   rules,
   looksLike,
   read(object, context) {
-    const { model, findings } = examine(object, context)
+    const { model, findings } = analyze(object, context)
     return { model: policyContextOf(object, model, context), findings: [...findings, ...nullLabels(object, model)] }
   },
-  checkWorkload: (workload, around, version) =>
-    withoutPolicies.run({ workload, ...around.shared(surroundingsOf) }, version),
+  checkWorkload: (workload, deployed, version) =>
+    withoutPolicies.run({ workload, ...deployed.memo(clusterContextOf) }, version),
   risks: (before, after) => networkRisks(before.policy, after.policy),
-  serve(object, context) {
-    const { model, findings } = examine(object, context)
+  applyDefaults(object, context) {
+    const { model, findings } = analyze(object, context)
     const schema = schemaOf('network-policy', context.version)
-    const isRefused = model.partial || findings.some(({ apiServer }) => apiServer?.fatal)
-    return schema && !isRefused ? servedPolicy(object, model, schema) : undefined
+    const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
+    return schema && !isRejected ? applyPolicyDefaults(object, model, schema) : undefined
   },
   editing,
   references: selectorReferences,
-  neighbours: object => neighborKey(namespaceIn(object)),
+  partitionKey: object => neighborKey(namespaceIn(object)),
   explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
   reach: (objects, context, scope) => {
     const index = indexPolicies(policiesByNamespace(objects), object => policyOf(object, context), context.cluster)

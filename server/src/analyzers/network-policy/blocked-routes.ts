@@ -3,14 +3,14 @@ import { memoize } from '../../base/memoize.ts'
 import type { Route, Workload } from '../../cluster/workload.ts'
 import { isSameObject } from '../../objects/object.ts'
 import { admitsCaller, isCallerInNamespace } from './admits-caller.ts'
-import type { PlacedPolicy } from './explain/policies.ts'
-import { isWrittenFor, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
+import type { IndexedPolicy } from './explain/policies.ts'
+import { type ClusterContext, isWrittenFor, policiesOfWorkload } from './pod-policies.ts'
 import { type RouteTarget, targetsIn } from './route-targets.ts'
 
 /** Connections that an object in the files needs, and that no policy allows. */
 export interface BlockedRoute extends RouteTarget {
   /** The policy to report: the first one that isolates the pods and has rules, or else the first one that isolates them. */
-  by: PlacedPolicy
+  by: IndexedPolicy
   /** The ports that this policy has to open for the route, starting with `port`. */
   ports: RouteTarget['port'][]
   /** Other ports or pods of the route are open. */
@@ -20,27 +20,29 @@ export interface BlockedRoute extends RouteTarget {
 }
 
 /** The blocked routes that are reported at this policy. */
-export type BlockedRoutes = (policy: Pick<PlacedPolicy, 'object'>, namespace: string) => BlockedRoute[]
+export type BlockedRoutes = (policy: Pick<IndexedPolicy, 'object'>, namespace: string) => BlockedRoute[]
 
 /** Evaluates the routes to a namespace on first use. */
-export function openBlockedRoutes(around: Surroundings): BlockedRoutes {
-  const foundIn = memoize((namespace: string) => groupBy(blockedIn(namespace, around), ({ by }) => by.object.outer))
+export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRoutes {
+  const foundIn = memoize((namespace: string) =>
+    groupBy(blockedIn(namespace, clusterContext), ({ by }) => by.object.outer),
+  )
   return ({ object }, namespace) =>
     (foundIn(namespace).get(object.outer) ?? []).filter(({ by }) => isSameObject(by.object, object))
 }
 
 /** Routes that need the same rule in the same policy are one finding. */
-function blockedIn(namespace: string, around: Surroundings): BlockedRoute[] {
-  const policiesOf = memoize((pod: Workload) => policiesOfWorkload(pod, 'Ingress', around) ?? [])
-  const isInside = memoize((route: Route) => isCallerInNamespace(route, namespace, around.cluster))
+function blockedIn(namespace: string, clusterContext: ClusterContext): BlockedRoute[] {
+  const policiesOf = memoize((pod: Workload) => policiesOfWorkload(pod, 'Ingress', clusterContext) ?? [])
+  const isInside = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
   const open = new Set<Route>()
   const seen = new Set<string>()
-  const blocked = targetsIn(namespace, around).flatMap(target => {
+  const blocked = targetsIn(namespace, clusterContext).flatMap(target => {
     const { route, pod, port } = target
     const all = policiesOf(pod)
     const own = all.filter(one => one.namespace === namespace && isWrittenFor(one, pod))
     const by = own.find(({ policy }) => policy.ingress.length > 0) ?? own[0]
-    const context = { ...target, caller: route.caller, lookup: around.lookup }
+    const context = { ...target, caller: route.caller, lookup: clusterContext.lookup }
     const admits = (inOwnNamespace: boolean) =>
       all.some(({ policy }) => policy.ingress.some(rule => admitsCaller(rule, { ...context, inOwnNamespace })))
     if (!by || admits(isInside(route))) {

@@ -22,8 +22,8 @@ export function cidrMessage(error: CidrError): string {
 }
 
 function form(text: string): string {
-  const meant = meantCidr(text)
-  if (meant !== undefined) return `Did you mean ${meant}?`
+  const suggestion = suggestCidr(text)
+  if (suggestion !== undefined) return `Did you mean ${suggestion}?`
   if (/^[^/:]*[a-z]/i.test(text))
     return 'Host names are not supported. Use an address range such as 192.0.2.0/24 or 2001:db8::/32.'
   return 'Use an address, "/" and a prefix length, such as 192.0.2.0/24 or 2001:db8::/32.'
@@ -57,8 +57,8 @@ export const singleText = ({ address }: Cidr): string => `${formatIp(address)}/$
 export function cidrFixes(error: CidrError): FixPlan[] {
   switch (error.fault) {
     case 'cidr-invalid': {
-      const meant = meantCidr(error.cidr)
-      return meant === undefined ? [] : [replaceValueFix(error, meant)]
+      const suggestion = suggestCidr(error.cidr)
+      return suggestion === undefined ? [] : [replaceValueFix(error, suggestion)]
     }
     case 'cidr-not-strict':
       return clearFixes(error.cidr, error.at.path)
@@ -80,7 +80,7 @@ export function clearFixes(cidr: Cidr, path: Path): FixPlan[] {
 }
 
 /** "10.0.0.1" is one address, "10.0.0.0/255.0.0.0" contains a netmask, "10.0.0.0 / 8" has spaces. */
-function meantCidr(text: string): string | undefined {
+function suggestCidr(text: string): string | undefined {
   const tight = text.replace(/\s+/g, '')
   const [address = '', mask = ''] = tight.split('/')
   const ip = parseIp(address)

@@ -4,13 +4,13 @@ import type { Workload } from '../../cluster/workload.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { isKustomized, type KubernetesObject } from '../../objects/object.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
-import type { RelatedObjects } from '../deployed-objects.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { DeployedObjects } from '../deployed-objects.ts'
 import { isExclusion } from './covers.ts'
 import { isolates } from './defaults.ts'
-import { namespaceIn, type PlacedPolicy } from './explain/policies.ts'
+import { type IndexedPolicy, namespaceIn } from './explain/policies.ts'
 import type { Direction, NetworkPolicy } from './model.ts'
-import { isFinal, policiesOfWorkload, type Surroundings } from './pod-policies.ts'
+import { type ClusterContext, isFinal, policiesOfWorkload } from './pod-policies.ts'
 import { serversOf } from './sensitive-ports.ts'
 
 /** The workloads of a namespace that certainly no policy isolates, by direction. */
@@ -19,14 +19,14 @@ export interface NamespaceCoverage extends Record<Direction, Workload[]> {
 }
 
 /** The policy at which a namespace is reported. It does not depend on the order of the files. */
-export const leadingPolicy = (policies: readonly PlacedPolicy[]): PlacedPolicy | undefined =>
+export const leadingPolicy = (policies: readonly IndexedPolicy[]): IndexedPolicy | undefined =>
   firstBy(policies, ({ policy, object, title }) => `${isolates(policy, 'Ingress') ? 0 : 1} ${object.uri} ${title}`)
 
-const isNamed = (namespace: string): boolean => namespace !== 'default' && !hasHole(namespace)
+const isNamed = (namespace: string): boolean => namespace !== 'default' && !hasPlaceholder(namespace)
 
-const usesPolicies = (around: RelatedObjects): boolean => around.keys().some(isNamed)
+const usesPolicies = (deployed: DeployedObjects): boolean => deployed.keys().some(isNamed)
 
-const hasMovablePolicy = ({ objects }: RelatedObjects): boolean =>
+const hasMovablePolicy = ({ objects }: DeployedObjects): boolean =>
   objects.some(one => one.isMovable && isNamed(namespaceIn(one)))
 
 export interface NamespaceWithoutPolicies {
@@ -38,14 +38,14 @@ export interface NamespaceWithoutPolicies {
 /** undefined if the namespace has policies or may get some, or if the project uses none at all. */
 export function namespaceWithoutPolicies(
   name: string,
-  around: RelatedObjects,
-  known: Surroundings,
+  deployed: DeployedObjects,
+  known: ClusterContext,
 ): NamespaceWithoutPolicies | undefined {
   // Files without a namespace can be applied to any.
   if (!isNamed(name) || !isDns1123Label(name)) return undefined
-  if (around.neighbours(name).length > 0 || !around.shared(usesPolicies)) return undefined
+  if (deployed.partition(name).length > 0 || !deployed.memo(usesPolicies)) return undefined
   const isUncertain = ({ object }: Workload) =>
-    object.isMovable || (isKustomized(object) && around.shared(hasMovablePolicy))
+    object.isMovable || (isKustomized(object) && deployed.memo(hasMovablePolicy))
   if (known.cluster.workloadsIn(name).some(isUncertain)) return undefined
   const coverage = namespaceCoverage({ namespace: name }, known)
   const leading = firstBy(
@@ -61,9 +61,9 @@ const firstBy = <T>(all: readonly T[], rank: (one: T) => string): T | undefined 
 /** Unrelated files without a namespace all count as "default", so there only the folder of the policy counts. */
 export function namespaceCoverage(
   { namespace, object }: { namespace: string; object?: KubernetesObject },
-  around: Surroundings,
+  clusterContext: ClusterContext,
 ): NamespaceCoverage {
-  const all = around.cluster
+  const all = clusterContext.cluster
     .workloadsIn(namespace)
     .filter(one => namespace !== 'default' || !object || folderOf(one.object) === folderOf(object))
   const known = all.filter(one => isFinal(one.object) && !isHook(one))
@@ -71,7 +71,8 @@ export function namespaceCoverage(
   const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]
   const unprotected = (direction: Direction) =>
     copies.flatMap(
-      same => same.find(one => !isExempt(one) && policiesOfWorkload(one, direction, around)?.length === 0) ?? [],
+      same =>
+        same.find(one => !isExempt(one) && policiesOfWorkload(one, direction, clusterContext)?.length === 0) ?? [],
     )
   return { total: copies.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
 }

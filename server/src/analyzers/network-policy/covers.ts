@@ -37,11 +37,11 @@ function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], namespace: 
 
 const labelsOf = ({ podSelector }: Peer): Labels => podSelector?.matchLabels ?? new Map()
 
-const networkOf = ({ ipBlock, partial }: Peer): Cidr | undefined =>
-  ipBlock && !partial && !ipBlock.partial ? parseCidr(ipBlock.cidr) : undefined
+const networkOf = ({ ipBlock, incomplete }: Peer): Cidr | undefined =>
+  ipBlock && !incomplete && !ipBlock.incomplete ? parseCidr(ipBlock.cidr) : undefined
 
 export function coversPeer(wide: Peer, narrow: Peer, namespace: string): boolean {
-  if (wide.partial || narrow.partial) return false
+  if (wide.incomplete || narrow.incomplete) return false
   if (wide.ipBlock || narrow.ipBlock) {
     return wide.ipBlock !== undefined && narrow.ipBlock !== undefined && coversBlock(wide.ipBlock, narrow.ipBlock)
   }
@@ -55,13 +55,13 @@ function coversNamespaces(wide: Peer, narrow: Peer, namespace: string): boolean 
   const [outer, inner] = [wide.namespaceSelector, narrow.namespaceSelector]
   if (!outer) return !inner
   return inner
-    ? (selectsAllNamespaces(outer) && !inner.partial) || coversSelector(outer, inner)
+    ? (selectsAllNamespaces(outer) && !inner.incomplete) || coversSelector(outer, inner)
     : selects(outer, withNameLabel(namespace))
 }
 
 /** Whether `narrow` has every condition of `wide`. */
 export function coversSelector(wide: LabelSelector, narrow: LabelSelector): boolean {
-  if (wide.partial || narrow.partial) return false
+  if (wide.incomplete || narrow.incomplete) return false
   for (const [key, value] of wide.matchLabels) if (narrow.matchLabels.get(key) !== value) return false
   const known = new Set(narrow.matchExpressions.map(signature))
   return wide.matchExpressions.every(one => known.has(signature(one)))
@@ -76,17 +76,17 @@ function coversBlock(wide: IPBlock, narrow: IPBlock): boolean {
   const network = cidrSet([inner])
   const excepted = cidrSet(narrow.except.flatMap(text => parseCidr(text) ?? []))
   return wide.except.every(text => {
-    const hole = parseCidr(text)
-    return hole !== undefined && (!network.overlaps(hole) || excepted.containsCidr(hole))
+    const placeholder = parseCidr(text)
+    return placeholder !== undefined && (!network.overlaps(placeholder) || excepted.containsCidr(placeholder))
   })
 }
 
 /** Tells whether an ipBlock includes a whole range. The block is read once, for as many ranges as are asked about. */
-export function includesRange({ cidr, except, partial }: IPBlock): (range: Cidr) => boolean {
+export function includesRange({ cidr, except, incomplete }: IPBlock): (range: Cidr) => boolean {
   const outer = parseCidr(cidr)
-  const holes = except.flatMap(text => parseCidr(text) ?? [])
-  if (partial || !outer || holes.length < except.length) return () => false
-  const excepted = cidrSet(holes)
+  const placeholders = except.flatMap(text => parseCidr(text) ?? [])
+  if (incomplete || !outer || placeholders.length < except.length) return () => false
+  const excepted = cidrSet(placeholders)
   return range => contains(outer, range) && !excepted.overlaps(range)
 }
 
@@ -95,7 +95,7 @@ export const coversPorts = (wide: readonly PolicyPort[], narrow: readonly Policy
   wide.length === 0 || (narrow.length > 0 && narrow.every(one => wide.some(other => coversPort(other, one))))
 
 function coversPort(wide: PolicyPort, narrow: PolicyPort): boolean {
-  if (wide.partial || narrow.partial || protocolOf(wide) !== protocolOf(narrow)) return false
+  if (wide.incomplete || narrow.incomplete || protocolOf(wide) !== protocolOf(narrow)) return false
   if (wide.port === undefined) return true
   if (typeof wide.port === 'string' || typeof narrow.port === 'string') return wide.port === narrow.port
   if (narrow.port === undefined) return false

@@ -26,7 +26,7 @@ export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' |
   podName: undefined,
   workload: undefined,
   unknown: false,
-  partial: false,
+  incomplete: false,
   ...known,
 })
 

@@ -5,7 +5,7 @@ import type { PolicyContext } from './policy-context.ts'
 import { selectedPods } from './selected-pods.ts'
 
 /** Whether every pod that the policy selects can reach the cluster DNS, or may through another engine. */
-export const canReachDns = (review: PolicyContext, protocol: DnsProtocol): boolean =>
+export const canReachDns = (target: PolicyContext, protocol: DnsProtocol): boolean =>
   // If the policy has a rule for DNS itself, no other policy can take that away.
-  (isolates(review.policy, 'Egress') && review.policy.egress.some(rule => isForDns(rule, protocol))) ||
-  selectedPods(review).every(pod => review.asksDns(pod, protocol) || isElsewhereDecided(pod, 'Egress', review.cluster))
+  (isolates(target.policy, 'Egress') && target.policy.egress.some(rule => isForDns(rule, protocol))) ||
+  selectedPods(target).every(pod => target.asksDns(pod, protocol) || isElsewhereDecided(pod, 'Egress', target.cluster))

@@ -15,7 +15,7 @@ import { sectionPath } from './parts.ts'
 
 /** Whether a selector matches the cluster DNS by labels that only its pods have. */
 export const isDnsSelector = (selector: LabelSelector): boolean =>
-  !selector.partial && selector.matchLabels.size > 0 && selects(selector, DNS_LABELS)
+  !selector.incomplete && selector.matchLabels.size > 0 && selects(selector, DNS_LABELS)
 
 interface DnsEndpoint {
   end: Endpoint
@@ -53,7 +53,7 @@ export type CanReachDns = (pod: PodEndpoint, protocol: DnsProtocol) => boolean
 
 /** Evaluates pods with equal labels only once. */
 export function createDnsChecker(cluster: ManifestCluster, index: PolicyIndex): CanReachDns {
-  const to = cluster.shared(targetsIn)
+  const to = cluster.memo(targetsIn)
   const known = new Map<string, boolean>()
   return (pod, protocol) => {
     const key = JSON.stringify([pod.namespace, pod.hostNetwork, protocol, ...pod.labels])
@@ -68,10 +68,10 @@ function isAllowed(from: PodEndpoint, protocol: DnsProtocol, to: readonly DnsEnd
     const { namespace } = from
     const ends = { from: { namespace, podLabels: {} }, to: { namespace, podLabels: {} } }
     const connection: Connection = { protocol, port: number, ...ends }
-    const judged = evaluateSide('egress', { connection, from, to: end }, index)
+    const evaluated = evaluateSide('egress', { connection, from, to: end }, index)
     return (
-      judged.verdict !== 'denied' ||
-      judged.policies.some(({ rules }) => rules.some(({ rule }) => isForDns(rule, protocol)))
+      evaluated.verdict !== 'denied' ||
+      evaluated.policies.some(({ rules }) => rules.some(({ rule }) => isForDns(rule, protocol)))
     )
   })
 }

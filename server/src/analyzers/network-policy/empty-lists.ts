@@ -14,8 +14,8 @@ export function emptyPortsOf({ policy, object }: PolicyContext): PolicyPort[] {
   const rules = DIRECTIONS.filter(one => isolates(policy, one)).flatMap(one => rulesForDirection(policy, one))
   return rules
     .flatMap(({ ports }) => ports)
-    .filter(({ path, port, partial }) => {
-      const node = port === undefined && !partial && deref(valueBelow(object.root, path.slice(object.path.length)))
+    .filter(({ path, port, incomplete }) => {
+      const node = port === undefined && !incomplete && deref(valueBelow(object.root, path.slice(object.path.length)))
       if (!node) return false
       return node.type === 'mapping'
         ? node.entries.length === 0 || fieldOf(node, 'port') !== undefined

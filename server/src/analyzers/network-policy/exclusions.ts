@@ -4,8 +4,8 @@ import { atValue, type Place } from '../../yaml/path.ts'
 import { joined } from '../quoting.ts'
 import { coversPeer, coversSelector, includesRange, isExclusion } from './covers.ts'
 import { isolates, namespaceOf } from './defaults.ts'
-import type { PlacedPolicy } from './explain/policies.ts'
-import { MOST_COMPARED } from './lookup.ts'
+import type { IndexedPolicy } from './explain/policies.ts'
+import { MAX_COMPARED } from './lookup.ts'
 import type { Direction, NetworkPolicyRule, Peer } from './model.ts'
 import { rulesForDirection } from './model.ts'
 import { exceptFrom } from './peer-values.ts'
@@ -63,27 +63,27 @@ interface Rival {
   peer: Peer | undefined
   allowsAddresses(range: Cidr): boolean
   /** undefined: this policy. */
-  policy: PlacedPolicy | undefined
+  policy: IndexedPolicy | undefined
 }
 
-export function rivals(direction: Direction, review: PolicyContext): Rival[] {
-  const { policy, lookup } = review
+export function rivals(direction: Direction, target: PolicyContext): Rival[] {
+  const { policy, lookup } = target
   const others = lookup
-    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MOST_COMPARED)
+    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MAX_COMPARED)
     .filter(
-      placed =>
-        isOtherPolicy(review, placed) &&
-        hasSameNamespaceCode(review.object, placed.object) &&
-        isolates(placed.policy, direction) &&
-        coversSelector(placed.policy.podSelector, policy.podSelector),
+      indexed =>
+        isOtherPolicy(target, indexed) &&
+        hasSameNamespaceCode(target.object, indexed.object) &&
+        isolates(indexed.policy, direction) &&
+        coversSelector(indexed.policy.podSelector, policy.podSelector),
     )
-    .flatMap(placed => peersIn(rulesForDirection(placed.policy, direction), placed))
-  return [...peersIn(rulesForDirection(policy, direction), undefined), ...others].slice(0, MOST_COMPARED)
+    .flatMap(indexed => peersIn(rulesForDirection(indexed.policy, direction), indexed))
+  return [...peersIn(rulesForDirection(policy, direction), undefined), ...others].slice(0, MAX_COMPARED)
 }
 
-const peersIn = (rules: readonly NetworkPolicyRule[], policy: PlacedPolicy | undefined): Rival[] =>
+const peersIn = (rules: readonly NetworkPolicyRule[], policy: IndexedPolicy | undefined): Rival[] =>
   rules
-    .filter(({ partial }) => !partial)
+    .filter(({ incomplete }) => !incomplete)
     .flatMap((rule): Rival[] =>
       rule.peers.length === 0
         ? [{ rule, peer: undefined, allowsAddresses: () => true, policy }]

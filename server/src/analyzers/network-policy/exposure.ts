@@ -17,14 +17,14 @@ export interface Exposure extends SensitivePort {
 }
 
 /** The ingress rules that open a sensitive port to everyone, each with the first such port. */
-export function exposuresOf(review: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
-  const { policy, object, cluster } = review
+export function exposuresOf(target: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
+  const { policy, object, cluster } = target
   const found = new Map<NetworkPolicyRule, Exposure>()
-  const wide = policy.ingress.filter(rule => isWide(rule, review))
-  if (wide.length === 0 || policy.partial || !isFinal(object) || !isolates(policy, 'Ingress')) return found
-  const pods = selectedPods(review).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', cluster))
+  const wide = policy.ingress.filter(rule => isWide(rule, target))
+  if (wide.length === 0 || policy.incomplete || !isFinal(object) || !isolates(policy, 'Ingress')) return found
+  const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', cluster))
   if (pods.length === 0) return found
-  const workloads = pods.flatMap(({ workload }) => (workload && isWrittenFor(review, workload) ? [workload] : []))
+  const workloads = pods.flatMap(({ workload }) => (workload && isWrittenFor(target, workload) ? [workload] : []))
   const declared = workloads.flatMap(({ ports }) => ports)
   const named = new Map(declared.map(({ name, port }) => [name, port]))
   const servers = new Map(workloads.flatMap(serversOf).map(one => [one.port, one]))
@@ -44,12 +44,12 @@ export function exposuresOf(review: PolicyContext): ReadonlyMap<NetworkPolicyRul
 }
 
 /** If a second dash or an undone exclusion is the cause, other rules report that. */
-function isWide(rule: NetworkPolicyRule, review: PolicyContext): boolean {
+function isWide(rule: NetworkPolicyRule, target: PolicyContext): boolean {
   const { peers } = rule
   if (peers.length === 0 || peers.some(isInternet)) return true
   if (!peers.some(isEveryPod) || peers.some(peer => !peer.ipBlock && hasExclusions(peer))) return false
   const pair = pairOf(rule)
-  return !pair || !evidenceIn(pair, review)
+  return !pair || !evidenceIn(pair, target)
 }
 
 /** Two halves are a common way around checks for 0.0.0.0/0. */

@@ -3,17 +3,17 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import type { Service, Workload } from '../../cluster/workload.ts'
 import { type LabelSelector, type Labels, selects } from '../../objects/selectors.ts'
-import { isFilledIn, type PlacedPolicy, type PolicyIndex } from './explain/policies.ts'
+import { type IndexedPolicy, isFilledIn, type PolicyIndex } from './explain/policies.ts'
 import { bucketsBySelector, selectedBy } from './selector-index.ts'
 
 /** Advice compares a policy with no more others: a namespace can have thousands for the same pods. */
-export const MOST_COMPARED = 100
+export const MAX_COMPARED = 100
 
 /** Finds objects by label fast, even in large files. Results for labels are complete, but may contain more than requested. */
 export interface PodLookup extends ClusterLookup {
   /** Policies that may select pods with these labels: all, or at least `most` of them. */
-  policies(namespace: string, labels: Labels, most?: number): readonly PlacedPolicy[]
-  policiesIn(namespace: string): readonly PlacedPolicy[]
+  policies(namespace: string, labels: Labels, most?: number): readonly IndexedPolicy[]
+  policiesIn(namespace: string): readonly IndexedPolicy[]
   /** Whether a template or a patch decides which pods a policy of the namespace selects. */
   hasOpenSelectors(namespace: string): boolean
 }
@@ -22,7 +22,7 @@ interface ClusterLookup {
   /** Namespaces with workloads. */
   namespaces: readonly string[]
   /** Whether a template may add or change workloads in the namespace. */
-  hasPartial(namespace: string): boolean
+  hasIncomplete(namespace: string): boolean
   /** Workloads whose pods the selector selects. */
   workloads(namespace: string, selector: LabelSelector): readonly Workload[]
   /** Workloads that the selector would select by their own labels, not those of their pods. */
@@ -32,7 +32,7 @@ interface ClusterLookup {
 }
 
 export const lookupIn = (cluster: ManifestCluster, index: PolicyIndex): PodLookup => ({
-  ...cluster.shared(lookupInCluster),
+  ...cluster.memo(lookupInCluster),
   policies: perNamespace(name =>
     bucketsBySelector(index.inNamespace(name), ({ policy }) => policy.podSelector.matchLabels),
   ),
@@ -42,10 +42,10 @@ export const lookupIn = (cluster: ManifestCluster, index: PolicyIndex): PodLooku
 
 function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
   const namespaces = [...new Set(cluster.workloads.map(({ namespace }) => namespace))]
-  const partial = new Set(cluster.workloads.flatMap(one => (one.partial ? [one.namespace] : [])))
+  const incomplete = new Set(cluster.workloads.flatMap(one => (one.incomplete ? [one.namespace] : [])))
   return {
     namespaces,
-    hasPartial: namespace => partial.has(namespace),
+    hasIncomplete: namespace => incomplete.has(namespace),
     workloads: perNamespace(name => selectedBy(cluster.workloadsIn(name), ({ labels }) => labels)),
     owners: perNamespace(name => selectedBy(cluster.workloadsIn(name), ({ metadata }) => metadata.labels)),
     services: perNamespace(name => bucketsBySelector(cluster.servicesIn(name), ({ selector }) => selector)),
@@ -53,9 +53,9 @@ function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
 }
 
 /** Builds the index of a namespace on first use. */
-function perNamespace<Asked extends unknown[], Answer>(open: (namespace: string) => (...asked: Asked) => Answer) {
+function perNamespace<Asked extends unknown[], Truth>(open: (namespace: string) => (...asked: Asked) => Truth) {
   const indexOf = memoize(open)
-  return (namespace: string, ...asked: Asked): Answer => indexOf(namespace)(...asked)
+  return (namespace: string, ...asked: Asked): Truth => indexOf(namespace)(...asked)
 }
 
 /** Namespaces with workloads that a namespaceSelector selects. */

@@ -80,7 +80,7 @@ function inSelector(object: KubernetesObject, path: Path, key: string): Misplace
   if (isFieldOf(selectorRequirement, key)) {
     return { advice: 'Conditions belong in the list "matchExpressions".', fixes: [] }
   }
-  const { labels, advice, fixes } = object.shared(strayLabelsFinder)(JSON.stringify(path.slice(0, -1)))
+  const { labels, advice, fixes } = object.memo(strayLabelsFinder)(JSON.stringify(path.slice(0, -1)))
   return labels.has(key) ? { advice, fixes } : undefined
 }
 

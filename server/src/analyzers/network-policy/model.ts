@@ -5,7 +5,7 @@ import type { Path } from '../../yaml/path.ts'
 /**
  * A NetworkPolicy as kube-apiserver has it after decoding, before defaults: absent, null and empty lists are the same; item
  * numbers are those in the file. Paths start at the root of the document. A string that a template fills in contains the
- * hole mark (yaml/hole.ts). For the defaults, see `defaults.ts`.
+ * placeholder mark (yaml/placeholder.ts). For the defaults, see `defaults.ts`.
  */
 export interface NetworkPolicy {
   /** The path of the object in its document; [] if it is the whole document. */
@@ -21,7 +21,7 @@ export interface NetworkPolicy {
   /** A template may add rules or omit the policy, or some text is unreadable. */
   open: boolean
   /** `open`, or one of its parts is partial, so nothing can be reported about the whole policy. */
-  partial: boolean
+  incomplete: boolean
 }
 
 export type Direction = 'Ingress' | 'Egress'
@@ -41,7 +41,7 @@ export interface NetworkPolicyRule {
   /** A template may add peers or ports, or some text is unreadable. */
   open: boolean
   /** `open`, or one of its peers or ports is partial, so it is unknown what the rule allows. */
-  partial: boolean
+  incomplete: boolean
 }
 
 /** Pods by their labels and those of their namespace, or a range of addresses. undefined: missing or null. */
@@ -51,7 +51,7 @@ export interface Peer {
   podSelector: LabelSelector | undefined
   namespaceSelector: LabelSelector | undefined
   ipBlock: IPBlock | undefined
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface IPBlock {
@@ -59,7 +59,7 @@ export interface IPBlock {
   /** "" if missing. */
   cidr: string
   except: string[]
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface PolicyPort {
@@ -70,7 +70,7 @@ export interface PolicyPort {
   /** A number, or the name of a container port. undefined: every port. */
   port: number | string | undefined
   endPort: number | undefined
-  partial: boolean
+  incomplete: boolean
 }
 
 export const rulesForDirection = (policy: NetworkPolicy, direction: Direction): NetworkPolicyRule[] =>

@@ -1,6 +1,6 @@
 import type { ContainerPort } from '../../cluster/workload.ts'
 import { portNameProblem } from '../../kubernetes/names.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { PolicyPort } from './model.ts'
 import { allRules } from './parts.ts'
 import type { PolicyContext } from './policy-context.ts'
@@ -18,22 +18,22 @@ export interface NamedPort {
 }
 
 /** Named ports of rules whose pods are in the files. */
-export function namedPorts(review: PolicyContext): NamedPort[] {
+export function namedPorts(target: PolicyContext): NamedPort[] {
   // A program completes a policy without a name, usually also its selector and the pods' ports.
-  if (review.policy.metadata.name === '') return []
-  return allRules(review.policy).flatMap(rule => {
+  if (target.policy.metadata.name === '') return []
+  return allRules(target.policy).flatMap(rule => {
     const named = rule.ports.flatMap(port =>
       typeof port.port === 'string' && isPortName(port.port) ? [{ port, name: port.port }] : [],
     )
-    if (named.length === 0 || rule.partial || review.policy.podSelector.partial) return []
-    const pods = destinationsOf(rule, review)
-    if (pods.length === 0 || pods.some(({ partial }) => partial)) return []
+    if (named.length === 0 || rule.incomplete || target.policy.podSelector.incomplete) return []
+    const pods = destinationsOf(rule, target)
+    if (pods.length === 0 || pods.some(({ incomplete }) => incomplete)) return []
     const ports = pods.flatMap(pod => pod.ports)
-    const wide = selectsWholeNamespace(rule, review)
+    const wide = selectsWholeNamespace(rule, target)
     const listed = new Set(named.map(({ name }) => name))
     return named.map(one => ({ ...one, listed, ports, wide }))
   })
 }
 
 /** Other rules report names that kube-apiserver rejects. */
-const isPortName = (text: string): boolean => !hasHole(text) && portNameProblem(text) === undefined
+const isPortName = (text: string): boolean => !hasPlaceholder(text) && portNameProblem(text) === undefined

@@ -14,8 +14,8 @@ export interface OrPair {
 }
 
 /** Adjacent peers, one with only a namespaceSelector and one with only a podSelector that is not empty. */
-export const pairsIn = ({ peers, partial }: NetworkPolicyRule): OrPair[] =>
-  partial ? [] : peers.flatMap((peer, i) => pairOfTwo(peers[i - 1], peer) ?? [])
+export const pairsIn = ({ peers, incomplete }: NetworkPolicyRule): OrPair[] =>
+  incomplete ? [] : peers.flatMap((peer, i) => pairOfTwo(peers[i - 1], peer) ?? [])
 
 export const pairOf = (rule: NetworkPolicyRule): OrPair | undefined => pairsIn(rule)[0]
 
@@ -53,7 +53,7 @@ export function evidenceIn(
   if (selectsAllNamespaces(namespaceSelector)) return 'all'
   const own = namespaceOf(policy)
   if (isDnsSelector(podSelector) && own !== 'kube-system') return 'elsewhere'
-  if (lookup.hasPartial(own)) return undefined
+  if (lookup.hasIncomplete(own)) return undefined
   const hasPods = (name: string) => lookup.workloads(name, podSelector).length > 0
   if (hasPods(own)) return undefined
   const isElsewhere =

@@ -4,15 +4,15 @@ import { codeAt, folderOf } from '../../cluster/release.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { canDiffer, isKustomized, type KubernetesObject } from '../../objects/object.ts'
 import { selects, selectsAll } from '../../objects/selectors.ts'
-import { HOLE } from '../../yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { isolates } from './defaults.ts'
 import { podOf } from './dns-pod.ts'
 import { isAbout } from './explain/evaluate-side.ts'
-import type { PlacedPolicy } from './explain/policies.ts'
-import { MOST_COMPARED, type PodLookup } from './lookup.ts'
+import type { IndexedPolicy } from './explain/policies.ts'
+import { MAX_COMPARED, type PodLookup } from './lookup.ts'
 import type { Direction } from './model.ts'
 
-export interface Surroundings {
+export interface ClusterContext {
   cluster: ManifestCluster
   lookup: PodLookup
 }
@@ -41,17 +41,17 @@ export function isElsewhereDecided(
 export function isolatingPolicies(
   pod: LabeledPod,
   direction: Direction,
-  { cluster, lookup }: Surroundings,
-): PlacedPolicy[] | undefined {
+  { cluster, lookup }: ClusterContext,
+): IndexedPolicy[] | undefined {
   const { namespace, labels } = pod
-  const policiesIn = (name: string) => lookup.policies(name, labels, MOST_COMPARED)
+  const policiesIn = (name: string) => lookup.policies(name, labels, MAX_COMPARED)
   const own = policiesIn(namespace)
-  if (own.length >= MOST_COMPARED || lookup.hasOpenSelectors(namespace)) return undefined
+  if (own.length >= MAX_COMPARED || lookup.hasOpenSelectors(namespace)) return undefined
   const unplaced = namespace === 'default' ? [] : policiesIn('default').filter(one => !one.policy.metadata.namespace)
-  const all = [...own, ...unplaced, ...policiesIn(HOLE)].filter(
-    ({ policy: { podSelector } }) => !podSelector.partial && selects(podSelector, labels),
+  const all = [...own, ...unplaced, ...policiesIn(PLACEHOLDER)].filter(
+    ({ policy: { podSelector } }) => !podSelector.incomplete && selects(podSelector, labels),
   )
-  if (all.some(({ policy, object }) => policy.partial || !isFinal(object))) return undefined
+  if (all.some(({ policy, object }) => policy.incomplete || !isFinal(object))) return undefined
   return isElsewhereDecided(pod, direction, cluster)
     ? undefined
     : all.filter(({ policy }) => isolates(policy, direction))
@@ -61,15 +61,19 @@ export function isolatingPolicies(
 export function policiesOfWorkload(
   workload: Workload,
   direction: Direction,
-  around: Surroundings,
-): PlacedPolicy[] | undefined {
-  const { namespace, name, partial, hostNetwork, object } = workload
-  if (partial || hostNetwork || canDiffer(object)) return undefined
-  return isolatingPolicies({ namespace, labels: runningLabels(workload, `${name}-0`).labels }, direction, around)
+  clusterContext: ClusterContext,
+): IndexedPolicy[] | undefined {
+  const { namespace, name, incomplete, hostNetwork, object } = workload
+  if (incomplete || hostNetwork || canDiffer(object)) return undefined
+  return isolatingPolicies(
+    { namespace, labels: runningLabels(workload, `${name}-0`).labels },
+    direction,
+    clusterContext,
+  )
 }
 
 /** Unrelated files without a namespace all count as "default", so there a policy has to name the pods or be near them. */
-export const isWrittenFor = ({ policy, object }: Pick<PlacedPolicy, 'policy' | 'object'>, pod: Workload): boolean =>
+export const isWrittenFor = ({ policy, object }: Pick<IndexedPolicy, 'policy' | 'object'>, pod: Workload): boolean =>
   pod.namespace !== 'default' ||
   !selectsAll(policy.podSelector) ||
   folderOf(object) === folderOf(pod.object) ||

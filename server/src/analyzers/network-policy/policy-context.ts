@@ -2,16 +2,16 @@ import { memoize } from '../../base/memoize.ts'
 import { clusterOf, type ManifestCluster } from '../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isSameObject } from '../../objects/object.ts'
-import { HOLE, hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { CheckContext } from '../context.ts'
-import type { RelatedObjects } from '../deployed-objects.ts'
-import { type BlockedRoutes, openBlockedRoutes } from './blocked-routes.ts'
+import type { DeployedObjects } from '../deployed-objects.ts'
+import { type BlockedRoutes, createBlockedRoutes } from './blocked-routes.ts'
 import { leadingPolicy, type NamespaceWithoutPolicies, namespaceWithoutPolicies } from './coverage.ts'
 import { type CanReachDns, createDnsChecker } from './dns.ts'
 import {
+  type IndexedPolicy,
   indexPolicies,
   namespaceIn,
-  type PlacedPolicy,
   type PolicyIndex,
   policiesByNamespace,
 } from './explain/policies.ts'
@@ -34,44 +34,48 @@ export interface ClusterContext {
   lookup: PodLookup
   asksDns: CanReachDns
   blockedRoutes: BlockedRoutes
-  leadingPolicyIn(namespace: string): PlacedPolicy | undefined
+  leadingPolicyIn(namespace: string): IndexedPolicy | undefined
   withoutPolicies(namespace: string): NamespaceWithoutPolicies | undefined
 }
 
 export function policyContextOf(
   object: KubernetesObject,
   policy: NetworkPolicy,
-  { around }: CheckContext,
+  { deployed }: CheckContext,
 ): PolicyContext {
   const index = () => indexPolicies(policiesByNamespace([object]), () => policy)
-  const surroundings = around ? around().shared(surroundingsOf) : surroundingsFrom(clusterOf([]), index())
-  return { policy, object, hasAround: around !== undefined, ...surroundings }
+  const clusterContext = deployed ? deployed().memo(clusterContextOf) : clusterContextFrom(clusterOf([]), index())
+  return { policy, object, hasAround: deployed !== undefined, ...clusterContext }
 }
 
 /** All policies whose namespace a template fills in are neighbors, so that HOLE finds them. */
-export function surroundingsOf(around: RelatedObjects): ClusterContext {
-  const { neighbours, cluster } = around
+export function clusterContextOf(deployed: DeployedObjects): ClusterContext {
+  const { partition, cluster } = deployed
   const objectsIn = (name: string) =>
-    name !== HOLE && hasHole(name) ? neighbours(HOLE).filter(one => namespaceIn(one) === name) : neighbours(name)
-  return surroundingsFrom(
+    name !== PLACEHOLDER && hasPlaceholder(name)
+      ? partition(PLACEHOLDER).filter(one => namespaceIn(one) === name)
+      : partition(name)
+  return clusterContextFrom(
     cluster,
-    indexPolicies(objectsIn, object => object.shared(readWhole)),
-    around,
+    indexPolicies(objectsIn, object => object.memo(readWhole)),
+    deployed,
   )
 }
 
-function surroundingsFrom(cluster: ManifestCluster, index: PolicyIndex, around?: RelatedObjects): ClusterContext {
+function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deployed?: DeployedObjects): ClusterContext {
   const lookup = lookupIn(cluster, index)
   return {
     cluster,
     index,
     lookup,
     asksDns: createDnsChecker(cluster, index),
-    blockedRoutes: openBlockedRoutes({ cluster, lookup }),
+    blockedRoutes: createBlockedRoutes({ cluster, lookup }),
     leadingPolicyIn: memoize(namespace => leadingPolicy(index.inNamespace(namespace))),
-    withoutPolicies: memoize(namespace => around && namespaceWithoutPolicies(namespace, around, { cluster, lookup })),
+    withoutPolicies: memoize(
+      namespace => deployed && namespaceWithoutPolicies(namespace, deployed, { cluster, lookup }),
+    ),
   }
 }
 
-export const isOtherPolicy = ({ object }: PolicyContext, { object: other }: PlacedPolicy): boolean =>
+export const isOtherPolicy = ({ object }: PolicyContext, { object: other }: IndexedPolicy): boolean =>
   !isSameObject(object, other)

@@ -22,13 +22,13 @@ export function readPolicy(root: MappingNode, { path, complete, endPort }: Polic
   const object = readerOf(root, path)
   const spec = object.struct('spec') ?? readerOf(undefined, [...path, 'spec'])
   const selector = spec.struct('podSelector')
-  const podSelector = selector ? readSelector(selector) : everything([...spec.path, 'podSelector'], spec.partial())
+  const podSelector = selector ? readSelector(selector) : everything([...spec.path, 'podSelector'], spec.incomplete())
   const ingress = readRules(spec, 'Ingress', endPort)
   const egress = readRules(spec, 'Egress', endPort)
   const metadata = readObjectMeta(object)
   const policyTypes = spec.texts('policyTypes')
   const parts = [podSelector, ...ingress, ...egress]
-  const open = !complete || object.partial() || spec.partial()
+  const open = !complete || object.incomplete() || spec.incomplete()
   return {
     path,
     metadata,
@@ -38,16 +38,16 @@ export function readPolicy(root: MappingNode, { path, complete, endPort }: Polic
     ingress,
     egress,
     open,
-    partial: open || parts.some(part => part.partial),
+    incomplete: open || parts.some(part => part.incomplete),
   }
 }
 
 /** The selector of a policy without one. If it is partial, a template or another file can add one. */
-const everything = (path: Path, partial: boolean): LabelSelector => ({
+const everything = (path: Path, incomplete: boolean): LabelSelector => ({
   path,
   matchLabels: new Map(),
   matchExpressions: [],
-  partial,
+  incomplete,
 })
 
 const readRules = (spec: StructReader, direction: Direction, endPort: boolean): NetworkPolicyRule[] =>
@@ -59,7 +59,7 @@ function readRule(reader: StructReader, direction: Direction, index: number, end
   const peersKey = direction === 'Ingress' ? 'from' : 'to'
   const peers = reader.items(peersKey).map(item => readPeer(readerOf(item.node, item.path), item.index))
   const ports = reader.items('ports').map(item => readPort(readerOf(item.node, item.path), item.index, endPort))
-  const open = reader.partial()
+  const open = reader.incomplete()
   return {
     direction,
     index,
@@ -69,7 +69,7 @@ function readRule(reader: StructReader, direction: Direction, index: number, end
     ports,
     portsGiven: reader.given('ports'),
     open,
-    partial: open || [...peers, ...ports].some(part => part.partial),
+    incomplete: open || [...peers, ...ports].some(part => part.incomplete),
   }
 }
 
@@ -89,19 +89,19 @@ function readPeer(reader: StructReader, index: number): Peer {
     podSelector,
     namespaceSelector,
     ipBlock,
-    partial: reader.partial() || parts.some(part => part?.partial),
+    incomplete: reader.incomplete() || parts.some(part => part?.incomplete),
   }
 }
 
 function readBlock(reader: StructReader): IPBlock {
   const cidr = reader.text('cidr')
   const except = reader.texts('except')
-  return { path: reader.path, cidr, except, partial: reader.partial() }
+  return { path: reader.path, cidr, except, incomplete: reader.incomplete() }
 }
 
 function readPort(reader: StructReader, index: number, endPort: boolean): PolicyPort {
   const protocol = reader.optionalText('protocol')
   const port = reader.integerOrText('port')
   const last = endPort ? reader.int32('endPort') : undefined
-  return { index, path: reader.path, protocol, port, endPort: last, partial: reader.partial() }
+  return { index, path: reader.path, protocol, port, endPort: last, incomplete: reader.incomplete() }
 }

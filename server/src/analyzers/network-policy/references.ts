@@ -12,12 +12,12 @@ import { readWhole } from './read.ts'
 /** The selectors of a policy, which lead to workloads and Namespaces. */
 export function selectorReferences(object: KubernetesObject, _: unknown, cluster: ManifestCluster): Reference[] {
   if (object.kind !== 'NetworkPolicy' || !object.apiVersion?.startsWith('networking.k8s.io/')) return []
-  const policy = object.shared(readWhole)
+  const policy = object.memo(readWhole)
   const reference = (
     selector: LabelSelector | undefined,
     labelsOf: (target: KubernetesObject) => Labels | undefined,
   ): Reference[] => {
-    if (!selector || selector.partial) return []
+    if (!selector || selector.incomplete) return []
     const leadsTo = (target: KubernetesObject) => {
       const labels = labelsOf(target)
       return labels !== undefined && selects(selector, labels)
@@ -25,7 +25,7 @@ export function selectorReferences(object: KubernetesObject, _: unknown, cluster
     return [{ object, at: atEntry(selector.path), leadsTo }]
   }
   const podsIn = (namespaces: LabelSelector | undefined) => (target: KubernetesObject) => {
-    const { namespace, labels } = target.shared(readWorkload) ?? {}
+    const { namespace, labels } = target.memo(readWorkload) ?? {}
     if (namespace === undefined) return undefined
     const isThere = namespaces
       ? selects(namespaces, cluster.namespaceLabels(namespace))
@@ -37,7 +37,7 @@ export function selectorReferences(object: KubernetesObject, _: unknown, cluster
       .flatMap(({ peers }) => peers)
       .flatMap(({ podSelector, namespaceSelector }) => [
         ...reference(podSelector, podsIn(namespaceSelector)),
-        ...reference(namespaceSelector, target => target.shared(readNamespace)?.labels),
+        ...reference(namespaceSelector, target => target.memo(readNamespace)?.labels),
       ]),
     ...reference(policy.podSelector, podsIn(undefined)),
   ]

@@ -11,7 +11,7 @@ import { POLICY_TYPES, PROTOCOLS } from './words.ts'
 const REJECTS = 'kube-apiserver rejects the policy'
 
 /** The problem and its fixes for a rejection. */
-export const refusalFinding = (error: NetworkPolicyError): Finding =>
+export const toRejectionFinding = (error: NetworkPolicyError): Finding =>
   rejectionFinding(error, messageOf(error), fixesFor(error))
 
 function messageOf(error: NetworkPolicyError): string {

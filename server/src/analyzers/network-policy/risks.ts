@@ -10,7 +10,7 @@ import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDir
 export function networkRisks(before: NetworkPolicy, after: NetworkPolicy): Risk[] {
   const riskAt = (at: Path, would: FixRisk = 'allow more'): Risk => ({ would, at })
   if (isEqual(before, after)) return []
-  if (before.partial || after.partial) return [riskAt(before.path, 'depend on a template')]
+  if (before.incomplete || after.incomplete) return [riskAt(before.path, 'depend on a template')]
   const isSamePlace = before.metadata.name === after.metadata.name && namespaceOf(before) === namespaceOf(after)
   // Pods that the policy leaves are no longer isolated; to pods that it takes in, others may have allowed less.
   if (!isSamePlace || !isEqual(before.podSelector, after.podSelector)) return [riskAt(before.path)]
@@ -33,13 +33,13 @@ const withoutPlaces = (key: string, value: unknown): unknown =>
 const serializeRule = (rule: NetworkPolicyRule): string => JSON.stringify(rule, withoutPlaces)
 
 /** More pairs of a peer and a port in one rule are not compared one by one: it would take too long to tell. */
-const MOST_PAIRS = 2_000
+const MAX_PAIRS = 2_000
 
 /** Whether some rule allows each peer of `rule` on each of its ports. */
 function allowsAll(rules: readonly NetworkPolicyRule[], rule: NetworkPolicyRule, namespace: string): boolean {
   const allows = (part: NetworkPolicyRule) => rules.some(other => coversRule(other, part, namespace))
   if (allows(rule)) return true
-  if (rule.peers.length * rule.ports.length > MOST_PAIRS) return false
+  if (rule.peers.length * rule.ports.length > MAX_PAIRS) return false
   const peers = rule.peers.length > 0 ? rule.peers.map(peer => [peer]) : [[]]
   const ports = rule.ports.length > 0 ? rule.ports.map(port => [port]) : [[]]
   return peers.every(peer => ports.every(port => allows({ ...rule, peers: peer, ports: port })))

@@ -3,7 +3,7 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { ANY_NAMESPACE } from '../../cluster/read-caller.ts'
 import type { Backend, Route, Service, ServicePort, Workload } from '../../cluster/workload.ts'
 import type { CalledPort } from './admits-caller.ts'
-import { isFinal, type Surroundings } from './pod-policies.ts'
+import { type ClusterContext, isFinal } from './pod-policies.ts'
 import { selectedBy } from './selector-index.ts'
 
 /** A port of a pod that an object in the files needs to be open. */
@@ -20,13 +20,13 @@ export interface RouteTarget {
 const ENOUGH = 20
 
 /** Empty if a template may add pods. */
-export function targetsIn(namespace: string, { cluster, lookup }: Surroundings): RouteTarget[] {
-  const sentTo = (name: string) => cluster.shared(sentByNamespace).get(name) ?? []
+export function targetsIn(namespace: string, { cluster, lookup }: ClusterContext): RouteTarget[] {
+  const sentTo = (name: string) => cluster.memo(sentByNamespace).get(name) ?? []
   const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE).slice(0, ENOUGH)]
-  if (sent.length === 0 || lookup.hasPartial(namespace)) return []
+  if (sent.length === 0 || lookup.hasIncomplete(namespace)) return []
   const services = cluster
     .servicesIn(namespace)
-    .filter(one => !one.partial && isFinal(one.object) && one.selector.size > 0)
+    .filter(one => !one.incomplete && isFinal(one.object) && one.selector.size > 0)
   const named = groupBy(services, ({ name }) => name)
   const labeled = selectedBy(services, ({ metadata }) => metadata.labels)
   return sent.flatMap(({ route, backend }) => {
@@ -45,7 +45,7 @@ export function targetsIn(namespace: string, { cluster, lookup }: Surroundings):
       })
     const found = backend.services ? labeled(backend.services) : (named.get(backend.service) ?? [])
     return found.slice(0, ENOUGH).flatMap(service => {
-      const selector = { path: [], matchLabels: service.selector, matchExpressions: [], partial: false }
+      const selector = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
       const pods = lookup.workloads(namespace, selector)
       return (route.caller === 'outside' ? service.ports : portsOf(service, backend)).flatMap(one =>
         targetsOf(pods, one),
@@ -67,15 +67,15 @@ function sentByNamespace({ routes, services }: ManifestCluster) {
   )
   return groupBy(
     [...routes, ...exposed.map(routeFromOutside)]
-      .filter(({ partial, gateways, object }) => !partial && !object.document.template && gateways?.length !== 0)
+      .filter(({ incomplete, gateways, object }) => !incomplete && !object.document.template && gateways?.length !== 0)
       .flatMap(route => route.backends.map(backend => ({ route, backend }))),
     ({ backend }) => backend.namespace,
   )
 }
 
-function routeFromOutside({ object, type, name, namespace, partial }: Service): Route {
+function routeFromOutside({ object, type, name, namespace, incomplete }: Service): Route {
   const backends = [{ path: [...object.path, 'spec', 'type'], namespace, service: name, port: undefined }]
-  return { object, kind: type, name, namespace, partial, caller: 'outside', gateways: undefined, backends }
+  return { object, kind: type, name, namespace, incomplete, caller: 'outside', gateways: undefined, backends }
 }
 
 /** kube-apiserver rejects a backend without a port, unless the Service has only one. */

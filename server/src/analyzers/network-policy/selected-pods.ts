@@ -10,11 +10,11 @@ import type { PolicyContext } from './policy-context.ts'
 const ENOUGH = 20
 
 /** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
-export function selectedPods(review: PolicyContext): PodEndpoint[] {
-  const { policy, cluster } = review
+export function selectedPods(target: PolicyContext): PodEndpoint[] {
+  const { policy, cluster } = target
   const namespace = namespaceOf(policy)
-  const known = selectedWorkloads(review)
-    .filter(({ partial }) => !partial)
+  const known = selectedWorkloads(target)
+    .filter(({ incomplete }) => !incomplete)
     .slice(0, ENOUGH)
   const labels = known.length > 0 ? known.map(one => one.labels) : [labelsFor(policy.podSelector)]
   return labels.map((own, i) => ({
@@ -32,7 +32,7 @@ export function selectedPods(review: PolicyContext): PodEndpoint[] {
     podName: undefined,
     workload: known[i],
     unknown: false,
-    partial: false,
+    incomplete: false,
   }))
 }
 
@@ -52,18 +52,18 @@ export function labelsFor({ matchLabels, matchExpressions }: LabelSelector): Lab
 /** Namespaces with workloads that a peer applies to; none if it does not select pods. */
 export function namespacesOfPeer(
   { podSelector, namespaceSelector, ipBlock }: Peer,
-  review: PolicyContext,
+  target: PolicyContext,
 ): readonly string[] {
-  const { policy, cluster, lookup } = review
+  const { policy, cluster, lookup } = target
   if (ipBlock || (!podSelector && !namespaceSelector)) return []
   return namespaceSelector ? namespacesOf(namespaceSelector, lookup, cluster) : [namespaceOf(policy)]
 }
 
 /** Workloads in the files that a peer selects. */
-export function podsMatchingPeer(peer: Peer, review: PolicyContext): readonly Workload[] {
+export function podsMatchingPeer(peer: Peer, target: PolicyContext): readonly Workload[] {
   const { podSelector } = peer
-  const { lookup, cluster } = review
-  const [first = [], ...others] = namespacesOfPeer(peer, review).map(name =>
+  const { lookup, cluster } = target
+  const [first = [], ...others] = namespacesOfPeer(peer, target).map(name =>
     podSelector ? lookup.workloads(name, podSelector) : cluster.workloadsIn(name),
   )
   // Usually there is one namespace, and its list can be long.
@@ -71,9 +71,9 @@ export function podsMatchingPeer(peer: Peer, review: PolicyContext): readonly Wo
 }
 
 /** Workloads to which the ports of a rule apply: the selected ones for ingress, the peers for egress. */
-export function destinationsOf({ direction, peers }: NetworkPolicyRule, review: PolicyContext): readonly Workload[] {
-  if (direction === 'Ingress') return selectedWorkloads(review)
-  return [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, review)))]
+export function destinationsOf({ direction, peers }: NetworkPolicyRule, target: PolicyContext): readonly Workload[] {
+  if (direction === 'Ingress') return selectedWorkloads(target)
+  return [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
 }
 
 /**

@@ -5,11 +5,11 @@ import { policyTypesOf, protocolOf } from './defaults.ts'
 import type { NetworkPolicy, NetworkPolicyRule } from './model.ts'
 
 /** The policy with its defaults (pkg/apis/networking/v1/defaults.go), without what the strategy clears. */
-export function servedPolicy(object: KubernetesObject, policy: NetworkPolicy, schema: Schema): DecodedObject {
+export function applyPolicyDefaults(object: KubernetesObject, policy: NetworkPolicy, schema: Schema): DecodedObject {
   const value = (toDecodedJson(object.root, schema) ?? {}) as DecodedObject
   const spec = (value.spec ?? {}) as DecodedObject
   const ruleList = (key: 'ingress' | 'egress') => {
-    const rules = policy[key].map((rule, i) => servedRule((spec[key] as DecodedObject[])[i] ?? {}, rule))
+    const rules = policy[key].map((rule, i) => storedRule((spec[key] as DecodedObject[])[i] ?? {}, rule))
     return rules.length === 0 ? {} : { [key]: rules }
   }
   const served = {
@@ -23,7 +23,7 @@ export function servedPolicy(object: KubernetesObject, policy: NetworkPolicy, sc
 }
 
 /** A port has no endPort if the server clears it, which the policy already takes into account. */
-function servedRule(value: DecodedObject, rule: NetworkPolicyRule): DecodedObject {
+function storedRule(value: DecodedObject, rule: NetworkPolicyRule): DecodedObject {
   if (rule.ports.length === 0) return value
   const ports = rule.ports.map((port, i) => {
     const { endPort, ...written } = (value.ports as DecodedObject[])[i] ?? {}

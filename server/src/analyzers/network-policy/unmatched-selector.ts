@@ -18,11 +18,11 @@ export function findUnmatchedSelector(
   namespaces: readonly string[],
   { lookup, cluster }: PolicyContext,
 ): UnmatchedSelector | undefined {
-  if (selector.partial || selectsAll(selector)) return undefined
+  if (selector.incomplete || selectsAll(selector)) return undefined
   // A selector that only excludes labels matches nearly every workload's own metadata.
   if (selector.matchLabels.size === 0 && selector.matchExpressions.every(isExclusion)) return undefined
   const known = namespaces.filter(name => cluster.workloadsIn(name).length > 0)
-  if (known.length === 0 || known.some(lookup.hasPartial)) return undefined
+  if (known.length === 0 || known.some(lookup.hasIncomplete)) return undefined
   if (known.some(name => lookup.workloads(name, selector).length > 0)) return undefined
   const owner = known.flatMap(name => lookup.owners(name, selector)).find(({ kind }) => kind !== 'Pod')
   if (owner) return { owner }
@@ -38,7 +38,7 @@ function* labelsIn(namespaces: readonly string[], { workloadsIn }: PolicyContext
 interface NearLabel {
   at: Path
   /** "app: web" */
-  meant: string
+  suggestion: string
   change: Change
 }
 
@@ -64,13 +64,13 @@ function slipIn(path: Path, key: string, value: string, labels: Labels): NearLab
   const had = labels.get(key)
   if (had !== undefined) {
     if (!isLabelValue(had) || isVariant(value, had) || nearest(value, [had]) === undefined) return undefined
-    return { at, meant: `${key}: ${had}`, change: { op: 'set', path: at, value: had } }
+    return { at, suggestion: `${key}: ${had}`, change: { op: 'set', path: at, value: had } }
   }
   const keys = [...labels].filter(([other, its]) => its === value && isLabelKey(other)).map(([other]) => other)
-  const meant = nearest(key, keys)
-  return meant === undefined
+  const suggestion = nearest(key, keys)
+  return suggestion === undefined
     ? undefined
-    : { at, meant: `${meant}: ${value}`, change: { op: 'rename', path: at, to: meant } }
+    : { at, suggestion: `${suggestion}: ${value}`, change: { op: 'rename', path: at, to: suggestion } }
 }
 
 /** "team-a" and "team-b", "db1" and "db2": similar names that differ on purpose. */

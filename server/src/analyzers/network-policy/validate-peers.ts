@@ -2,7 +2,7 @@ import { type Cidr, hasHostBits, isStrictSubset, parseCidr } from '../../kuberne
 import { forbidden, invalidValue, required } from '../../kubernetes/field-error.ts'
 import { type SelectorError, validateSelector } from '../../objects/validate-selector.ts'
 import { atEntry, atValue, type Place } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { NetworkPolicyError } from './faults.ts'
 import type { IPBlock, Peer } from './model.ts'
 
@@ -30,7 +30,7 @@ export function peerErrors(
     ...(ipBlock ? blockErrors(ipBlock, `${path}.ipBlock`, options) : []),
   ]
   const at = atEntry(peer.path)
-  if (given.length === 0 && !peer.partial) {
+  if (given.length === 0 && !peer.incomplete) {
     return [...errors, { fault: 'peer-empty', peer, ...required(path, at, 'must specify a peer') }]
   }
   if (given.length < 2 || !ipBlock) return errors
@@ -41,12 +41,12 @@ export function peerErrors(
 function blockErrors(block: IPBlock, path: string, options: PeerValidationOptions): NetworkPolicyError[] {
   const at = atValue([...block.path, 'cidr'])
   if (block.cidr === '') {
-    return block.partial ? [] : [{ fault: 'cidr-missing', block, ...required(`${path}.cidr`, atEntry(block.path)) }]
+    return block.incomplete ? [] : [{ fault: 'cidr-missing', block, ...required(`${path}.cidr`, atEntry(block.path)) }]
   }
   const cidr = parseCidr(block.cidr)
   return [
     ...cidrErrors(block.cidr, cidr, `${path}.cidr`, at, options),
-    ...(cidr || hasHole(block.cidr) ? exceptErrors(block, cidr, path, options) : []),
+    ...(cidr || hasPlaceholder(block.cidr) ? exceptErrors(block, cidr, path, options) : []),
   ]
 }
 
@@ -75,7 +75,7 @@ function cidrErrors(
   at: Place,
   { strictCidrs, oldCidrs }: PeerValidationOptions,
 ): NetworkPolicyError[] {
-  if (oldCidrs.has(text) || hasHole(text)) return []
+  if (oldCidrs.has(text) || hasPlaceholder(text)) return []
   if (!cidr) return [{ fault: 'cidr-invalid', cidr: text, type: 'Invalid', path, at }]
   const reason = strictCidrs ? looseness(cidr) : undefined
   return reason ? [{ fault: 'cidr-not-strict', cidr, reason, ...invalidValue(path, at, text, LOOSE[reason]) }] : []

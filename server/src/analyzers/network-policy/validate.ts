@@ -2,7 +2,7 @@ import { invalidValue, notSupported } from '../../kubernetes/field-error.ts'
 import { portNameProblem } from '../../kubernetes/names.ts'
 import { type SelectorError, validateSelector } from '../../objects/validate-selector.ts'
 import { atKey, atValue, type Place } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { NetworkPolicyError } from './faults.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
 import { type PeerValidationOptions, peerErrors } from './validate-peers.ts'
@@ -41,7 +41,7 @@ function typeErrors({ path, policyTypes }: NetworkPolicy): NetworkPolicyError[] 
     return [{ fault: 'too-many-types', types: policyTypes, type: 'Invalid', path: 'spec.policyTypes', at: atValue(at) }]
   }
   return policyTypes.flatMap((type, i): NetworkPolicyError[] => {
-    if (POLICY_TYPES.includes(type) || hasHole(type)) return []
+    if (POLICY_TYPES.includes(type) || hasPlaceholder(type)) return []
     const error = notSupported(`spec.policyTypes[${i}]`, atValue([...at, i]), type, POLICY_TYPES)
     return [{ fault: 'type-unknown', written: type, ...error }]
   })
@@ -51,7 +51,7 @@ function typeErrors({ path, policyTypes }: NetworkPolicy): NetworkPolicyError[] 
 function portErrors(port: PolicyPort, path: string): NetworkPolicyError[] {
   const errors: NetworkPolicyError[] = []
   const { protocol } = port
-  if (protocol !== undefined && !PROTOCOLS.includes(protocol) && !hasHole(protocol)) {
+  if (protocol !== undefined && !PROTOCOLS.includes(protocol) && !hasPlaceholder(protocol)) {
     const at = atValue([...port.path, 'protocol'])
     errors.push({ fault: 'protocol-unknown', protocol, ...notSupported(`${path}.protocol`, at, protocol, PROTOCOLS) })
   }
@@ -68,7 +68,7 @@ function numberErrors({ port, path: at }: PolicyPort, path: string): NetworkPoli
       ? []
       : [{ fault: 'port-range', port, ...invalidValue(`${path}.port`, place, port, IN_RANGE) }]
   }
-  const problem = port === undefined || hasHole(port) ? undefined : portNameProblem(port)
+  const problem = port === undefined || hasPlaceholder(port) ? undefined : portNameProblem(port)
   if (port === undefined || problem === undefined) return []
   return [{ fault: 'port-name', port, ...invalidValue(`${path}.port`, place, port, problem) }]
 }
@@ -88,10 +88,10 @@ function endPortErrors(port: PolicyPort, path: string): NetworkPolicyError[] {
     ...invalidValue(`${path}.endPort`, place, endPort, detail),
   })
   if (port.port === undefined) {
-    return port.partial ? [] : [error('no-port', atKey(at), 'may not be specified when `port` is not specified')]
+    return port.incomplete ? [] : [error('no-port', atKey(at), 'may not be specified when `port` is not specified')]
   }
   if (typeof port.port === 'string') {
-    if (hasHole(port.port)) return []
+    if (hasPlaceholder(port.port)) return []
     return [error('named-port', atKey(at), 'may not be specified when `port` is non-numeric')]
   }
   if (!isPortNumber(endPort)) return [error('range', atValue(at), IN_RANGE)]

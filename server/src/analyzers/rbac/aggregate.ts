@@ -1,6 +1,6 @@
 import { memoize } from '../../base/memoize.ts'
 import { type LabelSelector, selects } from '../../objects/selectors.ts'
-import type { AnyRole, ClusterRole, PlacedRole, PolicyRule } from './model.ts'
+import type { AnyRole, ClusterRole, IndexedRole, PolicyRule } from './model.ts'
 
 /** A rule of a role as the authorizer sees it. */
 export interface EffectiveRule {
@@ -8,13 +8,13 @@ export interface EffectiveRule {
   /** 0-based, in the role that is bound. */
   index: number
   /** The ClusterRole that it comes from; undefined for the role's own rules, and for those of default roles. */
-  from: PlacedRole | undefined
+  from: IndexedRole | undefined
 }
 
 /** The depth of aggregated roles that select aggregated roles; real clusters have at most three. */
-const DEEPEST = 30
+const MAX_DEPTH = 30
 /** The number of roles and rules that are read in total: thousands of roles may each select all the others. */
-const MOST = 2_000_000
+const MAX = 2_000_000
 
 type RulesOf = (role: AnyRole) => readonly EffectiveRule[]
 
@@ -23,11 +23,11 @@ type RulesOf = (role: AnyRole) => readonly EffectiveRule[]
  * the other, the rules of the ClusterRoles that it selects, in the order of their names, each rule once. A role's own rules
  * are overwritten. Each role is computed once, on demand; roles that select each other get the rules in the file.
  */
-export function openAggregation(roles: readonly PlacedRole[], defaults: () => readonly AnyRole[]): RulesOf {
+export function createAggregation(roles: readonly IndexedRole[], defaults: () => readonly AnyRole[]): RulesOf {
   const keyOf = memoize(serializeRoleRule)
   const known = new Map<AnyRole, readonly EffectiveRule[]>()
   let clusterRoles: readonly AggregatedRole[] | undefined
-  let left = MOST
+  let left = MAX
   const selected = (selector: LabelSelector, self: ClusterRole): AggregatedRole[] => {
     clusterRoles ??= byName([
       ...roles.map(role => ({ model: role.model, role })),
@@ -52,7 +52,7 @@ export function openAggregation(roles: readonly PlacedRole[], defaults: () => re
     if (found) return found
     const own = role.rules.map((rule, index): EffectiveRule => ({ rule, index, from: undefined }))
     known.set(role, own)
-    if (role.kind === 'Role' || !role.aggregationRule || depth === DEEPEST || left <= 0) return own
+    if (role.kind === 'Role' || !role.aggregationRule || depth === MAX_DEPTH || left <= 0) return own
     const gathered = gather(role, role.aggregationRule.clusterRoleSelectors, depth)
     known.set(role, gathered)
     return gathered
@@ -63,7 +63,7 @@ export function openAggregation(roles: readonly PlacedRole[], defaults: () => re
 /** A ClusterRole whose rules others get; `role` if it is in the files. */
 interface AggregatedRole {
   model: AnyRole
-  role?: PlacedRole
+  role?: IndexedRole
 }
 
 const byName = (sources: readonly AggregatedRole[]): AggregatedRole[] =>

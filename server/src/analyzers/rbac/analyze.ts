@@ -4,7 +4,7 @@ import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { validateObjectMeta } from '../../objects/validate-object-meta.ts'
 import type { CheckContext } from '../context.ts'
-import { type Finding, MOST_FINDINGS } from '../finding.ts'
+import { type Finding, MAX_FINDINGS } from '../finding.ts'
 import { schemaOf } from '../schemas.ts'
 import { headerFindings, type ServedAs } from '../validation/cluster-header.ts'
 import { labelsWithoutValue } from '../validation/label-without-value.ts'
@@ -18,7 +18,7 @@ import { misplaced } from './misplaced.ts'
 import { isBinding, isRole, type RbacObject } from './model.ts'
 import { CLUSTER_SCOPED, RBAC_GROUP, RBAC_KINDS } from './names.ts'
 import { readRbac } from './read.ts'
-import { refusalFinding } from './rejections.ts'
+import { toRejectionFinding } from './rejections.ts'
 import { validateBinding } from './validate-binding.ts'
 import { validateRole } from './validate-role.ts'
 
@@ -26,7 +26,7 @@ import { validateRole } from './validate-role.ts'
 const CHECKS_SELECTOR_VALUES: Minor = 26
 
 /** The object, and every error that kubectl and kube-apiserver would report for it. */
-export function examine(object: KubernetesObject, context: CheckContext): { model: RbacObject; findings: Finding[] } {
+export function analyze(object: KubernetesObject, context: CheckContext): { model: RbacObject; findings: Finding[] } {
   const { version } = context
   const isReadable = object.document.problems.length === 0
   const old = context.old && readRbac(context.old)
@@ -43,11 +43,11 @@ export function examine(object: KubernetesObject, context: CheckContext): { mode
   }
   const invalid = [
     ...validateObjectMeta(model.metadata, rules).map(error => objectMetaFinding(error, wordFor(model.kind))),
-    ...errorsOf(model, old, version).slice(0, MOST_FINDINGS).map(toFinding),
+    ...errorsOf(model, old, version).slice(0, MAX_FINDINGS).map(toFinding),
   ]
   const selectors = model.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
   return {
-    model: isReadable ? model : { ...model, partial: true },
+    model: isReadable ? model : { ...model, incomplete: true },
     findings: [
       ...headerFindings(object, servedAs(object)),
       ...structure.flatMap(problem => structureFindings(object, problem, schema, misplaced)),
@@ -69,16 +69,16 @@ function errorsOf(model: RbacObject, old: RbacObject | undefined, version: Minor
 }
 
 const toFinding = ({ of, error }: AnyRbacError): Finding =>
-  of === 'rbac' ? refusalFinding(error) : selectorFinding(error)
+  of === 'rbac' ? toRejectionFinding(error) : selectorFinding(error)
 
 /** API versions that were removed in Kubernetes 1.22. */
 const FORMER = { [`${RBAC_GROUP}/v1beta1`]: '1.22', [`${RBAC_GROUP}/v1alpha1`]: '1.22' }
 
 /** The apiVersion and kinds that are valid for an object; without a kind, its fields determine the expected one. */
 function servedAs(object: KubernetesObject): ServedAs {
-  const meant = rbacKindOf(object)
-  if (meant === 'ServiceAccount') return { apiVersion: 'v1', kinds: [meant], former: {} }
-  const isMeant = object.kind === undefined && isKindCertain(object.root)
-  const others = RBAC_KINDS.filter(kind => kind !== meant)
-  return { apiVersion: `${RBAC_GROUP}/v1`, kinds: isMeant ? [meant] : [meant, ...others], former: FORMER }
+  const suggestion = rbacKindOf(object)
+  if (suggestion === 'ServiceAccount') return { apiVersion: 'v1', kinds: [suggestion], former: {} }
+  const isSuggested = object.kind === undefined && isKindCertain(object.root)
+  const others = RBAC_KINDS.filter(kind => kind !== suggestion)
+  return { apiVersion: `${RBAC_GROUP}/v1`, kinds: isSuggested ? [suggestion] : [suggestion, ...others], former: FORMER }
 }

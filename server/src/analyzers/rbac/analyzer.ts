@@ -1,6 +1,6 @@
-import { defineKind } from '../analyzer.ts'
+import { defineAnalyzer } from '../analyzer.ts'
 import { schemaOf } from '../schemas.ts'
-import { examine } from './analyze.ts'
+import { analyze } from './analyze.ts'
 import { indexUnguarded } from './deployed-index.ts'
 import { editing } from './editor/editing.ts'
 import { rbacExplainer } from './explain/explain.ts'
@@ -16,10 +16,10 @@ import { rules } from './rules/index.ts'
 import { isGuarded, readGuarded } from './sdewan/guarded-object.ts'
 import { bucketNames } from './sdewan/names.ts'
 import { withoutSuperseded } from './sdewan/superseded.ts'
-import { servedRbac } from './stored.ts'
+import { applyRbacDefaults } from './stored.ts'
 
 /** Roles, bindings and service accounts. */
-export default defineKind<RbacContext>({
+export default defineAnalyzer<RbacContext>({
   id: 'rbac',
   title: 'RBAC',
   group: RBAC_GROUP,
@@ -27,7 +27,7 @@ export default defineKind<RbacContext>({
   also: [{ group: '', kinds: ['ServiceAccount'] }],
   groupBesides: ({ bucketPermission }) => bucketNames(bucketPermission).group,
   variantOf: object => (isGuarded(object) ? 'GuardedObject' : rbacKindOf(object)),
-  neighbours: () => '',
+  partitionKey: () => '',
   clusterScoped: CLUSTER_SCOPED,
   words: ['roleRef', 'apiGroups', 'aggregationRule'],
   rules,
@@ -35,18 +35,18 @@ export default defineKind<RbacContext>({
   read(object, context) {
     if (isGuarded(object, context.bucketPermission))
       return { model: rbacContextOf(object, readGuarded(object), context), findings: [] }
-    const { model, findings: said } = examine(object, context)
+    const { model, findings: said } = analyze(object, context)
     const { findings, verdicts } = withoutSuperseded(said, object, context)
     return { model: rbacContextOf(object, model, context, verdicts), findings }
   },
   checkWorkloadAlone: annotationsOnWorkload.run,
   risks: rbacRisks,
-  serve(object, context) {
+  applyDefaults(object, context) {
     if (isGuarded(object, context.bucketPermission)) return undefined
-    const { model, findings } = examine(object, context)
+    const { model, findings } = analyze(object, context)
     const schema = schemaOf('rbac', context.version, model.kind)
-    const isRefused = model.partial || findings.some(({ apiServer }) => apiServer?.fatal)
-    return schema && !isRefused ? servedRbac(object, model, schema) : undefined
+    const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
+    return schema && !isRejected ? applyRbacDefaults(object, model, schema) : undefined
   },
   editing,
   references: rbacReferences,

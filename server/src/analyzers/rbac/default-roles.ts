@@ -28,7 +28,7 @@ export const defaultRolesAt: (version: Minor) => ReadonlyMap<string, DefaultRole
   )
   for (const [name, rules] of defaultRulesAt(version)) {
     const above = name.startsWith('system:aggregate-to-') ? name.slice('system:aggregate-to-'.length) : undefined
-    const withPlace = rules.map((rule, index) => ({ ...rule, index, path: [], partial: false }))
+    const withPlace = rules.map((rule, index) => ({ ...rule, index, path: [], incomplete: false }))
     roles.push(defaultRole(name, above, version, { rules: withPlace }))
   }
   return new Map(roles)
@@ -43,9 +43,9 @@ function defaultRole(
   const [name = '', namespace = ''] = title.split('/').reverse()
   const labels = new Map([['kubernetes.io/bootstrapping', 'rbac-defaults']])
   if (above !== undefined) labels.set(`${AGGREGATE}${above}`, 'true')
-  const noMetadata = { path: [], generateName: '', uid: '', finalizers: [], ownerReferences: [], partial: false }
+  const noMetadata = { path: [], generateName: '', uid: '', finalizers: [], ownerReferences: [], incomplete: false }
   const metadata = { ...noMetadata, name, namespace, labels, annotations: new Map<string, string>() }
-  const common = { path: [], metadata, rules: [], partial: false }
+  const common = { path: [], metadata, rules: [], incomplete: false }
   const model: AnyRole =
     namespace === ''
       ? { ...common, kind: 'ClusterRole', aggregationRule: undefined, ...parts }
@@ -56,9 +56,9 @@ function defaultRole(
 const aggregating = (name: string): AggregationRule => ({
   path: [],
   clusterRoleSelectors: [
-    { path: [], matchLabels: new Map([[`${AGGREGATE}${name}`, 'true']]), matchExpressions: [], partial: false },
+    { path: [], matchLabels: new Map([[`${AGGREGATE}${name}`, 'true']]), matchExpressions: [], incomplete: false },
   ],
-  partial: false,
+  incomplete: false,
 })
 
 /**

@@ -12,8 +12,8 @@ const NAMES: readonly string[] = [...RBAC_KINDS, 'ServiceAccount']
 /** The intended kind of an object: by its "kind", even if misspelled, otherwise by its fields. */
 export function rbacKindOf({ kind, root }: KubernetesObject): KindName {
   if (kind !== undefined) {
-    const meant = NAMES.includes(kind) ? kind : nearest(kind, NAMES)
-    if (meant !== undefined) return meant as KindName
+    const suggestion = NAMES.includes(kind) ? kind : nearest(kind, NAMES)
+    if (suggestion !== undefined) return suggestion as KindName
   }
   if (fieldOf(root, 'roleRef') || fieldOf(root, 'subjects')) {
     return isNamespaced(root) || bindsRole(root) ? 'RoleBinding' : 'ClusterRoleBinding'

@@ -8,7 +8,7 @@ import {
   type Repeatable,
   subresourceOf,
 } from '../access-lists/access-lists.ts'
-import type { Meant } from '../access-lists/identities.ts'
+import type { Suggestion } from '../access-lists/identities.ts'
 import { faultyRules } from './lint/faulty-rules.ts'
 import { holderRules } from './lint/other-rules.ts'
 import { certainRules, type RuleResources, resourceRules } from './lint/resource-rules.ts'
@@ -26,16 +26,16 @@ import { LIVE_PATTERN } from './match.ts'
 import { isBinding, isRole, itemPath, type PolicyRule } from './model.ts'
 import type { RbacContext } from './rbac-context.ts'
 import { annotationOf } from './sdewan/annotation.ts'
+import { hasLabelPermission } from './sdewan/bucket-context.ts'
 import { bucketNames, bucketResources } from './sdewan/names.ts'
-import { hasLabelPermission } from './sdewan/review.ts'
 
 export const ROLE_FORM: ListForm = { live: LIVE_PATTERN, grants: true, anyGroupSince: 0 }
 
 /** The lists of a role, for the rules that audit policies and roles share. */
-export function listsOf(review: RbacContext, minor: Minor): AccessLists<RuleResources> {
-  const inCore = reportedAsCoreGroup(review)
-  const others = once(() => holderRules(review))
-  const resources = resourceRules(review).map(
+export function listsOf(target: RbacContext, minor: Minor): AccessLists<RuleResources> {
+  const inCore = reportedAsCoreGroup(target)
+  const others = once(() => holderRules(target))
+  const resources = resourceRules(target).map(
     ({ role, rule }): RuleResources => ({
       role,
       rule,
@@ -47,7 +47,7 @@ export function listsOf(review: RbacContext, minor: Minor): AccessLists<RuleReso
       verbs: rule.verbs,
       ...(rule.apiGroups.includes('') && { reported: inCore }),
       isCovered: (group, resource, share = 1) =>
-        [() => role.rules.slice(0, MOST_COMPARED), others].some(rules =>
+        [() => role.rules.slice(0, MAX_COMPARED), others].some(rules =>
           rules().some(one => grants(one, group, resource, rule, share)),
         ),
       moveTo: moves => moveToGroups({ role, rule }, moves, minor),
@@ -57,15 +57,15 @@ export function listsOf(review: RbacContext, minor: Minor): AccessLists<RuleReso
     {
       ...ROLE_FORM,
       resources,
-      identities: identitiesOf(review),
-      repeatable: () => repeatable(review, lists.shared(faultyRules)),
+      identities: identitiesOf(target),
+      repeatable: () => repeatable(target, lists.memo(faultyRules)),
     },
     minor,
   )
   return lists
 }
 
-const MOST_COMPARED = 50
+const MAX_COMPARED = 50
 
 const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: PolicyRule, share: number): boolean =>
   rule.resourceNames.length === 0 &&
@@ -77,17 +77,17 @@ const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: Po
 const hasWrites = (verbs: readonly string[]): boolean => !verbs.every(isReadVerb)
 
 /** Without the lists of rules with mistakes, which have to be corrected first. */
-function* repeatable(review: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {
-  for (const { rule } of certainRules(review).filter(({ rule }) => !faulty.has(rule))) {
+function* repeatable(target: RbacContext, faulty: ReadonlySet<PolicyRule>): Generator<Repeatable> {
+  for (const { rule } of certainRules(target).filter(({ rule }) => !faulty.has(rule))) {
     for (const list of RULE_LISTS) {
       const patternsFor = (item: string) => [
         ...(list === 'resourceNames' ? [] : ['*']),
         ...(list === 'resources' && item.includes('/') ? [`*/${subresourceOf(item)}`] : []),
       ]
-      yield { path: [...rule.path, list], items: rule[list], partial: false, patternsFor }
+      yield { path: [...rule.path, list], items: rule[list], incomplete: false, patternsFor }
     }
   }
-  const { model } = review
+  const { model } = target
   if (!isBinding(model)) return
   const items = model.subjects.map(subject => {
     const { kind, name, namespace } = subject
@@ -95,7 +95,7 @@ function* repeatable(review: RbacContext, faulty: ReadonlySet<PolicyRule>): Gene
       ? JSON.stringify([kind, name, kind === 'ServiceAccount' ? namespace : ''])
       : ''
   })
-  yield { path: [...model.path, 'subjects'], items, of: 'subject', partial: true }
+  yield { path: [...model.path, 'subjects'], items, of: 'subject', incomplete: true }
 }
 
 const RULE_LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const
@@ -105,15 +105,17 @@ const identitiesOf = ({ model }: RbacContext): Identity[] =>
   (isBinding(model) ? model.subjects.filter(isCertainSubject) : []).flatMap(subject => {
     const list = identityList(subject)
     if (!list || otherKind(subject) || isLiteralWildcard(subject)) return []
-    const changeTo = (meant: Meant, preferred: boolean) => [{ ...setSubject(subject, principalOf(meant)), preferred }]
+    const changeTo = (suggestion: Suggestion, preferred: boolean) => [
+      { ...setSubject(subject, principalOf(suggestion)), preferred },
+    ]
     return [{ path: [...subject.path, 'name'], list, name: subject.name, changeTo }]
   })
 
 /** The resources of the guarded group that sdewan/rules-disagree reports if a rule lists them in the core group. */
-function reportedAsCoreGroup(review: RbacContext): ReadonlySet<string> {
-  const names = bucketNames(review.context.bucketPermission)
-  const annotation = annotationOf(review.object, names.annotation)
+function reportedAsCoreGroup(target: RbacContext): ReadonlySet<string> {
+  const names = bucketNames(target.context.bucketPermission)
+  const annotation = annotationOf(target.object, names.annotation)
   return new Set(
-    isRole(review.model) && hasLabelPermission({ annotation, review, names }) ? bucketResources(names) : [],
+    isRole(target.model) && hasLabelPermission({ annotation, target, names }) ? bucketResources(names) : [],
   )
 }

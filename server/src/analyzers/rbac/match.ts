@@ -1,5 +1,5 @@
 import type { RequestAttributes } from '../../request/normalize.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { type MatchResult, pathMatches } from '../access-lists/url-patterns.ts'
 import type { PolicyRule, RuleList } from './model.ts'
 
@@ -29,10 +29,10 @@ export function matchList(rule: PolicyRule, list: RuleList, request: RequestAttr
   let answer: MatchResult = 'no'
   for (const item of rule[list]) {
     if (matchesItem(list, item, request)) return 'yes'
-    if (hasHole(item)) answer = 'depends'
+    if (hasPlaceholder(item)) answer = 'depends'
   }
   // If a template fills in a list or it could not be read, its contents are unknown.
-  return answer === 'no' && rule.partial && rule[list].length === 0 ? 'depends' : answer
+  return answer === 'no' && rule.incomplete && rule[list].length === 0 ? 'depends' : answer
 }
 
 export function matchesItem(list: RuleList, item: string, request: RequestAttributes): boolean {

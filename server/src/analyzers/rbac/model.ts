@@ -6,7 +6,7 @@ import type { Path } from '../../yaml/path.ts'
 /**
  * RBAC objects as kube-apiserver decodes them, before defaults are set: absent, null and empty lists are the
  * same; indexes are those in the file. Paths start at the root of the document. A string that a template fills in
- * contains the hole mark (yaml/hole.ts). See `defaults.ts` for the defaults.
+ * contains the placeholder mark (yaml/placeholder.ts). See `defaults.ts` for the defaults.
  */
 export type RbacObject = AnyRole | AnyBinding | ServiceAccount
 
@@ -18,7 +18,7 @@ interface RbacObjectFields {
   path: Path
   metadata: ObjectMeta
   /** A template may add or remove parts, or a part could not be read: nothing can be said about the whole object. */
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface Role extends RbacObjectFields {
@@ -44,7 +44,7 @@ export interface PolicyRule {
   resourceNames: string[]
   nonResourceURLs: string[]
   /** A template may add to it, or a part could not be read: what it allows is unknown. */
-  partial: boolean
+  incomplete: boolean
 }
 
 /** The string lists of a rule. The path of item `i` in `verbs` is [...rule.path, 'verbs', i]. */
@@ -56,7 +56,7 @@ export interface AggregationRule {
   path: Path
   /** The ClusterRoles that any of them selects are aggregated. */
   clusterRoleSelectors: LabelSelector[]
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface RoleBinding extends RbacObjectFields, Binding {
@@ -82,7 +82,7 @@ export interface Subject {
   namespace: string
   /** "" if missing. */
   apiGroup: string
-  partial: boolean
+  incomplete: boolean
 }
 
 export interface RoleRef {
@@ -94,7 +94,7 @@ export interface RoleRef {
   name: string
   /** "" if missing. */
   apiGroup: string
-  partial: boolean
+  incomplete: boolean
 }
 
 /** An object of the core group; only its name and annotations are checked. */
@@ -126,5 +126,5 @@ export interface LocatedObject<Model extends RbacObject = RbacObject> {
   namespace: string
 }
 
-export type PlacedRole = LocatedObject<AnyRole>
-export type PlacedBinding = LocatedObject<AnyBinding>
+export type IndexedRole = LocatedObject<AnyRole>
+export type IndexedBinding = LocatedObject<AnyBinding>

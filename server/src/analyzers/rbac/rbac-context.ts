@@ -24,5 +24,5 @@ export const rbacContextOf = (
   object,
   context,
   verdicts,
-  hasAround: context.around !== undefined,
+  hasAround: context.deployed !== undefined,
 })

@@ -4,18 +4,18 @@ import { type Minor, NEWEST } from '../../kubernetes/version.ts'
 import { titleIn } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isSameObject } from '../../objects/object.ts'
-import { canBecome, hasHole, legible } from '../../yaml/placeholder.ts'
-import { type EffectiveRule, openAggregation } from './aggregate.ts'
+import { canBecome, displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
+import { createAggregation, type EffectiveRule } from './aggregate.ts'
 import { type DefaultRole, defaultRolesAt } from './default-roles.ts'
 import { accountOf, namespaceOf } from './defaults.ts'
 import {
   type AnyBinding,
   type AnyRole,
+  type IndexedBinding,
+  type IndexedRole,
   isBinding,
   isRole,
   type LocatedObject,
-  type PlacedBinding,
-  type PlacedRole,
   type RbacObject,
   type ServiceAccount,
   type Subject,
@@ -25,7 +25,7 @@ import { codeOfName, possibleSubjects } from './templated.ts'
 
 /** A subject of a binding that matches, or may match. */
 export interface MatchedSubject {
-  binding: PlacedBinding
+  binding: IndexedBinding
   subject: Subject
 }
 
@@ -34,11 +34,11 @@ export interface GrantedRole {
   /** Like `Placed.title`, also for a role that is not in the files. */
   title: string
   /** undefined if it is not in the files. */
-  role: PlacedRole | undefined
+  role: IndexedRole | undefined
   /** Whether it is a default role that every cluster has. */
   isDefault: boolean
   /** If it is not in the files, a role with the same name that this binding does not grant. */
-  sameName?: PlacedRole | undefined
+  sameName?: IndexedRole | undefined
   rules: readonly EffectiveRule[]
   /** false if it may have other rules than these. */
   complete: boolean
@@ -47,26 +47,26 @@ export interface GrantedRole {
 /** An index of all RBAC objects in the files. */
 export interface RbacIndex {
   /** ClusterRoleBindings before RoleBindings, each in the order of the files. */
-  bindings: readonly PlacedBinding[]
+  bindings: readonly IndexedBinding[]
   /** The index of each binding in that order. */
-  order: ReadonlyMap<PlacedBinding, number>
-  roles: readonly PlacedRole[]
+  order: ReadonlyMap<IndexedBinding, number>
+  roles: readonly IndexedRole[]
   /** The entry for an object. */
   placeOf(object: KubernetesObject): LocatedObject | undefined
   serviceAccounts: readonly LocatedObject<ServiceAccount>[]
   /** A ClusterRole if namespace is "". */
-  role(namespace: string, name: string): PlacedRole | undefined
-  roleOf(binding: PlacedBinding): GrantedRole
+  role(namespace: string, name: string): IndexedRole | undefined
+  roleOf(binding: IndexedBinding): GrantedRole
   /** The rules that a binding is known to grant: none if a template can choose any role. */
-  grantedRules(binding: PlacedBinding): readonly EffectiveRule[]
+  grantedRules(binding: IndexedBinding): readonly EffectiveRule[]
   /** The roles whose name a template writes with the same code as that in the binding. */
-  rolesNamedLike(binding: PlacedBinding): readonly PlacedRole[]
+  rolesNamedLike(binding: IndexedBinding): readonly IndexedRole[]
   /** The rules after aggregation. */
-  rulesOf(role: Pick<PlacedRole, 'model'>): readonly EffectiveRule[]
+  rulesOf(role: Pick<IndexedRole, 'model'>): readonly EffectiveRule[]
   /** The roles that every cluster has, by title. */
   defaults: ReadonlyMap<string, DefaultRole>
   /** The bindings that grant a role. */
-  bindingsOf(role: PlacedRole): readonly PlacedBinding[]
+  bindingsOf(role: IndexedRole): readonly IndexedBinding[]
   /** The subjects with exactly that name, including service accounts by their user name, in the order of `bindings`. */
   boundUser(name: string): readonly MatchedSubject[]
   boundGroup(name: string): readonly MatchedSubject[]
@@ -76,40 +76,40 @@ export interface RbacIndex {
 
 /** The title in messages: "Role shop/pod-reader", "ClusterRole {{…}}-viewer". */
 export const rbacObjectTitle = (kind: string, namespace: string, name: string): string =>
-  legible(`${kind} ${namespace === '' ? name : titleIn(namespace, name)}`)
+  displayText(`${kind} ${namespace === '' ? name : titleIn(namespace, name)}`)
 
 /** The key of an object in the index. */
 const objectKey = (kind: string, namespace: string, name: string): string =>
   `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 
-export function placedRbac<Model extends RbacObject>(object: KubernetesObject, model: Model): LocatedObject<Model> {
+export function indexedRbac<Model extends RbacObject>(object: KubernetesObject, model: Model): LocatedObject<Model> {
   const namespace = namespaceOf(model)
   const name = model.metadata.name || `${model.metadata.generateName}…`
   return { object, model, title: rbacObjectTitle(model.kind, namespace, name), namespace }
 }
 
-const readPlaced = (object: KubernetesObject): LocatedObject => placedRbac(object, readRbac(object))
+const readPlaced = (object: KubernetesObject): LocatedObject => indexedRbac(object, readRbac(object))
 
 /** The default roles are those of the version. */
 export function indexRbac(objects: readonly KubernetesObject[], version: Minor = NEWEST): RbacIndex {
-  const placed = objects.map(object => object.shared(readPlaced))
-  const roles = placed.filter(isPlacedRole)
-  const bound = placed.filter(isPlacedBinding)
+  const placed = objects.map(object => object.memo(readPlaced))
+  const roles = placed.filter(isIndexedRole)
+  const bound = placed.filter(isIndexedBinding)
   const bindings = [...bound.filter(({ namespace }) => namespace === ''), ...bound.filter(one => one.namespace !== '')]
   // If several have the same name, the last one counts, as with kubectl apply.
   const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
   const defaults = defaultRolesAt(version)
-  const rulesOf = openAggregation(roles, () =>
+  const rulesOf = createAggregation(roles, () =>
     [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
   )
-  const serviceAccounts = placed.filter(isPlacedAccount)
+  const serviceAccounts = placed.filter(isIndexedAccount)
   const subjects = indexSubjects(bindings, serviceAccounts)
   const byName = new Map(roles.map(role => [role.model.metadata.name, role]))
   const byDocument = groupBy(placed, ({ object }) => object.outer)
   const byRole = groupBy(bindings, ({ model, namespace }) => roleKey(model, namespace))
   const byCode = groupBy(roles, ({ object }) => codeOfName(object, 'metadata'))
-  const rolesNamedLike = ({ object }: PlacedBinding) => byCode.get(codeOfName(object, 'roleRef') ?? '') ?? []
-  const roleOf = (binding: PlacedBinding): GrantedRole => {
+  const rolesNamedLike = ({ object }: IndexedBinding) => byCode.get(codeOfName(object, 'roleRef') ?? '') ?? []
+  const roleOf = (binding: IndexedBinding): GrantedRole => {
     const { model, namespace } = binding
     const key = roleKey(model, namespace)
     const named = rolesNamedLike(binding).findLast(role => keyOfRole(role) === key)
@@ -130,18 +130,20 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     roleOf,
     grantedRules(binding) {
       const { role, rules } = roleOf(binding)
-      return hasHole(binding.model.roleRef.name) && !(role && rolesNamedLike(binding).includes(role)) ? [] : rules
+      return hasPlaceholder(binding.model.roleRef.name) && !(role && rolesNamedLike(binding).includes(role))
+        ? []
+        : rules
     },
     ...subjects,
   }
 }
 
-export const isPlacedRole = (one: LocatedObject): one is PlacedRole => isRole(one.model)
-export const isPlacedBinding = (one: LocatedObject): one is PlacedBinding => isBinding(one.model)
-const isPlacedAccount = (one: LocatedObject): one is LocatedObject<ServiceAccount> =>
+export const isIndexedRole = (one: LocatedObject): one is IndexedRole => isRole(one.model)
+export const isIndexedBinding = (one: LocatedObject): one is IndexedBinding => isBinding(one.model)
+const isIndexedAccount = (one: LocatedObject): one is LocatedObject<ServiceAccount> =>
   one.model.kind === 'ServiceAccount'
 
-const keyOfRole = ({ model, namespace }: PlacedRole): string => objectKey(model.kind, namespace, model.metadata.name)
+const keyOfRole = ({ model, namespace }: IndexedRole): string => objectKey(model.kind, namespace, model.metadata.name)
 
 /** A Role is in the binding's namespace; a ClusterRoleBinding has none. */
 const roleKey = ({ roleRef }: AnyBinding, namespace: string): string =>
@@ -152,11 +154,11 @@ export const UNNAMED_ROLE = 'a role'
 
 function given(
   { roleRef }: AnyBinding,
-  role: PlacedRole | DefaultRole | undefined,
+  role: IndexedRole | DefaultRole | undefined,
   namespace: string,
   rulesOf: (role: AnyRole) => readonly EffectiveRule[],
 ): GrantedRole {
-  const isNamed = roleRef.name !== '' && !hasHole(roleRef.kind)
+  const isNamed = roleRef.name !== '' && !hasPlaceholder(roleRef.kind)
   const title = isNamed
     ? rbacObjectTitle(roleRef.kind, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
     : UNNAMED_ROLE
@@ -164,22 +166,28 @@ function given(
   const rules = rulesOf(role.model)
   if (!('object' in role)) return { title, role: undefined, isDefault: true, rules, complete: true }
   // If a template fills in the name, the role is unknown.
-  return { title: role.title, role, isDefault: false, rules, complete: !role.model.partial && !hasHole(roleRef.name) }
+  return {
+    title: role.title,
+    role,
+    isDefault: false,
+    rules,
+    complete: !role.model.incomplete && !hasPlaceholder(roleRef.name),
+  }
 }
 
 function indexSubjects(
-  bindings: readonly PlacedBinding[],
+  bindings: readonly IndexedBinding[],
   accounts: readonly LocatedObject<ServiceAccount>[],
 ): Pick<RbacIndex, 'boundUser' | 'boundGroup' | 'possiblyBound'> {
   const users = new Map<string, MatchedSubject[]>()
   const groups = new Map<string, MatchedSubject[]>()
   const open: { name: string; bound: MatchedSubject }[] = []
-  const isOutsideChart = openAccounts(accounts)
+  const isOutsideChart = createAccounts(accounts)
   for (const binding of bindings) {
     for (const subject of possibleSubjects(binding)) {
       const name = subjectName(subject, binding.model)
       if (name === undefined) continue
-      if (hasHole(name) || hasHole(subject.kind)) open.push({ name, bound: { binding, subject } })
+      if (hasPlaceholder(name) || hasPlaceholder(subject.kind)) open.push({ name, bound: { binding, subject } })
       else add(subject.kind === 'Group' ? groups : users, name, { binding, subject })
     }
   }
@@ -191,7 +199,7 @@ function indexSubjects(
         const { kind } = bound.subject
         const names = [
           ...(kind === 'Group' || user === undefined ? [] : [user]),
-          ...(kind === 'Group' || hasHole(kind) ? groups : []),
+          ...(kind === 'Group' || hasPlaceholder(kind) ? groups : []),
         ]
         return names.some(one => canBecome(name, one) && !isOutsideChart(one, bound)) ? [bound] : []
       }),
@@ -202,17 +210,17 @@ function indexSubjects(
  * A template that fills in the name of a service account means one whose own name the same chart fills in, if there is any,
  * and not one of other files.
  */
-function openAccounts(accounts: readonly LocatedObject<ServiceAccount>[]) {
+function createAccounts(accounts: readonly LocatedObject<ServiceAccount>[]) {
   const charts = new Set(
     accounts.flatMap(({ object: { uri }, model }) =>
-      isInAnyChart(uri) && hasHole(model.metadata.name) ? releaseOf(uri) : [],
+      isInAnyChart(uri) && hasPlaceholder(model.metadata.name) ? releaseOf(uri) : [],
     ),
   )
   const named = groupBy(accounts, ({ model, namespace }) => `system:serviceaccount:${namespace}:${model.metadata.name}`)
   return (user: string, { binding, subject }: MatchedSubject): boolean => {
     const known = named.get(user) ?? []
     const isOwn =
-      subject.kind === 'ServiceAccount' && hasHole(subject.name) && charts.has(releaseOf(binding.object.uri))
+      subject.kind === 'ServiceAccount' && hasPlaceholder(subject.name) && charts.has(releaseOf(binding.object.uri))
     return isOwn && known.length > 0 && known.every(({ object }) => !isInAnyChart(object.uri))
   }
 }
@@ -226,7 +234,7 @@ function subjectName(subject: Subject, binding: AnyBinding): string | undefined 
     case 'ServiceAccount':
       return accountOf(subject, binding)
     default:
-      return hasHole(subject.kind) ? subject.name : undefined
+      return hasPlaceholder(subject.kind) ? subject.name : undefined
   }
 }
 

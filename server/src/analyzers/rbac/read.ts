@@ -3,7 +3,7 @@ import { readObjectMeta } from '../../objects/object-meta.ts'
 import { readSelector } from '../../objects/selectors.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Path } from '../../yaml/path.ts'
-import { HOLE } from '../../yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { isOutputAt } from '../../yaml/template/written.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { rbacKindOf } from './kind-of.ts'
@@ -16,31 +16,38 @@ export function readRbac(object: KubernetesObject, complete = object.document.pr
   const reader = readerOf(root, path)
   const metadata = readObjectMeta(reader)
   const common = { path, metadata }
-  const isPartial = () => !complete || reader.partial()
+  const isIncomplete = () => !complete || reader.incomplete()
   switch (kind) {
     case 'ServiceAccount':
-      return { kind, ...common, partial: isPartial() }
+      return { kind, ...common, incomplete: isIncomplete() }
     case 'Role': {
       const rules = readRules(reader)
-      return { kind, ...common, rules, partial: isPartial() || somePartial(rules) }
+      return { kind, ...common, rules, incomplete: isIncomplete() || someIncomplete(rules) }
     }
     case 'ClusterRole': {
       const rules = readRules(reader)
       const aggregation = reader.struct('aggregationRule')
       const aggregationRule = aggregation && readAggregation(aggregation)
-      const partial = isPartial() || somePartial(rules) || aggregationRule?.partial === true
-      return { kind, ...common, rules, aggregationRule, partial }
+      const incomplete = isIncomplete() || someIncomplete(rules) || aggregationRule?.incomplete === true
+      return { kind, ...common, rules, aggregationRule, incomplete }
     }
     case 'RoleBinding':
     case 'ClusterRoleBinding': {
       const subjects = reader.items('subjects').map(item => readSubject(readerOf(item.node, item.path), item.index))
       const roleRef = readRoleRef(reader)
-      return { kind, ...common, subjects, roleRef, partial: isPartial() || somePartial([...subjects, roleRef]) }
+      return {
+        kind,
+        ...common,
+        subjects,
+        roleRef,
+        incomplete: isIncomplete() || someIncomplete([...subjects, roleRef]),
+      }
     }
   }
 }
 
-const somePartial = (parts: readonly { partial: boolean }[]): boolean => parts.some(({ partial }) => partial)
+const someIncomplete = (parts: readonly { incomplete: boolean }[]): boolean =>
+  parts.some(({ incomplete }) => incomplete)
 
 const readRules = (object: StructReader): PolicyRule[] =>
   object.items('rules').map(({ node, path, index }) => readRule(node, path, index))
@@ -55,9 +62,9 @@ function readRule(node: Node, path: Path, index: number): PolicyRule {
     nonResourceURLs: reader.texts('nonResourceURLs'),
   }
   // An empty list would allow all names.
-  if (reader.partial() && lists.resourceNames.length === 0 && isOutputAt(node, 'resourceNames'))
-    lists.resourceNames.push(HOLE)
-  return { index, path: reader.path, ...lists, partial: reader.partial() }
+  if (reader.incomplete() && lists.resourceNames.length === 0 && isOutputAt(node, 'resourceNames'))
+    lists.resourceNames.push(PLACEHOLDER)
+  return { index, path: reader.path, ...lists, incomplete: reader.incomplete() }
 }
 
 function readAggregation(reader: StructReader): AggregationRule {
@@ -65,7 +72,7 @@ function readAggregation(reader: StructReader): AggregationRule {
   return {
     path: reader.path,
     clusterRoleSelectors: selectors,
-    partial: reader.partial() || somePartial(selectors),
+    incomplete: reader.incomplete() || someIncomplete(selectors),
   }
 }
 
@@ -76,12 +83,17 @@ function readSubject(reader: StructReader, index: number): Subject {
     namespace: reader.text('namespace'),
     apiGroup: reader.text('apiGroup'),
   }
-  return { index, path: reader.path, ...texts, partial: reader.partial() }
+  return { index, path: reader.path, ...texts, incomplete: reader.incomplete() }
 }
 
 function readRoleRef(object: StructReader): RoleRef {
   const found = object.struct('roleRef')
   const reader = found ?? readerOf(undefined, [...object.path, 'roleRef'])
   const texts = { kind: reader.text('kind'), name: reader.text('name'), apiGroup: reader.text('apiGroup') }
-  return { path: reader.path, given: found !== undefined, ...texts, partial: object.partial() || reader.partial() }
+  return {
+    path: reader.path,
+    given: found !== undefined,
+    ...texts,
+    incomplete: object.incomplete() || reader.incomplete(),
+  }
 }

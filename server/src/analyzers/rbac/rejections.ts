@@ -13,7 +13,8 @@ import { RBAC_GROUP, SUBJECT_KINDS } from './names.ts'
 const REJECTS = 'kube-apiserver rejects the object'
 
 /** The message and the fixes for an error of kube-apiserver. */
-export const refusalFinding = (error: RbacError): Finding => rejectionFinding(error, messageOf(error), fixesFor(error))
+export const toRejectionFinding = (error: RbacError): Finding =>
+  rejectionFinding(error, messageOf(error), fixesFor(error))
 
 function messageOf(error: RbacError): string {
   switch (error.fault) {
@@ -110,8 +111,10 @@ function groupsFix(rule: PolicyRule): FixPlan[] {
 /** Changes to the intended word, or offers every valid one. A missing word cannot be changed. */
 function kindFixes(written: string, words: readonly string[], error: RbacError): FixPlan[] {
   if (written === '' || (written === 'Role' && words.length === 1)) return []
-  const meant = nearest(written, words)
-  return meant === undefined ? words.map(word => replaceValueFix(error, word, false)) : [replaceValueFix(error, meant)]
+  const suggestion = nearest(written, words)
+  return suggestion === undefined
+    ? words.map(word => replaceValueFix(error, word, false))
+    : [replaceValueFix(error, suggestion)]
 }
 
 /** The message for an invalid service account name. */
@@ -125,16 +128,16 @@ function accountNameMessage({ name }: Subject): string {
 /** Changes the name to the last part of a service account's user name, or to a valid spelling. */
 function accountNameFixes({ name, namespace, path }: Subject): FixPlan[] {
   const account = serviceAccountOf(name)
-  const meant = account?.name ?? subdomainName.correct(name)
-  if (meant === undefined || (account && namespace !== '' && namespace !== account.namespace)) return []
-  const changes: Change[] = [{ op: 'set', path: [...path, 'name'], value: meant }]
+  const suggestion = account?.name ?? subdomainName.correct(name)
+  if (suggestion === undefined || (account && namespace !== '' && namespace !== account.namespace)) return []
+  const changes: Change[] = [{ op: 'set', path: [...path, 'name'], value: suggestion }]
   if (account && namespace === '') changes.push({ op: 'insert', path, key: 'namespace', value: account.namespace })
-  return [{ title: `Change to "${meant}"`, preferred: account !== undefined, changes }]
+  return [{ title: `Change to "${suggestion}"`, preferred: account !== undefined, changes }]
 }
 
 /** Splits a rule into one for its resources and one for its URLs. Without resources, only removes the fields that belong to them. */
 function splitRule(rule: PolicyRule): FixPlan[] {
-  if (rule.partial) return []
+  if (rule.incomplete) return []
   const { path, index, resources, apiGroups, nonResourceURLs, verbs } = rule
   if (resources.length === 0 || apiGroups.length === 0) {
     const keys = (['apiGroups', 'resources', 'resourceNames'] as const).filter(key => rule[key].length > 0)

@@ -24,7 +24,7 @@ export function rbacRisks(before: RbacContext, after: RbacContext): Risk[] {
   if (isEqual(old, now)) return []
   const isRejected = [...before.verdicts.values()].some(({ fatal }) => fatal)
   if (isRejected) return beyondCorrection(before.object.root, after.object.root, old.path)
-  if (old.partial || now.partial) return [{ would: 'depend on a template', at: old.path }]
+  if (old.incomplete || now.incomplete) return [{ would: 'depend on a template', at: old.path }]
   if (old.kind !== now.kind || !isSamePlace(old, now)) return [grantAt(old.path)]
   return [
     ...metadataRisks(before, after),
@@ -91,13 +91,13 @@ function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
 const NO_PLACE = { path: undefined, index: undefined }
 
 /** More single rights in one rule are not compared one by one: it would take too long to tell. */
-const MOST_RIGHTS = 2_000
+const MAX_RIGHTS = 2_000
 
 /** Covers of k8s.io/component-helpers (auth/rbac/validation): each right of the rule is one that some rule grants. */
 function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
   if (rules.some(other => roleRuleCovers(other, rule))) return true
   const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = rule
-  if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > MOST_RIGHTS) return false
+  if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > MAX_RIGHTS) return false
   const targets = [
     ...nonResourceURLs.map(url => ({ apiGroups: [], resources: [], resourceNames: [], nonResourceURLs: [url] })),
     ...apiGroups.flatMap(group =>

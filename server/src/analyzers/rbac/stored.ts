@@ -6,7 +6,7 @@ import { isBinding, type RbacObject } from './model.ts'
 import { CLUSTER_SCOPED } from './names.ts'
 
 /** The object with its defaults (pkg/apis/rbac/v1/defaults.go); a cluster-scoped object has no namespace. */
-export function servedRbac(object: KubernetesObject, model: RbacObject, schema: Schema): DecodedObject {
+export function applyRbacDefaults(object: KubernetesObject, model: RbacObject, schema: Schema): DecodedObject {
   const value = (toDecodedJson(object.root, schema) ?? {}) as DecodedObject
   if (CLUSTER_SCOPED.some(kind => kind === model.kind)) {
     const { namespace: _, ...metadata } = (value.metadata ?? {}) as DecodedObject

@@ -1,7 +1,7 @@
 import { notSupported, required } from '../../kubernetes/field-error.ts'
 import { dns1123SubdomainProblem, isPathSegmentName } from '../../kubernetes/names.ts'
 import { atEntry, atValue, type Path, type Place } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { roleGroupOf, subjectGroupOf } from './defaults.ts'
 import type { RbacError } from './faults.ts'
 import type { AnyBinding, RoleRef, Subject } from './model.ts'
@@ -26,21 +26,21 @@ const valueAt = (path: Path, key: string, value: string): Place =>
   value === '' ? atEntry(path) : atValue([...path, key])
 
 function roleErrors({ roleRef, kind: binding }: AnyBinding): RbacError[] {
-  const { kind, name, path, partial } = roleRef
+  const { kind, name, path, incomplete } = roleRef
   const kinds = ROLE_KINDS[binding]
   const group = roleGroupOf(roleRef)
   const errors: RbacError[] = []
-  if (group !== RBAC_GROUP && !hasHole(group)) {
+  if (group !== RBAC_GROUP && !hasPlaceholder(group)) {
     const error = notSupported('roleRef.apiGroup', atValue([...path, 'apiGroup']), group, [RBAC_GROUP])
     errors.push({ fault: 'role-group', roleRef, ...error })
   }
-  if (!kinds.includes(kind) && !mayBeFilledIn(kind, partial)) {
+  if (!kinds.includes(kind) && !mayBeFilledIn(kind, incomplete)) {
     const error = notSupported('roleRef.kind', valueAt(path, 'kind', kind), kind, kinds)
     errors.push({ fault: 'role-kind', roleRef, kinds, binding, ...error })
   }
-  if (name === '' && !partial) {
+  if (name === '' && !incomplete) {
     errors.push({ fault: 'role-name-missing', roleRef, ...required('roleRef.name', atEntry(path)) })
-  } else if (name !== '' && !isPathSegmentName(name) && !hasHole(name)) {
+  } else if (name !== '' && !isPathSegmentName(name) && !hasPlaceholder(name)) {
     const at = atValue([...path, 'name'])
     errors.push({ fault: 'role-name-invalid', roleRef, type: 'Invalid', path: 'roleRef.name', at })
   }
@@ -48,30 +48,31 @@ function roleErrors({ roleRef, kind: binding }: AnyBinding): RbacError[] {
 }
 
 /** Whether a template fills it in, or it could not be read. */
-const mayBeFilledIn = (text: string, partial: boolean): boolean => hasHole(text) || (text === '' && partial)
+const mayBeFilledIn = (text: string, incomplete: boolean): boolean =>
+  hasPlaceholder(text) || (text === '' && incomplete)
 
 function subjectErrors(subject: Subject, path: string, binding: AnyBinding['kind']): RbacError[] {
-  const { kind, name, path: at, partial } = subject
+  const { kind, name, path: at, incomplete } = subject
   const errors: RbacError[] = []
-  if (name === '' && !partial) {
+  if (name === '' && !incomplete) {
     errors.push({ fault: 'subject-name-missing', subject, ...required(`${path}.name`, atEntry(at)) })
   }
   if (kind === 'ServiceAccount') return [...errors, ...accountErrors(subject, path, binding)]
   if (kind === 'User' || kind === 'Group') return [...errors, ...groupErrors(subject, path, RBAC_GROUP)]
-  if (mayBeFilledIn(kind, partial)) return errors
+  if (mayBeFilledIn(kind, incomplete)) return errors
   const error = notSupported(`${path}.kind`, valueAt(at, 'kind', kind), kind, SUBJECT_KINDS)
   return [...errors, { fault: 'subject-kind', subject, ...error }]
 }
 
 function accountErrors(subject: Subject, path: string, binding: AnyBinding['kind']): RbacError[] {
-  const { name, namespace, path: at, partial } = subject
+  const { name, namespace, path: at, incomplete } = subject
   const errors: RbacError[] = []
-  if (name !== '' && !hasHole(name) && dns1123SubdomainProblem(name).length > 0) {
+  if (name !== '' && !hasPlaceholder(name) && dns1123SubdomainProblem(name).length > 0) {
     const error = { type: 'Invalid' as const, path: `${path}.name`, at: atValue([...at, 'name']) }
     errors.push({ fault: 'account-name-invalid', subject, ...error })
   }
   errors.push(...groupErrors(subject, path, ''))
-  if (binding === 'ClusterRoleBinding' && namespace === '' && !partial) {
+  if (binding === 'ClusterRoleBinding' && namespace === '' && !incomplete) {
     errors.push({ fault: 'account-namespace-missing', subject, ...required(`${path}.namespace`, atEntry(at)) })
   }
   return errors
@@ -79,7 +80,7 @@ function accountErrors(subject: Subject, path: string, binding: AnyBinding['kind
 
 function groupErrors(subject: Subject, path: string, wanted: string): RbacError[] {
   const group = subjectGroupOf(subject)
-  if (group === wanted || hasHole(group)) return []
+  if (group === wanted || hasPlaceholder(group)) return []
   const error = notSupported(`${path}.apiGroup`, atValue([...subject.path, 'apiGroup']), group, [wanted])
   return [{ fault: 'subject-group', subject, wanted, ...error }]
 }
@@ -87,7 +88,7 @@ function groupErrors(subject: Subject, path: string, wanted: string): RbacError[
 /** Both are compared after defaults are set. */
 function changeErrors(now: RoleRef, before: RoleRef): RbacError[] {
   const isSame = now.kind === before.kind && now.name === before.name && roleGroupOf(now) === roleGroupOf(before)
-  const isKnown = !now.partial && !before.partial && now.given
+  const isKnown = !now.incomplete && !before.incomplete && now.given
   if (isSame || !isKnown) return []
   return [{ fault: 'role-changed', before, type: 'Invalid', path: 'roleRef', at: atEntry(now.path) }]
 }

@@ -47,16 +47,16 @@ function missing(
   path: string,
   words: string,
 ): RbacError[] {
-  if (rule[list].length > 0 || rule.partial) return []
+  if (rule[list].length > 0 || rule.incomplete) return []
   return [{ fault: 'list-missing', rule, list, ...required(`${path}.${list}`, atEntry([...rule.path, list]), words) }]
 }
 
 /** ValidateClusterRole reports an invalid selector twice. */
 function aggregationErrors(aggregation: AggregationRule, { selectorValues }: RoleValidationOptions): AnyRbacError[] {
-  const { clusterRoleSelectors: selectors, partial } = aggregation
+  const { clusterRoleSelectors: selectors, incomplete } = aggregation
   const path = 'aggregationRule.clusterRoleSelectors'
   if (selectors.length === 0) {
-    if (partial) return []
+    if (incomplete) return []
     const words = 'at least one clusterRoleSelector required if aggregationRule is non-nil'
     return [
       {

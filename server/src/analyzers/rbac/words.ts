@@ -5,7 +5,7 @@ import type { PolicyRule, Subject } from './model.ts'
 
 /** What a rule grants, for a sentence: "get, list and watch on pods and pods/log (core)", "get on the URL /metrics". */
 export function ruleInWords(rule: PolicyRule): string {
-  const template = rule.partial ? ', partly unknown' : ''
+  const template = rule.incomplete ? ', partly unknown' : ''
   return `${verbsInWords(rule)} on ${targetInWords(rule)}${template}`
 }
 

@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { Change, FixPlan } from '../../yaml/change.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { atEntry, atValue } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Finding } from '../finding.ts'
 
 /** The apiVersion and kinds under which the objects are served. */
@@ -21,7 +21,7 @@ export interface ServedAs {
  */
 export function headerFindings(object: KubernetesObject, served: ServedAs): Finding[] {
   const { apiVersion, kind, implied, path } = object
-  if (implied || hasHole(apiVersion ?? '') || hasHole(kind ?? '')) return []
+  if (implied || hasPlaceholder(apiVersion ?? '') || hasPlaceholder(kind ?? '')) return []
   if (kind === undefined || apiVersion === undefined) {
     // A template can add them.
     if (object.root.open) return []
@@ -72,14 +72,14 @@ function nextAfter({ root }: KubernetesObject, key: string): string | undefined 
 }
 
 function unservedHeader(apiVersion: string, kind: string, path: KubernetesObject['path'], served: ServedAs): Finding {
-  const meant = served.kinds.includes(kind) ? kind : (nearest(kind, served.kinds) ?? served.kinds[0] ?? kind)
-  const wrong = [...(apiVersion === served.apiVersion ? [] : ['apiVersion']), ...(kind === meant ? [] : ['kind'])]
-  const values: Record<string, string> = { apiVersion: served.apiVersion, kind: meant }
-  const titles = wrong.map(key => (key === 'kind' ? `kind ${meant}` : served.apiVersion))
+  const suggestion = served.kinds.includes(kind) ? kind : (nearest(kind, served.kinds) ?? served.kinds[0] ?? kind)
+  const wrong = [...(apiVersion === served.apiVersion ? [] : ['apiVersion']), ...(kind === suggestion ? [] : ['kind'])]
+  const values: Record<string, string> = { apiVersion: served.apiVersion, kind: suggestion }
+  const titles = wrong.map(key => (key === 'kind' ? `kind ${suggestion}` : served.apiVersion))
   return {
     rule: 'apiserver/no-kind-match',
     severity: 'error',
-    message: unservedMessage(apiVersion, kind, meant, served),
+    message: unservedMessage(apiVersion, kind, suggestion, served),
     ...(Object.hasOwn(served.former, apiVersion) && { tags: ['deprecated'] }),
     at: atValue([...path, wrong[0] ?? 'apiVersion']),
     apiServer: verdict(
@@ -98,13 +98,13 @@ function unservedHeader(apiVersion: string, kind: string, path: KubernetesObject
   }
 }
 
-function unservedMessage(apiVersion: string, kind: string, meant: string, served: ServedAs): string {
-  const right = `Use ${meant === kind ? served.apiVersion : `${meant} of ${served.apiVersion}`}.`
+function unservedMessage(apiVersion: string, kind: string, suggestion: string, served: ServedAs): string {
+  const right = `Use ${suggestion === kind ? served.apiVersion : `${suggestion} of ${served.apiVersion}`}.`
   if (apiVersion === served.apiVersion)
     return `kubectl rejects the object: ${apiVersion} has no kind "${kind}". ${right}`
   const gone = Object.hasOwn(served.former, apiVersion) ? served.former[apiVersion] : undefined
   if (gone !== undefined)
-    return `kubectl rejects the object: ${meant} was removed from ${apiVersion} in Kubernetes ${gone}. ${right}`
+    return `kubectl rejects the object: ${suggestion} was removed from ${apiVersion} in Kubernetes ${gone}. ${right}`
   return `kubectl rejects the object: Kubernetes has no ${kind} in "${apiVersion}". ${right}`
 }
 

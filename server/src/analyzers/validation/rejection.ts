@@ -18,12 +18,12 @@ export const rejectionFinding = (error: FieldError, message: string, fixes: FixP
   severity: 'error',
   message,
   at: error.at,
-  apiServer: refusalOf(error),
+  apiServer: rejectionOf(error),
   fixes,
 })
 
 /** The server's error. */
-export const refusalOf = ({ type, path, message }: FieldError): ApiServerVerdict => ({
+export const rejectionOf = ({ type, path, message }: FieldError): ApiServerVerdict => ({
   type,
   path,
   stage: 'validation',
@@ -39,5 +39,11 @@ export const replaceValueFix = (error: FieldError, value: string | number, prefe
 })
 
 /** The word that was probably meant as the preferred fix, or else a fix for each word. */
-export const replaceValueFixes = (error: FieldError, meant: string | undefined, words: readonly string[]): FixPlan[] =>
-  meant === undefined ? words.map(word => replaceValueFix(error, word, false)) : [replaceValueFix(error, meant)]
+export const replaceValueFixes = (
+  error: FieldError,
+  suggestion: string | undefined,
+  words: readonly string[],
+): FixPlan[] =>
+  suggestion === undefined
+    ? words.map(word => replaceValueFix(error, word, false))
+    : [replaceValueFix(error, suggestion)]

@@ -1,7 +1,7 @@
 import type { Schema, SchemaType } from '../../objects/schema-terms.ts'
 import type { FixPlan, Json } from '../../yaml/change.ts'
 import { deref } from '../../yaml/fields.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { Node } from '../../yaml/tree.ts'
 import type { RequiredType } from './structure.ts'
 
@@ -20,7 +20,7 @@ function hasType(written: Node | undefined, type: SchemaType | 'null'): boolean 
   const node = deref(written)
   if (node?.type === 'mapping') return type === 'object'
   if (node?.type === 'sequence') return type === 'array'
-  if (node === undefined || node.value === null || hasHole(node.text)) return true
+  if (node === undefined || node.value === null || hasPlaceholder(node.text)) return true
   return typeof node.value === (type === 'integer' ? 'number' : type)
 }
 

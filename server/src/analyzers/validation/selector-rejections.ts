@@ -74,8 +74,10 @@ function operatorFixes({ operator, path, values }: SelectorRequirement): FixPlan
     const word = values.length > 0 ? 'In' : 'Exists'
     return [{ title: `Add operator: ${word}`, changes: [{ op: 'insert', path, key: 'operator', value: word }] }]
   }
-  const meant = SYNONYMS.get(operator) ?? nearest(operator, OPERATORS)
-  return meant === undefined ? OPERATORS.map(word => setOperator(path, word, false)) : [setOperator(path, meant, true)]
+  const suggestion = SYNONYMS.get(operator) ?? nearest(operator, OPERATORS)
+  return suggestion === undefined
+    ? OPERATORS.map(word => setOperator(path, word, false))
+    : [setOperator(path, suggestion, true)]
 }
 
 /** Operators of other selectors. */

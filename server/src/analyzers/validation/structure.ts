@@ -3,11 +3,11 @@ import { type FieldVersions, type Schema, type SchemaType, schemaAt } from '../.
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import { locatorOf, type NodeLocator } from '../../yaml/locate.ts'
 import type { Path, Place } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { isMergeKey } from '../../yaml/resolve.ts'
 import type { Entry, MappingNode, Node, Span } from '../../yaml/tree.ts'
 import { toValue } from '../../yaml/value.ts'
-import { MOST_FINDINGS } from '../finding.ts'
+import { MAX_FINDINGS } from '../finding.ts'
 
 /** Problems that the Kubernetes decoder finds before validation. Paths start at the object. */
 export type StructureProblem =
@@ -44,7 +44,7 @@ function firstOfEach(errors: readonly ErrorObject[]): readonly ErrorObject[] {
   return errors.filter(({ keyword }) => {
     const count = counts.get(keyword) ?? 0
     counts.set(keyword, count + 1)
-    return count < MOST_FINDINGS
+    return count < MAX_FINDINGS
   })
 }
 
@@ -70,10 +70,10 @@ function fromAjv(error: ErrorObject, value: unknown, schema: Schema, locator: No
   if (schemaAt(schema, path) === undefined) return []
   if (error.keyword === 'additionalProperties') {
     const key = String(error.params.additionalProperty)
-    return hasHole(key) ? [] : [{ type: 'UnknownField', path: [...path, key] }]
+    return hasPlaceholder(key) ? [] : [{ type: 'UnknownField', path: [...path, key] }]
   }
   const node = locator.nodeAt(path)
-  return isHole(node) ? [] : [{ type: 'Decode', path, wanted: wantedBy(error), node }]
+  return isPlaceholder(node) ? [] : [{ type: 'Decode', path, wanted: wantedBy(error), node }]
 }
 
 function wantedBy({ keyword, params }: ErrorObject): RequiredType {
@@ -83,7 +83,7 @@ function wantedBy({ keyword, params }: ErrorObject): RequiredType {
   return or === 'integer' ? 'int-or-string' : type
 }
 
-const isHole = (node: Node | undefined): boolean => node?.type === 'scalar' && hasHole(node.text)
+const isPlaceholder = (node: Node | undefined): boolean => node?.type === 'scalar' && hasPlaceholder(node.text)
 
 /** A JSON pointer as a path: steps into arrays become numbers. */
 function fromPointer(pointer: string, value: unknown): Path {
@@ -116,7 +116,7 @@ function duplicates(root: MappingNode): StructureProblem[] {
       continue
     }
     const fields = fieldsOf(node)
-    for (const { key, entry, first } of fields.duplicates.slice(0, MOST_FINDINGS))
+    for (const { key, entry, first } of fields.duplicates.slice(0, MAX_FINDINGS))
       found.push(duplicate([...path, key], entry, first))
     for (const { key, value } of fields.all)
       if (value.type !== 'scalar') open.push({ node: value, path: [...path, key] })

@@ -101,19 +101,19 @@ const fieldsFinder = (_: KubernetesObject) => memoize(fieldsOf)
 function likelyField(object: KubernetesObject, path: Path, schema: Schema | undefined): Misplaced {
   const parent = path.slice(0, -1)
   const fields = Object.keys(schemaAt(schema, parent)?.properties ?? {})
-  const meant = nearest(String(path.at(-1)), fields)
-  if (meant === undefined) {
+  const suggestion = nearest(String(path.at(-1)), fields)
+  if (suggestion === undefined) {
     const few = fields.length > 0 && fields.length <= 5
     return { advice: few ? `Its fields: ${fields.join(', ')}.` : '', fixes: [] }
   }
   const mapping = deref(nodeAt(object.root, parent))
-  if (mapping?.type === 'mapping' && object.shared(fieldsFinder)(mapping).get(meant)) {
-    return { advice: `"${meant}" is already set.`, fixes: [] }
+  if (mapping?.type === 'mapping' && object.memo(fieldsFinder)(mapping).get(suggestion)) {
+    return { advice: `"${suggestion}" is already set.`, fixes: [] }
   }
   const rename: FixPlan = {
-    title: `Rename to "${meant}"`,
+    title: `Rename to "${suggestion}"`,
     preferred: true,
-    changes: [{ op: 'rename', path: [...object.path, ...path], to: meant }],
+    changes: [{ op: 'rename', path: [...object.path, ...path], to: suggestion }],
   }
-  return { advice: `Did you mean "${meant}"?`, fixes: [rename] }
+  return { advice: `Did you mean "${suggestion}"?`, fixes: [rename] }
 }

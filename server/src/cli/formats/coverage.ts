@@ -14,7 +14,7 @@ export const COVERAGE_FORMATS = ['text', 'markdown', 'json'] as const
 
 export function formatCoverage(found: Coverage, format: (typeof COVERAGE_FORMATS)[number], view: View): string {
   if (format === 'json') return `${JSON.stringify(found)}\n`
-  return format === 'markdown' ? markdown(found) : text(found, paintFor(view.colour))
+  return format === 'markdown' ? markdown(found) : text(found, paintFor(view.color))
 }
 
 function text(found: Coverage, paint: Paint): string {

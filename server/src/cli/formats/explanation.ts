@@ -1,6 +1,6 @@
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
-import { titleOfKind } from '../../features/query/explain.ts'
+import { titleOfAnalyzer } from '../../features/query/explain.ts'
 import { overall } from '../../features/query/overall.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { type Paint, paintFor } from '../color.ts'
@@ -36,7 +36,7 @@ export function answersAs(
     explanationFormats[format](isMain(i) ? { ...answer, main: true } : answer, view),
   )
   const whole = format === 'text' ? overall(answers, main).text : undefined
-  return whole === undefined ? parts : [`${paintFor(view.colour).bold(printable(whole))}\n`, ...parts]
+  return whole === undefined ? parts : [`${paintFor(view.color).bold(printable(whole))}\n`, ...parts]
 }
 
 function json({ request, explanations, main }: AnsweredRequest): string {
@@ -44,10 +44,10 @@ function json({ request, explanations, main }: AnsweredRequest): string {
 }
 
 /** A tree: the request, then the objects that apply to it, then their rules in the order of evaluation. */
-function text({ request, explanations }: AnsweredRequest, { colour }: View): string {
-  const paint = paintFor(colour)
+function text({ request, explanations }: AnsweredRequest, { color }: View): string {
+  const paint = paintFor(color)
   const branches = explanations.map(explanation => ({
-    line: `${titleOfKind(explanation.kind)}  ${paint.bold(printable(explanation.verdict))}  ${paint.dim(documentTitle(explanation))}`,
+    line: `${titleOfAnalyzer(explanation.kind)}  ${paint.bold(printable(explanation.verdict))}  ${paint.dim(documentTitle(explanation))}`,
     below: stepsTree(explanation.trace, paint),
   }))
   const tree = branches.length === 0 ? ['└ no policy in these files applies to this request'] : drawn(branches)

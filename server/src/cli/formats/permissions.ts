@@ -10,9 +10,9 @@ import type { View } from '../report.ts'
 /** What a user can do: one line for each rule, with the namespace, the grant and its place. */
 export function permissionsText(
   { user, groups, permissions, unknown, byDefault, onlyIf }: Permissions,
-  { colour }: View,
+  { color }: View,
 ): string {
-  const paint = paintFor(colour)
+  const paint = paintFor(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
   const rows = permissions.map(({ namespace, words, via, by, ...place }) => ({
     cells: [namespace === '' ? 'everywhere' : `in ${namespace}`, words, via],
@@ -33,9 +33,9 @@ export function permissionsText(
 export function holdersText(
   { holders, unknown, byDefault, onlyIf }: Holders,
   request: ApiRequest,
-  { colour }: View,
+  { color }: View,
 ): string {
-  const paint = paintFor(colour)
+  const paint = paintFor(color)
   const { user, groups, ...asked } = request
   const rows = holders.map(({ kind, name, namespace, by, via, ...place }) => ({
     cells: [`${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`, countRuleFromOne(by), via],

@@ -9,8 +9,8 @@ import { type CheckReport, isFailure, riskOf, SEVERITIES, type View } from '../r
 import { excerptOf, splitLines } from './excerpt.ts'
 
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
-export function text(report: CheckReport, { colour }: View): string {
-  const paint = paintFor(colour)
+export function text(report: CheckReport, { color }: View): string {
+  const paint = paintFor(color)
   const { problems, texts, minor = [] } = report
   const blocks = problemBlocks(problems, texts, paint)
   const least = SEVERITIES.findLast(one => minor.some(({ severity }) => severity === one))

@@ -1,21 +1,21 @@
-import type { Kind } from '../../analyzers/analyzer.ts'
+import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { CheckContext } from '../../analyzers/context.ts'
 import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
-import { kinds } from '../../analyzers/index.ts'
+import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import type { Position, SourceText } from '../../api/text.ts'
 import { memoize, once } from '../../base/memoize.ts'
-import { finish, flatMapInSteps, type Steps } from '../../base/task.ts'
+import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { mayHoldWorkloads } from '../../cluster/pod-places.ts'
 import type { Minor, VersionRange } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
-import type { PlacedDocument } from '../../objects/source-documents.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
 import { textObject } from '../../objects/text-object.ts'
 import { withSeverity } from '../../rules/severity.ts'
-import { type FindAround, openAround } from '../../workspace/around.ts'
-import { type FindOld, openBaseline } from '../../workspace/baseline.ts'
+import { type FindDeployed, openAround } from '../../workspace/around.ts'
+import { createBaseline, type FindOld } from '../../workspace/baseline.ts'
 import { clusterPartIn } from '../../workspace/document-contents.ts'
 import { readKustomizations } from '../../workspace/kustomize/kustomize-use.ts'
 import { unlessOverwritten } from '../../workspace/kustomize/overwritten.ts'
@@ -24,14 +24,14 @@ import { withServerVersion } from '../../workspace/server-version.ts'
 import {
   isForcedAuditPolicy,
   type ReadSettings,
-  type Recognised,
-  recognised,
+  type SupportedObject,
+  supportedObjects,
 } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFile } from '../../yaml/open-file.ts'
 import { atValue } from '../../yaml/path.ts'
-import { openStream } from '../../yaml/stream.ts'
-import { openJudge } from '../fix/fix-safety.ts'
+import { parseStream } from '../../yaml/stream.ts'
+import { createRiskFinder } from '../fix/fix-safety.ts'
 import { checkExpectations } from '../query/comments/expectations.ts'
 import { withAssumedVersion } from './assumed-version.ts'
 import { editedDocument, firstAccepted } from './first-accepted.ts'
@@ -43,22 +43,22 @@ import { suppressed } from './suppressed.ts'
 import { notAMapping, syntaxFindings } from './syntax.ts'
 import { withoutTemplateArtifacts } from './template-findings.ts'
 
-export { type Recognised, recognised } from '../../workspace/supported-objects.ts'
+export { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 
 /** All problems in the files, in the order of the files. */
 export function check(texts: readonly SourceText[], given: CheckOptions = {}): Problem[] {
   const options = keepValidOptions(given)
   const [first] = texts
-  const findOld = openBaseline(options.baseline)
+  const findOld = createBaseline(options.baseline)
   const documents = texts.flatMap(({ uri, text }) => documentsOf(text, options).map(document => ({ uri, document })))
-  const settings = { ...options, findKustomizeUse: finish(readKustomizations(documents)) }
-  const read = memoize(({ uri, document }: PlacedDocument) => recognised(uri, document, settings))
-  const findAround = openAround(documents, settings, read)
+  const settings = { ...options, findKustomizeUse: runSync(readKustomizations(documents)) }
+  const read = memoize(({ uri, document }: SourceDocument) => supportedObjects(uri, document, settings))
+  const findDeployed = openAround(documents, settings, read)
   const all = once(() => documents.flatMap(read))
-  const ours = (one: PlacedDocument) => read(one).map(found => withServerVersion(found, all))
+  const supported = (one: SourceDocument) => read(one).map(found => withServerVersion(found, all))
   return [
     ...(first ? optionProblems(first.uri, given).flatMap(problem => withSeverity(problem, options)) : []),
-    ...documents.flatMap(one => checkDocument(one.uri, one.document, settings, findOld, findAround, ours(one))),
+    ...documents.flatMap(one => checkDocument(one.uri, one.document, settings, findOld, findDeployed, supported(one))),
   ]
 }
 
@@ -66,26 +66,29 @@ export function check(texts: readonly SourceText[], given: CheckOptions = {}): P
  * With `as`, the first document is read literally, like kube-apiserver's file. The other documents are still checked.
  */
 function documentsOf(text: string, { as }: CheckOptions): readonly StreamDocument[] {
-  const { documents } = openStream(text)
+  const { documents } = parseStream(text)
   return as ? [parseFile(text), ...documents.slice(1)] : documents
 }
 
 export type CheckSettings = CheckOptions & ReadSettings
 
 /**
- * The problems of one document. Without `findAround` they only depend on it, so an unchanged document is not checked
+ * The problems of one document. Without `findDeployed` they only depend on it, so an unchanged document is not checked
  * again.
  */
-export function* checkInSteps(
+export function* checkTask(
   uri: string,
   document: StreamDocument,
   options: CheckSettings,
-  findOld: FindOld = openBaseline(options.baseline),
-  findAround?: FindAround,
-  ours: readonly Recognised[] = recognised(uri, document, options),
-): Steps<Problem[]> {
-  const { kept, remarks } = suppressed(document, yield* findIn(uri, document, ours, options, findOld, findAround))
-  const expectations = yield* checkExpectations(uri, document, ours, { ...options, around: findAround })
+  findOld: FindOld = createBaseline(options.baseline),
+  findDeployed?: FindDeployed,
+  supported: readonly SupportedObject[] = supportedObjects(uri, document, options),
+): Task<Problem[]> {
+  const { kept, remarks } = suppressed(
+    document,
+    yield* findIn(uri, document, supported, options, findOld, findDeployed),
+  )
+  const expectations = yield* checkExpectations(uri, document, supported, { ...options, deployed: findDeployed })
   // Severities are applied last: a comment for a disabled rule is still needed, and problems in comments also have a
   // rule.
   const inComments = [
@@ -95,27 +98,27 @@ export function* checkInSteps(
   const found = [...kept, ...inComments].flatMap(one =>
     withSeverity(one.finding, options).map(finding => (finding === one.finding ? one : { ...one, finding })),
   )
-  const judge = openJudge(document, options, () => problems)
+  const findRisks = createRiskFinder(document, options, () => problems)
   const accepted: ChooseFixes = fixes =>
     firstAccepted(fixes, ({ edits }) => checkDocument(uri, editedDocument(document, edits), options))
-  const problems = yield* flatMapInSteps(firstOfEachRule(found), one => [
-    toProblem(one, judge, one.finding.rule === 'yaml/syntax' ? accepted : fixes => fixes),
+  const problems = yield* flatMapTask(firstOfEachRule(found), one => [
+    toProblem(one, findRisks, one.finding.rule === 'yaml/syntax' ? accepted : fixes => fixes),
   ])
   return problems
 }
 
-/** `checkInSteps` without pauses. */
-export const checkDocument = (...asked: Parameters<typeof checkInSteps>): Problem[] => finish(checkInSteps(...asked))
+/** `checkTask` without pauses. */
+export const checkDocument = (...asked: Parameters<typeof checkTask>): Problem[] => runSync(checkTask(...asked))
 
 /** The errors in a document after which its other objects are not checked. A List can have hundreds of thousands. */
-const MOST_ERRORS = 1_000
+const MAX_ERRORS = 1_000
 
-const stoppedAt = ({ object, kind }: Recognised): LocatedFinding[] =>
-  foundIn(object, kind.id, [
+const stoppedAt = ({ object, analyzer }: SupportedObject): LocatedFinding[] =>
+  foundIn(object, analyzer.id, [
     {
       rule: 'yaml/too-many-errors',
       severity: 'error',
-      message: `This and all later objects of this document are not checked: it already has more than ${MOST_ERRORS} errors.`,
+      message: `This and all later objects of this document are not checked: it already has more than ${MAX_ERRORS} errors.`,
       at: atValue(object.path),
     },
   ])
@@ -123,38 +126,40 @@ const stoppedAt = ({ object, kind }: Recognised): LocatedFinding[] =>
 function* findIn(
   uri: string,
   document: StreamDocument,
-  ours: readonly Recognised[],
+  supported: readonly SupportedObject[],
   options: CheckSettings,
   findOld: FindOld,
-  findAround: FindAround | undefined,
-): Steps<LocatedFinding[]> {
+  findDeployed: FindDeployed | undefined,
+): Task<LocatedFinding[]> {
   const gates = options.featureGates ?? {}
-  const host = ours.find(({ object }) => object.outerPath.length === 0)
-  const unreadable = textFindings(document, options, host?.kind)
-  const broken = host ? foundIn(host.object, host.kind.id, unreadable) : foundInText(uri, document, 'yaml', unreadable)
+  const host = supported.find(({ object }) => object.outerPath.length === 0)
+  const unreadable = textFindings(document, options, host?.analyzer)
+  const broken = host
+    ? foundIn(host.object, host.analyzer.id, unreadable)
+    : foundInText(uri, document, 'yaml', unreadable)
   // The object is then a mixture of several, so its problems would only follow from this one.
   if (unreadable.some(({ rule }) => rule === 'yaml/duplicate-key')) return broken
   const all = [...broken]
   const overwritten = options.findKustomizeUse?.(uri)?.overwritten
   let errors = 0
-  for (const one of ours) {
-    if (errors > MOST_ERRORS) return [...all, ...stoppedAt(one)]
-    const { object, kind } = one
-    const held = foundIn(object, kind.id, heldTextFindings(object))
-    const found = acrossVersions(object, kind, versionsOf(options.kubernetesVersion, object), {
+  for (const one of supported) {
+    if (errors > MAX_ERRORS) return [...all, ...stoppedAt(one)]
+    const { object, analyzer } = one
+    const held = foundIn(object, analyzer.id, heldTextFindings(object))
+    const found = acrossVersions(object, analyzer, versionsOf(options.kubernetesVersion, object), {
       gates,
       isVersionAssumed: (options.kubernetesVersion ?? object.clusterVersion) === undefined,
       bucketPermission: options.bucketPermission,
-      old: findOld(object, kind),
+      old: findOld(object, analyzer),
       ...(findOld.other && { before: findOld.other }),
-      ...(findAround && { around: () => findAround(kind) }),
+      ...(findDeployed && { deployed: () => findDeployed(analyzer) }),
     }).map(one => (overwritten?.size ? { ...one, finding: unlessOverwritten(one.finding, object, overwritten) } : one))
     all.push(...held, ...(object.document.problems.length > 0 ? endingBefore([...broken, ...held], found) : found))
     // A rule can be switched off, or not be an error in this project.
     errors += found.flatMap(({ finding }) => withSeverity(finding, options)).filter(isError).length
     yield
   }
-  return [...all, ...(yield* workloadFindings(uri, document, options, findAround))]
+  return [...all, ...(yield* workloadFindings(uri, document, options, findDeployed))]
 }
 
 /** The problems that are reported at the workloads of a document, such as a namespace without policies. */
@@ -162,17 +167,17 @@ function* workloadFindings(
   uri: string,
   document: StreamDocument,
   options: CheckSettings,
-  findAround: FindAround | undefined,
-): Steps<LocatedFinding[]> {
+  findDeployed: FindDeployed | undefined,
+): Task<LocatedFinding[]> {
   if (!mayHoldWorkloads(document.document.text)) return []
   const { to: version } = versionsOf(options.kubernetesVersion)
-  return yield* flatMapInSteps(clusterPartIn(uri, document, options).workloads, workload =>
-    kinds.flatMap(kind => {
+  return yield* flatMapTask(clusterPartIn(uri, document, options).workloads, workload =>
+    analyzers.flatMap(analyzer => {
       // After a syntax error the content is partly guessed.
-      const own = workload.object.document.problems.length > 0 ? [] : kind.checkWorkloadAlone?.(workload, version)
-      const related = findAround && kind.checkWorkload?.(workload, findAround(kind), version)
+      const own = workload.object.document.problems.length > 0 ? [] : analyzer.checkWorkloadAlone?.(workload, version)
+      const related = findDeployed && analyzer.checkWorkload?.(workload, findDeployed(analyzer), version)
       const findings = [...(own ?? []), ...(related ?? [])]
-      return findings.length > 0 ? foundIn(workload.object, kind.id, findings) : []
+      return findings.length > 0 ? foundIn(workload.object, analyzer.id, findings) : []
     }),
   )
 }
@@ -187,16 +192,18 @@ const isBefore = (a: Position, b: Position): boolean =>
   a.line < b.line || (a.line === b.line && a.character < b.character)
 
 /** Problems of the text itself, except in documents without supported objects. */
-function textFindings(place: StreamDocument, options: CheckOptions, kind: Kind | undefined): Finding[] {
-  const hasOurs = kind !== undefined
+function textFindings(place: StreamDocument, options: CheckOptions, analyzer: Analyzer | undefined): Finding[] {
+  const hasSupported = analyzer !== undefined
   const forced = isForcedAuditPolicy(place, options)
-  if (hasOurs || forced || (mentionsUs(place) && !isInComment(place))) {
+  if (hasSupported || forced || (mentionsUs(place) && !isInComment(place))) {
     const findings = syntaxFindings(place.document)
     if (findings.length > 0) return findings
   }
-  if (forced) return hasOurs ? [] : [notAMapping(place.document)]
+  if (forced) return hasSupported ? [] : [notAMapping(place.document)]
   // kube-apiserver only reads the first document of an audit policy, so a separator would not help there.
-  const mayHaveSeveral = hasOurs ? kind.id !== 'audit-policy' : mayContainSupportedObject(place.document.text, kinds)
+  const mayHaveSeveral = hasSupported
+    ? analyzer.id !== 'audit-policy'
+    : mayContainSupportedObject(place.document.text, analyzers)
   return mayHaveSeveral ? missingSeparatorFindings(place.document) : []
 }
 
@@ -211,7 +218,7 @@ function foundIn(object: KubernetesObject, kind: string, findings: readonly Find
 
 /** The text cannot be read, but names a supported group with a version, and no kind that is unsupported. */
 const mentionsUs = ({ document: { text } }: StreamDocument): boolean =>
-  kinds.some(
+  analyzers.some(
     ({ group, kinds: names }) =>
       text.replaceAll(`.${group}/`, '').includes(`${group}/v`) &&
       (names.some(name => text.includes(name)) || !text.includes('kind:')),
@@ -235,23 +242,23 @@ function foundInText(
 /** Reports the problems of every version in the range, and names the versions if not all have them. */
 function acrossVersions(
   object: KubernetesObject,
-  kind: Kind,
+  analyzer: Analyzer,
   range: VersionRange,
   context: Omit<CheckContext, 'version'>,
 ): LocatedFinding[] {
   const minors = minorsOf(range)
   const findingsIn = (version: Minor) =>
-    withoutTemplateArtifacts(kind.check(object, { version, ...context }), object, one =>
-      kind.check(one, { ...context, version, around: undefined }),
+    withoutTemplateArtifacts(analyzer.check(object, { version, ...context }), object, one =>
+      analyzer.check(one, { ...context, version, deployed: undefined }),
     )
   const [only] = minors
   if (minors.length === 1 && only !== undefined) {
     const findings = findingsIn(only)
     return foundIn(
       object,
-      kind.id,
+      analyzer.id,
       context.isVersionAssumed
-        ? withAssumedVersion(findings, version => kind.check(object, { ...context, version }))
+        ? withAssumedVersion(findings, version => analyzer.check(object, { ...context, version }))
         : findings,
     )
   }
@@ -267,7 +274,7 @@ function acrossVersions(
   const found = [...merged.values()]
   return foundIn(
     object,
-    kind.id,
+    analyzer.id,
     found.map(({ finding }) => finding),
   ).map((one, i) => {
     const { minors: some = minors } = found[i] ?? {}

@@ -2,7 +2,7 @@ import type { Position } from '../../api/text.ts'
 import type { LocatedFinding } from './problems.ts'
 
 /** The most problems of one rule and severity that are listed for one document. Thousands have one cause. */
-export const MOST_LISTED = 100
+export const MAX_LISTED = 100
 
 /**
  * The problems to list, in the order of the text. Ranges, messages and fixes are only computed for these, because a rule
@@ -18,7 +18,7 @@ export function firstOfEachRule(found: readonly LocatedFinding[]): LocatedFindin
   for (const one of found.toSorted((a, b) => compare(a.range.start, b.range.start))) {
     const { rule, severity, message, apiServer } = one.finding
     const same = byRule.get(rule + severity) ?? { count: 0, last: -1 }
-    if (same.count > MOST_LISTED) continue
+    if (same.count > MAX_LISTED) continue
     if (!apiServer) {
       const { line, character } = one.range.start
       const key = `${line}:${character} ${rule} ${one.versions} ${message}`
@@ -27,11 +27,11 @@ export function firstOfEachRule(found: readonly LocatedFinding[]): LocatedFindin
     }
     same.count++
     byRule.set(rule + severity, same)
-    if (same.count <= MOST_LISTED) same.last = listed.push(one) - 1
+    if (same.count <= MAX_LISTED) same.last = listed.push(one) - 1
   }
   for (const { count, last } of byRule.values()) {
     const one = listed[last]
-    if (one && count > MOST_LISTED) listed[last] = withNote(one)
+    if (one && count > MAX_LISTED) listed[last] = withNote(one)
   }
   return listed
 }
@@ -40,6 +40,6 @@ const compare = (a: Position, b: Position): number => a.line - b.line || a.chara
 
 function withNote(one: LocatedFinding): LocatedFinding {
   const { message, rule } = one.finding
-  const note = `(Only the first ${MOST_LISTED} problems of ${rule} in this document are listed.)`
+  const note = `(Only the first ${MAX_LISTED} problems of ${rule} in this document are listed.)`
   return { ...one, finding: { ...one.finding, message: `${message} ${note}` } }
 }

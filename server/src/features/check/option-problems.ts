@@ -1,4 +1,4 @@
-import { kinds } from '../../analyzers/index.ts'
+import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
 import { RULE_SETTINGS } from '../../config/config.ts'
 import { nearest } from '../../kubernetes/nearest.ts'
@@ -21,7 +21,7 @@ export function keepValidOptions(options: CheckOptions): CheckOptions {
   }
 }
 
-const isKind = (as: string): boolean => kinds.some(({ id }) => id === as)
+const isKind = (as: string): boolean => analyzers.some(({ id }) => id === as)
 
 /** Reports invalid options at the start of the first file. */
 export function optionProblems(uri: string, options: CheckOptions): Problem[] {

@@ -7,8 +7,8 @@ import { docsPage } from '../../rules/rule-page.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { hostEdits } from '../../yaml/embedded.ts'
 import { formatPlace } from '../../yaml/path.ts'
-import { legible } from '../../yaml/placeholder.ts'
-import { type JudgeFixes, withSafety } from '../fix/fix-safety.ts'
+import { displayText } from '../../yaml/placeholder.ts'
+import { type FindFixRisks, withSafety } from '../fix/fix-safety.ts'
 import { planEdits } from '../fix/plan-edits.ts'
 import { type Related, relatedInDocument } from './related.ts'
 
@@ -29,7 +29,7 @@ export type ChooseFixes = (fixes: readonly ProposedFix[]) => readonly ProposedFi
 /** A problem underlines one line, unless it fades its whole range. Fixes are computed on first use. */
 export function toProblem(
   { object, kind, finding, toRange, versions }: LocatedFinding,
-  judge: JudgeFixes,
+  findRisks: FindFixRisks,
   choose: ChooseFixes,
 ): Problem {
   const { rule, severity, message, at, apiServer, related, tags, request, fixes: plans = [] } = finding
@@ -51,17 +51,17 @@ export function toProblem(
   if (tags) problem.tags = [...tags]
   if (request !== undefined) problem.request = request
   return addLazyFixes(problem, () =>
-    choose(plans.flatMap(plan => toFix(object, plan))).map(fix => withSafety(fix, judge)),
+    choose(plans.flatMap(plan => toFix(object, plan))).map(fix => withSafety(fix, findRisks)),
   )
 }
 
 /** A name in a file can have a megabyte, and a text that quotes it. */
-const LONGEST = 1000
+const MAX_LENGTH = 1000
 
 /** For people. What happens is at the start of a message, and what to do at its end. */
 function worded(text: string): string {
-  const all = legible(text)
-  return all.length > LONGEST ? `${all.slice(0, LONGEST / 2)} … ${all.slice(3 - LONGEST / 2)}` : all
+  const all = displayText(text)
+  return all.length > MAX_LENGTH ? `${all.slice(0, MAX_LENGTH / 2)} … ${all.slice(3 - MAX_LENGTH / 2)}` : all
 }
 
 function toRelated(

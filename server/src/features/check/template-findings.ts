@@ -7,7 +7,7 @@ import { nodeAt, spanOf } from '../../yaml/locate.ts'
 import { formatPlace, type Path } from '../../yaml/path.ts'
 import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
 import { createExclusionTest } from '../../yaml/template/exclusion.ts'
-import { hasPlaceholder } from '../../yaml/template/script-placeholder.ts'
+import { hasScriptPlaceholder } from '../../yaml/template/script-placeholder.ts'
 
 /** The findings of an object without the other objects. */
 type CheckAlone = (object: KubernetesObject) => Finding[]
@@ -26,17 +26,17 @@ const relative = ({ at }: Finding, object: KubernetesObject): Path => at.path.sl
 function isAtPlaceholder(finding: Finding, object: KubernetesObject): boolean {
   const { at } = finding
   if (at.inside || at.span) return false
-  if (at.part === 'key') return hasPlaceholder(String(at.path.at(-1)))
+  if (at.part === 'key') return hasScriptPlaceholder(String(at.path.at(-1)))
   const value = nodeAt(object.root, relative(finding, object))
   // YAML reads {name} as a mapping with one key and no value.
   const isWord = value?.type === 'mapping' && /^\{[\w.-]+\}$/.test(object.document.text.slice(value.start, value.end))
-  return isWord || (value?.type === 'scalar' && hasPlaceholder(value.text))
+  return isWord || (value?.type === 'scalar' && hasScriptPlaceholder(value.text))
 }
 
 /** A condition can make the object one of another project, and add the fields of that kind. */
 function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
-  if (finding.apiServer?.type !== 'UnknownField' || !object.shared(mayBeForeign)) return false
-  const regionAt = (path: Path) => object.shared(regionsIn).at(nodeAt(object.root, path)?.start ?? 0).id
+  if (finding.apiServer?.type !== 'UnknownField' || !object.memo(mayBeForeign)) return false
+  const regionAt = (path: Path) => object.memo(regionsIn).at(nodeAt(object.root, path)?.start ?? 0).id
   return regionAt(relative(finding, object)) !== regionAt(['metadata'])
 }
 

@@ -1,5 +1,5 @@
 import type { Problem } from '../../api/problem.ts'
-import type { Steps } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 
 /** The lines of a text from `from` up to but not including `to`. */
 interface Lines {
@@ -17,8 +17,8 @@ export function* finishedProblems(
   text: string,
   line: number,
   all: Problem[],
-  check: (text: string) => Steps<Problem[]>,
-): Steps<Problem[]> {
+  check: (text: string) => Task<Problem[]>,
+): Task<Problem[]> {
   if (all.length === 0) return all
   const lines = text.split(/\r\n|\r|\n/)
   const entry = blockAt(lines, line)
@@ -32,7 +32,7 @@ export function* finishedProblems(
       ...lines.slice(block.to),
     ].join('\n')
   /** Those that are also problems without some lines. This checks a whole text. */
-  function* without(block: Lines, from: number, problems: readonly Problem[]): Steps<Problem[]> {
+  function* without(block: Lines, from: number, problems: readonly Problem[]): Task<Problem[]> {
     if (problems.length === 0) return []
     const more = openLines(lines, block.from, from)
     const left = yield* check(textWithout(block, more))

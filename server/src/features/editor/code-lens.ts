@@ -1,36 +1,41 @@
-import type { Kind } from '../../analyzers/analyzer.ts'
+import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
 import type { YamlStream } from '../../yaml/document.ts'
-import { legible } from '../../yaml/placeholder.ts'
-import { type Recognised, recognised } from '../check/diagnostics.ts'
+import { displayText } from '../../yaml/placeholder.ts'
+import { type SupportedObject, supportedObjects } from '../check/diagnostics.ts'
 import { type CoverageOptions, coverageOf } from '../query/coverage.ts'
 import { coverageInWords } from '../query/coverage-rows.ts'
 
 /** One lens for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
 export const lensRangesOf = (uri: string, stream: YamlStream, options: CheckOptions = {}): Range[] =>
   stream.documents.flatMap(document =>
-    recognised(uri, document, options).flatMap(({ object, kind }) =>
-      hasKind(object, kind) && kind.editing.forms.length > 0 ? [startOf(object)] : [],
+    supportedObjects(uri, document, options).flatMap(({ object, analyzer }) =>
+      hasKind(object, analyzer) && analyzer.editing.forms.length > 0 ? [startOf(object)] : [],
     ),
   )
 
 /** The coverage of a policy with more characters would delay the next keystroke. */
-const LONGEST_POLICY = 15_000
+const MAX_POLICY_LENGTH = 15_000
 
 /** What an object does, in a few words; undefined if nothing is certain. */
-export function summaryOf({ object, kind }: Recognised, options: FeatureOptions & CoverageOptions): string | undefined {
-  const hasCoverage = kind.id === 'audit-policy' && object.root.end - object.root.start <= LONGEST_POLICY
+export function summaryOf(
+  { object, analyzer }: SupportedObject,
+  options: FeatureOptions & CoverageOptions,
+): string | undefined {
+  const hasCoverage = analyzer.id === 'audit-policy' && object.root.end - object.root.start <= MAX_POLICY_LENGTH
   const coverage = hasCoverage ? coverageOf([object], options) : undefined
-  const summary = coverage ? coverageInWords(coverage) : kind.editing.summary(object, contextOf(options, kind, object))
-  return summary && legible(summary)
+  const summary = coverage
+    ? coverageInWords(coverage)
+    : analyzer.editing.summary(object, contextOf(options, analyzer, object))
+  return summary && displayText(summary)
 }
 
 /** Links move the text below them, so they do not come and go while a new object gets its kind. */
-const hasKind = ({ apiVersion = '', kind = '' }: KubernetesObject, { group, kinds }: Kind): boolean =>
+const hasKind = ({ apiVersion = '', kind = '' }: KubernetesObject, { group, kinds }: Analyzer): boolean =>
   kinds.includes(kind) || !apiVersion.startsWith(group)
 
 /** The object's first key, in the containing object if that embeds it as a mapping. */

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
 import { lineAt } from '../../yaml/lines.ts'
 import type { Node, Span } from '../../yaml/tree.ts'
-import { recognised } from '../check/diagnostics.ts'
+import { supportedObjects } from '../check/diagnostics.ts'
 import { isOwnLine } from '../check/suppression/comment.ts'
 
 /** Whole lines, counted from 0 in the file. The first one stays visible. */
@@ -17,15 +17,15 @@ export interface FoldingRangeData {
  * has none. Otherwise all documents are included, because editors use only one source of ranges.
  */
 export function foldingRangesOf(stream: YamlStream): FoldingRangeData[] {
-  const isOurs = stream.documents.some(document => recognised('', document).length > 0)
-  return isOurs ? stream.documents.flatMap(foldingRangesIn) : []
+  const isSupported = stream.documents.some(document => supportedObjects('', document).length > 0)
+  return isSupported ? stream.documents.flatMap(foldingRangesIn) : []
 }
 
 /** The foldable ranges of one document, supported or not. */
 export const foldingRangesIn = (document: StreamDocument): FoldingRangeData[] =>
   [
     ...foldsIn(document),
-    ...recognised('', document).flatMap(({ object }) => (object.embedding ? embeddedFolds(object) : [])),
+    ...supportedObjects('', document).flatMap(({ object }) => (object.embedding ? embeddedFolds(object) : [])),
   ].sort((a, b) => a.startLine - b.startLine || b.endLine - a.endLine)
 
 function foldsIn({ document, line }: StreamDocument): FoldingRangeData[] {

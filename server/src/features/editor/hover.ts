@@ -9,7 +9,7 @@ import { scalarText } from '../../yaml/embedded/scalar-text.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
-import { legible } from '../../yaml/placeholder.ts'
+import { displayText } from '../../yaml/placeholder.ts'
 import { type Spot, spotAt } from '../../yaml/spot.ts'
 import { type ObjectAt, objectAt } from './object-at.ts'
 
@@ -29,17 +29,21 @@ export function hoverAt(
   // The indentation of an embedded text is not part of it.
   if (position.line === range.start.line && position.character < range.start.character) return undefined
   const markdown =
-    found.kind.editing.hover(found.object, spot, contextOf(options, found.kind, found.object)) ??
+    found.analyzer.editing.hover(found.object, spot, contextOf(options, found.analyzer, found.object)) ??
     schemaHover(found, spot, options)
-  return markdown === undefined ? undefined : { markdown: legible(markdown), range }
+  return markdown === undefined ? undefined : { markdown: displayText(markdown), range }
 }
 
 /** The rest of the containing object is not supported. */
 const startsWith = (path: Spot['path'], start: Spot['path']): boolean => start.every((step, i) => path[i] === step)
 
 /** The schema's text for a field, for a listed value, or for the items of a list. */
-function schemaHover({ kind, object }: ObjectAt, { path, part }: Spot, options: FeatureOptions): string | undefined {
-  const root = schemaOf(kind.id, contextOf(options, kind, object).version, kind.variantOf?.(object))
+function schemaHover(
+  { analyzer, object }: ObjectAt,
+  { path, part }: Spot,
+  options: FeatureOptions,
+): string | undefined {
+  const root = schemaOf(analyzer.id, contextOf(options, analyzer, object).version, analyzer.variantOf?.(object))
   const own = path.slice(object.path.length)
   const schema = schemaAt(root, own)
   if (schema === undefined || own.length === 0) return undefined
@@ -58,11 +62,11 @@ interface Hover {
 
 /** The hover in a string with its own language; undefined for other strings. */
 function stringHover(
-  { object, kind, offset }: ObjectAt,
+  { object, analyzer, offset }: ObjectAt,
   path: Path,
   options: FeatureOptions,
 ): { hover: Hover | undefined } | undefined {
-  const language = kind.editing.inString(object, path, contextOf(options, kind, object))
+  const language = analyzer.editing.inString(object, path, contextOf(options, analyzer, object))
   if (!language) return undefined
   const node = deref(nodeAt(object.document.root, path))
   const scalar = node?.type === 'scalar' ? scalarText(object.document, node) : undefined

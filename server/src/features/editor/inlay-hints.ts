@@ -1,9 +1,9 @@
 import type { Position, Range } from '../../api/text.ts'
 import { memoize } from '../../base/memoize.ts'
-import type { Steps } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
-import { recognised } from '../../workspace/supported-objects.ts'
+import { supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { locatorOf } from '../../yaml/locate.ts'
 import type { Place } from '../../yaml/path.ts'
@@ -25,12 +25,12 @@ export function* inlayHintsOf(
   range: Range,
   options: FeatureOptions = {},
   writing?: number,
-): Steps<InlayHintData[]> {
+): Task<InlayHintData[]> {
   const isAsked = ({ line }: Position): boolean => range.start.line <= line && line <= range.end.line
   const written = writing === undefined ? undefined : documentAt(stream, { line: writing, character: 0 })
   const hints: InlayHintData[] = []
   const allowanceFor = memoize(fileAllowance)
-  let left = MOST_ANSWERED
+  let left = MAX_ANSWERED
   for (const document of documentsIn(stream, range)) {
     const { text } = document.document
     const isOpen =
@@ -49,12 +49,12 @@ export function* inlayHintsOf(
 }
 
 /** Some editors ask for the hints of the whole file after each change, and each answer can take some milliseconds. */
-const MOST_ANSWERED = 1_000
+const MAX_ANSWERED = 1_000
 
 function objectHints(uri: string, document: StreamDocument, options: FeatureOptions): InlayHintData[] {
   const context = contextOf(options)
-  return recognised(uri, document).flatMap(({ kind, object }) => {
-    const hints = kind.editing.hints(object, context)
+  return supportedObjects(uri, document).flatMap(({ analyzer, object }) => {
+    const hints = analyzer.editing.hints(object, context)
     if (hints.length === 0) return []
     const behind = placeFinder(object)
     return hints.map(({ at, label, tooltip }) => ({

@@ -4,7 +4,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { deployedObjects } from '../../workspace/document-contents.ts'
-import { objectsByKind } from '../../workspace/supported-objects.ts'
+import { objectsByAnalyzer } from '../../workspace/supported-objects.ts'
 import type { TextIndex } from '../../workspace/text-index.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { fieldOf } from '../../yaml/fields.ts'
@@ -31,7 +31,7 @@ const keptObjects = memoizeByObject(
 )
 
 /** References to more objects at once are not searched: a selector can select thousands. */
-const MOST_TARGETS = 100
+const MAX_TARGETS = 100
 
 /** `position` counts from the first line of the document. */
 export function navigationAt(index: TextIndex, outer: YamlDocument, position: Position): Navigation {
@@ -43,13 +43,13 @@ export function navigationAt(index: TextIndex, outer: YamlDocument, position: Po
     return kept.objects
   })
   const referencesOf = (object: KubernetesObject) =>
-    objectsByKind(objects).flatMap(({ kind, own }) => kind.references?.(object, own, cluster) ?? [])
+    objectsByAnalyzer(objects).flatMap(({ analyzer, own }) => analyzer.references?.(object, own, cluster) ?? [])
   const isAtCursor = ({ object, at }: ObjectPlace) =>
     nodeAt(object.document.root, at.path) !== undefined && contains(rangeOfPlace(object, at), position)
   const own = all.filter(one => one.outer === outer && contains(one.toRange(one.root), position))
   const origin = own.flatMap(referencesOf).find(isAtCursor)
   const targets = origin ? all.filter(origin.leadsTo) : own.slice(-1)
-  const searched = targets.slice(0, MOST_TARGETS)
+  const searched = targets.slice(0, MAX_TARGETS)
   const definitions = targets.map(object => ({
     object,
     at: atValue([...object.path, ...(fieldOf(object.root, 'metadata') ? ['metadata', 'name'] : ['kind'])]),

@@ -4,10 +4,10 @@ import type { ReadSettings } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { offsetInEmbedded } from '../../yaml/embedded.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
-import { type Recognised, recognised } from '../check/diagnostics.ts'
+import { type SupportedObject, supportedObjects } from '../check/diagnostics.ts'
 
 /** The supported object at a position, and the offset in the object's own document. */
-export interface ObjectAt extends Recognised {
+export interface ObjectAt extends SupportedObject {
   offset: number
 }
 
@@ -19,12 +19,14 @@ export function objectAt(
   settings?: ReadSettings,
 ): ObjectAt | undefined {
   const document = documentAt(stream, position)
-  return document && innermostObjectAt(recognised(uri, document, settings), document, offsetAt(document, position))
+  return (
+    document && innermostObjectAt(supportedObjects(uri, document, settings), document, offsetAt(document, position))
+  )
 }
 
 /** For nested objects, the innermost one. */
 export function innermostObjectAt(
-  objects: readonly Recognised[],
+  objects: readonly SupportedObject[],
   { document }: StreamDocument,
   offset: number,
 ): ObjectAt | undefined {

@@ -25,11 +25,13 @@ export function refactoringsAt(
   const inComment = document ? toExpectation(uri, document, position, options) : []
   const found = objectAt(uri, stream, position)
   if (!found || found.object.document.problems.length > 0) return inComment
-  const { object, kind, offset } = found
+  const { object, analyzer, offset } = found
   const path = pathAt(object.document.root, offset)
-  const inObject = kind.editing.refactorings(object, path, contextOf(options, kind, object)).map(refactoring => ({
-    title: refactoring.title,
-    edits: planEdits(object, refactoring),
-  }))
+  const inObject = analyzer.editing
+    .refactorings(object, path, contextOf(options, analyzer, object))
+    .map(refactoring => ({
+      title: refactoring.title,
+      edits: planEdits(object, refactoring),
+    }))
   return [...inComment, ...inObject.filter(({ edits }) => edits.length > 0)]
 }

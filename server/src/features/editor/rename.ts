@@ -6,7 +6,7 @@ import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { TextIndex } from '../../workspace/text-index.ts'
 import { nodeAt } from '../../yaml/locate.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { toFix } from '../check/problems.ts'
 import type { Navigation } from './navigation.ts'
 
@@ -46,7 +46,7 @@ export function prepareRenaming(
       const words = document.text.includes(name) ? document.text.split(/[^\w.:-]+/) : []
       return words.some(one => (isUnread && one === name) || (object.kind === 'ServiceAccount' && isUserOf(one, name)))
     })
-  if (unclear || hasHole(name))
+  if (unclear || hasPlaceholder(name))
     return { problem: `${fileName((unclear ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
   return { object, name, places }
 }

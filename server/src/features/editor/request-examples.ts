@@ -1,24 +1,27 @@
 import { SCHEMA_ONLY } from '../../analyzers/editing.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
-import { finish, flatMapInSteps, type Steps } from '../../base/task.ts'
+import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { EXAMPLES } from '../../request/problem.ts'
 import { requestLine } from '../../request/request-line.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
-import type { Recognised } from '../check/diagnostics.ts'
+import type { SupportedObject } from '../check/diagnostics.ts'
 
 /** The number of objects that are asked for examples. A file can contain thousands. */
-const MOST_OBJECTS = 5
+const MAX_OBJECTS = 5
 
 /** Example requests: first those that these objects decide about, then one of each supported form. */
-export const requestExamplesOf = (objects: readonly Recognised[], options?: FeatureOptions): string[] =>
-  finish(requestExamplesInSteps(objects, options))
+export const requestExamplesOf = (objects: readonly SupportedObject[], options?: FeatureOptions): string[] =>
+  runSync(requestExamplesTask(objects, options))
 
-export function* requestExamplesInSteps(objects: readonly Recognised[], options: FeatureOptions = {}): Steps<string[]> {
-  const own = yield* flatMapInSteps(objects.slice(0, MOST_OBJECTS), ({ object, kind }) =>
-    kind.editing.examples(object, contextOf(options, kind, object)),
+export function* requestExamplesTask(
+  objects: readonly SupportedObject[],
+  options: FeatureOptions = {},
+): Task<string[]> {
+  const own = yield* flatMapTask(objects.slice(0, MAX_OBJECTS), ({ object, analyzer }) =>
+    analyzer.editing.examples(object, contextOf(options, analyzer, object)),
   )
-  const forms = objects.length > 0 ? objects.flatMap(({ kind }) => kind.editing.forms) : SCHEMA_ONLY.forms
+  const forms = objects.length > 0 ? objects.flatMap(({ analyzer }) => analyzer.editing.forms) : SCHEMA_ONLY.forms
   return [...new Set([...own.map(lineOf), ...forms.map(form => EXAMPLES[form])])]
 }
 

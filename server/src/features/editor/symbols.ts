@@ -9,9 +9,9 @@ import { deref } from '../../yaml/fields.ts'
 import { rangeOf } from '../../yaml/lines.ts'
 import { nodeAt, spanOf } from '../../yaml/locate.ts'
 import { atEntry, atKey, formatPath, type Path } from '../../yaml/path.ts'
-import { legible } from '../../yaml/placeholder.ts'
+import { displayText } from '../../yaml/placeholder.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
-import { type Recognised, recognised } from '../check/diagnostics.ts'
+import { type SupportedObject, supportedObjects } from '../check/diagnostics.ts'
 
 /** An entry of the outline, with the names of LSP's DocumentSymbol. */
 export interface DocumentSymbolData {
@@ -27,13 +27,17 @@ export interface DocumentSymbolData {
 /** The supported objects as an outline. Embedded ones are listed under the object that contains them. */
 export function symbolsOf(uri: string, stream: YamlStream, options: FeatureOptions = {}): DocumentSymbolData[] {
   const context = contextOf(options)
-  return stream.documents.flatMap(document => symbolsIn(document, recognised(uri, document), context))
+  return stream.documents.flatMap(document => symbolsIn(document, supportedObjects(uri, document), context))
 }
 
-function symbolsIn(document: StreamDocument, ours: readonly Recognised[], context: CheckContext): DocumentSymbolData[] {
-  if (ours.length === 0) return []
-  const whole = ours.find(({ object }) => isWhole(object))
-  const held = ours.filter(({ object }) => !isWhole(object)).map(found => heldSymbol(document, found, context))
+function symbolsIn(
+  document: StreamDocument,
+  supported: readonly SupportedObject[],
+  context: CheckContext,
+): DocumentSymbolData[] {
+  if (supported.length === 0) return []
+  const whole = supported.find(({ object }) => isWhole(object))
+  const held = supported.filter(({ object }) => !isWhole(object)).map(found => heldSymbol(document, found, context))
   if (whole) {
     const symbol = objectSymbol(whole, context)
     return [{ ...symbol, children: [...symbol.children, ...held] }]
@@ -47,21 +51,21 @@ function symbolsIn(document: StreamDocument, ours: readonly Recognised[], contex
 
 const isWhole = ({ path, outerPath }: KubernetesObject): boolean => path.length + outerPath.length === 0
 
-function objectSymbol({ object, kind }: Recognised, context: CheckContext): DocumentSymbolData {
+function objectSymbol({ object, analyzer }: SupportedObject, context: CheckContext): DocumentSymbolData {
   const range = object.toRange(object.root)
   const title = rangeOfPlace(object, atEntry([...object.path, 'kind']))
   return {
-    name: nameOf(object.root) || (kind.kinds[0] ?? kind.title),
-    detail: legible(object.apiVersion ?? ''),
+    name: nameOf(object.root) || (analyzer.kinds[0] ?? analyzer.title),
+    detail: displayText(object.apiVersion ?? ''),
     kind: 'object',
     range,
     selectionRange: containsRange(range, title) ? title : { start: range.start, end: range.start },
-    children: symbolsInObject({ object, kind }, context),
+    children: symbolsInObject({ object, analyzer }, context),
   }
 }
 
 /** Named after the key that contains it: "data['policy.yaml'] · Policy". */
-function heldSymbol(document: StreamDocument, found: Recognised, context: CheckContext): DocumentSymbolData {
+function heldSymbol(document: StreamDocument, found: SupportedObject, context: CheckContext): DocumentSymbolData {
   const { object } = found
   const symbol = objectSymbol(found, context)
   const path = object.embedding ? object.outerPath : object.path
@@ -75,15 +79,15 @@ function heldSymbol(document: StreamDocument, found: Recognised, context: CheckC
   }
 }
 
-const symbolsInObject = ({ object, kind }: Recognised, context: CheckContext): DocumentSymbolData[] =>
-  kind.editing.outline(object, context).map(part => partSymbol(object, part))
+const symbolsInObject = ({ object, analyzer }: SupportedObject, context: CheckContext): DocumentSymbolData[] =>
+  analyzer.editing.outline(object, context).map(part => partSymbol(object, part))
 
 function partSymbol(object: KubernetesObject, { name, detail, at, selection, children }: Outline): DocumentSymbolData {
   const range = rangeOfPlace(object, at)
   const selected = rangeOfPlace(object, selection)
   return {
-    name: legible(name),
-    ...(detail !== undefined && { detail: legible(detail) }),
+    name: displayText(name),
+    ...(detail !== undefined && { detail: displayText(detail) }),
     kind: 'item',
     range,
     selectionRange: containsRange(range, selected) ? selected : range,
@@ -98,7 +102,7 @@ function nameOf(root: MappingNode): string {
 
 function nameAt(root: Node, path: Path): string {
   const node = deref(nodeAt(root, path))
-  return node?.type === 'scalar' && node.value !== null ? legible(node.text) : ''
+  return node?.type === 'scalar' && node.value !== null ? displayText(node.text) : ''
 }
 
 const containsRange = (outer: Range, inner: Range): boolean =>

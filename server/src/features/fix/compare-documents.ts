@@ -4,29 +4,30 @@ import type { CheckOptions, FixRisk } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { minorsOf, versionsOf } from '../../workspace/options.ts'
-import { isForcedAuditPolicy, type Recognised, recognised } from '../../workspace/supported-objects.ts'
+import { isForcedAuditPolicy, type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFile } from '../../yaml/open-file.ts'
-import { openStream } from '../../yaml/stream.ts'
+import { parseStream } from '../../yaml/stream.ts'
 import { findParts } from '../../yaml/template/find-parts.ts'
 
 /** An effect of a change that the author has to decide about, and the affected lines of the file. */
-export interface PlacedRisk {
+export interface LocatedRisk {
   would: FixRisk
   lines: { first: number; last: number }
 }
 
 /** Compares a document with its changed version. */
-export function openComparison(before: StreamDocument, options: CheckOptions): (text: string) => PlacedRisk[] {
+export function createComparison(before: StreamDocument, options: CheckOptions): (text: string) => LocatedRisk[] {
   const everywhere = { first: before.line, last: before.line + before.document.lineStarts.length }
-  const objects = recognised('', before, options)
+  const objects = supportedObjects('', before, options)
   const parts = templateOf(before)
   return text => {
-    const [after, ...more] = isForcedAuditPolicy(before, options) ? [parseFile(text)] : openStream(text).documents
+    const [after, ...more] = isForcedAuditPolicy(before, options) ? [parseFile(text)] : parseStream(text).documents
     if (!after || more.length > 0) return [{ would: 'add or remove objects', lines: everywhere }]
     if (templateOf(after) !== parts) return [{ would: 'depend on a template', lines: everywhere }]
-    const changed = recognised('', { ...after, index: before.index }, options)
-    const isSame = objects.length === changed.length && objects.every(({ kind }, i) => kind === changed[i]?.kind)
+    const changed = supportedObjects('', { ...after, index: before.index }, options)
+    const isSame =
+      objects.length === changed.length && objects.every(({ analyzer }, i) => analyzer === changed[i]?.analyzer)
     if (!isSame) return [{ would: 'add or remove objects', lines: everywhere }]
     return objects.flatMap((old, i) => {
       const now = changed[i]
@@ -46,17 +47,17 @@ const isUntouched = (a: KubernetesObject, b: KubernetesObject): boolean =>
   !a.document.text.includes('&') &&
   a.document.text.slice(a.root.start, a.root.end) === b.document.text.slice(b.root.start, b.root.end)
 
-const correctionRisks = (old: KubernetesObject, now: KubernetesObject): PlacedRisk[] =>
+const correctionRisks = (old: KubernetesObject, now: KubernetesObject): LocatedRisk[] =>
   beyondCorrection(old.root, now.root, old.path).map(risk => placed(old, risk))
 
-function placed(object: KubernetesObject, { would, at }: Risk): PlacedRisk {
+function placed(object: KubernetesObject, { would, at }: Risk): LocatedRisk {
   const { start, end } = rangeOfPlace(object, { path: at, part: 'value' })
   return { would, lines: { first: start.line, last: end.line } }
 }
 
-function risksOf({ object, kind }: Recognised, now: Recognised, options: CheckOptions): PlacedRisk[] {
+function risksOf({ object, analyzer }: SupportedObject, now: SupportedObject, options: CheckOptions): LocatedRisk[] {
   const { featureGates: gates = {}, bucketPermission } = options
   return minorsOf(versionsOf(options.kubernetesVersion, object)).flatMap(version =>
-    kind.risks(object, now.object, { version, gates, bucketPermission }).map(risk => placed(object, risk)),
+    analyzer.risks(object, now.object, { version, gates, bucketPermission }).map(risk => placed(object, risk)),
   )
 }

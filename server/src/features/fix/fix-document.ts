@@ -1,23 +1,23 @@
 import type { Fix, Problem } from '../../api/problem.ts'
 import type { TextEdit } from '../../api/text.ts'
-import type { Steps } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { rangeOf } from '../../yaml/lines.ts'
 import { applyFixes } from './apply-fixes.ts'
-import { fixInSteps } from './fix-texts.ts'
+import { fixTask } from './fix-texts.ts'
 
 /**
  * The edits of all safe fixes of a document, in lines counted from its own first one; `check` finds the problems of a
  * text. If one fix depends on another, the result is one edit from the first change to the last.
  */
-export function* fixDocument(document: YamlDocument, check: (text: string) => Problem[]): Steps<TextEdit[]> {
+export function* fixDocument(document: YamlDocument, check: (text: string) => Problem[]): Task<TextEdit[]> {
   const before = document.text
   const problems = check(before)
   const fixes = problems.flatMap(({ fixes }) => fixes.filter(fix => fix.safe))
   if (fixes.length === 0) return []
   const uri = problems[0]?.uri ?? ''
   const checkAll = (texts: { text: string }[]) => texts.flatMap(({ text }) => check(text))
-  const { texts } = yield* fixInSteps([{ uri, text: before }], checkAll)
+  const { texts } = yield* fixTask([{ uri, text: before }], checkAll)
   const after = texts[0]?.text ?? before
   return oneByOne(uri, before, fixes, after) ?? differenceOf(document, after)
 }

@@ -2,44 +2,44 @@ import type { CheckOptions, Fix, FixRisk, Problem, ProposedFix } from '../../api
 import { once } from '../../base/memoize.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { editText, inDocument } from './apply-fixes.ts'
-import { openComparison, type PlacedRisk } from './compare-documents.ts'
+import { createComparison, type LocatedRisk } from './compare-documents.ts'
 
 /** The risk of a document's preferred fixes; undefined if a fix is safe. */
 type FixRisks = ReadonlyMap<Fix, FixRisk | undefined>
 
-export type JudgeFixes = () => FixRisks
+export type FindFixRisks = () => FixRisks
 
 /** Evaluates the preferred fixes of all problems of a document together, on first use. */
-export function openJudge(
+export function createRiskFinder(
   document: StreamDocument,
   options: CheckOptions,
   problems: () => readonly Problem[],
-): JudgeFixes {
+): FindFixRisks {
   return once(() => {
     const fixes = problems().flatMap(problem => problem.fixes.filter(({ preferred }) => preferred))
-    return judgeOnce(document, fixes, options)
+    return findRisksOnce(document, fixes, options)
   })
 }
 
-export function withSafety({ title, preferred, edits }: ProposedFix, judge: JudgeFixes): Fix {
+export function withSafety({ title, preferred, edits }: ProposedFix, findRisks: FindFixRisks): Fix {
   return {
     title,
     preferred,
     get safe() {
-      return preferred && judge().has(this) && judge().get(this) === undefined
+      return preferred && findRisks().has(this) && findRisks().get(this) === undefined
     },
     get risk() {
-      return preferred ? judge().get(this) : undefined
+      return preferred ? findRisks().get(this) : undefined
     },
     edits,
   }
 }
 
 /** The number of characters that are read to evaluate the fixes of one document: about as many as in half a second. */
-const MOST_READ = 500_000
+const MAX_READ = 500_000
 
 /** Fixes with the same edits, such as those of a key that many rules merge, are judged together. */
-function judgeOnce(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
+function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const byEdits = new Map<string, Fix>()
   const firsts = fixes.map(fix => {
     const key = JSON.stringify(fix.edits)
@@ -47,7 +47,7 @@ function judgeOnce(document: StreamDocument, fixes: readonly Fix[], options: Che
     byEdits.set(key, first)
     return first
   })
-  const verdicts = judgeFixRisks(document, [...byEdits.values()], options)
+  const verdicts = findFixRisks(document, [...byEdits.values()], options)
   return new Map(
     fixes.flatMap((fix, i) => {
       const first = firsts[i] ?? fix
@@ -60,12 +60,12 @@ function judgeOnce(document: StreamDocument, fixes: readonly Fix[], options: Che
  * Tries all fixes at once. If the result is not safe, only the fixes at the affected place are tried in smaller groups,
  * so that the document is not read once for each fix.
  */
-function judgeFixRisks(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
+function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const verdicts = new Map<Fix, FixRisk | undefined>()
   if (fixes.length === 0) return verdicts
-  const risksOf = openComparison(document, options)
+  const risksOf = createComparison(document, options)
   let safe: Fix[] = []
-  let left = MOST_READ
+  let left = MAX_READ
   for (let open = [...fixes]; open.length > 0; open = open.filter(fix => !verdicts.has(fix))) {
     let { text, applied } = applyTo(document, safe, open)
     // A fix that overlaps a safe one is evaluated without it.
@@ -107,7 +107,7 @@ function applyTo(place: StreamDocument, safe: readonly Fix[], others: readonly F
 }
 
 /** A single fix at an affected place is the cause. Of several, the first half is tried again. */
-function withoutRisky(tried: readonly Fix[], risks: readonly PlacedRisk[], verdicts: Map<Fix, FixRisk | undefined>) {
+function withoutRisky(tried: readonly Fix[], risks: readonly LocatedRisk[], verdicts: Map<Fix, FixRisk | undefined>) {
   const dropped = new Set<Fix>()
   const byLine = [...tried].sort((a, b) => firstLine(a) - firstLine(b))
   for (const { would, lines } of risks) {

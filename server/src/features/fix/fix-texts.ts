@@ -1,9 +1,9 @@
 import type { Fix, Problem } from '../../api/problem.ts'
 import type { SourceText } from '../../api/text.ts'
-import { finish, type Steps } from '../../base/task.ts'
+import { runSync, type Task } from '../../base/task.ts'
 import { applyFixes, type MapOffset } from './apply-fixes.ts'
 import { isCause, nextFixes } from './fix-rounds.ts'
-import { openAgenda } from './pending-fixes.ts'
+import { createPendingFixes } from './pending-fixes.ts'
 import { findWorsenedFiles } from './worsened-files.ts'
 
 /** The result of applying fixes to files. */
@@ -14,7 +14,7 @@ export interface FixedTexts {
   /** The titles of the applied fixes, by URI. */
   fixed: Map<string, string[]>
   /** Files that a fix would have made worse. They keep their version before it. */
-  refused: string[]
+  rejected: string[]
 }
 
 export interface FixSettings {
@@ -25,29 +25,30 @@ export interface FixSettings {
 }
 
 /** One round for each rule is enough for all of them. */
-const MOST_PASSES = 40
+const MAX_PASSES = 40
 
 type Check = (texts: SourceText[]) => Problem[]
 
-/** `fixInSteps` without pauses. */
+/** `fixTask` without pauses. */
 export const fixTexts = (texts: readonly SourceText[], check: Check, settings?: FixSettings): FixedTexts =>
-  finish(fixInSteps(texts, check, settings))
+  runSync(fixTask(texts, check, settings))
 
 /**
  * Applies the safe fixes of the current problems, each once. This takes several passes, because a fix may need the
  * place of another. Problems that only appear in later passes are reported and left to the author. There is a step for each time that the texts are checked.
  */
-export function* fixInSteps(
+export function* fixTask(
   texts: readonly SourceText[],
   check: Check,
   { isWritable = () => true, isShown = () => true, unsafe = false }: FixSettings = {},
-): Steps<FixedTexts> {
-  const state: FixedTexts = { texts: [...texts], problems: check([...texts]), fixed: new Map(), refused: [] }
-  const agenda = openAgenda()
+): Task<FixedTexts> {
+  const state: FixedTexts = { texts: [...texts], problems: check([...texts]), fixed: new Map(), rejected: [] }
+  const agenda = createPendingFixes()
   const owners = new Map<Fix, Problem>()
   const isWanted = (fix: Fix) =>
-    (unsafe ? fix.preferred : fix.safe) && fix.edits.every(({ uri }) => isWritable(uri) && !state.refused.includes(uri))
-  for (let pass = 0; pass < MOST_PASSES; pass++) {
+    (unsafe ? fix.preferred : fix.safe) &&
+    fix.edits.every(({ uri }) => isWritable(uri) && !state.rejected.includes(uri))
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
     const known = agenda.find(state.problems, textsByUri(state.texts))
     const fixes = nextFixes(state.problems, problem => {
       const wanted = known.has(problem) && isCause(problem) && isShown(problem) ? problem.fixes.filter(isWanted) : []
@@ -75,7 +76,7 @@ interface Pass {
   isChanged: boolean
 }
 
-function* fixOnce(state: FixedTexts, fixes: readonly Fix[], check: Check): Steps<Pass> {
+function* fixOnce(state: FixedTexts, fixes: readonly Fix[], check: Check): Task<Pass> {
   const before = textsByUri(state.texts)
   let tried = fixes
   for (;;) {
@@ -91,7 +92,7 @@ function* fixOnce(state: FixedTexts, fixes: readonly Fix[], check: Check): Steps
     const fewer = withFirstHalf(applied, broken)
     if (fewer.length === applied.length) {
       // A single fix makes this file worse: leave the file out, and let the next pass fix the others.
-      state.refused.push(...broken)
+      state.rejected.push(...broken)
       return { applied: [], moves: new Map(), isChanged: true }
     }
     tried = fewer

@@ -11,14 +11,14 @@ interface ProblemToFix {
 }
 
 /** The problems that can be fixed: those that were reported at first, each once. */
-export interface Agenda {
+export interface PendingFixes {
   /** Filters the problems that are on the agenda. The first call adds all of them. */
   find(problems: readonly Problem[], texts: ReadonlyMap<string, string>): ReadonlySet<Problem>
   /** Removes the problems that are now fixed from the agenda, and adjusts the places of the others to the edits. */
   next(fixed: readonly Problem[], moves: ReadonlyMap<string, MapOffset>): void
 }
 
-export function openAgenda(): Agenda {
+export function createPendingFixes(): PendingFixes {
   let items: ProblemToFix[] | undefined
   let found = new Map<Problem, ProblemToFix>()
   return {

@@ -1,12 +1,12 @@
-import type { Kind } from '../../analyzers/analyzer.ts'
+import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
-import type { PlacedExplanation } from '../../analyzers/explanation.ts'
-import { kinds } from '../../analyzers/index.ts'
+import type { ExplanationDraft } from '../../analyzers/explanation.ts'
+import { analyzers } from '../../analyzers/index.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, once } from '../../base/memoize.ts'
-import { mapInSteps, onceInSteps, type Steps, withCostShare } from '../../base/task.ts'
+import { mapTask, onceTask, type Task, withCostShare } from '../../base/task.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { versionsOf } from '../../workspace/options.ts'
@@ -24,82 +24,89 @@ import {
   WITH_SOME_BRANCHES,
 } from '../../workspace/scenarios/target-namespaces.ts'
 import { MAX_CASES, templateCases } from '../../workspace/scenarios/template-cases.ts'
-import { openVariants, type Variant, type Variants } from '../../workspace/scenarios/variants.ts'
-import type { Recognised } from '../../workspace/supported-objects.ts'
+import { createVariants, type Variant, type Variants } from '../../workspace/scenarios/variants.ts'
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import { sizeOf } from '../../yaml/size.ts'
 
 type AnswerOptions = ExplainOptions & Pick<ExplainContext, 'isBrief'>
 type OnKeep = (contents: Contents) => void
-type Explainer = ReturnType<Kind['explain']>
+type Explainer = ReturnType<Analyzer['explain']>
 
 /** Further variants add to the cost of a request, or thousands of overlays would multiply the work without a limit. */
 const FREE_VARIANTS = 10
 const COST_OF_ASKING = 40
 
 /** The number of objects that the engines for all variants and namespaces keep between requests. */
-const MOST_KEPT = 300_000
+const MAX_KEPT = 300_000
 
 /** Answers with paths in the objects, for callers that only need what the answer is. */
-export function placedExplainerOf(
+export function createDraftExplainer(
   contents: Contents,
   options: AnswerOptions,
-  asked: readonly Kind[] = kinds,
+  asked: readonly Analyzer[] = analyzers,
 ): Explainer {
   let kept = 0
   const open = () =>
-    openExplainer(contents, options, asked, ({ objects, cluster }) => {
+    createExplainer(contents, options, asked, ({ objects, cluster }) => {
       kept += objects.length + cluster.workloads.length + cluster.services.length
     })
   let explain = open()
   return request => {
-    if (kept > MOST_KEPT) [explain, kept] = [open(), 0]
+    if (kept > MAX_KEPT) [explain, kept] = [open(), 0]
     return explain(request)
   }
 }
 
-function openExplainer(contents: Contents, options: AnswerOptions, asked: readonly Kind[], onKeep: OnKeep): Explainer {
-  const readVariants = onceInSteps(() => openVariants(contents, options))
+function createExplainer(
+  contents: Contents,
+  options: AnswerOptions,
+  asked: readonly Analyzer[],
+  onKeep: OnKeep,
+): Explainer {
+  const readVariants = onceTask(() => createVariants(contents, options))
   const explainerIn = memoize((variant: Variant) =>
     variantExplainer({ ...variant.contents(), documents: contents.documents }, options, onKeep),
   )
 
   /** Costs as much as the average variant, so that a project with some overlays can have as many expectations. */
-  function* askEach(variants: Variants, kind: Kind, request: Request): Steps<VariantMounts[]> {
+  function* askEach(variants: Variants, analyzer: Analyzer, request: Request): Task<VariantMounts[]> {
     const all = yield* variants.about(subjectsOf(request))
     const share = 1 / Math.min(all.length, FREE_VARIANTS)
-    return yield* mapInSteps(all, function* (variant) {
+    return yield* mapTask(all, function* (variant) {
       yield COST_OF_ASKING * share
-      return { variant, answers: yield* withCostShare(explainerIn(variant)(kind, request), share) }
+      return { variant, answers: yield* withCostShare(explainerIn(variant)(analyzer, request), share) }
     })
   }
 
-  function* decide(variants: Variants, kind: Kind, request: Request): Steps<PlacedExplanation[]> {
+  function* decide(variants: Variants, analyzer: Analyzer, request: Request): Task<ExplanationDraft[]> {
     const subjects = subjectsOf(request)
-    const each = yield* askEach(variants, kind, request)
+    const each = yield* askEach(variants, analyzer, request)
     const all = each.map(({ variant, answers }) => ({ variant, answer: answers.find(isDecision) }))
     const missing = variants.missing(subjects)
     const combined = combineVariants(all, subjects, missing)
     const unknown = unknownPart([], missing)
     if (combined || !unknown) return combined ? [combined] : []
     // Nothing can be built, so the files are all that is known.
-    return (yield* explainerIn(variants.asWritten)(kind, request))
+    return (yield* explainerIn(variants.asWritten)(analyzer, request))
       .filter(isDecision)
       .map(one => dependingOn(one, unknown))
   }
 
-  function* mount(variants: Variants, kind: Kind, request: Request): Steps<PlacedExplanation[]> {
+  function* mount(variants: Variants, analyzer: Analyzer, request: Request): Task<ExplanationDraft[]> {
     const subjects = subjectsOf(request)
-    return combineMounts(yield* askEach(variants, kind, request), subjects, variants.missing(subjects))
+    return combineMounts(yield* askEach(variants, analyzer, request), subjects, variants.missing(subjects))
   }
 
   return function* (request) {
     const variants = yield* readVariants()
-    const found: PlacedExplanation[][] = []
-    for (const kind of asked) {
-      const decides = kind.id === ('verb' in request ? 'rbac' : 'network-policy')
-      if (kind.id === 'csi-driver' && 'volume' in request) found.push(yield* mount(variants, kind, request))
+    const found: ExplanationDraft[][] = []
+    for (const analyzer of asked) {
+      const decides = analyzer.id === ('verb' in request ? 'rbac' : 'network-policy')
+      if (analyzer.id === 'csi-driver' && 'volume' in request) found.push(yield* mount(variants, analyzer, request))
       else
-        found.push(yield* decides ? decide(variants, kind, request) : explainerIn(variants.together())(kind, request))
+        found.push(
+          yield* decides ? decide(variants, analyzer, request) : explainerIn(variants.together())(analyzer, request),
+        )
     }
     return found.flat().map(answer => completed(answer, contents.objects))
   }
@@ -109,14 +116,14 @@ function openExplainer(contents: Contents, options: AnswerOptions, asked: readon
 function variantExplainer(contents: Contents, options: AnswerOptions, onKeep: OnKeep) {
   const { kubernetesVersion, featureGates: gates = {}, bucketPermission, isBrief = false } = options
   let opened = 0
-  const openEngines = (all: Contents) =>
+  const createEngines = (all: Contents) =>
     memoize((namespace: string) => {
       onKeep(all)
       const { objects, cluster } = contentsIn(all, namespace)
-      return memoize((kind: Kind) => {
-        const own = objects.filter(found => found.kind === kind).map(({ object }) => object)
+      return memoize((analyzer: Analyzer) => {
+        const own = objects.filter(found => found.analyzer === analyzer).map(({ object }) => object)
         const explain = explainerByVersion(own, kubernetesVersion, (objects, version) =>
-          kind.explain(objects, { gates, bucketPermission, isBrief, version, cluster }),
+          analyzer.explain(objects, { gates, bucketPermission, isBrief, version, cluster }),
         )
         // Reading the objects once is not the cost of a request, but each further namespace and case reads them again.
         let cost = opened++ === 0 ? 0 : costOfReading(all)
@@ -127,24 +134,24 @@ function variantExplainer(contents: Contents, options: AnswerOptions, onKeep: On
         }
       })
     })
-  const enginesIn = openEngines(contents)
-  const casesOf = memoize((kind: Kind) =>
-    templateCases({ ...contents, objects: contents.objects.filter(found => found.kind === kind) }).map(build =>
-      once(() => openEngines(build())),
+  const enginesIn = createEngines(contents)
+  const casesOf = memoize((analyzer: Analyzer) =>
+    templateCases({ ...contents, objects: contents.objects.filter(found => found.analyzer === analyzer) }).map(build =>
+      once(() => createEngines(build())),
     ),
   )
-  return function* (kind: Kind, request: Request): Steps<PlacedExplanation[]> {
+  return function* (analyzer: Analyzer, request: Request): Task<ExplanationDraft[]> {
     const namespaces = options.namespace === undefined ? targetNamespaces(request, contents) : [options.namespace]
-    const answers: (readonly PlacedExplanation[])[] = []
+    const answers: (readonly ExplanationDraft[])[] = []
     for (const name of namespaces) {
-      let own: readonly PlacedExplanation[] = yield* enginesIn(name)(kind)(request)
-      for (const [i, engines] of (own.some(isDecision) ? casesOf(kind) : []).entries()) {
+      let own: readonly ExplanationDraft[] = yield* enginesIn(name)(analyzer)(request)
+      for (const [i, engines] of (own.some(isDecision) ? casesOf(analyzer) : []).entries()) {
         if (i === MAX_CASES) {
           // More roles only allow more, so all branches and none decide. A further policy can also deny.
           own = own.map(one => (one.kind === 'network-policy' ? dependingOn(one, WITH_BRANCHES) : one))
           break
         }
-        const other = yield* engines()(name)(kind)(request)
+        const other = yield* engines()(name)(analyzer)(request)
         const combined =
           i === 0
             ? combineExplanations([own, other], [WITH_BRANCHES])
@@ -166,11 +173,13 @@ const costOfReading = ({ objects, cluster }: Contents): number =>
   )
 
 /** The answer with the steps that objects of other kinds add to it. */
-function completed(answer: PlacedExplanation, objects: readonly Recognised[]): PlacedExplanation {
+function completed(answer: ExplanationDraft, objects: readonly SupportedObject[]): ExplanationDraft {
   const added = once(() =>
-    kinds.flatMap(kind => {
-      const own = kind.completes ? objects.filter(found => found.kind === kind).map(({ object }) => object) : []
-      return own.length > 0 ? (kind.completes?.(own, answer) ?? []) : []
+    analyzers.flatMap(analyzer => {
+      const own = analyzer.completes
+        ? objects.filter(found => found.analyzer === analyzer).map(({ object }) => object)
+        : []
+      return own.length > 0 ? (analyzer.completes?.(own, answer) ?? []) : []
     }),
   )
   return { ...answer, trace: () => [...answer.trace(), ...added()] }
@@ -187,7 +196,7 @@ function explainerByVersion(
   if (groups.size < 2) return open(objects, versionOf(objects[0]))
   const explainers = Array.from(groups, ([version, own]) => open(own, version))
   return function* (request) {
-    const found: PlacedExplanation[] = []
+    const found: ExplanationDraft[] = []
     for (const explainer of explainers) found.push(...(yield* explainer(request)))
     return found
   }

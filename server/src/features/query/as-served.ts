@@ -1,7 +1,7 @@
 import type { CheckContext } from '../../analyzers/context.ts'
 import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
-import { kinds } from '../../analyzers/index.ts'
+import { analyzers } from '../../analyzers/index.ts'
 import { schemaOf } from '../../analyzers/schemas.ts'
 import { toDecodedJson } from '../../analyzers/validation/to-decoded-json.ts'
 import type { CheckOptions } from '../../api/problem.ts'
@@ -10,13 +10,13 @@ import type { Range, SourceText } from '../../api/text.ts'
 import { type Minor, NEWEST } from '../../kubernetes/version.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { schemaAt } from '../../objects/schema-terms.ts'
-import { openBaseline } from '../../workspace/baseline.ts'
+import { createBaseline } from '../../workspace/baseline.ts'
 import { versionsOf } from '../../workspace/options.ts'
-import { type Recognised, recognised } from '../../workspace/supported-objects.ts'
+import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { rangeOf } from '../../yaml/lines.ts'
 import { atEntry, formatPath, type Path, type Place } from '../../yaml/path.ts'
-import { openStream } from '../../yaml/stream.ts'
+import { parseStream } from '../../yaml/stream.ts'
 import { toValue } from '../../yaml/value.ts'
 import { syntaxFindings } from '../check/syntax.ts'
 
@@ -40,11 +40,11 @@ export function serveText(
 ): { served: ServedObject[]; rejections: Rejection[] } {
   const { to: version } = versionsOf(options.kubernetesVersion)
   const { featureGates: gates = {}, bucketPermission } = options
-  const findOld = openBaseline(options.baseline)
-  const results = openStream(text).documents.flatMap((document): (ServedObject | Rejection)[] => {
+  const findOld = createBaseline(options.baseline)
+  const results = parseStream(text).documents.flatMap((document): (ServedObject | Rejection)[] => {
     if (document.document.problems.length > 0) return unreadable(document)
-    return recognised(uri, document, options).flatMap(one =>
-      serve(one, { version, gates, bucketPermission, old: findOld(one.object, one.kind) }),
+    return supportedObjects(uri, document, options).flatMap(one =>
+      serve(one, { version, gates, bucketPermission, old: findOld(one.object, one.analyzer) }),
     )
   })
   return {
@@ -53,7 +53,7 @@ export function serveText(
   }
 }
 
-const STORED = kinds.filter(kind => kind.serve)
+const STORED = analyzers.filter(analyzer => analyzer.applyDefaults)
 
 const unreadable = (at: StreamDocument): Rejection[] =>
   mayContainSupportedObject(at.document.text, STORED)
@@ -63,12 +63,12 @@ const unreadable = (at: StreamDocument): Rejection[] =>
       }))
     : []
 
-function serve(one: Recognised, context: CheckContext): (ServedObject | Rejection)[] {
-  const { object, kind } = one
-  if (!kind.serve) return []
+function serve(one: SupportedObject, context: CheckContext): (ServedObject | Rejection)[] {
+  const { object, analyzer } = one
+  if (!analyzer.applyDefaults) return []
   const reject = (at: Place, message: string): Rejection => ({ range: rangeOfPlace(object, at), message })
   if (object.document.template) return [reject(atEntry(object.path), TEMPLATE)]
-  const stored = kind.serve(object, context) ?? serveLeniently(one, context)
+  const stored = analyzer.applyDefaults(object, context) ?? serveLeniently(one, context)
   if (Array.isArray(stored)) return stored.map(({ at, message }) => reject(at, message))
   const { apiVersion, kind: name } = object
   return [{ object: { apiVersion, kind: name, ...stored }, differences: differencesOf(one, stored, context.version) }]
@@ -80,19 +80,22 @@ const TEMPLATE = 'This object depends on a template. Render the template first.'
  * Only kubectl rejects an object because of unknown fields. For other clients, the API server drops them. Returns the
  * problems if there are others.
  */
-function serveLeniently({ object, kind }: Recognised, context: CheckContext): Record<string, unknown> | Finding[] {
-  const fatal = kind.check(object, context).filter(({ apiServer }) => apiServer?.fatal)
-  const schema = schemaOf(kind.id, context.version, kind.variantOf?.(object))
+function serveLeniently(
+  { object, analyzer }: SupportedObject,
+  context: CheckContext,
+): Record<string, unknown> | Finding[] {
+  const fatal = analyzer.check(object, context).filter(({ apiServer }) => apiServer?.fatal)
+  const schema = schemaOf(analyzer.id, context.version, analyzer.variantOf?.(object))
   if (!schema || fatal.length === 0 || fatal.some(({ apiServer }) => apiServer?.stage !== 'strict')) return fatal
   const text = JSON.stringify(toDecodedJson(object.root, schema))
-  const known = openStream(text).documents.flatMap(document => recognised(object.uri, document))
-  return (known[0] && kind.serve?.(known[0].object, context)) ?? fatal
+  const known = parseStream(text).documents.flatMap(document => supportedObjects(object.uri, document))
+  return (known[0] && analyzer.applyDefaults?.(known[0].object, context)) ?? fatal
 }
 
 /** What the API server adds to an object, changes and removes. */
-function differencesOf({ object, kind }: Recognised, stored: unknown, version: Minor): ServedDifference[] {
-  const variant = kind.variantOf?.(object)
-  const fieldIn = (minor: Minor, path: Path) => schemaAt(schemaOf(kind.id, minor, variant), path)
+function differencesOf({ object, analyzer }: SupportedObject, stored: unknown, version: Minor): ServedDifference[] {
+  const variant = analyzer.variantOf?.(object)
+  const fieldIn = (minor: Minor, path: Path) => schemaAt(schemaOf(analyzer.id, minor, variant), path)
   const whyRemoved = (path: Path, value: unknown): string => {
     const key = String(path.at(-1))
     const parent = formatPath(path.slice(0, -1)) || (object.kind ?? 'the object')

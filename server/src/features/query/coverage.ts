@@ -17,12 +17,12 @@ import type { ApiRequest } from '../../api/request.ts'
 import type { SourceText } from '../../api/text.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { placedDocuments } from '../../objects/source-documents.ts'
+import { sourceDocuments } from '../../objects/source-documents.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { versionsOf } from '../../workspace/options.ts'
-import { recognised } from '../../workspace/supported-objects.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
+import { supportedObjects } from '../../workspace/supported-objects.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 
 export interface CoverageOptions {
   kubernetesVersion?: string | undefined
@@ -43,9 +43,9 @@ export function coverage(file: SourceText, { baseline, ...options }: CoverageOpt
 export const policyIn = (file: SourceText): KubernetesObject | undefined => policiesIn(file)[0]
 
 export const policiesIn = (file: SourceText): KubernetesObject[] =>
-  placedDocuments([file])
-    .flatMap(({ uri, document }) => recognised(uri, document))
-    .flatMap(({ kind, object }) => (kind.id === 'audit-policy' ? [object] : []))
+  sourceDocuments([file])
+    .flatMap(({ uri, document }) => supportedObjects(uri, document))
+    .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
 /** The same for the policies of a file that is already parsed, and for those that it had. */
 export function coverageOf(
@@ -143,10 +143,10 @@ function acceptedPolicy(object: KubernetesObject, version: Minor): AuditPolicy |
   return { ...policy, rules: policy.rules.filter(rule => !isOpen(rule)) }
 }
 
-const isOpen = (rule: AuditRule): boolean => isUncertain(rule) || hasHole(rule.level)
+const isOpen = (rule: AuditRule): boolean => isUncertain(rule) || hasPlaceholder(rule.level)
 
 function templateIn(object: KubernetesObject, version: Minor): Coverage['template'] {
   const { policy } = validateFile(object, version)
   const leftOut = policy.rules.filter(isOpen).map(({ index }) => index)
-  return object.document.template && (policy.partial || leftOut.length > 0) ? { leftOut } : undefined
+  return object.document.template && (policy.incomplete || leftOut.length > 0) ? { leftOut } : undefined
 }

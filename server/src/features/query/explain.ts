@@ -1,13 +1,13 @@
-import type { PlacedExplanation, PlacedStep } from '../../analyzers/explanation.ts'
-import { kinds } from '../../analyzers/index.ts'
+import type { ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
+import { analyzers } from '../../analyzers/index.ts'
 import type { ExplainOptions, Explanation, TraceStep } from '../../api/explanation.ts'
 import type { ProposedFix } from '../../api/problem.ts'
 import type { Request } from '../../api/request.ts'
 import type { Range, SourceText } from '../../api/text.ts'
 import { shorten, type TreeShape } from '../../base/shorten.ts'
-import { finish, type Steps } from '../../base/task.ts'
+import { runSync, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { writtenAt } from '../../objects/object.ts'
+import { sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
 import { isEnd } from '../../request/connection.ts'
 import { isFields } from '../../request/document/value.ts'
@@ -20,7 +20,7 @@ import type { Contents } from '../../workspace/scenarios/target-namespaces.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { toFix } from '../check/problems.ts'
-import { placedExplainerOf } from './answers.ts'
+import { createDraftExplainer } from './answers.ts'
 
 /**
  * One explanation for each kind that the request applies to and that the files contain. A request given as text can be
@@ -32,20 +32,21 @@ export function explain(
   request: Request | string,
   options: ExplainOptions = {},
 ): Explanation[] {
-  return requestsOf(request, filesOf(texts), options.namespace).flatMap(openExplainer(texts, options))
+  return requestsOf(request, filesOf(texts), options.namespace).flatMap(createExplainer(texts, options))
 }
 
 /** Reads the files once for many requests. */
-export function openExplainer(
+export function createExplainer(
   texts: readonly SourceText[],
   options: ExplainOptions = {},
 ): (request: Request) => Explanation[] {
   const explainer = explainerOf(readAllContents(texts, { ...options, namespace: undefined }), options)
-  return request => finish(explainer(request))
+  return request => runSync(explainer(request))
 }
 
 /** The title of the answers of a kind: "Audit". */
-export const titleOfKind = (id: Explanation['kind']): string => kinds.find(kind => kind.id === id)?.title ?? id
+export const titleOfAnalyzer = (id: Explanation['kind']): string =>
+  analyzers.find(analyzer => analyzer.id === id)?.title ?? id
 
 /** The objects that answer, already read, and their cluster. */
 export interface Answering extends Contents {
@@ -59,8 +60,8 @@ export interface Answering extends Contents {
 export function explainerOf(
   { placed = object => object, mostSteps, ...answering }: Answering,
   options: ExplainOptions = {},
-): (request: Request) => Steps<Explanation[]> {
-  const answer = placedExplainerOf(answering, options)
+): (request: Request) => Task<Explanation[]> {
+  const answer = createDraftExplainer(answering, options)
   return function* (request) {
     const found: Explanation[] = []
     for (const one of yield* answer(request)) {
@@ -84,10 +85,10 @@ function isAnswerable(request: unknown): boolean {
   return !('from' in request) || (isEnd(request.from) && isEnd(request.to))
 }
 
-const shortAnswer = (answer: PlacedExplanation, most: number | undefined): PlacedExplanation =>
+const shortAnswer = (answer: ExplanationDraft, most: number | undefined): ExplanationDraft =>
   most === undefined ? answer : { ...answer, trace: () => [...shorten(answer.trace(), most, STEPS)] }
 
-const STEPS: TreeShape<PlacedStep> = {
+const STEPS: TreeShape<StepDraft> = {
   below: ({ steps }) => steps,
   withBelow: (step, steps) => ({ ...step, steps }),
   matters: ({ result, near }) => result !== 'no-match' || near === true,
@@ -96,7 +97,7 @@ const STEPS: TreeShape<PlacedStep> = {
     label: `${others.length + 1} more`,
     result: 'not-reached',
     reason: 'not shown here; "whichrule explain" lists all',
-    at: (first as PlacedStep).at,
+    at: (first as StepDraft).at,
     ...(first?.object && { object: first.object }),
   }),
 }
@@ -104,9 +105,9 @@ const STEPS: TreeShape<PlacedStep> = {
 type Placed = NonNullable<Answering['placed']>
 
 /** The most near misses of one answer that offer a change. No one reads more of them. */
-const MOST_FIXES = 100
+const MAX_FIXES = 100
 
-function toExplanation({ object, trace, isOpen: _, ...answer }: PlacedExplanation, placed: Placed): Explanation {
+function toExplanation({ object, trace, isOpen: _, ...answer }: ExplanationDraft, placed: Placed): Explanation {
   const standings = new Map<KubernetesObject, ObjectWithRanges>()
   const standingOf = (one: KubernetesObject): ObjectWithRanges => {
     const known = standings.get(one)
@@ -118,7 +119,7 @@ function toExplanation({ object, trace, isOpen: _, ...answer }: PlacedExplanatio
   }
   let count = 0
   const fixOf = (object: KubernetesObject, plan: FixPlan) =>
-    count++ < MOST_FIXES ? toFix(standingOf(object).object, plan)[0] : undefined
+    count++ < MAX_FIXES ? toFix(standingOf(object).object, plan)[0] : undefined
   const steps = trace().map(step => toStep(object, step, { standingOf, fixOf }))
   return {
     ...answer,
@@ -139,9 +140,9 @@ interface Finders {
   fixOf(object: KubernetesObject, plan: FixPlan): ProposedFix | undefined
 }
 
-function toStep(around: KubernetesObject, step: PlacedStep, finders: Finders): TraceStep {
+function toStep(around: KubernetesObject, step: StepDraft, finders: Finders): TraceStep {
   const { role = 'condition', label, result, reason, subject, brief, at, near, fix, steps, object = around } = step
-  const written = writtenAt(object, at)
+  const written = sourceOf(object, at)
   // The paths of a patched object are not those of its file.
   const proposed = fix && !object.patches && finders.fixOf(object, fix)
   return {

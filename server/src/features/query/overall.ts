@@ -1,4 +1,4 @@
-import type { PlacedExplanation } from '../../analyzers/explanation.ts'
+import type { ExplanationDraft } from '../../analyzers/explanation.ts'
 import type { Explanation } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { requestTitle } from '../../request/format-request.ts'
@@ -28,7 +28,7 @@ export function overall(
     : { deciding: main, text: `Allowed: all ${answers.length} requests` }
 }
 
-type CommandAnswers = readonly { explanations: readonly (Explanation | PlacedExplanation)[] }[]
+type CommandAnswers = readonly { explanations: readonly (Explanation | ExplanationDraft)[] }[]
 
 /** The index of the request whose answer is that of the whole command: the first one that fails, or else the main one. */
 export const decidingRequest = (answers: CommandAnswers, main = 0): number =>

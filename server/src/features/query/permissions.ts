@@ -1,17 +1,17 @@
-import type { Kind } from '../../analyzers/analyzer.ts'
+import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
-import { kinds } from '../../analyzers/index.ts'
+import { analyzers } from '../../analyzers/index.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Holders, Permissions, Who } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { SourceText } from '../../api/text.ts'
 import { memoize } from '../../base/memoize.ts'
-import { finish, flatMapInSteps, mapInSteps, type Steps } from '../../base/task.ts'
+import { flatMapTask, mapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { EMPTY_CLUSTER } from '../../cluster/cluster.ts'
 import { impliedGroups } from '../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { writtenAt } from '../../objects/object.ts'
+import { sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { readAllContents } from '../../workspace/document-contents.ts'
@@ -22,13 +22,13 @@ import { type Subject, subjectsOf } from '../../workspace/scenarios/subjects.ts'
 import type { Contents } from '../../workspace/scenarios/target-namespaces.ts'
 import { contentsIn, targetsAmong, WITH_BRANCHES } from '../../workspace/scenarios/target-namespaces.ts'
 import { certainContents } from '../../workspace/scenarios/template-cases.ts'
-import { openVariants } from '../../workspace/scenarios/variants.ts'
-import type { Recognised } from '../../workspace/supported-objects.ts'
+import { createVariants } from '../../workspace/scenarios/variants.ts'
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 
 /** What a user can do, with the lines that allow it. */
 export const permissions = (texts: readonly SourceText[], who: Who, options: ExplainOptions = {}): Permissions =>
-  finish(permissionsIn(readAllContents(texts), who, options))
+  runSync(permissionsIn(readAllContents(texts), who, options))
 
 /**
  * Who can send a request. The request's user is ignored, and of several requests (a kubectl command), the main one is
@@ -41,7 +41,9 @@ export function whoMay(
 ): Holders {
   const asked =
     typeof request === 'string' ? mainRequest(parseRequest(request, filesOf(texts), options.namespace)) : request
-  return asked ? finish(holdersIn(readAllContents(texts), asked, options)) : { holders: [], unknown: [], byDefault: [] }
+  return asked
+    ? runSync(holdersIn(readAllContents(texts), asked, options))
+    : { holders: [], unknown: [], byDefault: [] }
 }
 
 /** The current place of an object, for callers that keep objects while files are edited. */
@@ -55,11 +57,11 @@ export function permissionsIn(
   who: Who,
   options: ExplainOptions,
   placed: Placing = asItIs,
-): Steps<Permissions> {
+): Task<Permissions> {
   const { user, groups = impliedGroups(who.user) } = who
-  const withRange = openRanges(placed)
+  const withRange = createRanges(placed)
   return widestAnswer(contents, options, subjectsOf({ verb: '', user }), ask => {
-    const found = ask((kind, own, context) => kind.permissions?.(own, context, { user, groups }))
+    const found = ask((analyzer, own, context) => analyzer.permissions?.(own, context, { user, groups }))
     return {
       user,
       groups,
@@ -76,10 +78,10 @@ export function holdersIn(
   request: ApiRequest,
   options: ExplainOptions,
   placed: Placing = asItIs,
-): Steps<Holders> {
-  const withRange = openRanges(placed)
+): Task<Holders> {
+  const withRange = createRanges(placed)
   return widestAnswer(contents, options, [{ type: 'account', namespace: request.namespace }], ask => {
-    const found = ask((kind, own, context) => kind.holders?.(own, context, request))
+    const found = ask((analyzer, own, context) => analyzer.holders?.(own, context, request))
     return {
       holders: found.flatMap(one => one.holders.map(withRange)),
       unknown: found.flatMap(one => one.unknown.map(withRange)),
@@ -90,7 +92,7 @@ export function holdersIn(
 
 /** Asks each kind about its objects. */
 type Ask = <T>(
-  question: (kind: Kind, own: readonly KubernetesObject[], context: ExplainContext) => T | undefined,
+  question: (analyzer: Analyzer, own: readonly KubernetesObject[], context: ExplainContext) => T | undefined,
 ) => T[]
 
 /** The answer of the variant that allows the most, with the condition under which it is right. */
@@ -99,10 +101,10 @@ function* widestAnswer<T extends Permissions | Holders>(
   options: ExplainOptions,
   subjects: readonly Subject[],
   ask: (ask: Ask) => T,
-): Steps<T> {
-  const variants = yield* openVariants(contents, options)
+): Task<T> {
+  const variants = yield* createVariants(contents, options)
   const named = subjects.map(({ namespace = '' }) => namespace)
-  const all = yield* mapInSteps(yield* variants.about(subjects), function* (variant) {
+  const all = yield* mapTask(yield* variants.about(subjects), function* (variant) {
     const answer = yield* likelyAnswer({ ...variant.contents(), documents: contents.documents }, options, named, ask)
     return { variant, answer, rows: grantsIn(answer) }
   })
@@ -139,17 +141,17 @@ function* likelyAnswer<T extends Permissions | Holders>(
   options: ExplainOptions,
   named: readonly string[],
   answer: (ask: Ask) => T,
-): Steps<T> {
+): Task<T> {
   const namespaces = options.namespace === undefined ? targetsAmong(named, contents) : [options.namespace]
   yield
-  const applied = yield* flatMapInSteps(namespaces, namespace => [contentsIn(contents, namespace)])
-  const answers = yield* flatMapInSteps(applied, ({ objects }) => [answer(openAsk(objects, options))])
+  const applied = yield* flatMapTask(namespaces, namespace => [contentsIn(contents, namespace)])
+  const answers = yield* flatMapTask(applied, ({ objects }) => [answer(createAsk(objects, options))])
   const last = answers.at(-1) as T
   const likely = answers.findIndex(one => placesIn(one) !== placesIn(last))
   const answered = answers[likely] ?? last
   const certain = certainContents(contents)
   const namespace = namespaces[likely] ?? namespaces.at(-1)
-  const least = certain && answer(openAsk(contentsIn(certain, namespace).objects, options))
+  const least = certain && answer(createAsk(contentsIn(certain, namespace).objects, options))
   const conditions = [
     ...(least && placesIn(least) !== placesIn(answered) ? [WITH_BRANCHES.condition] : []),
     ...(likely < 0 ? [] : [`these files are applied to ${namespaces[likely]}`]),
@@ -165,24 +167,24 @@ function placesIn(answer: Permissions | Holders): string {
   return JSON.stringify([placesOf(rows), placesOf(answer.unknown)])
 }
 
-function openAsk(
-  objects: readonly Recognised[],
+function createAsk(
+  objects: readonly SupportedObject[],
   { kubernetesVersion, featureGates = {}, bucketPermission }: ExplainOptions,
 ): Ask {
   const version = versionsOf(kubernetesVersion).to
   const context = { version, gates: featureGates, bucketPermission, cluster: EMPTY_CLUSTER }
   return question =>
-    kinds.flatMap(kind => {
-      const own = objects.filter(found => found.kind === kind).map(({ object }) => object)
-      return question(kind, own, context) ?? []
+    analyzers.flatMap(analyzer => {
+      const own = objects.filter(found => found.analyzer === analyzer).map(({ object }) => object)
+      return question(analyzer, own, context) ?? []
     })
 }
 
 /** Converts paths to ranges, with one walk through each object's tree. */
-function openRanges(placed: Placing) {
+function createRanges(placed: Placing) {
   const finderOf = memoize((object: KubernetesObject) => rangeFinder(placed(object)))
   return <T extends { object: KubernetesObject; at: Place }>({ object: built, at: place, ...own }: T) => {
-    const { object, at } = writtenAt(built, place)
+    const { object, at } = sourceOf(built, place)
     const path = formatPlace(built.outerPath, place)
     return { ...own, uri: object.uri, document: placed(object).index, range: finderOf(object)(at), path }
   }

@@ -1,15 +1,15 @@
-import { kinds } from '../../analyzers/index.ts'
-import type { PlacedReach, ReachScope } from '../../analyzers/reach.ts'
+import { analyzers } from '../../analyzers/index.ts'
+import type { ReachDraft, ReachScope } from '../../analyzers/reach.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
 import type { SourceText } from '../../api/text.ts'
 import { memoize } from '../../base/memoize.ts'
-import { finish, type Steps } from '../../base/task.ts'
+import { runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { writtenAt } from '../../objects/object.ts'
+import { sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
 import { readAllContents } from '../../workspace/document-contents.ts'
 import { versionsOf } from '../../workspace/options.ts'
@@ -17,25 +17,25 @@ import { changedIn, networkDifference, unknownPart } from '../../workspace/scena
 import type { Subject } from '../../workspace/scenarios/subjects.ts'
 import { contentsIn, WITH_BRANCHES } from '../../workspace/scenarios/target-namespaces.ts'
 import { certainContents } from '../../workspace/scenarios/template-cases.ts'
-import { openVariants } from '../../workspace/scenarios/variants.ts'
+import { createVariants } from '../../workspace/scenarios/variants.ts'
 import { formatPlace } from '../../yaml/path.ts'
 import type { Answering } from './explain.ts'
 
 /** The connections that are allowed between the workloads in the files, with the policies and rules that decide. */
 export const reach = (texts: readonly SourceText[], options: ReachOptions = {}): Reach =>
-  openReach(texts, options).ask(options)
+  createReach(texts, options).ask(options)
 
 export type ReachedWorkload = Pick<Workload, 'namespace' | 'kind' | 'name'>
 
 /** Reads the files only once, for several scopes. */
-export function openReach(texts: readonly SourceText[], options: ExplainOptions = {}) {
+export function createReach(texts: readonly SourceText[], options: ExplainOptions = {}) {
   const contents = readAllContents(texts)
-  const { cluster } = contentsIn(finish(openVariants(contents, options)).together().contents(), options.namespace)
+  const { cluster } = contentsIn(runSync(createVariants(contents, options)).together().contents(), options.namespace)
   return {
     /** Workloads that can be the scope. */
     workloads: cluster.workloads satisfies readonly ReachedWorkload[],
     ask: (scope: Pick<ReachOptions, 'workload'>, mostConnections = Number.POSITIVE_INFINITY): Reach =>
-      finish(reachOf(contents, { ...options, ...scope }, mostConnections)),
+      runSync(reachOf(contents, { ...options, ...scope }, mostConnections)),
   }
 }
 
@@ -47,9 +47,9 @@ export function* reachOf(
   { placed, ...contents }: Answering,
   options: ReachOptions,
   mostConnections: number,
-): Steps<Reach> {
+): Task<Reach> {
   const { kubernetesVersion, featureGates = {}, namespace } = options
-  const variants = yield* openVariants(contents, options)
+  const variants = yield* createVariants(contents, options)
   const subjects = subjectsIn(options)
   const all = yield* variants.about(subjects)
   const variant =
@@ -58,9 +58,9 @@ export function* reachOf(
       : all.reduce((most, one) => (one.sources.size > most.sources.size ? one : most))
   const there = contentsIn(variant.contents(), namespace)
   const context = { version: versionsOf(kubernetesVersion).to, gates: featureGates, cluster: there.cluster }
-  const kind = kinds.find(({ reach }) => reach !== undefined)
-  const own = there.objects.filter(found => found.kind === kind).map(({ object }) => object)
-  const found = kind?.reach?.(own, context, { ...scopeOf(options), mostConnections })
+  const analyzer = analyzers.find(({ reach }) => reach !== undefined)
+  const own = there.objects.filter(found => found.analyzer === analyzer).map(({ object }) => object)
+  const found = analyzer?.reach?.(own, context, { ...scopeOf(options), mostConnections })
   if (!found) return NOTHING
   const unknown =
     networkDifference(variant, all) ?? unknownPart(changedIn(variant, 'network-policy', []), variants.missing(subjects))
@@ -85,13 +85,13 @@ const NOTHING: Reach = {
 }
 
 /** Converts places to ranges. Walks the tree of each object only once. */
-function withRanges(reach: PlacedReach, placed: NonNullable<Answering['placed']>): Reach {
+function withRanges(reach: ReachDraft, placed: NonNullable<Answering['placed']>): Reach {
   const standingOf = memoize((found: KubernetesObject) => {
     const object = placed(found)
     return { uri: object.uri, document: object.index, rangeOf: rangeFinder(object) }
   })
-  const standing = (built: Pick<PlacedReach['policies'][number], 'object' | 'at'>) => {
-    const { object, at } = writtenAt(built.object, built.at)
+  const standing = (built: Pick<ReachDraft['policies'][number], 'object' | 'at'>) => {
+    const { object, at } = sourceOf(built.object, built.at)
     const { rangeOf, ...place } = standingOf(object)
     return { ...place, range: rangeOf(at) }
   }

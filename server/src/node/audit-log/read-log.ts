@@ -6,12 +6,12 @@ import type { LogCoverage } from '../../api/coverage.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import { systemReason } from '../files/read-file.ts'
 import type { EventCounts } from './count-events.ts'
-import { openTally } from './tally.ts'
+import { createTally } from './tally.ts'
 
 /** Bytes that a worker gets at once. */
 const PART = 4_000_000
 /** Longer lines are cut, so that they need no more memory. The pieces count as damaged. */
-const LONGEST_LINE = 64_000_000
+const MAX_LINE_LENGTH = 64_000_000
 /** Compressed bytes that are unpacked at once. They can become a thousand times as many. */
 const PACKED_PART = 64_000
 
@@ -31,7 +31,7 @@ export async function logCoverage(
   files: readonly string[],
   reader: LogReader,
 ): Promise<LogCoverage> {
-  const tally = openTally(policy)
+  const tally = createTally(policy)
   await countOnAllCores(partsOf(new Set(files), reader), tally.names, reader.worker, tally.add)
   return tally.result()
 }
@@ -76,7 +76,7 @@ export async function* linesOf(stream: AsyncIterable<Uint8Array>): AsyncGenerato
   try {
     for await (const chunk of unzipped(stream)) {
       size += chunk.length
-      const end = size < PART ? 0 : size > LONGEST_LINE ? chunk.length : chunk.lastIndexOf(LINE_FEED) + 1
+      const end = size < PART ? 0 : size > MAX_LINE_LENGTH ? chunk.length : chunk.lastIndexOf(LINE_FEED) + 1
       if (end === 0) begun.push(chunk)
       else {
         yield Buffer.concat([...begun, chunk.subarray(0, end)])

@@ -9,7 +9,7 @@ import { bySize, NODES, type Origin, originOf, type Source } from './source.ts'
 
 /** Smaller sources are not worth a rule. */
 const SMALLEST_SHARE = 0.01
-const MOST = 5
+const MAX = 5
 
 /**
  * Rules for the largest routine sources of a log. None of them can drop an operation of the coverage table, or one of the
@@ -37,7 +37,7 @@ export function suggestionsFor(
     }))
     .filter(suggestion => suggestion.bytes >= bytes * SMALLEST_SHARE)
     .sort(bySize)
-    .slice(0, MOST)
+    .slice(0, MAX)
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)

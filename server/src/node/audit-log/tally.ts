@@ -9,9 +9,9 @@ import { bySize, describeSource, originOf, type Source } from './source.ts'
 import { suggestionsFor } from './suggestions.ts'
 
 /** Few logs have more different events, apart from object names. */
-const MOST_EVENTS = 100_000
+const MAX_EVENTS = 100_000
 /** In other logs, sources are forgotten if their share is smaller than one in this number. */
-const MOST_SOURCES = 20_000
+const MAX_SOURCES = 20_000
 const SOURCES_SHOWN = 10
 
 interface Totals extends Pick<LogCoverage, 'events' | 'bytes' | 'unread' | 'lowerLevel' | 'higherLevel'> {
@@ -23,7 +23,7 @@ interface Row extends Omit<LogRule, 'sources'> {
 }
 
 /** Adds up the events of a log by the rules of a policy. The memory that it needs does not depend on the length of the log. */
-export function openTally({ policy, version, ownRequests = [] }: AcceptedPolicy) {
+export function createTally({ policy, version, ownRequests = [] }: AcceptedPolicy) {
   const evaluate = compile(policy, version)
   const totals: Totals = { ...nothing(), unread: 0, lowerLevel: nothing(), higherLevel: nothing(), rows: new Map() }
   /** What the events with each text count for. */
@@ -43,7 +43,7 @@ export function openTally({ policy, version, ownRequests = [] }: AcceptedPolicy)
           volume.bytes += bytes
         }
       }
-      if (known.size > MOST_EVENTS) {
+      if (known.size > MAX_EVENTS) {
         known.clear()
         forgetSmallSources(totals)
       }
@@ -77,7 +77,7 @@ function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Eva
 
 function forgetSmallSources({ bytes: all, rows }: Totals): void {
   for (const { sources } of rows.values()) {
-    for (const [key, { bytes }] of sources) if (bytes * MOST_SOURCES < all) sources.delete(key)
+    for (const [key, { bytes }] of sources) if (bytes * MAX_SOURCES < all) sources.delete(key)
   }
 }
 

@@ -6,7 +6,7 @@ import type { YamlDocument } from '../../yaml/document.ts'
 import { applyEdits, editsFor } from '../../yaml/edit.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
-import { openStream } from '../../yaml/stream.ts'
+import { parseStream } from '../../yaml/stream.ts'
 import { withSlashes } from '../files/configuration.ts'
 import { realPath } from './paths.ts'
 import { type Rendering, type RenderSettings, renderedObjects } from './rendering.ts'
@@ -40,7 +40,7 @@ export async function renderKustomization(path: string, { cwd, signal }: RenderS
 /** The file that the annotation names, unless it is in a remote repository. */
 function originOf({ root }: YamlDocument): string | undefined {
   const annotation = scalarTextAt(root, ['metadata', 'annotations', ORIGIN]) ?? ''
-  const origin = openStream(annotation).documents[0]?.document.root
+  const origin = parseStream(annotation).documents[0]?.document.root
   return scalarTextAt(origin, ['repo']) === undefined ? scalarTextAt(origin, ['path']) : undefined
 }
 

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import type { Deployment } from '../../config/deployments.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import { openStream } from '../../yaml/stream.ts'
+import { parseStream } from '../../yaml/stream.ts'
 
 export interface RenderSettings {
   /** The folder that paths are relative to. */
@@ -37,7 +37,7 @@ export interface Rendering {
 }
 
 export const renderedObjects = (output: string, read: (document: YamlDocument) => RenderedObject): RenderedObject[] =>
-  openStream(output).documents.map(({ document }) => read(document))
+  parseStream(output).documents.map(({ document }) => read(document))
 
 /** One text, whose documents are in the order of the objects. */
 export const renderedText = ({ objects }: Rendering): string => objects.map(({ text }) => text).join('')

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { delimiter } from 'node:path'
 import { promisify } from 'node:util'
 import { findProgram, programFolders } from '../files/program.ts'
-import { LARGEST_NAMED, systemReason } from '../files/read-file.ts'
+import { MAX_NAMED_FILE_SIZE, systemReason } from '../files/read-file.ts'
 
 const INSTALL = { kubectl: 'https://kubernetes.io/docs/tasks/tools/', helm: 'https://helm.sh/docs/intro/install/' }
 
@@ -36,7 +36,7 @@ export async function runTool(
     env: { ...process.env, PATH: folders.join(delimiter) },
     timeout: SECONDS * 1000,
     killSignal: 'SIGKILL',
-    maxBuffer: LARGEST_NAMED,
+    maxBuffer: MAX_NAMED_FILE_SIZE,
     signal,
   })
   running.child.stdin?.end()

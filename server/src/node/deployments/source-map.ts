@@ -6,25 +6,25 @@ import { rangeOf } from '../../yaml/lines.ts'
 import { locatorOf, nodeAt, pathAt, spanOf } from '../../yaml/locate.ts'
 import type { Place } from '../../yaml/path.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
-import { openStream } from '../../yaml/stream.ts'
+import { parseStream } from '../../yaml/stream.ts'
 import type { Node, Span } from '../../yaml/tree.ts'
 import { toValue } from '../../yaml/value.ts'
 import type { Rendering } from './rendering.ts'
 import { type WrittenObject, writtenObjectFinder } from './written-objects.ts'
 
 /** Returns an answer whose places are those in the files that a rendered text comes from, as far as they are known. */
-export type LeadBack = <T>(answer: T) => T
+export type SourceMap = <T>(answer: T) => T
 
 /** A part of an answer, if it has a `uri`. */
 type AnswerPart = { uri?: string; range?: Range; document?: number; fix?: unknown; fixes?: unknown }
 
 /** `uriOf` names a file in answers. */
-export function openLeadBack(
+export function createSourceMap(
   { uri, text }: SourceText,
   { objects, patches = [] }: Rendering,
   uriOf: (file: string) => string,
-): LeadBack {
-  const stream = openStream(text)
+): SourceMap {
+  const stream = parseStream(text)
   const find = writtenObjectFinder()
   const writtenOf = memoize(({ document: { root }, index }: StreamDocument): WrittenObject[] => {
     const own = find(objects[index]?.file, root)
@@ -47,13 +47,13 @@ export function openLeadBack(
     }
   }
 
-  const leadBack = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(leadBack)
+  const toSources = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(toSources)
     if (typeof value !== 'object' || value === null) return value
     const part = 'uri' in value && value.uri === uri ? placed(value as AnswerPart) : value
-    return Object.fromEntries(Object.entries(part).map(([key, one]) => [key, leadBack(one)]))
+    return Object.fromEntries(Object.entries(part).map(([key, one]) => [key, toSources(one)]))
   }
-  return leadBack as LeadBack
+  return toSources as SourceMap
 }
 
 const WHOLE: Place = { path: [], part: 'value' }

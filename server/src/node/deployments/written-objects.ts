@@ -3,11 +3,11 @@ import type { StreamDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
-import { hasHole } from '../../yaml/placeholder.ts'
-import { openStream } from '../../yaml/stream.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { parseStream } from '../../yaml/stream.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { decodeText } from '../files/decode.ts'
-import { LARGEST_FOUND, readFile } from '../files/read-file.ts'
+import { MAX_FOUND_FILE_SIZE, readFile } from '../files/read-file.ts'
 
 /** An object, or a patch, as it is written in a file. */
 export interface WrittenObject {
@@ -48,7 +48,7 @@ function readObjects(file: string): NamedObject[] {
     const { root, text } = at.document
     const kind = scalarTextAt(root, ['kind'])
     if (kind === undefined && !text.includes('{{')) return []
-    const isObject = kind !== undefined && !hasHole(kind) && !kind.endsWith('List')
+    const isObject = kind !== undefined && !hasPlaceholder(kind) && !kind.endsWith('List')
     return [{ file, at, kind: isObject ? kind : undefined, name: scalarTextAt(root, ['metadata', 'name']) ?? '' }]
   })
 }
@@ -56,7 +56,7 @@ function readObjects(file: string): NamedObject[] {
 /** None if the file cannot be read. */
 export function readDocuments(file: string): readonly StreamDocument[] {
   try {
-    return openStream(decodeText(readFile(file, LARGEST_FOUND)).text).documents
+    return parseStream(decodeText(readFile(file, MAX_FOUND_FILE_SIZE)).text).documents
   } catch {
     return []
   }

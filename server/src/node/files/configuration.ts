@@ -6,7 +6,7 @@ import { compileIgnore } from '../../config/ignore.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { ruleIds } from '../../rules/index.ts'
 import { decodeText } from './decode.ts'
-import { LARGEST_FOUND, readFile, systemReason } from './read-file.ts'
+import { MAX_FOUND_FILE_SIZE, readFile, systemReason } from './read-file.ts'
 
 /** The subject of a configuration: a file by its absolute path, or standard input. */
 interface Configured {
@@ -54,7 +54,7 @@ export function configurationFinder(
 }
 
 function readConfigFile(path: string, uri: string): ConfigFile {
-  const { text } = decodeText(readFile(path, LARGEST_FOUND))
+  const { text } = decodeText(readFile(path, MAX_FOUND_FILE_SIZE))
   const { config, problems } = readConfig({ uri, text }, ruleIds)
   const isIgnored = compileIgnore(config.ignore ?? [])
   const folder = dirname(path)

@@ -44,11 +44,11 @@ function partOf({ members, reaches, isReachedBy }: WorkloadConnections): string 
 
 const SIGN: Readonly<Record<ReachVerdict['allowed'], string>> = { all: '✓', some: '✓', none: '✗', depends: '?' }
 
-const MOST = 8
+const MAX = 8
 
 function titlesInWords(titles: readonly string[]): string {
-  if (titles.length <= MOST) return titles.join(', ')
-  const first = titles.slice(0, MOST - 1)
+  if (titles.length <= MAX) return titles.join(', ')
+  const first = titles.slice(0, MAX - 1)
   return `${first.join(', ')} and ${titles.length - first.length} more`
 }
 

@@ -1,6 +1,6 @@
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { escapeMarkdown } from '../../base/markdown.ts'
-import { finish } from '../../base/task.ts'
+import { runSync } from '../../base/task.ts'
 import type { EndpointGroup, WorkloadConnections } from './lists.ts'
 import { actorsOf, type DiagramNode, verdictAmong, verdictBetween } from './picture/actors.ts'
 import { listNotesOf, reachTitle } from './picture/notes.ts'
@@ -8,15 +8,15 @@ import { ALL_LISTS, type ShortLists, shortListsOf } from './short-lists.ts'
 import { allowedPortsInWords, reasonInWords } from './words.ts'
 
 /** Wider tables are hard to read. */
-const MOST_COLUMNS = 16
+const MAX_COLUMNS = 16
 
 const NO_LISTS: ShortLists = { lists: [], notes: [] }
 
 /** A table of allowed connections, or lists if it would be too wide or the scope is one workload. */
 export function markdownOf(reach: Reach, short?: ShortLists): string {
   const lines = tableHeadings(reach)
-  const isTable = reach.inScope > 1 && lines.length <= MOST_COLUMNS
-  const { lists, notes: missing } = isTable ? NO_LISTS : (short ?? finish(shortListsOf(reach, ALL_LISTS)))
+  const isTable = reach.inScope > 1 && lines.length <= MAX_COLUMNS
+  const { lists, notes: missing } = isTable ? NO_LISTS : (short ?? runSync(shortListsOf(reach, ALL_LISTS)))
   const facts = listNotesOf(reach)
   const notes = [...missing, ...facts].map(note => `- ${escapeMarkdown(note)}`)
   const body = isTable ? [matrixTable(reach, lines)] : lists.map(listTables)

@@ -1,5 +1,5 @@
 import type { Reach } from '../../api/reach.ts'
-import type { Steps } from '../../base/task.ts'
+import type { Task } from '../../base/task.ts'
 import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
 
 /** Lists that are short enough to read, and notes about what is left out. */
@@ -17,11 +17,11 @@ export interface ListLimits {
 export const ALL_LISTS: ListLimits = { lists: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY }
 
 /** For one list. */
-const MOST_ROWS = 50
-const MOST_TITLES = 60
+const MAX_ROWS = 50
+const MAX_TITLES = 60
 
 /** Does not build lists beyond the limits. */
-export function* shortListsOf(reach: Reach, limits: ListLimits): Steps<ShortLists> {
+export function* shortListsOf(reach: Reach, limits: ListLimits): Task<ShortLists> {
   const { groups, listsFor } = reachingOf(reach)
   const lists: WorkloadConnections[] = []
   let [rows, missing] = [0, 0]
@@ -46,21 +46,18 @@ export function* shortListsOf(reach: Reach, limits: ListLimits): Steps<ShortList
 }
 
 const shortened = (rows: readonly EndpointGroup[]): EndpointGroup[] =>
-  (rows.length <= MOST_ROWS ? rows : [...rows.filter(hasConnections).slice(0, MOST_ROWS), ...denied(rows)]).map(
-    row => ({
-      ...row,
-      titles: fewTitles(row.titles),
-    }),
-  )
+  (rows.length <= MAX_ROWS ? rows : [...rows.filter(hasConnections).slice(0, MAX_ROWS), ...denied(rows)]).map(row => ({
+    ...row,
+    titles: fewTitles(row.titles),
+  }))
 
 /** Long lists keep all allowed rows, and have one for what is denied. */
 export const withDeniedJoined = (rows: readonly EndpointGroup[]): readonly EndpointGroup[] =>
-  rows.length <= MOST_ROWS ? rows : [...rows.filter(hasConnections), ...denied(rows)]
+  rows.length <= MAX_ROWS ? rows : [...rows.filter(hasConnections), ...denied(rows)]
 
 const hasConnections = ({ allowed }: EndpointGroup): boolean => allowed !== 'none'
 
-const missingIn = (rows: readonly EndpointGroup[]): number =>
-  Math.max(rows.filter(hasConnections).length - MOST_ROWS, 0)
+const missingIn = (rows: readonly EndpointGroup[]): number => Math.max(rows.filter(hasConnections).length - MAX_ROWS, 0)
 
 /** Joins the denied rows, because there can be one for each workload if each has its own policy. */
 function denied(rows: readonly EndpointGroup[]): EndpointGroup[] {
@@ -71,6 +68,6 @@ function denied(rows: readonly EndpointGroup[]): EndpointGroup[] {
 }
 
 function fewTitles(titles: string[]): string[] {
-  if (titles.length <= MOST_TITLES) return titles
-  return [...titles.slice(0, MOST_TITLES - 1), `${titles.length - MOST_TITLES + 1} more`]
+  if (titles.length <= MAX_TITLES) return titles
+  return [...titles.slice(0, MAX_TITLES - 1), `${titles.length - MAX_TITLES + 1} more`]
 }

@@ -106,11 +106,11 @@ const deniedBy = ({ policies }: Reach, { allowed, policies: by }: ReachSide, whe
       ]
     : []
 
-const MOST = 4
+const MAX = 4
 
 /** "a, b and 5 more" */
 function fewParts(parts: readonly ReasonPart[]): ReasonPart[] {
-  const shown = parts.length > MOST ? parts.slice(0, MOST - 2) : parts
+  const shown = parts.length > MAX ? parts.slice(0, MAX - 2) : parts
   const listed = shown.flatMap((part, i) => (i === 0 ? [part] : [{ text: ', ' }, part]))
   return shown === parts ? listed : [...listed, { text: ` and ${parts.length - shown.length} more` }]
 }

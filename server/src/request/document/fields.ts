@@ -71,7 +71,7 @@ function oddField(fields: JsonObject, types: ReadonlyMap<string, FieldType>, nee
 }
 
 function unknownField(name: string, types: ReadonlyMap<string, FieldType>): string {
-  const meant = nearest(name, types.keys())
-  const rest = meant === undefined ? `Fields: ${[...types.keys()].join(', ')}.` : `Did you mean "${meant}"?`
+  const suggestion = nearest(name, types.keys())
+  const rest = suggestion === undefined ? `Fields: ${[...types.keys()].join(', ')}.` : `Did you mean "${suggestion}"?`
   return `A request has no field "${name}". ${rest}`
 }

@@ -3,7 +3,7 @@ import { cutDocuments } from '../../yaml/cut.ts'
 import { spanOf } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { toValue } from '../../yaml/value.ts'
-import { EXAMPLES, type Refused, requestProblem } from '../problem.ts'
+import { EXAMPLES, type Rejected, requestProblem } from '../problem.ts'
 import { auditedRequest } from './audit-event.ts'
 import { requestOfFields } from './fields.ts'
 import { admittedRequest, reviewedRequest } from './reviews.ts'
@@ -34,7 +34,7 @@ export function parseRequestDocuments(text: string): ParsedRequest {
   return requests.length > 0 ? { requests } : requestProblem(0, `No request found. Enter one such as ${EXAMPLES.verb}.`)
 }
 
-function readDocument(text: string, offset: number): { requests: Request[] } | Refused {
+function readDocument(text: string, offset: number): { requests: Request[] } | Rejected {
   const { root, problems } = parseDocument(text)
   const [broken] = problems
   if (broken) return requestProblem(offset + broken.start, `Invalid YAML or JSON: ${broken.message}.`)

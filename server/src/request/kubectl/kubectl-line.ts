@@ -4,7 +4,7 @@ import { impliedGroups } from '../../kubernetes/identities.ts'
 import { nearest } from '../../kubernetes/nearest.ts'
 import { type Arguments, flagSet, flagValue, leadingFlags, readFlags } from '../flags.ts'
 import { httpRequest } from '../http-line.ts'
-import { EXAMPLES, type Refused, requestProblem } from '../problem.ts'
+import { EXAMPLES, type Rejected, requestProblem } from '../problem.ts'
 import { unknownResource } from '../resource-words.ts'
 import { defaultUser, userNamed } from '../user.ts'
 import { parseCanI } from '../verb-line.ts'
@@ -52,7 +52,7 @@ function untilPipe(words: readonly Word[]): Word[] {
 const NAMES: ReadonlySet<string> = new Set([COMMANDS, SILENT, ALIASES].flatMap(Object.keys))
 
 /** The name of the command, and the number of its words. */
-function findCommand(words: readonly Word[], end: number): { name: string; count: number } | Refused {
+function findCommand(words: readonly Word[], end: number): { name: string; count: number } | Rejected {
   const [first, second] = words
   if (!first) return requestProblem(end, `Enter a kubectl command, for example ${EXAMPLES.kubectl}.`)
   const two = `${first.text} ${second?.text ?? ''}`
@@ -68,7 +68,7 @@ function findCommand(words: readonly Word[], end: number): { name: string; count
 const RAW_METHODS: Readonly<Record<string, string>> = { get: 'GET', create: 'POST', replace: 'PUT', delete: 'DELETE' }
 
 /** "kubectl get --raw /healthz" */
-function rawRequest(command: string, { args, user }: CommandLine, end: number): SentRequest[] | Refused | undefined {
+function rawRequest(command: string, { args, user }: CommandLine, end: number): SentRequest[] | Rejected | undefined {
   const url = args.flags.get('--raw')?.at(-1)
   const method = RAW_METHODS[command]
   if (!url || method === undefined) return undefined
@@ -80,7 +80,7 @@ function rawRequest(command: string, { args, user }: CommandLine, end: number): 
   )
 }
 
-function send(name: string, line: CommandLine, end: number, files: RequestFiles | undefined): SentRequest[] | Refused {
+function send(name: string, line: CommandLine, end: number, files: RequestFiles | undefined): SentRequest[] | Rejected {
   const nothing = `kubectl ${name} sends no requests`
   const command = COMMANDS[name]
   if (!command) return requestProblem(end, `${nothing}: ${SILENT[name]}.`)

@@ -1,6 +1,6 @@
-import { resourcesMeant } from '../../kubernetes/resources.ts'
+import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
-import { type Refused, requestProblem } from '../problem.ts'
+import { type Rejected, requestProblem } from '../problem.ts'
 import { type FindResource, type NamedTarget, resourceNamed, resourceOfKind } from '../resource-words.ts'
 import type { Word } from '../words.ts'
 import type { KubectlCommand } from './commands.ts'
@@ -44,7 +44,7 @@ export function objectsInLine(
   args: Arguments,
   end: number,
   known?: RequestFiles,
-): LineObject[] | Refused {
+): LineObject[] | Rejected {
   const files = args.flags.get('--filename')
   // What kustomize builds from a folder differs from the folder's objects.
   const built = args.flags.get('--kustomize')
@@ -68,19 +68,19 @@ function typed(
   end: number,
   command: string,
   find: FindResource | undefined,
-): LineObject[] | Refused {
+): LineObject[] | Rejected {
   const [first, ...more] = words
   if (!first) return requestProblem(end, `A resource is missing. Example: kubectl ${command} pods.`)
   if (first.text.includes('/')) return slashed(words, find)
   const types = first.text.split(',').flatMap(type => (type === 'all' ? ALL : [type]))
   const targets = types.filter(type => type !== '').map(type => resourceNamed(type, find))
-  if (targets.length * more.length > MOST)
+  if (targets.length * more.length > MAX)
     return requestProblem(first.offset, 'Too many types and names for one request.')
   return targets.flatMap(target => (more.length === 0 ? [manyOf(target)] : more.map(({ text }) => one(target, text))))
 }
 
 /** The number of objects in one line. */
-const MOST = 500
+const MAX = 500
 
 /** The resources in the category "all". */
 const ALL = [
@@ -88,7 +88,7 @@ const ALL = [
   ...['statefulsets.apps', 'horizontalpodautoscalers.autoscaling', 'cronjobs.batch', 'jobs.batch'],
 ]
 
-function slashed(words: readonly Word[], find: FindResource | undefined): LineObject[] | Refused {
+function slashed(words: readonly Word[], find: FindResource | undefined): LineObject[] | Rejected {
   const plain = words.find(({ text }) => !text.includes('/'))
   if (plain)
     return requestProblem(plain.offset, `"${plain.text}" has no type, but other names do. Use TYPE/NAME for each.`)
@@ -109,7 +109,7 @@ function readObjectNames(words: readonly Word[], type: string, find: FindResourc
 }
 
 /** The name of a new object is in the request's body, not in its URL. */
-function created(words: readonly Word[], end: number, find: FindResource | undefined): LineObject[] | Refused {
+function created(words: readonly Word[], end: number, find: FindResource | undefined): LineObject[] | Rejected {
   const [type] = words
   return type
     ? [one(resourceNamed(type.text, find), '')]
@@ -117,7 +117,7 @@ function created(words: readonly Word[], end: number, find: FindResource | undef
 }
 
 /** "[NAMESPACE/]POD:PATH" on either side. */
-function copied(words: readonly Word[], end: number): LineObject[] | Refused {
+function copied(words: readonly Word[], end: number): LineObject[] | Rejected {
   const remote = words.map(({ text }) => /^(?:([^/:]+)\/)?([^/:]+):/.exec(text)).find(match => match !== null)
   if (!remote)
     return requestProblem(
@@ -136,7 +136,7 @@ function ofFiles(
   beside: readonly Word[],
   files: readonly Word[],
   known: RequestFiles | undefined,
-): LineObject[] | Refused {
+): LineObject[] | Rejected {
   const names = beside.filter(word => !isChange(word))
   if (names.length > 0) return slashed(names, known?.resource)
   const objects: LineObject[] = []
@@ -149,8 +149,7 @@ function ofFiles(
       const message = `"${file.text}" is not among these files. Add its object to the command, for example deployment/web.`
       return requestProblem(file.offset, message)
     }
-    if (objects.length > MOST)
-      return requestProblem(file.offset, `"${file.text}" has too many objects for one request.`)
+    if (objects.length > MAX) return requestProblem(file.offset, `"${file.text}" has too many objects for one request.`)
   }
   return objects
 }
@@ -165,5 +164,5 @@ function typeInFileName(path: string): string | undefined {
   return name
     .split(/[^A-Za-z0-9]+/)
     .reverse()
-    .find(word => resourcesMeant(word).some(({ as }) => as !== 'short name'))
+    .find(word => suggestResources(word).some(({ as }) => as !== 'short name'))
 }

@@ -6,10 +6,10 @@ import type { Resource } from './resource.ts'
 export type CanSpend = (steps: number) => boolean
 
 /** Each level of kustomizations can double the objects, and each patch can change all. This many steps take about a second. */
-const MOST_STEPS = 2_000_000
+const MAX_STEPS = 2_000_000
 
-export function openBudget(): CanSpend {
-  let left = MOST_STEPS
+export function createBudget(): CanSpend {
+  let left = MAX_STEPS
   return steps => {
     left -= steps
     return left >= 0
@@ -33,7 +33,7 @@ export function changeAll(
   const changed: Resource[] = []
   for (const before of resources) {
     const steps = STEPS_OF_A_CHANGE + 15 * size + 3 * copies * (before.size + copies)
-    const after = steps < MOST_STEPS && apply(before)
+    const after = steps < MAX_STEPS && apply(before)
     if (after === false || (after !== before && !canSpend(steps))) return undefined
     if (after) changed.push(after === before ? after : { ...after, size: before.size + size })
   }

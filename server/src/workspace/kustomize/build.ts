@@ -1,6 +1,6 @@
-import { flatMapInSteps, mapInSteps, type Steps } from '../../base/task.ts'
+import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { sizeOf } from '../../yaml/size.ts'
-import { changeAll, openBudget, STEPS_OF_A_CHANGE } from './budget.ts'
+import { changeAll, createBudget, STEPS_OF_A_CHANGE } from './budget.ts'
 import { type Kustomization, titleOf } from './kustomization.ts'
 import { renamed } from './names.ts'
 import { generatedBy, toOutput } from './output.ts'
@@ -19,20 +19,20 @@ const BEFORE_NAMES = {
 const AFTER_NAMES = { patchesJson6902: patchedSilently, replacements: replaced, transformers: transformed }
 
 /** Below this depth, or if there is no time left, the resources of a kustomization count as missing. */
-const DEEPEST = 50
+const MAX_DEPTH = 50
 
 /**
  * Builds kustomizations without running kustomize, each only once. For answers, a patch that was not read can change
  * any object. For problems it does not, so that a file has its errors also if it is checked alone.
  */
-export function openBuilder(
+export function createBuilder(
   project: Project,
   purpose: 'answers' | 'problems',
-): (kustomization: Kustomization) => Steps<Build> {
+): (kustomization: Kustomization) => Task<Build> {
   const known = new Map<Kustomization, Build>()
-  const canSpend = openBudget()
+  const canSpend = createBudget()
 
-  function* build(by: Kustomization, depth: number): Steps<Build> {
+  function* build(by: Kustomization, depth: number): Task<Build> {
     if (!known.has(by)) {
       // This is what a kustomization gets if it takes in itself.
       known.set(by, { resources: [] })
@@ -41,7 +41,7 @@ export function openBuilder(
     return known.get(by) as Build
   }
 
-  function* take(path: string, depth: number): Steps<Build> {
+  function* take(path: string, depth: number): Task<Build> {
     const inner = project.kustomizationAt(path)
     if (inner) return yield* build(inner, depth + 1)
     const isMissing = project.documentsAt(path).length === 0
@@ -49,10 +49,10 @@ export function openBuilder(
   }
 
   /** A component gets the resources that were taken in before it. */
-  function* addTo(before: Build, by: Kustomization, depth: number): Steps<Build> {
+  function* addTo(before: Build, by: Kustomization, depth: number): Task<Build> {
     const tooLarge = { resources: before.resources, missing: `${titleOf(by.folder)} (too large to read)` }
-    if (depth > DEEPEST || !canSpend(STEPS_OF_A_CHANGE + 5 * sizeOf(by.object.root))) return tooLarge
-    const taken = [before, ...(yield* mapInSteps(by.resources, path => take(path, depth)))]
+    if (depth > MAX_DEPTH || !canSpend(STEPS_OF_A_CHANGE + 5 * sizeOf(by.object.root))) return tooLarge
+    const taken = [before, ...(yield* mapTask(by.resources, path => take(path, depth)))]
     const optional: Resource[] = []
     for (const path of project.optionalFor(by))
       for (const one of (yield* take(path, depth)).resources) optional.push({ optional: path, ...one })
@@ -73,7 +73,7 @@ export function openBuilder(
       labels.length +
       (prefixes + suffixes + by.prefix + by.suffix).length / 10
     if (!all.resources.every(one => canSpend(stepsFor(one)))) return tooLarge
-    const named = yield* flatMapInSteps(yield* change(all.resources, by, BEFORE_NAMES), one => [renamed(one, by)])
+    const named = yield* flatMapTask(yield* change(all.resources, by, BEFORE_NAMES), one => [renamed(one, by)])
     return { ...all, resources: yield* change(named, by, AFTER_NAMES) }
   }
 
@@ -81,7 +81,7 @@ export function openBuilder(
     before: readonly Resource[],
     by: Kustomization,
     changes: Record<string, typeof patched>,
-  ): Steps<readonly Resource[]> {
+  ): Task<readonly Resource[]> {
     let resources = before
     for (const [key, apply] of Object.entries(changes)) {
       for (const patch of readPatches(by, key, project.documentsAt)) {

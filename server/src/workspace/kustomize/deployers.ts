@@ -1,12 +1,12 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
-import { changeAll, openBudget } from './budget.ts'
+import { changeAll, createBudget } from './budget.ts'
 import { pathOf, titleOf } from './kustomization.ts'
 import { patched, readPatches } from './patches.ts'
 import { type Build, nameOf, type Resource, withUnknownChange } from './resource.ts'
 
 /** A Kustomization of Flux or an Application of Argo CD, which changes a folder's objects before it applies them. */
-export interface Deployer {
+export interface GitOpsSource {
   object: KubernetesObject
   /** From the root of a repository, which may be another one. */
   path: string
@@ -16,7 +16,7 @@ export interface Deployer {
 export const mayHaveDeployer = (text: string): boolean =>
   text.includes('kustomize.toolkit.fluxcd.io/') || (text.includes('argoproj.io/') && text.includes('kustomize'))
 
-export function readDeployers(object: KubernetesObject): Deployer[] {
+export function readDeployers(object: KubernetesObject): GitOpsSource[] {
   const own = readerOf(object.root, []).struct('spec')
   const spec = object.kind === 'ApplicationSet' ? own?.struct('template')?.struct('spec') : own
   if (!spec) return []
@@ -42,10 +42,13 @@ export const targetIn = (changes: StructReader): string => changes.text('targetN
 const OF_ALL_OBJECTS = ['namePrefix', 'nameSuffix', 'commonLabels', 'components']
 
 /** Marks what deployers change. The files do not show whether a path means this repository, so the result is not known. */
-export function withDeployers<T extends Build & { path: string }>(units: readonly T[], all: readonly Deployer[]): T[] {
-  const canSpend = openBudget()
+export function withDeployers<T extends Build & { path: string }>(
+  units: readonly T[],
+  all: readonly GitOpsSource[],
+): T[] {
+  const canSpend = createBudget()
 
-  function deployed(unit: T, deployer: Deployer): T {
+  function deployed(unit: T, deployer: GitOpsSource): T {
     const { object, path, changes } = deployer
     if (path !== '' && !`/${unit.path}/`.includes(`/${path}/`) && !path.endsWith(`/${unit.path}`)) return unit
     const file = pathOf(object.uri)

@@ -4,7 +4,7 @@ import type { Path } from '../../yaml/path.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
 
 /** No field of an object is further down. */
-const LONGEST_PATH = 50
+const MAX_PATH_LENGTH = 50
 
 /**
  * One operation of a JSON patch (RFC 6902), and the path whose value it has written. undefined if the path does not exist,
@@ -14,7 +14,7 @@ export function jsonPatch(root: MappingNode, operation: MappingNode): { root: Ma
   const op = textOfField(operation, 'op')
   const value = op === 'remove' ? undefined : fieldOf(operation, 'value')?.value
   const steps = textOfField(operation, 'path').split('/').slice(1)
-  if (!['add', 'replace', 'remove'].includes(op) || steps.length > LONGEST_PATH) return undefined
+  if (!['add', 'replace', 'remove'].includes(op) || steps.length > MAX_PATH_LENGTH) return undefined
   const written: (string | number)[] = []
 
   function change(node: Node | undefined, [step = '', ...rest]: readonly string[]): Node | undefined {

@@ -1,6 +1,6 @@
 import { wholeObject } from '../../analyzers/whole-object.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
-import type { PlacedDocument } from '../../objects/source-documents.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
 import { toValue } from '../../yaml/value.ts'
 
 /** The parts of a kustomization.yaml that say what happens to other files. All paths are as `pathOf` returns them. */
@@ -32,7 +32,7 @@ export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', '
 export const isKustomization = (uri: string): boolean =>
   KUSTOMIZATION_FILES.includes(uri.slice(Math.max(uri.lastIndexOf('/'), uri.lastIndexOf('\\')) + 1))
 
-export function readKustomization({ uri, document }: PlacedDocument): Kustomization[] {
+export function readKustomization({ uri, document }: SourceDocument): Kustomization[] {
   const object = isKustomization(uri) ? wholeObject(uri, document) : undefined
   if (!object) return []
   const written = fieldsOf(toValue(object.root))

@@ -1,11 +1,11 @@
 import { objectsOf } from '../../analyzers/objects.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
-import { flatMapInSteps, mapInSteps, type Steps } from '../../base/task.ts'
+import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { AddedLabels } from '../../objects/object.ts'
-import type { PlacedDocument } from '../../objects/source-documents.ts'
-import { openBuilder } from './build.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
+import { createBuilder } from './build.ts'
 import { mayHaveDeployer, targetIn } from './deployers.ts'
 import { isKustomization, type Kustomization, pathOf, withFolders } from './kustomization.ts'
 import { findOverwritten, keyInFile, type Overwritten } from './overwritten.ts'
@@ -33,11 +33,11 @@ export interface KustomizeUse {
 export type FindKustomizeUse = (uri: string) => KustomizeUse | undefined
 
 /** Reads the kustomizations among the documents, without running kustomize. */
-export function* readKustomizations(documents: readonly PlacedDocument[]): Steps<FindKustomizeUse> {
+export function* readKustomizations(documents: readonly SourceDocument[]): Task<FindKustomizeUse> {
   if (!documents.some(({ uri }) => isKustomization(uri))) return () => undefined
   const project = readProject(documents)
-  const builds = yield* mapInSteps(deployedOverlays(project), openBuilder(project, 'problems'))
-  const ways = yield* flatMapInSteps(builds, ({ resources }) => {
+  const builds = yield* mapTask(deployedOverlays(project), createBuilder(project, 'problems'))
+  const ways = yield* flatMapTask(builds, ({ resources }) => {
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
     )
@@ -116,7 +116,7 @@ function hashOf(text: string): number {
 }
 
 /** What other files depend on if they are built together: kustomizations, deployers, patches, the names of objects, and vars. */
-export const kustomizeInput = ({ uri, document }: PlacedDocument, isPatch: boolean): string =>
+export const kustomizeInput = ({ uri, document }: SourceDocument, isPatch: boolean): string =>
   isPatch || isKustomization(uri) || mayHaveDeployer(document.document.text)
     ? document.document.text
     : JSON.stringify(

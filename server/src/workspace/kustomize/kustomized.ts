@@ -1,7 +1,7 @@
 import { inTargetNamespace } from '../../objects/applied-to.ts'
 import { changedAt, replaceTexts } from '../../objects/changed-tree.ts'
-import { type KubernetesObject, remembering } from '../../objects/object.ts'
-import { HOLE } from '../../yaml/placeholder.ts'
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { asPart, hasDirective } from './directives.ts'
 import type { KustomizeUse } from './kustomize-use.ts'
@@ -17,11 +17,11 @@ export function kustomized(object: KubernetesObject, use: KustomizeUse | undefin
     use?.isPatch || hasDirective(object) ? asPart(changedAt(moved, ['metadata', 'name'], withoutPlaceholder)) : moved
   return !use && root === object.root
     ? object
-    : remembering({ ...object, root, addedLabels: use?.anyLabels, isPatched: use?.isPatched })
+    : createObject({ ...object, root, addedLabels: use?.anyLabels, isPatched: use?.isPatched })
 }
 
 /** kustomize ignores the name in a patch with a target, so people write "*" or "NOT_USED". */
-const withoutPlaceholder = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? HOLE : name))
+const withoutPlaceholder = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? PLACEHOLDER : name))
 
 /**
  * Service accounts that are built together keep their bindings. Without a namespace, a subject of a ClusterRoleBinding gets
@@ -29,7 +29,7 @@ const withoutPlaceholder = replaceTexts(name => (/[^a-z\d.:-]/.test(name) ? HOLE
  */
 function inNamespace(object: KubernetesObject, { namespace, accounts }: KustomizeUse): MappingNode {
   const { root, kind } = namespace === '' ? object : inTargetNamespace(object, namespace)
-  const unknown = kind === 'ClusterRoleBinding' ? HOLE : ''
+  const unknown = kind === 'ClusterRoleBinding' ? PLACEHOLDER : ''
   return changedAccounts(root, ({ namespace: written, name }) => {
     const isMoved = written === '' || name === 'default' || accounts.some(own => own.has(`${written}/${name}`))
     return isMoved ? { name, namespace: namespace || written || unknown } : undefined

@@ -1,9 +1,9 @@
 import { changedAt, replaceTexts, withTexts } from '../../objects/changed-tree.ts'
-import { remembering } from '../../objects/object.ts'
+import { createObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { isDeep } from '../../yaml/deep.ts'
 import { keyName } from '../../yaml/key.ts'
-import { HOLE } from '../../yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Node } from '../../yaml/tree.ts'
 import type { CanSpend } from './budget.ts'
 import type { Kustomization } from './kustomization.ts'
@@ -23,8 +23,8 @@ export function generatedBy({ object }: Kustomization): Resource[] {
       const names = ['name', 'namespace'].map(field => [field, item.text(field)] as const)
       const root = changedAt(withTexts(undefined, []), ['metadata'], () => withTexts(undefined, names))
       const options = [written.struct('generatorOptions'), item.struct('options')]
-      const hash = options.some(one => one?.bool('disableNameSuffixHash')) ? '' : `-${HOLE}`
-      return [{ ...toResource(remembering({ ...object, apiVersion: 'v1', kind, root })), hash }]
+      const hash = options.some(one => one?.bool('disableNameSuffixHash')) ? '' : `-${PLACEHOLDER}`
+      return [{ ...toResource(createObject({ ...object, apiVersion: 'v1', kind, root })), hash }]
     }),
   )
 }

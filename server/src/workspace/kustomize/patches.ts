@@ -1,13 +1,13 @@
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { textOfField } from '../../objects/changed-tree.ts'
 import type { KubernetesObject, PatchedValue } from '../../objects/object.ts'
-import type { PlacedDocument } from '../../objects/source-documents.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { textObject } from '../../objects/text-object.ts'
 import { isDeep } from '../../yaml/deep.ts'
 import { deref } from '../../yaml/fields.ts'
 import type { Path } from '../../yaml/path.ts'
-import { openStream } from '../../yaml/stream.ts'
+import { parseStream } from '../../yaml/stream.ts'
 import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
 import { jsonPatch } from './json-patch.ts'
 import { type Kustomization, pathOf } from './kustomization.ts'
@@ -32,14 +32,14 @@ export interface Patch {
 export function* readPatches(
   { object }: Pick<Kustomization, 'object'>,
   key: string,
-  documentsAt: (path: string) => readonly PlacedDocument[],
+  documentsAt: (path: string) => readonly SourceDocument[],
   list = readerOf(object.root, []),
 ): Generator<Patch> {
   for (const { node, path } of list.items(key)) {
     const item = readerOf(node, path)
     const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
     const found = /[:\n]/.test(text)
-      ? openStream(text).documents.map(({ document }) => ({ document, object, at: path }))
+      ? parseStream(text).documents.map(({ document }) => ({ document, object, at: path }))
       : documentsAt(pathOf(object.uri, `../${text}`)).map(({ uri, document }) => ({
           document: document.document,
           object: textObject(uri, document),

@@ -1,8 +1,8 @@
 import { objectsOf } from '../../analyzers/objects.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
-import type { PlacedDocument } from '../../objects/source-documents.ts'
-import { type Deployer, mayHaveDeployer, readDeployers } from './deployers.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
+import { type GitOpsSource, mayHaveDeployer, readDeployers } from './deployers.ts'
 import { hasDirective } from './directives.ts'
 import { filesOf, isKustomization, type Kustomization, pathOf, readKustomization } from './kustomization.ts'
 import { type Resource, toResource } from './resource.ts'
@@ -13,9 +13,9 @@ export interface Project {
   overlays: readonly Kustomization[]
   /** The files that belong to no kustomization. */
   plainFiles: readonly string[]
-  deployers: readonly Deployer[]
+  deployers: readonly GitOpsSource[]
   kustomizationAt(folder: string): Kustomization | undefined
-  documentsAt(path: string): readonly PlacedDocument[]
+  documentsAt(path: string): readonly SourceDocument[]
   resourcesAt(path: string): readonly Resource[]
   /** What is meant for a kustomization, although none takes it in: the files next to it, and what its comments name. */
   optionalFor(kustomization: Kustomization): readonly string[]
@@ -23,7 +23,7 @@ export interface Project {
   isPatch(path: string): boolean
 }
 
-export function readProject(documents: readonly PlacedDocument[]): Project {
+export function readProject(documents: readonly SourceDocument[]): Project {
   const pathOfUri = memoize((uri: string) => pathOf(uri))
   const files = groupBy(documents, ({ uri }) => pathOfUri(uri))
   const byFolder = new Map(

@@ -76,7 +76,7 @@ export function withReferences(
 const CLUSTER = '/'
 
 const homeOf = ({ object, names }: Resource, at = -1): string =>
-  object.shared(isNamespaced) ? names.at(at)?.namespace || 'default' : CLUSTER
+  object.memo(isNamespaced) ? names.at(at)?.namespace || 'default' : CLUSTER
 
 const firstHomeOf = (resource: Resource): string => homeOf(resource, 0)
 

@@ -1,5 +1,5 @@
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
-import { remembering } from '../../objects/object.ts'
+import { createObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 
@@ -47,7 +47,7 @@ export const toResource = (object: KubernetesObject): Resource => ({
   size: object.kind === 'CustomResourceDefinition' ? 100 : (object.root.end - object.root.start) / 20,
 })
 
-export const nameOf = (object: KubernetesObject): ObjectName => object.shared(readName)
+export const nameOf = (object: KubernetesObject): ObjectName => object.memo(readName)
 
 function readName({ root, path }: KubernetesObject): ObjectName {
   const metadata = readerOf(root, path).struct('metadata')
@@ -57,7 +57,7 @@ function readName({ root, path }: KubernetesObject): ObjectName {
 /** The resource with other content. */
 export function withRoot(resource: Resource, root: MappingNode, patches = resource.object.patches): Resource {
   if (root === resource.object.root) return resource
-  const object = remembering({ ...resource.object, root, patches })
+  const object = createObject({ ...resource.object, root, patches })
   const [before, now] = [nameOf(resource.object), nameOf(object)]
   const isRenamed = before.name !== now.name || before.namespace !== now.namespace
   return { ...resource, object, names: isRenamed ? [...resource.names, now] : resource.names }
@@ -66,7 +66,7 @@ export function withRoot(resource: Resource, root: MappingNode, patches = resour
 /** The resource after a change whose result only kustomize knows. */
 export const withUnknownChange = (resource: Resource, folder: string): Resource => ({
   ...resource,
-  object: remembering({ ...resource.object, changedBy: folder }),
+  object: createObject({ ...resource.object, changedBy: folder }),
 })
 
 /** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */

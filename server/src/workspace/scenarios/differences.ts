@@ -1,4 +1,4 @@
-import type { PlacedExplanation, PlacedStep } from '../../analyzers/explanation.ts'
+import type { ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { POD_PLACES } from '../../cluster/pod-places.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
@@ -9,9 +9,9 @@ import { type Difference, dependingOn } from './target-namespaces.ts'
 import { NETWORK_KINDS, RBAC_KINDS } from './units.ts'
 import type { Variant } from './variants.ts'
 
-type Decision = Extract<PlacedExplanation, { kind: 'network-policy' | 'rbac' }>
+type Decision = Extract<ExplanationDraft, { kind: 'network-policy' | 'rbac' }>
 
-export const isDecision = (answer: PlacedExplanation): answer is Decision =>
+export const isDecision = (answer: ExplanationDraft): answer is Decision =>
   answer.kind === 'rbac' || answer.kind === 'network-policy'
 
 export interface VariantAnswer {
@@ -25,7 +25,7 @@ export function combineVariants(
   all: readonly VariantAnswer[],
   subjects: readonly Subject[],
   missing: string | undefined,
-): PlacedExplanation | undefined {
+): ExplanationDraft | undefined {
   // Without roles nothing is allowed, and without policies everything is.
   const byDefault = all.some(({ answer }) => answer?.kind === 'network-policy')
   const allowedIn = ({ answer }: VariantAnswer) => answer?.outcome.allowed ?? byDefault
@@ -48,7 +48,7 @@ export function combineVariants(
 
 const decidingObjects = (answer: Decision): KubernetesObject[] => [answer.object, ...matching(answer.trace())]
 
-const matching = (steps: readonly PlacedStep[]): KubernetesObject[] =>
+const matching = (steps: readonly StepDraft[]): KubernetesObject[] =>
   steps.flatMap(({ result, object, steps: inner = [] }) =>
     result === 'match' ? [...(object ? [object] : []), ...matching(inner)] : [],
   )

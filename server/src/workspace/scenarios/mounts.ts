@@ -1,4 +1,4 @@
-import type { PlacedExplanation } from '../../analyzers/explanation.ts'
+import type { ExplanationDraft } from '../../analyzers/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import { allChanged, differenceOf, unknownPart } from './differences.ts'
@@ -8,7 +8,7 @@ import type { Variant } from './variants.ts'
 export interface VariantMounts {
   variant: Variant
   /** One for each CSIDriver with the name. */
-  answers: PlacedExplanation[]
+  answers: ExplanationDraft[]
 }
 
 const MOUNT_KINDS = ['CSIDriver', 'ServiceAccount', 'StorageClass', 'PersistentVolume', 'PersistentVolumeClaim']
@@ -18,15 +18,15 @@ export function combineMounts(
   all: readonly VariantMounts[],
   subjects: readonly Subject[],
   missing: string | undefined,
-): PlacedExplanation[] {
-  const keyOf = ({ object, verdict }: PlacedExplanation) => `${object.uri} ${object.index} ${verdict()}`
+): ExplanationDraft[] {
+  const keyOf = ({ object, verdict }: ExplanationDraft) => `${object.uri} ${object.index} ${verdict()}`
   const found = all.flatMap(({ variant, answers }) => answers.map(answer => ({ variant, answer })))
   const changed = all
     .flatMap(({ variant }) => allChanged(variant))
     .filter(
       one => MOUNT_KINDS.includes(one.kind ?? '') || subjects.some(({ name }) => name?.includes(nameOf(one).name)),
     )
-  return [...groupBy(found, ({ answer }) => keyOf(answer)).values()].flatMap((same): PlacedExplanation[] => {
+  return [...groupBy(found, ({ answer }) => keyOf(answer)).values()].flatMap((same): ExplanationDraft[] => {
     if (!same[0]) return []
     const { variant, answer } = same[0]
     const agreeing = new Set(same.map(one => one.variant))

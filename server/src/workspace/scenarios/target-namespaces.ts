@@ -1,4 +1,4 @@
-import type { PlacedExplanation } from '../../analyzers/explanation.ts'
+import type { ExplanationDraft } from '../../analyzers/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject, memoizeLast } from '../../base/memoize.ts'
@@ -8,22 +8,24 @@ import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../../obje
 import type { KubernetesObject } from '../../objects/object.ts'
 import { canDiffer } from '../../objects/object.ts'
 import { readObjectMeta } from '../../objects/object-meta.ts'
-import type { PlacedDocument } from '../../objects/source-documents.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
-import type { Recognised } from '../supported-objects.ts'
+import type { SupportedObject } from '../supported-objects.ts'
 
 /** Supported objects and their cluster. */
 export interface Contents {
-  objects: readonly Recognised[]
+  objects: readonly SupportedObject[]
   cluster: ManifestCluster
   /** The documents of all files. With them, answers are about what kustomize builds, and about each variant. */
-  documents?: readonly PlacedDocument[] | undefined
+  documents?: readonly SourceDocument[] | undefined
 }
 
 /** The contents after the files are applied to a namespace, which may be unknown. */
 export const contentsIn = ({ objects, cluster }: Contents, namespace = FILES_NAMESPACE): Contents => ({
-  objects: latestObjects(objects.map(({ object, kind }) => ({ object: object.shared(objectIn)(namespace), kind }))),
-  cluster: cluster.shared(clusterIn)(namespace),
+  objects: latestObjects(
+    objects.map(({ object, analyzer }) => ({ object: object.memo(objectIn)(namespace), analyzer })),
+  ),
+  cluster: cluster.memo(clusterIn)(namespace),
 })
 
 /** Variants and the cases of templates have most of their objects in common, and so share what is read from them. */
@@ -59,10 +61,10 @@ function namespacesIn(request: Request, { objects }: Contents): string[] {
   const ends = [request.to, request.from].flatMap(end => ('ip' in end ? [] : [end.namespace]))
   const named = ends.filter(name => name !== undefined)
   // An end in the namespace of the files can be in any namespace that the policies name.
-  return named.length === ends.length ? named : [...named, ...writtenNamespaces(objects).slice(0, MOST)]
+  return named.length === ends.length ? named : [...named, ...writtenNamespaces(objects).slice(0, MAX)]
 }
 
-const MOST = 10
+const MAX = 10
 
 /** The service accounts among the users. */
 export const accountsOf = ({
@@ -74,11 +76,11 @@ export const accountsOf = ({
     return (name === undefined ? undefined : serviceAccountOf(name)) ?? []
   })
 
-const writtenNamespaces = (objects: readonly Recognised[]): string[] => [
+const writtenNamespaces = (objects: readonly SupportedObject[]): string[] => [
   ...new Set(objects.map(({ object: { root, path } }) => readObjectMeta(readerOf(root, path)).namespace)),
 ]
 
-type Explanations = readonly PlacedExplanation[]
+type Explanations = readonly ExplanationDraft[]
 
 /** What answers can depend on: "the namespace …", and the condition under which one of them is right. */
 export interface Difference {
@@ -115,12 +117,12 @@ export const combineExplanations = (
   )
 
 function joinedOne(
-  first: PlacedExplanation,
-  answers: readonly (PlacedExplanation | undefined)[],
+  first: ExplanationDraft,
+  answers: readonly (ExplanationDraft | undefined)[],
   differences: readonly Difference[],
-): PlacedExplanation {
+): ExplanationDraft {
   // Without roles nothing is allowed, and without policies everything is.
-  const allowedBy = (answer: PlacedExplanation | undefined): boolean | 'depends' =>
+  const allowedBy = (answer: ExplanationDraft | undefined): boolean | 'depends' =>
     answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : first.kind !== 'rbac'
   const last = allowedBy(answers.at(-1))
   const likely = answers.findIndex(answer => allowedBy(answer) !== last)
@@ -132,9 +134,9 @@ function joinedOne(
 
 /** An answer that is only right under a condition. */
 export function dependingOn(
-  answer: Extract<PlacedExplanation, { kind: 'network-policy' | 'rbac' }>,
+  answer: Extract<ExplanationDraft, { kind: 'network-policy' | 'rbac' }>,
   { reason, condition }: Difference,
-): PlacedExplanation {
+): ExplanationDraft {
   const changed = { allowed: 'depends' as const, dependsOn: [reason, ...(answer.outcome.dependsOn ?? [])] }
   const verdict = (more?: string): string => answer.verdict(more === undefined ? condition : `${more} and ${condition}`)
   return answer.kind === 'rbac'
@@ -143,8 +145,8 @@ export function dependingOn(
 }
 
 /** If a file has several objects with the same name, kubectl applies the last one over the others. */
-function latestObjects(objects: readonly Recognised[]): Recognised[] {
-  const identityOf = ({ object, kind }: Recognised) => kind.serve && object.shared(identityInFile)
+function latestObjects(objects: readonly SupportedObject[]): SupportedObject[] {
+  const identityOf = ({ object, analyzer }: SupportedObject) => analyzer.applyDefaults && object.memo(identityInFile)
   const byName = groupBy(objects, identityOf)
   return objects.filter(one => {
     const identity = identityOf(one)

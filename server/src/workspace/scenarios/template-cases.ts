@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
-import { type KubernetesObject, remembering } from '../../objects/object.ts'
-import type { PlacedDocument } from '../../objects/source-documents.ts'
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { isDeep } from '../../yaml/deep.ts'
 import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
@@ -36,17 +36,17 @@ export function templateCases(contents: Contents): (() => Contents)[] {
 
 function contentsWith({ objects, cluster, documents = [] }: Contents, isTaken: (branch: Branch) => boolean): Contents {
   const optional = cluster.charts.flatMap(chart => chart.optional)
-  const taken = objects.flatMap(({ object, kind }) => {
+  const taken = objects.flatMap(({ object, analyzer }) => {
     const subcharts = optional.filter(folder => object.uri.startsWith(folder))
     const before = [...subcharts, ...(branchesBefore(documents)(object.uri).get(object.index) ?? [])]
     const part = object.document.template ? takenPart(object, before, isTaken) : isTaken(before) && object
-    return part ? [{ object: part, kind }] : []
+    return part ? [{ object: part, analyzer }] : []
   })
   return { objects: taken, cluster }
 }
 
 /** A condition can contain several documents. Returns the branch in which each one starts, by file and index. */
-const branchesBefore = memoizeByObject((documents: readonly PlacedDocument[]) => {
+const branchesBefore = memoizeByObject((documents: readonly SourceDocument[]) => {
   const files = groupBy(documents, ({ uri }) => uri)
   return memoize((uri: string) => {
     const starts = new Map<number, Branch>()
@@ -70,11 +70,11 @@ export function takenPart(
   before: Branch,
   isTaken: (branch: Branch) => boolean,
 ): KubernetesObject | undefined {
-  const branchAt = object.shared(branchesAfter)(JSON.stringify(before))
+  const branchAt = object.memo(branchesAfter)(JSON.stringify(before))
   let isWhole = true
   const isKept = ({ start }: Span): boolean => {
     const branch = branchAt(start)
-    const is = isTaken(branch.length === 0 && object.shared(regionsIn).at(start).id !== 0 ? UNSEEN : branch)
+    const is = isTaken(branch.length === 0 && object.memo(regionsIn).at(start).id !== 0 ? UNSEEN : branch)
     isWhole &&= is
     return is
   }
@@ -88,5 +88,5 @@ export function takenPart(
   const root = taken(object.root)
   if (isWhole) return object
   const kind = readerOf(root, []).optionalText('kind')
-  return root.entries.length > 0 ? remembering({ ...object, root, kind: kind ?? object.kind }) : undefined
+  return root.entries.length > 0 ? createObject({ ...object, root, kind: kind ?? object.kind }) : undefined
 }

@@ -1,10 +1,10 @@
 import { groupBy } from '../../base/group-by.ts'
-import { finish, flatMapInSteps, mapInSteps, type Steps } from '../../base/task.ts'
+import { flatMapTask, mapTask, runSync, type Task } from '../../base/task.ts'
 import { POD_PLACES } from '../../cluster/pod-places.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
-import { openBuilder } from '../kustomize/build.ts'
+import { createBuilder } from '../kustomize/build.ts'
 import { withDeployers } from '../kustomize/deployers.ts'
 import { pathOf, withFolders } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
@@ -15,17 +15,17 @@ export interface Unit extends Build {
   path: string
 }
 
-export function* readUnits(project: Project): Steps<Unit[]> {
-  const build = openBuilder(project, 'answers')
-  const overlays = yield* mapInSteps(project.overlays, function* (by) {
+export function* readUnits(project: Project): Task<Unit[]> {
+  const build = createBuilder(project, 'answers')
+  const overlays = yield* mapTask(project.overlays, function* (by) {
     const { resources, missing } = yield* build(by)
     const path = by.folder
     return { path, missing, resources: by.isComponent ? resources.map(one => ({ optional: path, ...one })) : resources }
   })
   const byFolder = groupBy(project.plainFiles, path => pathOf(path, '..'))
-  const folders = yield* flatMapInSteps(byFolder, ([path, paths]) => {
+  const folders = yield* flatMapTask(byFolder, ([path, paths]) => {
     const files = paths.map(path => ({ path, resources: project.resourcesAt(path) }))
-    return finish(combineUnits(files, 1)).isComplete
+    return runSync(combineUnits(files, 1)).isComplete
       ? [{ path, resources: files.flatMap(file => file.resources) }]
       : files
   })
@@ -49,7 +49,7 @@ export function identityOf(object: KubernetesObject): string | undefined {
 function claimsOf({ path, resources }: Unit): Map<string, string> {
   const claims = new Map<string, string>()
   for (const { object, optional, names } of resources) {
-    const identity = optional === undefined ? object.shared(identityOf) : undefined
+    const identity = optional === undefined ? object.memo(identityOf) : undefined
     if (identity === undefined) continue
     claims.set(identity, object.kind === 'Namespace' ? labelsOf(object) : path)
     if (!isNamespaced(object)) continue
@@ -72,8 +72,8 @@ const labelsOf = ({ root }: KubernetesObject): string =>
  * Sets of units that can be in one cluster, so that each unit is in at least one. Each is as large as possible. There are
  * at most `most`, and then `isComplete` says whether they are enough.
  */
-export function* combineUnits(units: readonly Unit[], most: number): Steps<{ sets: Unit[][]; isComplete: boolean }> {
-  const all = withFolderClaims(yield* flatMapInSteps(units, unit => [{ unit, claims: claimsOf(unit) }]))
+export function* combineUnits(units: readonly Unit[], most: number): Task<{ sets: Unit[][]; isComplete: boolean }> {
+  const all = withFolderClaims(yield* flatMapTask(units, unit => [{ unit, claims: claimsOf(unit) }]))
   const left = new Set(all)
   const sets: (typeof all)[] = []
   const startingWith = (first: Iterable<(typeof all)[number]>) => {
@@ -91,9 +91,9 @@ export function* combineUnits(units: readonly Unit[], most: number): Steps<{ set
     yield
   }
   // Independent choices, such as between two policies and between two workloads, can be made in any way.
-  for (const set of all.filter(({ claims }) => claims.size > 0).length <= MOST_MIXED.units ? sets : []) {
+  for (const set of all.filter(({ claims }) => claims.size > 0).length <= MAX_MIXED.units ? sets : []) {
     for (const one of all) {
-      if (set.includes(one) || sets.length >= Math.min(most, MOST_MIXED.sets)) continue
+      if (set.includes(one) || sets.length >= Math.min(most, MAX_MIXED.sets)) continue
       const mixed = startingWith([one, ...set])
       if (!sets.some(known => mixed.every(part => known.includes(part)))) sets.push(mixed)
     }
@@ -101,7 +101,7 @@ export function* combineUnits(units: readonly Unit[], most: number): Steps<{ set
   return { sets: sets.map(set => set.map(({ unit }) => unit)), isComplete: left.size === 0 }
 }
 
-const MOST_MIXED = { units: 50, sets: 16 }
+const MAX_MIXED = { units: 50, sets: 16 }
 
 /** If clusters/dev/apps and clusters/prod/apps are alternatives, so is everything in clusters/dev and clusters/prod. */
 function withFolderClaims<T extends { unit: Unit; claims: Map<string, string> }>(all: readonly T[]): readonly T[] {

@@ -1,11 +1,11 @@
-import { detectKind } from '../../analyzers/find-analyzer.ts'
-import { kinds } from '../../analyzers/index.ts'
+import { findAnalyzer } from '../../analyzers/find-analyzer.ts'
+import { analyzers } from '../../analyzers/index.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
-import { flatMapInSteps, onceInSteps, type Steps } from '../../base/task.ts'
+import { flatMapTask, onceTask, type Task } from '../../base/task.ts'
 import { clusterOf, clusterPart } from '../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { PlacedDocument } from '../../objects/source-documents.ts'
+import type { SourceDocument } from '../../objects/source-documents.ts'
 import { readProject } from '../kustomize/project.ts'
 import type { Resource } from '../kustomize/resource.ts'
 import { type Subject, subjectFinder } from './subjects.ts'
@@ -21,7 +21,7 @@ export interface Variant {
 
 export interface Variants {
   /** Those to compare for a question. Each contains the subjects, if any file does. */
-  about(subjects: readonly Subject[]): Steps<Variant[]>
+  about(subjects: readonly Subject[]): Task<Variant[]>
   /** The files without the changes of kustomize. */
   asWritten: Variant
   /** Everything at once. */
@@ -31,35 +31,35 @@ export interface Variants {
 }
 
 /** The number of objects in all variants together that can be compared in a few seconds. */
-const MOST_OBJECTS = 300_000
+const MAX_OBJECTS = 300_000
 /** The number of optional files and folders with NetworkPolicies that are each tried alone. */
-const MOST_ALONE = 30
+const MAX_ALONE = 30
 
 /** undefined if the files can only be applied in one way, as they are. */
-function* readChoices(documents: readonly PlacedDocument[]) {
+function* readChoices(documents: readonly SourceDocument[]) {
   const project = readProject(documents)
   if (project.overlays.length === 0 && project.plainFiles.length < 2) return undefined
   const units = yield* readUnits(project)
   const size = units.reduce((sum, { resources }) => sum + resources.length, 1)
-  const { sets, isComplete } = yield* combineUnits(units, Math.max(2, MOST_OBJECTS / size))
+  const { sets, isComplete } = yield* combineUnits(units, Math.max(2, MAX_OBJECTS / size))
   if (project.overlays.length + project.deployers.length === 0 && sets.length < 2) return undefined
   const optional = new Set(
     units.flatMap(({ resources }) =>
       resources.flatMap(one => (one.object.kind === 'NetworkPolicy' && one.optional) || []),
     ),
   )
-  return { units, sets, isComplete, isEachTried: optional.size <= MOST_ALONE, homesOf: subjectFinder(units) }
+  return { units, sets, isComplete, isEachTried: optional.size <= MAX_ALONE, homesOf: subjectFinder(units) }
 }
 
-const choicesOf = memoizeByObject((documents: readonly PlacedDocument[]) => onceInSteps(() => readChoices(documents)))
+const choicesOf = memoizeByObject((documents: readonly SourceDocument[]) => onceTask(() => readChoices(documents)))
 
-export function* openVariants(given: Contents, options: Pick<CheckOptions, 'bucketPermission'>): Steps<Variants> {
+export function* createVariants(given: Contents, options: Pick<CheckOptions, 'bucketPermission'>): Task<Variants> {
   const choices = given.documents && (yield* choicesOf(given.documents)())
   const asWritten: Variant = { sources: new Map(), contents: () => given }
   if (!choices)
     return {
       asWritten,
-      about: () => flatMapInSteps([asWritten], one => [one]),
+      about: () => flatMapTask([asWritten], one => [one]),
       together: () => asWritten,
       missing: () => undefined,
     }
@@ -74,7 +74,7 @@ export function* openVariants(given: Contents, options: Pick<CheckOptions, 'buck
     asWritten,
     about(subjects) {
       const allHomes = subjects.map(homesOf)
-      return flatMapInSteps(sets.entries(), ([number, set]) => {
+      return flatMapTask(sets.entries(), ([number, set]) => {
         // A question about a pod of overlays/prod is not about clusters without that overlay.
         const homes = allHomes.flatMap(all => all.find(({ unit }) => set.includes(unit)) ?? all.slice(0, 1))
         const added = homes.map(({ unit }) => unit).filter(unit => !set.includes(unit))
@@ -88,7 +88,7 @@ export function* openVariants(given: Contents, options: Pick<CheckOptions, 'buck
             [...most].flatMap(([one, part]) => (one.kind === 'NetworkPolicy' && !least.has(one) ? [part] : [])),
           )
           const alone = (parts.size > 1 ? [...parts] : [])
-            .slice(0, MOST_ALONE)
+            .slice(0, MAX_ALONE)
             .map(part => sourcesIn([...added, ...set], one => one === part || needed.includes(one)))
           known.set(key, (most.size > least.size ? [least, most, ...alone] : [least]).map(toVariant))
         }
@@ -111,7 +111,7 @@ function sourcesIn(units: readonly Unit[], isWanted: (optional: string) => boole
   const sources = new Map<KubernetesObject, string>()
   const owners = new Map<string | undefined, string>()
   const add = ({ object, optional }: Resource, unit: Unit) => {
-    const [identity, source] = [object.shared(identityOf), optional ?? unit.path]
+    const [identity, source] = [object.memo(identityOf), optional ?? unit.path]
     if (identity !== undefined && (owners.get(identity) ?? source) !== source) return
     owners.set(identity, source)
     sources.set(object, source)
@@ -126,14 +126,14 @@ const partOf = (object: KubernetesObject) => clusterPart([object])
 
 /** Only the kinds of the given objects answer. Those that are evaluated alone, or are in strings, stay as they are. */
 function contentsReader({ objects }: Contents, options: Pick<CheckOptions, 'bucketPermission'>) {
-  const kept = objects.filter(({ kind, object }) => !kind.neighbours || object.outerPath.length > 0)
-  const asked = new Set(objects.map(({ kind }) => kind))
+  const kept = objects.filter(({ analyzer, object }) => !analyzer.partitionKey || object.outerPath.length > 0)
+  const asked = new Set(objects.map(({ analyzer }) => analyzer))
   const recognize = memoize((object: KubernetesObject) => {
-    const kind = detectKind(object, kinds, options)
-    return kind?.neighbours && asked.has(kind) ? { object, kind } : undefined
+    const analyzer = findAnalyzer(object, analyzers, options)
+    return analyzer?.partitionKey && asked.has(analyzer) ? { object, analyzer } : undefined
   })
   return (built: readonly KubernetesObject[]): Contents => ({
     objects: [...built.map(recognize).filter(one => one !== undefined), ...kept],
-    cluster: clusterOf(built.map(object => object.shared(partOf))),
+    cluster: clusterOf(built.map(object => object.memo(partOf))),
   })
 }

@@ -1,6 +1,6 @@
 import type { Json } from '../change.ts'
 import type { YamlDocument } from '../document.ts'
-import { hasHole } from '../placeholder.ts'
+import { hasPlaceholder } from '../placeholder.ts'
 import { isCollection } from '../tree.ts'
 import { breakOf } from './lines.ts'
 import { blockLines, flowLines } from './render.ts'
@@ -15,7 +15,7 @@ export function newDocumentAfter(document: YamlDocument, value: { [key: string]:
   const { text, root, format, problems, unread, guessedFrom } = document
   const isCertain = problems.length === 0 && !unread && guessedFrom === undefined
   if (format === 'json' || !isCertain || !isCollection(root)) return []
-  if (hasHole(JSON.stringify(value))) return []
+  if (hasPlaceholder(JSON.stringify(value))) return []
   const style = styleAround(document, root, '', [])
   const lines = root.flow ? flowLines(value, '', false, style) : blockLines(value, '', style)
   const eol = breakOf(text)

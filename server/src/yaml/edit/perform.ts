@@ -5,7 +5,7 @@ import { scalarText } from '../embedded/scalar-text.ts'
 import { deref } from '../fields.ts'
 import { keyName } from '../key.ts'
 import type { Path } from '../path.ts'
-import { hasHole } from '../placeholder.ts'
+import { hasPlaceholder } from '../placeholder.ts'
 import { isMergeKey } from '../resolve.ts'
 import { childrenOf, isCollection, type Node, type ScalarNode } from '../tree.ts'
 import { toValue } from '../value.ts'
@@ -129,7 +129,7 @@ function rename(document: YamlDocument, path: Path, to: string): SpanEdit[] | un
   if (!target || !isEntry(target.child) || target.child.key.type !== 'scalar') return undefined
   if (path.at(-1) === to) return []
   const { key } = target.child
-  const isMore = key.anchor !== undefined || hasHole(key.text) || (key.tag !== undefined && key.tag !== '!!str')
+  const isMore = key.anchor !== undefined || hasPlaceholder(key.text) || (key.tag !== undefined && key.tag !== '!!str')
   if (isMore || key.start === key.end || targetAt(root, [...path.slice(0, -1), to])) return undefined
   if (target.parent.type === 'mapping' && target.parent.entries.some(other => isSameKey(other.key, key)))
     return undefined

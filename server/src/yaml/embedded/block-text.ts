@@ -47,7 +47,7 @@ export function blockText(host: string, node: ScalarNode): ScalarText | undefine
 const contentOf = (host: string, line: TextLine, indent: number): number =>
   line.start + Math.min(indent, leading(host, line))
 
-/** Computed from the lines, because the node's text has holes for template values. */
+/** Computed from the lines, because the node's text has placeholders for template values. */
 function literalText(host: string, lines: TextLine[], indent: number, header: string): string {
   const text = lines.map(line => host.slice(contentOf(host, line, indent), line.end)).join('\n')
   const last = lines.at(-1)

@@ -1,5 +1,5 @@
 import { lastBefore } from '../../base/search.ts'
-import { HOLE } from '../placeholder.ts'
+import { PLACEHOLDER } from '../placeholder.ts'
 import { breakText, DASH, isBlank, isBreak, isBreakOrEnd, isDigit, PLUS, SPACE, TAB, ZERO } from './characters.ts'
 import { makeScalar } from './queue.ts'
 import { atTemplateLine, codeAt, endOfLine, type Scanner, scanError, skipBreak } from './scanner.ts'
@@ -53,7 +53,7 @@ interface Body {
   /** The end of the last empty line, before its line break. */
   breaksEnd: number
   /** A template writes one of the lines in `breaks`. */
-  hole: boolean
+  placeholder: boolean
 }
 
 /** Whether the template line at the position writes to this scalar: its column is inside the scalar's parent. */
@@ -62,10 +62,10 @@ function writesHere(s: Scanner): boolean {
   return line !== undefined && line.kind === 'output' && line.column > s.indent
 }
 
-/** Reads a template line as an empty line with a hole; returns the code after it. */
+/** Reads a template line as an empty line with a placeholder; returns the code after it. */
 function scanTemplateLine(s: Scanner, body: Body): number {
-  if (writesHere(s)) body.hole = true
-  body.breaks += HOLE
+  if (writesHere(s)) body.placeholder = true
+  body.breaks += PLACEHOLDER
   s.pos = endOfLine(s, s.pos)
   return codeAt(s, s.pos)
 }
@@ -99,7 +99,7 @@ export function scanBlockScalar(s: Scanner, literal: boolean): Token {
   let end = s.pos
   finishLine(s)
   const indent = header.increment === 0 ? 0 : Math.max(s.indent, 0) + header.increment
-  const body: Body = { indent, breaks: '', breaksEnd: end, hole: false }
+  const body: Body = { indent, breaks: '', breaksEnd: end, placeholder: false }
   scanBreaks(s, body)
   let text = ''
   let lastBreak = ''
@@ -112,7 +112,7 @@ export function scanBlockScalar(s: Scanner, literal: boolean): Token {
     else if (body.breaks === '') text += ' '
     text += body.breaks
     body.breaks = ''
-    body.hole = false
+    body.placeholder = false
     blankBefore = blank
     let pos = from
     let code = codeAt(s, pos)
@@ -126,8 +126,8 @@ export function scanBlockScalar(s: Scanner, literal: boolean): Token {
     }
     scanBreaks(s, body)
   }
-  if (!header.strip || body.hole) text += lastBreak
-  const keep = header.keep || body.hole
+  if (!header.strip || body.placeholder) text += lastBreak
+  const keep = header.keep || body.placeholder
   if (keep) text += body.breaks
   return makeScalar(s, text, literal ? 'literal' : 'folded', start, keep ? Math.max(end, body.breaksEnd) : end)
 }

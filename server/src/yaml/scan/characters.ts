@@ -66,7 +66,7 @@ export const breakText = (code: number): string =>
   code === LINE_SEPARATOR ? '\u2028' : code === PARAGRAPH_SEPARATOR ? '\u2029' : '\n'
 
 /** The control characters of readerc.go: C0 and C1 without tab, LF, CR and NEL; DEL, U+FFFE, U+FFFF. */
-export const isRefused = (code: number): boolean =>
+export const isRejected = (code: number): boolean =>
   code < 256 ? ((CLASSES[code] as number) & REFUSED) !== 0 : code >= 0xfffe
 
 export const BOM = 0xfeff

@@ -1,7 +1,7 @@
 import type { SyntaxProblem } from '../tree.ts'
 
 /** Thrown at the first error if there is no error recovery. Only read-text.ts catches it. */
-export class Refusal {
+export class Rejection {
   readonly problem: SyntaxProblem
 
   constructor(message: string, start: number, end: number) {

@@ -2,7 +2,7 @@ import { CONTROL_LINE, OUTPUT_LINE } from '../placeholder.ts'
 import type { LinePart } from '../template/mask.ts'
 import type { Comment, SyntaxProblem } from '../tree.ts'
 import { BOM, CR, DASH, DOT, isBlankOrEnd, isBreakOrEnd, LF } from './characters.ts'
-import { Refusal } from './rejection.ts'
+import { Rejection } from './rejection.ts'
 import type { Token } from './token.ts'
 
 const CONTROL_MARK = CONTROL_LINE.charCodeAt(0)
@@ -125,7 +125,7 @@ const MAX_FAULTS = 100
 
 /** Stops scanning, or with error recovery records the error. Then the caller continues as if it were corrected. */
 export function faultAt(s: Scanner, message: string, start: number, end: number): void {
-  if (!s.tolerant) throw new Refusal(message, Math.min(start, s.end), Math.min(Math.max(end, start), s.end))
+  if (!s.tolerant) throw new Rejection(message, Math.min(start, s.end), Math.min(Math.max(end, start), s.end))
   if (s.problems.length < MAX_FAULTS) s.problems.push({ message, start, end: Math.max(end, start) })
 }
 
@@ -141,7 +141,7 @@ export const scanError = (s: Scanner, message: string): void => faultAt(s, messa
 
 /** Stops scanning, even with error recovery. */
 export function stopScanning(s: Scanner, message: string): never {
-  throw new Refusal(message, Math.min(s.pos, s.end), Math.min(s.pos + 1, s.end))
+  throw new Rejection(message, Math.min(s.pos, s.end), Math.min(s.pos + 1, s.end))
 }
 
 export function endOfLine(s: Scanner, from: number): number {

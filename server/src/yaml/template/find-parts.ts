@@ -1,6 +1,6 @@
-import { HOLE } from '../placeholder.ts'
+import { PLACEHOLDER } from '../placeholder.ts'
 import type { PartKind, TemplatePart } from './part.ts'
-import { PLACEHOLDER } from './script-placeholder.ts'
+import { SCRIPT_PLACEHOLDER } from './script-placeholder.ts'
 
 /** The first words of parts without output. All others have output. */
 const WORDS: ReadonlyMap<string, PartKind> = new Map<string, PartKind>([
@@ -70,17 +70,17 @@ const isOpening = (text: string, at: number): boolean => {
   return text[at] === '{' && (next === '{' || next === '%' || next === '#')
 }
 
-/** Holes from an outer document's template are also parts. */
-function holesAt(text: string, start: number): TemplatePart {
+/** Placeholders from an outer document's template are also parts. */
+function placeholdersAt(text: string, start: number): TemplatePart {
   let end = start
-  while (text[end] === HOLE) end++
+  while (text[end] === PLACEHOLDER) end++
   return { start, end, ...OUTPUT }
 }
 
 /** The name of a role or a user can have any character, so there a placeholder is compared as it is written. */
-const IN_NAMESPACE = String.raw`(?=[_<@%#({])(?<=^[ -]{0,80}namespace: ["']?[a-z\d-]{0,63})${PLACEHOLDER.source}`
+const IN_NAMESPACE = String.raw`(?=[_<@%#({])(?<=^[ -]{0,80}namespace: ["']?[a-z\d-]{0,63})${SCRIPT_PLACEHOLDER.source}`
 /** YAML rejects these at the start of a value, or reads them as a mapping or a comment. "#@" is code of ytt. */
-const AS_VALUE = String.raw`(?=[@%#{])(?<=^[ -]{0,80}(?:name|namespace|cidr|port): )(?:(?![^}\n]{0,60}: )${PLACEHOLDER.source}|#@ .{1,200})`
+const AS_VALUE = String.raw`(?=[@%#{])(?<=^[ -]{0,80}(?:name|namespace|cidr|port): )(?:(?![^}\n]{0,60}: )${SCRIPT_PLACEHOLDER.source}|#@ .{1,200})`
 /** "$NAME" of a shell and "%s" of printf are only variables in a name or a namespace. */
 const NAME_VARIABLE = /(?=[$%])(?<=\bname(?:space)?: ["']?[\w.-]{0,63})(?:\$[A-Z][A-Z0-9_]*|%s\b)/
 const DIRECTIVE =
@@ -91,7 +91,7 @@ const SQUARE =
 
 /** A whole part, or the start of one in braces. */
 const START = new RegExp(
-  `(?<placeholder>${IN_NAMESPACE}|${AS_VALUE}|${NAME_VARIABLE.source})|[{${HOLE}]|${DIRECTIVE.source}|${SQUARE.source}`,
+  `(?<placeholder>${IN_NAMESPACE}|${AS_VALUE}|${NAME_VARIABLE.source})|[{${PLACEHOLDER}]|${DIRECTIVE.source}|${SQUARE.source}`,
   'gm',
 )
 
@@ -112,7 +112,7 @@ export function findParts(text: string): TemplatePart[] {
     else if (text[start] === '[') parts.push(partAt(text, start, start + match[0].length))
     else if (match.groups?.placeholder) parts.push({ start, end: start + match[0].length, ...OUTPUT })
     else if (text[start] === '<') parts.push(directiveAt(match[0], start))
-    else if (match[0] === HOLE) parts.push(holesAt(text, start))
+    else if (match[0] === PLACEHOLDER) parts.push(placeholdersAt(text, start))
     else if (isOpening(text, start) && !unclosed.has(text[start + 1] as string)) {
       const end = endOfPart(text, start)
       if (end < 0) unclosed.add(text[start + 1] as string)

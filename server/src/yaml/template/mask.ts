@@ -1,4 +1,4 @@
-import { CONTROL_LINE, HOLE, OUTPUT_LINE } from '../placeholder.ts'
+import { CONTROL_LINE, OUTPUT_LINE, PLACEHOLDER } from '../placeholder.ts'
 import type { TemplatePart } from './part.ts'
 
 /** A template part that is alone on its line, or on the rest of the line after "key:" or "- ". */
@@ -97,11 +97,11 @@ function asKey(text: string, { parts: [part, other], start, end }: PartGroup, li
     /^( *)\w+: +[\w"'{]/.exec(before)?.[1]?.length === part.indent &&
     !/indent\b/.test(before) &&
     deeperEntryFollows(text, end, part.indent)
-  return isKey ? `${' '.repeat(spaces)}${HOLE.repeat(end - start - spaces - 1)}:` : undefined
+  return isKey ? `${' '.repeat(spaces)}${PLACEHOLDER.repeat(end - start - spaces - 1)}:` : undefined
 }
 
 const markOf = (part: TemplatePart, ofLines: boolean): string =>
-  !ofLines ? HOLE : part.kind === 'output' ? OUTPUT_LINE : CONTROL_LINE
+  !ofLines ? PLACEHOLDER : part.kind === 'output' ? OUTPUT_LINE : CONTROL_LINE
 
 /** Replaces each part by marks of the same length. */
 export function maskParts(text: string, parts: readonly TemplatePart[]): Masked {

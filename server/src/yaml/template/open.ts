@@ -1,7 +1,7 @@
 import { lastBefore } from '../../base/search.ts'
 import { deref } from '../fields.ts'
 import { lineAt, lineStartsOf } from '../lines.ts'
-import { HOLE, hasHole } from '../placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../placeholder.ts'
 import { type Collection, childrenOf, type Item, isCollection, type Node, type ScalarNode } from '../tree.ts'
 import type { LinePart, Masked } from './mask.ts'
 import { type Regions, regionsOf } from './regions.ts'
@@ -42,15 +42,17 @@ function isConditional({ node, branch, root }: CollectionRange, regions: Regions
 }
 
 /** Whether a part in brackets, or in the place of a key, can produce any number of entries. */
-function holdsHoles({ node }: CollectionRange, lines: readonly LinePart[]): boolean {
-  if (node.type === 'mapping' && node.entries.some(({ key }) => key.type === 'scalar' && hasHole(key.text))) return true
+function holdsPlaceholders({ node }: CollectionRange, lines: readonly LinePart[]): boolean {
+  if (node.type === 'mapping' && node.entries.some(({ key }) => key.type === 'scalar' && hasPlaceholder(key.text)))
+    return true
   if (!node.flow) return false
-  const whole = ({ value }: Item): boolean => value.type === 'scalar' && value.style === 'plain' && value.text === HOLE
+  const whole = ({ value }: Item): boolean =>
+    value.type === 'scalar' && value.style === 'plain' && value.text === PLACEHOLDER
   if (node.type === 'sequence' && node.items.some(whole)) return true
   return !linesIn(lines, node.start, node.end).next().done
 }
 
-/** A missing value that a template line below may write is a hole. Returns these lines. */
+/** A missing value that a template line below may write is a placeholder. Returns these lines. */
 function fillMissing({ node, limit }: CollectionRange, lines: readonly LinePart[], columnAt: ColumnAt): LinePart[] {
   const filled: LinePart[] = []
   const children = childrenOf(node)
@@ -59,8 +61,8 @@ function fillMissing({ node, limit }: CollectionRange, lines: readonly LinePart[
     const column = columnAt(child.start)
     for (const line of linesIn(lines, child.value.end, children[i + 1]?.start ?? limit)) {
       if (line.kind !== 'output' || line.column < column) continue
-      child.value.text = HOLE
-      child.value.value = HOLE
+      child.value.text = PLACEHOLDER
+      child.value.value = PLACEHOLDER
       filled.push(line)
     }
   })
@@ -154,7 +156,7 @@ export function openCollections(root: Node | undefined, { text, parts, lines }: 
     places.push(place)
     if (isConditional(place, regions)) place.node.open = true
     openAlternativeItems(place, regions)
-    if (holdsHoles(place, lines)) markOutput(place)
+    if (holdsPlaceholders(place, lines)) markOutput(place)
     for (const line of fillMissing(place, lines, columnAt)) filled.add(line)
     for (const line of linesOfScalars(place, lines)) scalars.add(line)
     for (const inner of placesIn(place, regions)) waiting.push(inner)

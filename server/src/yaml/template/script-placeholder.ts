@@ -21,6 +21,6 @@ const FORMS = [
 /** Go writes these for a missing value, so they are mistakes in what Helm has rendered. */
 const NOT_OF_GO = '(?!<nil>|<no value>)'
 
-export const PLACEHOLDER = new RegExp(`${NOT_OF_GO}(?:${FORMS.map(form => form.join('')).join('|')})`)
+export const SCRIPT_PLACEHOLDER = new RegExp(`${NOT_OF_GO}(?:${FORMS.map(form => form.join('')).join('|')})`)
 
-export const hasPlaceholder = (text: string): boolean => PLACEHOLDER.test(text)
+export const hasScriptPlaceholder = (text: string): boolean => SCRIPT_PLACEHOLDER.test(text)

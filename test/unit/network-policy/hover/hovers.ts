@@ -3,7 +3,7 @@ import { describe, it } from 'vitest'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
 import { openAround } from '../../../../server/src/workspace/around.ts'
 import type { YamlStream } from '../../../../server/src/yaml/document.ts'
-import { openStream } from '../../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../../server/src/yaml/stream.ts'
 import { cursorIn } from '../../editing/cursor.ts'
 import { textIn } from '../../ranges.ts'
 
@@ -24,9 +24,9 @@ export function testHovers(title: string, cases: readonly Case[]): void {
     for (const { it: title, text: marked, files, on, says, never = [] } of cases) {
       it(title, () => {
         const { text, position } = cursorIn(marked)
-        const streams = [text, ...(files ?? [])].map(text => openStream(text))
-        const [stream = openStream('')] = streams
-        const hover = hoverAt(uriOf(0), stream, position, files && { around: aroundOf(streams) })
+        const streams = [text, ...(files ?? [])].map(text => parseStream(text))
+        const [stream = parseStream('')] = streams
+        const hover = hoverAt(uriOf(0), stream, position, files && { deployed: deployedFor(streams) })
         assert.equal(hover && textIn(text, hover.range), on)
         const markdown = hover?.markdown ?? ''
         for (const part of says) assert.ok(markdown.includes(part), `${part}\nis not in\n${markdown}`)
@@ -38,5 +38,5 @@ export function testHovers(title: string, cases: readonly Case[]): void {
 
 const uriOf = (i: number): string => `file:///${i}.yaml`
 
-const aroundOf = (streams: readonly YamlStream[]) =>
+const deployedFor = (streams: readonly YamlStream[]) =>
   openAround(streams.flatMap(({ documents }, i) => documents.map(document => ({ uri: uriOf(i), document }))))

@@ -6,13 +6,13 @@ import { parseCidr } from '../../../../server/src/kubernetes/cidr.ts'
 import { formatRange, rangesOfCidr } from '../../../../server/src/kubernetes/ip-ranges.ts'
 
 function ranges(cidr: string, except: readonly string[] = []) {
-  const [outer, ...holes] = [cidr, ...except].map(text => {
+  const [outer, ...placeholders] = [cidr, ...except].map(text => {
     const parsed = parseCidr(text)
     assert(parsed, text)
     return parsed
   })
   assert(outer)
-  return rangesOfCidr(outer, holes)
+  return rangesOfCidr(outer, placeholders)
 }
 
 const everywhere = [...ranges('0.0.0.0/0'), ...ranges('::/0')]

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import type { Reach } from '../../../../server/src/api/reach.ts'
-import { openReach, READABLE } from '../../../../server/src/features/query/reach.ts'
+import { createReach, READABLE } from '../../../../server/src/features/query/reach.ts'
 import { formatReach } from '../../../../server/src/output/connections/formats.ts'
 
 const COUNT = 400
@@ -22,7 +22,7 @@ spec:
 `
 
 const text = Array.from({ length: COUNT }, (_, i) => podWithPolicy(i)).join('---\n')
-const { ask } = openReach([{ uri: 'shop.yaml', text }])
+const { ask } = createReach([{ uri: 'shop.yaml', text }])
 const all = ask({}, READABLE)
 
 it('Denied pairs neither leave workloads out nor make the answer large', () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { objectsOf } from '../../../../server/src/analyzers/objects.ts'
 import { annotationOf } from '../../../../server/src/analyzers/rbac/sdewan/annotation.ts'
-import { openStream } from '../../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../../server/src/yaml/stream.ts'
 
 /** What the webhook reads, as encoding/json decodes it into map[string][]string; undefined: it skips the annotation. */
 const CASES: [value: string, state: string, grants?: Record<string, string[]>][] = [
@@ -31,7 +31,7 @@ const CASES: [value: string, state: string, grants?: Record<string, string[]>][]
 for (const [value, state, grants] of CASES) {
   test(`the annotation ${value} is ${state}`, () => {
     const text = `apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata:\n  annotations:\n    key: ${value}\n`
-    const [document] = openStream(text).documents
+    const [document] = parseStream(text).documents
     assert.ok(document)
     const [object] = objectsOf('role.yaml', document)
     assert.ok(object)

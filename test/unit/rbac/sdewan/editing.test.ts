@@ -3,7 +3,7 @@ import { describe, test } from 'vitest'
 import { completionsAt } from '../../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
 import { openAround } from '../../../../server/src/workspace/around.ts'
-import { openStream } from '../../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../../server/src/yaml/stream.ts'
 import { cursorIn } from '../../editing/cursor.ts'
 
 const role = (annotation: string): string => `apiVersion: rbac.authorization.k8s.io/v1
@@ -28,8 +28,8 @@ metadata:
 
 /** Passes the other documents of the file as its surroundings. */
 function stream(text: string) {
-  const documents = openStream(text).documents.map(document => ({ uri: 'role.yaml', document }))
-  return { stream: openStream(text), around: openAround(documents) }
+  const documents = parseStream(text).documents.map(document => ({ uri: 'role.yaml', document }))
+  return { stream: parseStream(text), deployed: openAround(documents) }
 }
 
 function hover(annotation: string): string | undefined {
@@ -41,8 +41,8 @@ function hover(annotation: string): string | undefined {
 /** Labels, and the text that each would leave. */
 function completions(annotation: string): { label: string; text: string }[] {
   const { text, position } = cursorIn(role(annotation))
-  const { stream: read, around } = stream(text)
-  return completionsAt('role.yaml', read, position, { around }).map(({ label, range, newText }) => {
+  const { stream: read, deployed } = stream(text)
+  return completionsAt('role.yaml', read, position, { deployed }).map(({ label, range, newText }) => {
     const line = text.split('\n')[range.start.line] ?? ''
     return { label, text: (line.slice(0, range.start.character) + newText + line.slice(range.end.character)).trim() }
   })

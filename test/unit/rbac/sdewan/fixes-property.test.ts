@@ -8,7 +8,7 @@ import { SDEWAN } from '../../../../server/src/analyzers/rbac/sdewan/names.ts'
 import { editText } from '../../../../server/src/features/fix/apply-fixes.ts'
 import type { Problem } from '../../../../server/src/index.ts'
 import { check } from '../../../../server/src/index.ts'
-import { openStream } from '../../../../server/src/yaml/stream.ts'
+import { parseStream } from '../../../../server/src/yaml/stream.ts'
 
 const OWN = ['mwan3policies', 'mwan3rules']
 
@@ -82,7 +82,7 @@ const json = fc
 
 /** What the webhook makes of a role; undefined: it skips the annotation. */
 function reach(text: string): { resources: string[]; entries: ReadonlyMap<string, readonly string[]> } | undefined {
-  const [document] = openStream(text).documents
+  const [document] = parseStream(text).documents
   const [object] = document ? objectsOf('role.yaml', document) : []
   const grants = object && annotationOf(object, SDEWAN.annotation)?.grants
   return grants && { resources: resourcesMatchingKeys([...grants.keys()], SDEWAN), entries: grants }

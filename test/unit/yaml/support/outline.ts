@@ -2,7 +2,7 @@ import type { Node } from '../../../../server/src/yaml/tree.ts'
 
 const HOLES = /\ue000/g
 
-/** A tree in one line: values as JSON, holes as "<>", open collections with "…", aliases as "*name". */
+/** A tree in one line: values as JSON, placeholders as "<>", open collections with "…", aliases as "*name". */
 export function outline(node: Node | undefined): string {
   if (node === undefined) return '-'
   if (node.type === 'alias') return `*${node.name}`

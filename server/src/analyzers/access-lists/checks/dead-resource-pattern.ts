@@ -1,6 +1,6 @@
 import { isBuiltInGroup, resourceIn } from '../../../kubernetes/resources.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { correctItemFix } from '../../lists.ts'
 import { defineListCheck, plainName, type ResourceList } from '../access-lists.ts'
 import { type DeadPattern, deadPattern } from '../dead-pattern.ts'
@@ -22,7 +22,8 @@ export const deadResourcePattern = defineListCheck({
     for (const list of resources) {
       list.resources.forEach((item, index) => {
         // An item that could not be read is also empty.
-        const dead = hasHole(item) || (item === '' && list.groups.length === 0) ? undefined : deadPattern(item, live)
+        const dead =
+          hasPlaceholder(item) || (item === '' && list.groups.length === 0) ? undefined : deadPattern(item, live)
         if (!dead) return
         const path = [...list.path, 'resources']
         if (grants && dead.why === 'depth' && list.groups.some(group => group !== '*' && !isBuiltInGroup(group))) return

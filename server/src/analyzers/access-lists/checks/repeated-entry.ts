@@ -1,6 +1,6 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { removeItem } from '../../lists.ts'
 import { defineListCheck, type Repeatable } from '../access-lists.ts'
 
@@ -46,14 +46,14 @@ interface Repetition {
   by?: string
 }
 
-function repetitions({ items, partial, patternsFor }: Repeatable): Repetition[] {
+function repetitions({ items, incomplete, patternsFor }: Repeatable): Repetition[] {
   if (items.length < 2) return []
   const numbers = new Map<string, number>()
   items.forEach((item, index) => {
     if (!numbers.has(item)) numbers.set(item, index)
   })
   return items.flatMap((item, index): Repetition[] => {
-    if (hasHole(item) || (partial && item === '')) return []
+    if (hasPlaceholder(item) || (incomplete && item === '')) return []
     const same = numbers.get(item)
     if (same !== undefined && same !== index) return [{ index, first: same }]
     for (const by of patternsFor?.(item) ?? []) {

@@ -6,29 +6,30 @@ import { deadGroups, groupFixes } from '../dead-groups.ts'
 
 export const unknownGroup = defineListCheck({
   messages: {
-    meant: 'There is no API group "{group}", so this {matches} nothing. Did you mean "{meant}"?',
+    suggestion: 'There is no API group "{group}", so this {matches} nothing. Did you mean "{suggestion}"?',
     core: 'There is no API group "{group}", so this {matches} nothing. Use "" for the core group.',
     unclear: 'There is no API group "{group}", so this {matches} nothing. Groups of custom resources contain a dot.',
     'without-resources': 'This {matches} nothing: there are no requests for group "{group}" ({what}).',
     pattern: '"{group}" {matches} nothing: "*" can only replace a whole group name.',
-    listed: '"{group}" has no effect: there is no such API group, and "{meant}" is already listed.',
+    listed: '"{group}" has no effect: there is no such API group, and "{suggestion}" is already listed.',
     versioned: 'There is no API group "{group}", so this {matches} nothing. Groups are named without a version{use}.',
-    'versioned-listed': '"{group}" has no effect: groups are named without a version, and {meant} is already listed.',
+    'versioned-listed':
+      '"{group}" has no effect: groups are named without a version, and {suggestion} is already listed.',
   },
-  check(_, { report, shared }) {
-    for (const found of shared(deadGroups)) {
-      const { why, meant, list, index, group } = found
+  check(_, { report, memo }) {
+    for (const found of memo(deadGroups)) {
+      const { why, suggestion, list, index, group } = found
       const at = atValue(list.groupPath(index))
       const fixes = groupFixes(found)
       if (why === 'versioned') {
-        const value = meant === undefined ? '' : valueOfGroup(meant)
-        if (found.isListed) report('versioned-listed', at, { group, meant: value }, { fixes, severity: 'hint' })
+        const value = suggestion === undefined ? '' : valueOfGroup(suggestion)
+        if (found.isListed) report('versioned-listed', at, { group, suggestion: value }, { fixes, severity: 'hint' })
         else report('versioned', at, { group, use: value && `: use ${value}` }, { fixes })
       } else if (why === 'pattern') report('pattern', at, { group })
       else if (why === 'without-resources') report(why, at, { group, what: groupWithoutResources(group) ?? '' })
-      else if (meant === undefined) report('unclear', at, { group })
-      else if (found.isListed) report('listed', at, { group, meant }, { fixes, severity: 'hint' })
-      else report(meant === '' ? 'core' : 'meant', at, { group, meant }, { fixes })
+      else if (suggestion === undefined) report('unclear', at, { group })
+      else if (found.isListed) report('listed', at, { group, suggestion }, { fixes, severity: 'hint' })
+      else report(suggestion === '' ? 'core' : 'suggestion', at, { group, suggestion }, { fixes })
     }
   },
 })

@@ -9,47 +9,51 @@ import { faultyItems } from '../faulty-items.ts'
 
 export const unknownResource = defineListCheck({
   messages: {
-    word: '"{item}" {matches} nothing: resources are named by their lowercase plural. Use "{meant}".',
+    word: '"{item}" {matches} nothing: resources are named by their lowercase plural. Use "{suggestion}".',
     'no-word': '"{item}" {matches} nothing: "{plural}" has no subresource "{subresource}".',
-    near: '{Groups} no resource "{item}", so this {matches} nothing. Did you mean "{meant}"?',
+    near: '{Groups} no resource "{item}", so this {matches} nothing. Did you mean "{suggestion}"?',
     none: '{Groups} no resource "{item}", so this {matches} nothing.',
-    'near-subresource': '{owner} no subresource "{subresource}", so this {matches} nothing. Did you mean "{meant}"?',
+    'near-subresource':
+      '{owner} no subresource "{subresource}", so this {matches} nothing. Did you mean "{suggestion}"?',
     'no-subresource': '{owner} no subresource "{subresource}", so this {matches} nothing.',
     'upper-case': '"{item}" {matches} nothing: resources are named by their lowercase plural.',
   },
-  check({ grants }, { report, shared, version }) {
-    for (const { item, fault, list, index } of shared(faultyItems)) {
+  check({ grants }, { report, memo, version }) {
+    for (const { item, fault, list, index } of memo(faultyItems)) {
       // kube-rbac-proxy can be told to check any name, and OpenShift uses this one.
       if (grants && item === 'namespace/metrics') continue
       const path = [...list.path, 'resources']
       const at = atValue([...path, index])
-      const meant = ('meant' in fault ? fault.meant : undefined) ?? ''
-      const isRight = meant !== '' && isServed(list, meant, version)
-      const fixes = isRight ? correctItemFix({ path, items: list.resources }, index, [meant]) : []
+      const suggestion = ('suggestion' in fault ? fault.suggestion : undefined) ?? ''
+      const isRight = suggestion !== '' && isServed(list, suggestion, version)
+      const fixes = isRight ? correctItemFix({ path, items: list.resources }, index, [suggestion]) : []
       const isGranted = (name: string) =>
         list.groups.length === 1 && list.groups.every(group => list.isCovered?.(group, name))
       switch (fault.fault) {
         case 'word': {
-          const data = { item, meant, plural: plainName(meant), subresource: subresourceOf(meant) }
-          report(isRight ? 'word' : 'no-word', at, data, { fixes, severity: isGranted(meant) ? 'hint' : 'warning' })
+          const data = { item, suggestion, plural: plainName(suggestion), subresource: subresourceOf(suggestion) }
+          report(isRight ? 'word' : 'no-word', at, data, {
+            fixes,
+            severity: isGranted(suggestion) ? 'hint' : 'warning',
+          })
           break
         }
         case 'unknown': {
           // Next to other resources, a name that resembles none is usually a leftover that no request needs.
-          const isLeftover = grants && !meant && list.resources.length > 1
-          const isHarmless = !fault.sure || isLeftover || (meant !== '' && isGranted(meant))
+          const isLeftover = grants && !suggestion && list.resources.length > 1
+          const isHarmless = !fault.sure || isLeftover || (suggestion !== '' && isGranted(suggestion))
           const severity = isHarmless ? 'hint' : 'warning'
-          report(meant ? 'near' : 'none', at, { item, Groups: haveGroups(list), meant }, { fixes, severity })
+          report(suggestion ? 'near' : 'none', at, { item, Groups: haveGroups(list), suggestion }, { fixes, severity })
           break
         }
         case 'subresource': {
           const owner = fault.resource === '*' ? 'Resources have' : `"${fault.resource}" has`
-          const data = { owner, subresource: fault.subresource, meant }
+          const data = { owner, subresource: fault.subresource, suggestion }
           // Generated roles have such entries next to the resource itself, and no one needs what they do not grant.
           const harmless = fault.subresource === 'status' ? 'hint' : 'information'
           const isBeside = fault.subresource === 'status' && list.resources.includes(fault.resource)
-          const severity = (grants || isBeside) && !meant ? harmless : 'warning'
-          report(meant ? 'near-subresource' : 'no-subresource', at, data, { fixes, severity })
+          const severity = (grants || isBeside) && !suggestion ? harmless : 'warning'
+          report(suggestion ? 'near-subresource' : 'no-subresource', at, data, { fixes, severity })
           break
         }
         case 'upper-case':
@@ -66,5 +70,5 @@ function haveGroups({ groups }: ResourceList): string {
 }
 
 /** For "namespace/healthz" the plural has no such subresource either. */
-const isServed = ({ groups }: ResourceList, meant: string, version: Minor): boolean =>
-  groups.some(group => !resourceFault(group, meant, version))
+const isServed = ({ groups }: ResourceList, suggestion: string, version: Minor): boolean =>
+  groups.some(group => !resourceFault(group, suggestion, version))

@@ -6,34 +6,36 @@ import { faultyItems, itemsByList } from '../faulty-items.ts'
 
 export const wrongGroup = defineListCheck({
   messages: {
-    all: 'This {list} {matches} nothing: {meant} {is} in {right}, not in {group}.',
+    all: 'This {list} {matches} nothing: {suggestion} {is} in {right}, not in {group}.',
     item: '"{item}" {matches} nothing here: it is in {right}, not in {group}.',
     missing: '"{item}" {matches} nothing here: it is in {right}, and an entry without a group is for the core group.',
-    word: '"{item}" {matches} nothing. Did you mean {meant} in {right}?',
+    word: '"{item}" {matches} nothing. Did you mean {suggestion} in {right}?',
   },
-  check(_, { report, shared }) {
-    for (const items of itemsByList(shared(faultyItems), 'wrong-group')) {
+  check(_, { report, memo }) {
+    for (const items of itemsByList(memo(faultyItems), 'wrong-group')) {
       const [first] = items
       const { list } = first
-      const fixes = list.moveTo(items.map(({ index, fault }) => ({ index, to: { ...fault, resource: fault.meant } })))
+      const fixes = list.moveTo(
+        items.map(({ index, fault }) => ({ index, to: { ...fault, resource: fault.suggestion } })),
+      )
       const isCovered = (share: number) =>
-        items.length <= FEW && items.every(({ fault }) => list.isCovered?.(fault.group, fault.meant, share))
+        items.length <= FEW && items.every(({ fault }) => list.isCovered?.(fault.group, fault.suggestion, share))
       const severity = isCovered(1) ? 'hint' : isCovered(0.6) ? 'information' : 'warning'
       const isWhole =
         items.length === list.resources.length &&
         list.groups.length === 1 &&
         list.isGroupGiven &&
-        items.every(({ item, fault }) => fault.group === first.fault.group && fault.meant === item)
+        items.every(({ item, fault }) => fault.group === first.fault.group && fault.suggestion === item)
       for (const { index, item, fault } of isWhole ? [first] : items) {
-        const meant = isWhole ? [...new Set(list.resources)] : [fault.meant]
+        const suggestion = isWhole ? [...new Set(list.resources)] : [fault.suggestion]
         const data = {
           item,
-          meant: quotedAnd(meant),
-          is: meant.length > 1 ? 'are' : 'is',
+          suggestion: quotedAnd(suggestion),
+          is: suggestion.length > 1 ? 'are' : 'is',
           right: nameOfGroup(fault.group),
           group: list.groups.map(nameOfGroup).join(' or '),
         }
-        const message = isWhole ? 'all' : item !== fault.meant ? 'word' : list.isGroupGiven ? 'item' : 'missing'
+        const message = isWhole ? 'all' : item !== fault.suggestion ? 'word' : list.isGroupGiven ? 'item' : 'missing'
         const at = atValue(isWhole ? list.groupPath(0) : [...list.path, 'resources', index])
         // The fix moves all items. It is available at each of a few, and preferred at the first, to be applied once.
         const isFirst = index === first.index

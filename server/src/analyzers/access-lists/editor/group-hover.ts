@@ -2,7 +2,7 @@ import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { listAnd } from '../../../base/wording.ts'
 import { groupGoneAt, isBuiltInGroup, isExtraGroup, resourcesInGroup, servedAt } from '../../../kubernetes/resources.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
-import { groupMeant, groupWithoutResources, isOpenGroup } from '../../../kubernetes/well-known.ts'
+import { groupWithoutResources, isOpenGroup, suggestGroup } from '../../../kubernetes/well-known.ts'
 import type { ValueSuggestion } from '../../editing.ts'
 import { formatShortList, identity } from '../../quoting.ts'
 import type { ListForm } from '../access-lists.ts'
@@ -28,8 +28,9 @@ function contentsInWords(group: string, version: Minor, { anyGroupSince }: ListF
   const what = groupWithoutResources(group)
   if (what !== undefined) return `There are no requests for this group: ${escapeMarkdown(what)}.`
   if (group.includes('/')) return 'There is no such group: leave out the version.'
-  const meant = groupMeant(group)
-  if (meant !== undefined) return `There is no such group. Did you mean ${code(meant === '' ? '""' : meant)}?`
+  const suggestion = suggestGroup(group)
+  if (suggestion !== undefined)
+    return `There is no such group. Did you mean ${code(suggestion === '' ? '""' : suggestion)}?`
   return "Compared literally with the request's group, which has no version."
 }
 
@@ -50,15 +51,15 @@ export function groupSuggestion(
   }
 }
 
-const MOST = 14
+const MAX = 14
 
 function resourcesInWords(group: string, version: Minor): string {
   const names = resourcesInGroup(group)
     .filter(resource => servedAt(resource, version))
     .map(({ resource }) => code(resource))
   if (names.length === 0) return 'Not available in this Kubernetes version.'
-  const more = names.length > MOST ? ` and ${names.length - MOST} more` : ''
-  return `Resources: ${names.slice(0, MOST).join(', ')}${more}.`
+  const more = names.length > MAX ? ` and ${names.length - MAX} more` : ''
+  return `Resources: ${names.slice(0, MAX).join(', ')}${more}.`
 }
 
 function movedInWords(group: string): string {

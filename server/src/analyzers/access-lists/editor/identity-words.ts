@@ -50,16 +50,18 @@ export const knownUsers = (): ValueSuggestion[] => suggestions([...wellKnownUser
 /** The same for groups. */
 export const userGroupSuggestions = (): ValueSuggestion[] => suggestions(wellKnownGroups)
 
-const LONGEST = 60
+const MAX_LENGTH = 60
 
 function suggestions(list: readonly WellKnownName[]): ValueSuggestion[] {
   const whole = list.filter(({ name, removed }) => !name.includes('<') && removed === undefined)
-  const [ours, others] = [true, false].map(isOurs => whole.filter(({ vendor }) => (vendor === undefined) === isOurs))
-  return [...(ours ?? []), ...(others ?? [])].map(known => {
+  const [supported, others] = [true, false].map(isSupported =>
+    whole.filter(({ vendor }) => (vendor === undefined) === isSupported),
+  )
+  return [...(supported ?? []), ...(others ?? [])].map(known => {
     const detail = known.vendor ?? known.what
     return {
       value: known.name,
-      detail: shorten(detail, LONGEST),
+      detail: shorten(detail, MAX_LENGTH),
       documentation: () => wellKnown(known),
     }
   })

@@ -3,7 +3,7 @@ import { capital, listAnd } from '../../../base/wording.ts'
 import { type ApiResource, resourceIn, type Subresource, servedAt, servedNamed } from '../../../kubernetes/resources.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
 import { virtualResource } from '../../../kubernetes/well-known.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ListForm } from '../access-lists.ts'
 import { groupInWords } from './group-hover.ts'
 
@@ -115,7 +115,7 @@ function virtualInWords(group: string, name: string): string | undefined {
 
 /** Custom resources can have any name, but all resources of Kubernetes' own groups are known. */
 function unknownInWords(text: string, name: string, groups: readonly string[], version: Minor): string {
-  if (groups.some(hasHole)) return 'Its group is filled in by a template.'
+  if (groups.some(hasPlaceholder)) return 'Its group is filled in by a template.'
   for (const group of groups) {
     const virtual = virtualInWords(group, text)
     if (virtual !== undefined) return virtual

@@ -33,7 +33,7 @@ const NO_RESOURCES =
 const beyondSegment = (prefix: string): string =>
   prefix.endsWith('/') || prefix === '' ? '' : `, including ${code(`${prefix}/x`)} and ${code(`${prefix}x`)}`
 
-const MOST = 8
+const MAX = 8
 
 function servedInWords(url: string, version: Minor): string | undefined {
   const served = nonResourceURLs.filter(known => isServed(known, version))
@@ -44,9 +44,9 @@ function servedInWords(url: string, version: Minor): string | undefined {
   const matched = served.filter(({ path, ruleForm }) => !ruleForm && pathMatches(url, path))
   if (matched.length === 0) return undefined
   const lines = matched
-    .slice(0, MOST)
+    .slice(0, MAX)
     .map(known => `- ${code(known.path)}: ${escapeMarkdown(known.what)}${sinceOf(known)}`)
-  const more = matched.length > MOST ? [`- and ${matched.length - MOST} more`] : []
+  const more = matched.length > MAX ? [`- and ${matched.length - MAX} more`] : []
   return ['Served by kube-apiserver:', ...lines, ...more].join('\n')
 }
 

@@ -1,5 +1,5 @@
 import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { verbMeant } from '../../../kubernetes/well-known.ts'
+import { suggestVerb } from '../../../kubernetes/well-known.ts'
 import type { ValueSuggestion } from '../../editing.ts'
 import type { RequestKind } from '../access-lists.ts'
 
@@ -99,6 +99,6 @@ function unknownInWords(verb: string, requests: RequestKind): string {
   if (word !== verb && verbsOf(requests).includes(word)) {
     return `No request has this verb: verbs are case-sensitive. Use ${word}.`
   }
-  const meant = verbMeant(verb)
-  return `No request has this verb.${meant === undefined ? '' : ` Did you mean ${escapeMarkdown(meant)}?`}`
+  const suggestion = suggestVerb(verb)
+  return `No request has this verb.${suggestion === undefined ? '' : ` Did you mean ${escapeMarkdown(suggestion)}?`}`
 }

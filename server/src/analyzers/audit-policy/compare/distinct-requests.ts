@@ -21,7 +21,7 @@ interface State {
 }
 
 /** The most steps, which take about a second. */
-const MOST_STEPS = 400_000
+const MAX_STEPS = 400_000
 
 /**
  * One request for each class that the policies can distinguish; undefined if there are too many. The parts of a request are
@@ -42,7 +42,7 @@ export function distinctRequests(
     const next = new Map<string, State>()
     for (const { alive, kinds, request } of states) {
       for (const { values, kind, masks } of choices) {
-        if (++steps > MOST_STEPS) return undefined
+        if (++steps > MAX_STEPS) return undefined
         const chosen = exampleOf(values, request, stage)
         if (!chosen) continue
         const left = alive.map((bits, p) => untilFirst(bits & (masks[p] ?? 0n), certain[p] ?? 0n))

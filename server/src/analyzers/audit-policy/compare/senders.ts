@@ -11,7 +11,7 @@ const named = (user: string): Sender => ({ user, groups: impliedGroups(user) })
 const IMPLIED = /^system:(?:authenticated|unauthenticated|serviceaccounts(?::.+)?|nodes|bootstrappers)$/
 
 /** The most combinations of a user with groups, which take about a second. */
-const MOST_COMBINATIONS = 20_000
+const MAX_COMBINATIONS = 20_000
 
 /**
  * One sender of each kind that the rules can distinguish: the users that they name and one that they do not name, with
@@ -22,7 +22,7 @@ export function sendersFor(rules: readonly AuditRule[]): Sender[] | undefined {
   const groups = [...new Set(rules.flatMap(rule => rule.userGroups))]
   const accounts = groups.flatMap(group => /^system:serviceaccounts:(.+)$/.exec(group)?.[1] ?? [])
   const others = groups.filter(group => !IMPLIED.test(group))
-  if (((users.length + 1) * others.length ** 2) / 2 > MOST_COMBINATIONS) return undefined
+  if (((users.length + 1) * others.length ** 2) / 2 > MAX_COMBINATIONS) return undefined
   const another = (example: string) => named(unlisted(example, users))
   const people = [another('alice'), ...users.map(named)]
   const fixed = [

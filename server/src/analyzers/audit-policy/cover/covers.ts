@@ -1,5 +1,5 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { urlPrefix } from '../../access-lists/url-patterns.ts'
 import { isResourceRule, isUrlRule } from '../match/conditions.ts'
 import type { AuditRule } from '../model.ts'
@@ -11,9 +11,9 @@ import { verbsOfRule } from './verbs-of.ts'
  * in. False if no request at all matches `b`, unless `a` matches everything.
  */
 export function auditRuleCovers(a: AuditRule, b: AuditRule, version: Minor): boolean {
-  if (a.partial) return false
+  if (a.incomplete) return false
   if (isBare(a)) return true
-  if (b.partial || !textsCover(a.users, b.users) || !textsCover(a.userGroups, b.userGroups)) return false
+  if (b.incomplete || !textsCover(a.users, b.users) || !textsCover(a.userGroups, b.userGroups)) return false
   const resourceVerbs = isUrlRule(b) ? [] : verbsOfRule('resource', b)
   const urlVerbs = isResourceRule(b) ? [] : verbsOfRule('url', b)
   if (hasNoVerbs(resourceVerbs) && hasNoVerbs(urlVerbs)) return false
@@ -58,7 +58,7 @@ function textsCover(a: readonly string[], b: readonly string[]): boolean {
   if (a.length === 0) return true
   if (b.length === 0) return false
   const known = a.length * b.length > SMALL ? new Set(a) : undefined
-  return b.every(text => (known ? known.has(text) : a.includes(text)) && !hasHole(text))
+  return b.every(text => (known ? known.has(text) : a.includes(text)) && !hasPlaceholder(text))
 }
 
 /** Whether each path that an entry of `b` matches is matched by one of `a`. */
@@ -72,7 +72,7 @@ export function coveredBy(a: readonly string[]): (url: string) => boolean {
   const hasPrefixOf = (text: string) =>
     lengths.some(length => length <= text.length && prefixes.has(text.slice(0, length)))
   return url => {
-    if (hasHole(url)) return prefixes.has('')
+    if (hasPlaceholder(url)) return prefixes.has('')
     const prefix = urlPrefix(url)
     return prefix === undefined ? paths.has(url) || hasPrefixOf(url) : hasPrefixOf(prefix)
   }

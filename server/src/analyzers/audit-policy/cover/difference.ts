@@ -38,7 +38,7 @@ export function uncoveredParts(a: AuditRule, b: AuditRule, version: Minor): Audi
 }
 
 /** More items are not looked for among patterns that cover them, such as "pods/*". */
-const MOST_ITEMS = 100
+const MAX_ITEMS = 100
 
 function entriesWithout(
   entries: readonly GroupResources[],
@@ -52,7 +52,7 @@ function entriesWithout(
     if (entry.resources.length === 0) return [entry]
     const known = new Set(alike.get(groupAndNames(entry))?.flatMap(({ resources }) => resources))
     const left = [...new Set(entry.resources)].filter(item => !known.has(item))
-    const rest = left.length > MOST_ITEMS ? left : left.filter(item => !isCovered([{ ...entry, resources: [item] }]))
+    const rest = left.length > MAX_ITEMS ? left : left.filter(item => !isCovered([{ ...entry, resources: [item] }]))
     return rest.length === 0 ? [] : [{ ...entry, resources: rest }]
   })
 }

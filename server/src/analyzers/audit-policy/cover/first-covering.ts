@@ -5,7 +5,7 @@ import { auditRuleCovers } from './covers.ts'
 import { uncoveredRequest } from './uncovered-request.ts'
 
 /** The limit of steps for one policy. Comparing two rules costs one step for each of their strings. */
-const MOST_STEPS = 300_000
+const MAX_STEPS = 300_000
 
 /** The steps for a rule that does not match. */
 const LOOK = 0.1
@@ -16,7 +16,7 @@ const LOOK = 0.1
  */
 export function firstCovering(policy: AuditPolicy, version: Minor): Map<number, number> {
   const covering = new Map<number, number>()
-  if (policy.partial) return covering
+  if (policy.incomplete) return covering
   const find = coveringFinder(policy, version)
   for (const rule of policy.rules) {
     const first = find(rule)
@@ -32,19 +32,19 @@ export function firstCovering(policy: AuditPolicy, version: Minor): Map<number, 
  * compared: very few, even of 2,000 rules.
  */
 export function coveringFinder(policy: AuditPolicy, version: Minor): (rule: AuditRule) => number | undefined {
-  if (policy.partial) return () => undefined
+  if (policy.incomplete) return () => undefined
   let steps = 0
   return rule => {
     const request = uncoveredRequest(rule, version)
     if (request === undefined) return undefined
     const first = policy.rules.findIndex(other => {
-      if (other.index >= rule.index || steps > MOST_STEPS) return true
+      if (other.index >= rule.index || steps > MAX_STEPS) return true
       steps += LOOK
       if (!ruleMatches(other, request, version)) return false
       steps += size(other) + size(rule)
       return auditRuleCovers(other, rule, version)
     })
-    return first >= 0 && first < rule.index && steps <= MOST_STEPS ? first : undefined
+    return first >= 0 && first < rule.index && steps <= MAX_STEPS ? first : undefined
   }
 }
 

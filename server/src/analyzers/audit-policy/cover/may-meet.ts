@@ -8,7 +8,7 @@ import type { AuditRule, GroupResources } from '../model.ts'
  * template may fill in anything.
  */
 export function mayMeet(a: AuditRule, b: AuditRule, version: Minor): boolean {
-  if (a.partial || b.partial) return true
+  if (a.incomplete || b.incomplete) return true
   if (isUrlRule(a) ? isResourceRule(b) : isResourceRule(a) && isUrlRule(b)) return false
   if (!listsMeet(a.users, b.users) || !listsMeet(a.verbs, b.verbs)) return false
   if (isUrlRule(a) && isUrlRule(b)) return some(a.nonResourceURLs, b.nonResourceURLs, urlsMeet)
@@ -20,10 +20,10 @@ const listsMeet = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === 0 || b.length === 0 || some(a, b, (one, other) => one === other)
 
 const some = <T>(a: readonly T[], b: readonly T[], meet: (one: T, other: T) => boolean): boolean =>
-  a.length * b.length > MOST_PAIRS || a.some(one => b.some(other => meet(one, other)))
+  a.length * b.length > MAX_PAIRS || a.some(one => b.some(other => meet(one, other)))
 
 /** Longer lists are assumed to meet, because comparing them would take too long. */
-const MOST_PAIRS = 10_000
+const MAX_PAIRS = 10_000
 
 function urlsMeet(a: string, b: string): boolean {
   const [one, other] = [urlPrefix(a), urlPrefix(b)]

@@ -1,5 +1,5 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { ANY_GROUP_SINCE } from '../match/conditions.ts'
 import type { GroupResources } from '../model.ts'
 
@@ -7,7 +7,7 @@ import type { GroupResources } from '../model.ts'
  * Rules with more pairs of a resource and a name are assumed not to cover each other: comparing them would take too
  * long.
  */
-const MOST_PAIRS = 10_000
+const MAX_PAIRS = 10_000
 
 /** Whether each request that an entry of `b` matches is matched by one of `a`; an empty list sets no condition. */
 export const resourcesCover = (a: readonly GroupResources[], b: readonly GroupResources[], version: Minor): boolean =>
@@ -23,7 +23,7 @@ export function resourceCoverer(
   const anyGroup = version >= ANY_GROUP_SINCE
   return b => {
     if (b.length === 0) return anyGroup && coversNames(covered, keysFor(EVERYTHING, '*', true), [])
-    if (pairsOf(b) > MOST_PAIRS) return false
+    if (pairsOf(b) > MAX_PAIRS) return false
     const parts = b.flatMap(entry => coveredPatterns(entry, [EVERYTHING]))
     return (
       parts.length > 0 &&
@@ -46,7 +46,11 @@ function coveredPatterns(entry: GroupResources, unknown: ResourceCoverage[]): Co
   const { group, resources, resourceNames } = entry
   if (resources.length === 0) return [{ group, reach: EVERYTHING, names: [] }]
   return resources.flatMap(pattern =>
-    (hasHole(pattern) ? unknown : resourceCoverage(pattern)).map(reach => ({ group, reach, names: resourceNames })),
+    (hasPlaceholder(pattern) ? unknown : resourceCoverage(pattern)).map(reach => ({
+      group,
+      reach,
+      names: resourceNames,
+    })),
   )
 }
 
@@ -58,8 +62,8 @@ type CoveredNames = ReadonlyMap<string, 'any' | ReadonlySet<string>>
 
 function coveredNames(entries: readonly GroupResources[]): CoveredNames {
   const coverage = new Map<string, 'any' | Set<string>>()
-  const withNames = pairsOf(entries) <= MOST_PAIRS
-  for (const entry of entries.filter(({ group }) => !hasHole(group))) {
+  const withNames = pairsOf(entries) <= MAX_PAIRS
+  for (const entry of entries.filter(({ group }) => !hasPlaceholder(group))) {
     for (const { group, reach, names } of coveredPatterns(entry, [])) {
       const key = coverageKey(group, reach)
       const known = coverage.get(key) ?? new Set()
@@ -86,7 +90,7 @@ function keysFor(reach: ResourceCoverage, group: string, anyGroup: boolean): str
     ways.push({ form: 'resource', resource: reach.resource })
     if (reach.subresource !== '') ways.push({ form: 'subresource', subresource: reach.subresource })
   }
-  const groups = hasHole(group) ? [] : [group]
+  const groups = hasPlaceholder(group) ? [] : [group]
   if (anyGroup && group !== '*') groups.push('*')
   return groups.flatMap(one => ways.map(way => coverageKey(one, way)))
 }
@@ -95,7 +99,7 @@ function coversNames(coverage: CoveredNames, keys: readonly string[], names: rea
   const found = keys.map(key => coverage.get(key))
   if (found.includes('any')) return true
   const named = found.filter(names => names instanceof Set)
-  return names.length > 0 && names.every(name => !hasHole(name) && named.some(one => one.has(name)))
+  return names.length > 0 && names.every(name => !hasPlaceholder(name) && named.some(one => one.has(name)))
 }
 
 /** What one item of `resources` matches; a pattern such as star-slash-star has several forms. */

@@ -1,5 +1,5 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { compareLists } from '../../compare-lists.ts'
 import type { Risk } from '../../risk.ts'
 import { LEVELS } from '../levels.ts'
@@ -10,7 +10,7 @@ import { uncoveredParts } from './difference.ts'
 import { mayMeet } from './may-meet.ts'
 
 /** Each changed rule is compared with all later ones. More pairs are not compared: the author has to decide. */
-const MOST_PAIRS = 200_000
+const MAX_PAIRS = 200_000
 
 /**
  * What kube-apiserver would no longer log after the change: a request at a lower level, or with fewer stages. Whether
@@ -20,7 +20,7 @@ export function policyRisks(before: AuditPolicy, after: AuditPolicy, version: Mi
   const list = [...before.path, 'rules']
   const { changed, moved } = compareLists(list, before.rules, after.rules, serializeAuditRule)
   if (moved.length > 0) return moved
-  if (changed.length * before.rules.length > MOST_PAIRS) return [{ would: 'log less', at: before.path }]
+  if (changed.length * before.rules.length > MAX_PAIRS) return [{ would: 'log less', at: before.path }]
   const outcomes = before.rules.map(rule => ruleOutcome(before, rule))
   const policyRisk: Risk[] = recordsAll(ofPolicy(after), ofPolicy(before))
     ? []
@@ -36,7 +36,7 @@ export function policyRisks(before: AuditPolicy, after: AuditPolicy, version: Mi
   // Each rule is compared with the later rules as they were, as if the rules changed one after the other.
   function riskOfRule(old: AuditRule, now: AuditRule): Risk['would'] | undefined {
     if (old.level !== now.level) return 'change a level'
-    if (before.partial || after.partial || hasHole(serializeAuditRule(old) + serializeAuditRule(now)))
+    if (before.incomplete || after.incomplete || hasPlaceholder(serializeAuditRule(old) + serializeAuditRule(now)))
       return 'depend on a template'
     const [was, is] = [ruleOutcome(before, old), ruleOutcome(before, now)]
     const losesSome =
@@ -84,6 +84,6 @@ function recordsAll(a: RuleOutcome, b: RuleOutcome): boolean {
 const serializeAuditRule = (rule: AuditRule): string =>
   JSON.stringify([
     ...[rule.level, rule.users, rule.userGroups, rule.verbs, rule.namespaces, rule.nonResourceURLs],
-    ...[rule.omitStages, rule.omitManagedFields, rule.partial],
+    ...[rule.omitStages, rule.omitManagedFields, rule.incomplete],
     rule.resources.map(({ group, resources, resourceNames }) => [group, resources, resourceNames]),
   ])

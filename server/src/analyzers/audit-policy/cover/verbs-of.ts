@@ -1,4 +1,4 @@
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AuditRule } from '../model.ts'
 
 /**
@@ -24,8 +24,8 @@ const URL_VERB = /^[-!#$%&'*+.^_`|~0-9a-z]+$/
 /** The verbs of a rule that resource or non-resource requests can have; 'any' if they are unlimited or unknown. */
 export function verbsOfRule(kind: 'resource' | 'url', rule: AuditRule): readonly string[] | 'any' {
   if (rule.verbs.length === 0) return kind === 'resource' ? RESOURCE_VERBS : 'any'
-  const isMeant = (verb: string) => hasHole(verb) || isCarried(kind, verb)
-  return rule.verbs.every(isMeant) ? rule.verbs : rule.verbs.filter(isMeant)
+  const isSuggested = (verb: string) => hasPlaceholder(verb) || isCarried(kind, verb)
+  return rule.verbs.every(isSuggested) ? rule.verbs : rule.verbs.filter(isSuggested)
 }
 
 const isCarried = (kind: 'resource' | 'url', verb: string): boolean =>

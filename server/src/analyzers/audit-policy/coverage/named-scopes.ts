@@ -14,7 +14,7 @@ export interface NamedScope {
 }
 
 /** Each scope is tried with all operations, so their number is limited. */
-const MOST = 40
+const MAX = 40
 
 /** The users and groups of the administrator's kubeconfig in kubeadm, K3s, OpenShift and RKE. */
 export const isAdministrator = (name = ''): boolean =>
@@ -36,7 +36,7 @@ export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedS
       const isForOthers = !user && rule.users.length > 0
       return !isForOthers && (user || group || namespace) ? [{ rule, name: user ?? group, flags, namespace }] : []
     })
-    .slice(0, MOST),
+    .slice(0, MAX),
 )
 
 /** What a person does with resources in the operations, and the words around the namespace. */

@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Outline, Template } from '../../editing.ts'
-import type { PlacedExplanation } from '../../explanation.ts'
+import type { ExplanationDraft } from '../../explanation.ts'
 import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
 import type { AuditRule } from '../model.ts'
 import { exampleFor } from '../sample/example-request.ts'
@@ -14,7 +14,7 @@ import { policyOf } from './policy-of.ts'
 import { values } from './values.ts'
 
 /** Shown at the end of a line: "Metadata · rule 2 of 9". A dependency on template values comes first. */
-function answer(explanation: PlacedExplanation): string {
+function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'audit-policy') return explanation.verdict()
   const { outcome, object, isOpen } = explanation
   const policy = policyOf(object)
@@ -24,18 +24,18 @@ function answer(explanation: PlacedExplanation): string {
     ? `${levelInWords(rule.level, outcome.level)} · rule ${rule.index + 1} of ${count}`
     : 'not logged · no rule matches'
   if (isOpen) return `depends; otherwise ${found}`
-  return policy.partial ? `${found}, as written` : found
+  return policy.incomplete ? `${found}, as written` : found
 }
 
 /** An invalid level counts as None in an outcome. */
 const levelInWords = (written: string, level: string): string => (written === level ? level : 'no known level')
 
-const MOST = 8
+const MAX = 8
 
 /** An example request for each of the first rules that a request can reach. */
-function examples(object: KubernetesObject, { version, around }: CheckContext): ApiRequest[] {
-  const policy = policyOf(object, MOST)
-  const own = around?.().cluster.shared(ownNamesIn)
+function examples(object: KubernetesObject, { version, deployed }: CheckContext): ApiRequest[] {
+  const policy = policyOf(object, MAX)
+  const own = deployed?.().cluster.memo(ownNamesIn)
   return policy.rules.flatMap(({ index }) => exampleFor(policy, index, version, isLikely, own) ?? [])
 }
 
@@ -63,7 +63,7 @@ function conditions(rule: AuditRule): string[] {
     namespaces.length > 0 ? `in ${formatShortList(namespaces)}` : '',
     who.length > 0 ? `by ${formatShortList(who)}` : '',
   ].filter(part => part !== '')
-  return parts.length > 0 ? parts : [rule.partial ? '…' : rule.index === 0 ? 'everything' : 'everything else']
+  return parts.length > 0 ? parts : [rule.incomplete ? '…' : rule.index === 0 ? 'everything' : 'everything else']
 }
 
 /** Plural names as written; a whole group by its name. */

@@ -5,7 +5,7 @@ import { formatRequest } from '../../../request/format-request.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { Spot } from '../../../yaml/spot.ts'
 import { groupHover } from '../../access-lists/editor/group-hover.ts'
 import { nameHover, resourceHover } from '../../access-lists/editor/resource-hover.ts'
@@ -51,7 +51,9 @@ export function hover(
 /** undefined for values that are not strings or that a template fills in. */
 function writtenValueAt({ document }: KubernetesObject, path: Path): string | undefined {
   const node = deref(nodeAt(document.root, path))
-  return node?.type === 'scalar' && typeof node.value === 'string' && !hasHole(node.text) ? node.value : undefined
+  return node?.type === 'scalar' && typeof node.value === 'string' && !hasPlaceholder(node.text)
+    ? node.value
+    : undefined
 }
 
 type ValueHover = (text: string, place: RulePlace, version: Minor) => string | undefined
@@ -102,7 +104,7 @@ const sentence = (text: string): string => text.replace(/^every /, 'Every ')
 
 /** An example, or why there is none; undefined if it depends on a template or an unreadable part. */
 function reachInWords(policy: AuditPolicy, rule: AuditRule, version: Minor): string | undefined {
-  if (policy.partial || isUncertain(rule) || levelOf(rule) === undefined) return undefined
+  if (policy.incomplete || isUncertain(rule) || levelOf(rule) === undefined) return undefined
   const example = exampleFor(policy, rule.index, version, isLikely)
   if (example !== undefined) return `Example: ${code(formatRequest(example))}`
   if (uncoveredRequest(rule, version) === undefined) return 'No request matches this rule.'

@@ -8,7 +8,7 @@ import { readPolicy, readRule } from '../read.ts'
  * depends only on those before it.
  */
 export const policyOf = (object: KubernetesObject, most?: number): AuditPolicy =>
-  most === undefined ? object.shared(readRules) : readRules(object, most)
+  most === undefined ? object.memo(readRules) : readRules(object, most)
 
 const readRules = ({ root, path, index, document }: KubernetesObject, most?: number): AuditPolicy =>
   readPolicy(root, {

@@ -1,5 +1,5 @@
 import type { AuditStage } from '../../../api/explanation.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { joined } from '../../quoting.ts'
 import { STAGES } from '../levels.ts'
 import { longRunningShare } from '../lint/stages/long-running-share.ts'
@@ -10,10 +10,10 @@ import type { AuditPolicy, AuditRule } from '../model.ts'
 /** The events and bodies that are logged for the requests of a rule. "" if a template fills in the level. */
 export function recordedInWords(policy: AuditPolicy, rule: AuditRule): string {
   const level = levelOf(rule)
-  if (level === undefined) return hasHole(rule.level) ? '' : `kube-apiserver rejects ${rejected(rule)}.`
+  if (level === undefined) return hasPlaceholder(rule.level) ? '' : `kube-apiserver rejects ${rejected(rule)}.`
   if (level === 'None') return 'Nothing is logged for these requests.'
   const omitted = [...policy.omitStages, ...rule.omitStages]
-  if (omitted.some(hasHole)) return 'The logged stages depend on template values.'
+  if (omitted.some(hasPlaceholder)) return 'The logged stages depend on template values.'
   const stages = STAGES.filter(stage => stage !== 'Panic' && !omitted.includes(stage))
   const bodies = stages.includes('ResponseComplete') ? ` ${bodiesInWords(policy, rule)}.` : ''
   return `${eventsInWords(stages, rule)}.${bodies}`

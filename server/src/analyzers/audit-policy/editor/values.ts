@@ -9,7 +9,7 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { groupSuggestion } from '../../access-lists/editor/group-hover.ts'
 import { knownUsers, userGroupSuggestions } from '../../access-lists/editor/identity-words.ts'
 import { resourceHover } from '../../access-lists/editor/resource-hover.ts'
@@ -92,7 +92,7 @@ const groups = (own: OwnValues, version: Minor): string[] => [
 ]
 
 function resources({ group }: GroupResources, version: Minor): ValueSuggestion[] {
-  if (hasHole(group)) return []
+  if (hasPlaceholder(group)) return []
   const served = resourcesServedAt(version, group)
   return [...resourceWords(served, POLICY_FORM, version), ...patternWords(served, version)].map(word => ({
     ...word,
@@ -109,7 +109,7 @@ function ownValues(object: KubernetesObject, mark: string): OwnValues {
   const count = list?.type === 'sequence' ? list.items.length : 0
   const rules = Array.from({ length: count }, (_, index) => ruleOf(object, index)).filter(rule => rule !== undefined)
   return listOf => {
-    const words = rules.flatMap(listOf).filter(word => word !== '' && !word.includes(mark) && !hasHole(word))
+    const words = rules.flatMap(listOf).filter(word => word !== '' && !word.includes(mark) && !hasPlaceholder(word))
     return [...new Set(words)]
   }
 }

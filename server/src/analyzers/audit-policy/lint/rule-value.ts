@@ -1,5 +1,5 @@
 import type { Json } from '../../../yaml/change.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AuditRule } from '../model.ts'
 import { entryFields, ruleFields } from '../schema.ts'
 
@@ -7,7 +7,7 @@ import { entryFields, ruleFields } from '../schema.ts'
 export function ruleValue(rule: AuditRule): { [key: string]: Json } | undefined {
   const resources = rule.resources.map(entry => fieldsSet(entry, entryFields))
   const value = fieldsSet({ ...rule, resources }, ruleFields)
-  return rule.partial || hasHole(JSON.stringify(value)) ? undefined : value
+  return rule.incomplete || hasPlaceholder(JSON.stringify(value)) ? undefined : value
 }
 
 /** The fields that are set, in the order of the schema. */

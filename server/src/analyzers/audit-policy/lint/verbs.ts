@@ -1,4 +1,4 @@
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { RequestKind } from '../../access-lists/access-lists.ts'
 import { isSent, type VerbMistake, verbMistake } from '../../access-lists/verb-mistakes.ts'
 import { isResourceRule, isUrlRule } from '../match/conditions.ts'
@@ -25,9 +25,9 @@ export interface UnsentVerb extends VerbMistake {
 /** The verbs of a rule that no request of its kind has, found one by one: a list can have more than anyone reports. */
 export function* unsentVerbs(rule: AuditRule): Generator<UnsentVerb> {
   const kind = requestKind(rule)
-  const isVoid = (verb: string) => !hasHole(verb) && !isSent(verb, kind)
+  const isVoid = (verb: string) => !hasPlaceholder(verb) && !isSent(verb, kind)
   if (!rule.verbs.some(isVoid)) return
-  const dead = !rule.partial && rule.verbs.every(isVoid)
+  const dead = !rule.incomplete && rule.verbs.every(isVoid)
   const listed = new Set(rule.verbs)
   const taken = new Set<string>()
   for (const [index, verb] of rule.verbs.entries()) {

@@ -14,12 +14,12 @@ const EVERY: Record<RemovableCondition, string> = {
 }
 
 /** What a rule matches without one of its lists, and whether that is exactly what a "*" in the list means. */
-export function withoutCondition(rule: AuditRule, list: RemovableCondition): { matches: string; isMeant: boolean } {
-  if (!isBesideOthers(rule, list)) return { matches: 'every request', isMeant: false }
+export function withoutCondition(rule: AuditRule, list: RemovableCondition): { matches: string; isSuggested: boolean } {
+  if (!isBesideOthers(rule, list)) return { matches: 'every request', isSuggested: false }
   // Without "namespaces" the rule also matches non-resource requests, unless it has "resources".
   if (list === 'namespaces' && rule.resources.length === 0)
-    return { matches: `${EVERY[list]}, including non-resource requests`, isMeant: false }
-  return { matches: EVERY[list], isMeant: true }
+    return { matches: `${EVERY[list]}, including non-resource requests`, isSuggested: false }
+  return { matches: EVERY[list], isSuggested: true }
 }
 
 const isBesideOthers = (rule: AuditRule, list: RemovableCondition): boolean =>

@@ -4,7 +4,7 @@ import type { Change, FixPlan } from '../../../yaml/change.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import { atKey, formatPath, type Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
 import type { Finding } from '../../finding.ts'
 import { fittingRename } from '../../validation/rename-field.ts'
@@ -48,12 +48,12 @@ const WIDER: Record<string, string> = {
 export function droppedField(root: MappingNode, policy: AuditPolicy, path: Path): Finding {
   const key = String(path.at(-1))
   const owner = ownerOf(policy, path)
-  const meant = meaning(owner, key)
-  const effect = consequence(owner, meant.field)
-  const advice = meant.field
-    ? meant.misplaced
-      ? ` "${meant.field}" belongs in the rule, not in "resources".`
-      : ` Did you mean "${meant.field}"?`
+  const suggestion = meaning(owner, key)
+  const effect = consequence(owner, suggestion.field)
+  const advice = suggestion.field
+    ? suggestion.misplaced
+      ? ` "${suggestion.field}" belongs in the rule, not in "resources".`
+      : ` Did you mean "${suggestion.field}"?`
     : ''
   const full = [...policy.path, ...path]
   return {
@@ -68,7 +68,7 @@ export function droppedField(root: MappingNode, policy: AuditPolicy, path: Path)
       message: `unknown field "${formatPath(path)}"`,
       fatal: false,
     },
-    fixes: fixesFor(root, policy, owner, full, meant),
+    fixes: fixesFor(root, policy, owner, full, suggestion),
   }
 }
 
@@ -94,7 +94,7 @@ interface Meaning {
 }
 
 function meaning(owner: Owner, key: string): Meaning {
-  if (hasHole(key) || owner.in === 'metadata') return { field: undefined, misplaced: false }
+  if (hasPlaceholder(key) || owner.in === 'metadata') return { field: undefined, misplaced: false }
   if (owner.in === 'policy') return { field: pick(key, POLICY_FIELDS), misplaced: false }
   if (owner.in === 'rule') return { field: pick(key, RULE_FIELDS), misplaced: false }
   const own = pick(key, ENTRY_FIELDS)

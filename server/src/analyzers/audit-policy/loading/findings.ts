@@ -3,7 +3,7 @@ import type { Change } from '../../../yaml/change.ts'
 import { deref, type Fields, fieldsOf } from '../../../yaml/fields.ts'
 import { locatorOf } from '../../../yaml/locate.ts'
 import { atKey, formatPath } from '../../../yaml/path.ts'
-import { type Finding, MOST_FINDINGS } from '../../finding.ts'
+import { type Finding, MAX_FINDINGS } from '../../finding.ts'
 import { decodeFinding } from '../../validation/decode-finding.ts'
 import { duplicateFinding } from '../../validation/duplicate-finding.ts'
 import type { StructureProblem } from '../../validation/structure.ts'
@@ -12,28 +12,28 @@ import { policyFields } from '../schema.ts'
 import { droppedField } from './dropped-field.ts'
 import { emptyFinding, headerFinding, missingKindFinding } from './header.ts'
 import { levelFixes } from './level-fixes.ts'
-import { refusalFinding } from './rejections.ts'
+import { toRejectionFinding } from './rejections.ts'
 import type { FileValidation } from './validate-file.ts'
 
 /** The problems that kube-apiserver has with a policy, one finding for each cause. */
-export function findingsOf(object: KubernetesObject, examination: FileValidation): Finding[] {
-  const { policy, header, kindGiven, rulesGiven, structure, errors } = examination
-  const empty = policy.rules.length === 0 && !policy.partial
+export function findingsOf(object: KubernetesObject, analysis: FileValidation): Finding[] {
+  const { policy, header, kindGiven, rulesGiven, structure, errors } = analysis
+  const empty = policy.rules.length === 0 && !policy.incomplete
   const wrongTypes = new Set<string>()
   for (const { type, path } of structure) if (type === 'Decode') wrongTypes.add(formatPath([...object.path, ...path]))
   const top = fieldsOf(object.root)
   const ofValues = [
-    ...structure.slice(0, MOST_FINDINGS).map(problem => structureFinding(object, policy, top, problem)),
+    ...structure.slice(0, MAX_FINDINGS).map(problem => structureFinding(object, policy, top, problem)),
     ...errors
       .filter(({ at }) => wrongTypes.size === 0 || !wrongTypes.has(formatPath(at.path)))
-      .slice(0, MOST_FINDINGS)
-      .map(refusalFinding),
+      .slice(0, MAX_FINDINGS)
+      .map(toRejectionFinding),
   ]
   return [
     ...(header ? [headerFinding(header, object.path, kindGiven)] : []),
     ...readable(object, ofValues),
     ...(empty ? [emptyFinding(object.path, rulesGiven)] : []),
-    ...(policy.kindLeftOut && !policy.partial ? [missingKindFinding(object.path)] : []),
+    ...(policy.kindLeftOut && !policy.incomplete ? [missingKindFinding(object.path)] : []),
   ]
 }
 

@@ -11,9 +11,9 @@ const NOT_RECORDED = new Set(['off', 'no', 'n', 'false', '0', 'never', 'nothing'
 
 /** Levels and stages resemble each other, so a word is compared with both: RequestResponse is not a typo of a stage. */
 export function levelOrStage(word: string): { level?: string; stage?: string } {
-  const meant = nearest(word.trim(), [...LEVELS, ...STAGES])
-  if (meant === undefined) return {}
-  return LEVELS.some(level => level === meant) ? { level: meant } : { stage: meant }
+  const suggestion = nearest(word.trim(), [...LEVELS, ...STAGES])
+  if (suggestion === undefined) return {}
+  return LEVELS.some(level => level === suggestion) ? { level: suggestion } : { stage: suggestion }
 }
 
 /** For an invalid item of omitStages: the intended stage, or every stage that is not listed as a choice. */
@@ -33,7 +33,7 @@ export function levelFixes(written: string | Node | undefined, path: Path): FixP
   const text = typeof written === 'string' ? written : node?.type === 'scalar' ? node.text : undefined
   if (text === undefined) return []
   const word = text.trim()
-  const meant = NOT_RECORDED.has(word.toLowerCase()) ? 'None' : levelOrStage(word).level
+  const suggestion = NOT_RECORDED.has(word.toLowerCase()) ? 'None' : levelOrStage(word).level
   const set = (level: string, preferred: boolean): FixPlan => ({
     title: `Change to "${level}"`,
     preferred,
@@ -41,5 +41,5 @@ export function levelFixes(written: string | Node | undefined, path: Path): FixP
   })
   // The first choice is the one that reports show, and it must not turn logging off.
   const choices = [...LEVELS.filter(level => level !== 'None'), 'None']
-  return meant === undefined ? choices.map(level => set(level, false)) : [set(meant, true)]
+  return suggestion === undefined ? choices.map(level => set(level, false)) : [set(suggestion, true)]
 }

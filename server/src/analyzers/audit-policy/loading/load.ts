@@ -16,12 +16,12 @@ type Loaded = Omit<AuditPolicyFile, 'problems'>
  */
 export function load(document: YamlDocument, object: KubernetesObject | undefined, version: Minor): Loaded {
   const [syntax] = document.problems
-  if (syntax) return refused('decode', [{ path: '', message: `failed decoding: ${syntax.message}` }])
+  if (syntax) return rejected('decode', [{ path: '', message: `failed decoding: ${syntax.message}` }])
   if (!object)
-    return isFileEmpty(document) ? unknownVersion([]) : refused('decode', [{ path: '', message: NOT_A_MAPPING }])
-  const examination = validateFile(object, version)
-  const warnings = version >= 26 ? strictWarnings(object, examination) : []
-  return decodeRefusal(examination) ?? laterRefusal(examination, warnings) ?? accepted(examination, warnings, version)
+    return isFileEmpty(document) ? unknownVersion([]) : rejected('decode', [{ path: '', message: NOT_A_MAPPING }])
+  const analysis = validateFile(object, version)
+  const warnings = version >= 26 ? strictWarnings(object, analysis) : []
+  return decodeRejection(analysis) ?? laterRejection(analysis, warnings) ?? accepted(analysis, warnings, version)
 }
 
 const NOT_A_MAPPING = "failed decoding: couldn't get version/kind; json parse error"
@@ -29,7 +29,7 @@ const NOT_A_MAPPING = "failed decoding: couldn't get version/kind; json parse er
 const isFileEmpty = ({ root }: YamlDocument): boolean =>
   root === undefined || (root.type === 'scalar' && root.value === null)
 
-const refused = (stage: Loaded['stage'], errors: Loaded['errors'], warnings: string[] = []): Loaded => ({
+const rejected = (stage: Loaded['stage'], errors: Loaded['errors'], warnings: string[] = []): Loaded => ({
   ok: false,
   stage,
   errors,
@@ -39,30 +39,30 @@ const refused = (stage: Loaded['stage'], errors: Loaded['errors'], warnings: str
 
 function unknownVersion(warnings: string[]): Loaded {
   const message = 'unknown group version field audit.k8s.io/__internal, Kind=Policy in policy'
-  return refused('version', [{ path: '', message }], warnings)
+  return rejected('version', [{ path: '', message }], warnings)
 }
 
 /** Wrong types, and a header with an unknown type; without apiVersion, the internal type is decoded. */
-function decodeRefusal({ header, structure, policy }: FileValidation): Loaded | undefined {
+function decodeRejection({ header, structure, policy }: FileValidation): Loaded | undefined {
   const finding = header && headerFinding(header, policy.path, true)
   if (finding?.apiServer?.stage === 'decode') {
-    return refused('decode', [
+    return rejected('decode', [
       { path: '', message: `failed decoding: ${finding.apiServer.message ?? finding.message}` },
     ])
   }
   const wrong = structure.find(({ type }) => type === 'Decode')
   if (!wrong || (finding && wrong.path[0] === 'rules')) return undefined
-  return refused('decode', [{ path: '', message: `failed decoding: wrong type at ${formatPath(wrong.path)}` }])
+  return rejected('decode', [{ path: '', message: `failed decoding: wrong type at ${formatPath(wrong.path)}` }])
 }
 
-function laterRefusal({ header, errors, policy }: FileValidation, warnings: string[]): Loaded | undefined {
+function laterRejection({ header, errors, policy }: FileValidation, warnings: string[]): Loaded | undefined {
   if (header) return unknownVersion(warnings)
   if (errors.length > 0) {
     const lines = new Map(errors.map(({ path, message }) => [`${path}: ${message}`, { path, message }]))
-    return refused('validation', [...lines.values()], warnings)
+    return rejected('validation', [...lines.values()], warnings)
   }
   if (policy.rules.length > 0) return undefined
-  return refused('empty', [{ path: '', message: 'loaded illegal policy with 0 rules' }], warnings)
+  return rejected('empty', [{ path: '', message: 'loaded illegal policy with 0 rules' }], warnings)
 }
 
 const accepted = ({ policy }: FileValidation, warnings: string[], version: Minor): Loaded => ({

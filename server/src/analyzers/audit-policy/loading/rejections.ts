@@ -15,7 +15,7 @@ import { levelFixes, levelOrStage, stageFixes } from './level-fixes.ts'
 const REFUSED = 'kube-apiserver rejects the file'
 
 /** The message and the fixes for an error of the validation. */
-export function refusalFinding(error: AuditPolicyError): Finding {
+export function toRejectionFinding(error: AuditPolicyError): Finding {
   return {
     rule: RULES[error.type] ?? 'apiserver/invalid',
     severity: 'error',
@@ -27,7 +27,7 @@ export function refusalFinding(error: AuditPolicyError): Finding {
 }
 
 /** The first group "*", which older versions reject. */
-export function refusedBefore({ rules }: AuditPolicy, version: Minor): Finding[] {
+export function rejectedBefore({ rules }: AuditPolicy, version: Minor): Finding[] {
   if (version < ANY_GROUP_SINCE) return []
   const entry = rules.flatMap(({ resources }) => resources).find(({ group }) => group === '*')
   if (!entry) return []

@@ -1,13 +1,13 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { MatchResult } from '../../access-lists/url-patterns.ts'
 import type { AuditRule } from '../model.ts'
 import { CONDITIONS, type ConditionName, type RuleCondition, ruleMatches } from './conditions.ts'
 
 /** Whether a rule matches a request, as far as the file shows. */
 export function ruleAnswer(rule: AuditRule, request: RequestAttributes, version: Minor): MatchResult {
-  if (rule.partial) return 'depends'
+  if (rule.incomplete) return 'depends'
   if (ruleMatches(rule, request, version)) return 'yes'
   return CONDITIONS.some(condition => conditionAnswer(condition, rule, request, version) === 'no') ? 'no' : 'depends'
 }
@@ -21,7 +21,7 @@ export function conditionAnswer(
 ): MatchResult {
   if (condition.holds(rule, request, version)) return 'yes'
   if (cannotHold(condition.name, request)) return 'no'
-  return conditionValues(rule, condition.name).some(hasHole) ? 'depends' : 'no'
+  return conditionValues(rule, condition.name).some(hasPlaceholder) ? 'depends' : 'no'
 }
 
 /** No value could make the condition match: there is no user, or the condition is for the other kind of request. */
@@ -44,5 +44,5 @@ export function conditionValues(rule: AuditRule, name: ConditionName): readonly 
 
 /** What the rule matches depends on template values. */
 export function isUncertain(rule: AuditRule): boolean {
-  return rule.partial || CONDITIONS.some(({ name }) => conditionValues(rule, name).some(hasHole))
+  return rule.incomplete || CONDITIONS.some(({ name }) => conditionValues(rule, name).some(hasPlaceholder))
 }

@@ -43,7 +43,7 @@ verbs: ["create", "update", "patch", "delete"]`,
     answer: 'This rule logs "{request}" with its response body, so {what} ends up in the audit log{others}.',
   },
   check(policy, { report, version }) {
-    if (policy.partial) return
+    if (policy.incomplete) return
     const leaks = credentialLeaks(policy, version)
     const main = leaks.find(found => found.some(isCertain)) ?? leaks[0] ?? []
     const [lead, ...more] = [...main.filter(isCertain), ...main.filter(leak => !isCertain(leak))]

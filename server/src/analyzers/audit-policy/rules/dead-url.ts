@@ -1,5 +1,5 @@
 import { atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import { urlReaches } from '../../access-lists/url-patterns.ts'
 import { defineRule } from '../../rule.ts'
@@ -38,16 +38,16 @@ resources:
     'resources-below':
       '"{url}" matches only "{path}" itself: the requests below it are resource requests, which are matched by "resources", not by URL.',
   },
-  check(policy, { report, shared }) {
-    for (const { list, index, surprise } of shared(surprisingUrls)) {
+  check(policy, { report, memo }) {
+    for (const { list, index, surprise } of memo(surprisingUrls)) {
       if (surprise.what !== 'query') continue
       const data = { url: list.items[index] ?? '', instead: surprise.instead }
       report('query', atValue([...list.path, index]), data, { fixes: [changeUrl(list, index, surprise.instead)] })
     }
-    const reachOf = shared(urlReaches)
+    const reachOf = memo(urlReaches)
     for (const rule of policy.rules.filter(isUrlRule)) {
       rule.nonResourceURLs.forEach((url, index) => {
-        if (hasHole(url) || !isLoadable(url)) return
+        if (hasPlaceholder(url) || !isLoadable(url)) return
         const reach = reachOf(url)
         if (reach.kind === 'urls') return
         const data = { url, path: reach.kind === 'resources-below' ? reach.path : '' }

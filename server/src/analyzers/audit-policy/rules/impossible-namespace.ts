@@ -2,7 +2,7 @@ import { listAnd } from '../../../base/wording.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { isBuiltInGroup, resourceIn, resourcesInGroup } from '../../../kubernetes/resources.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import { replaceItem } from '../../lists.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
@@ -16,19 +16,23 @@ const invalidName = defineCheck<AuditPolicy>()({
   check(policy, { report }) {
     for (const rule of policy.rules) {
       if (!rule.namespaces.some(isImpossible)) continue
-      const dead = !rule.partial && rule.namespaces.every(isImpossible)
+      const dead = !rule.incomplete && rule.namespaces.every(isImpossible)
       const effect = dead ? 'this rule matches nothing' : 'this entry matches nothing'
       const list = { path: [...rule.path, 'namespaces'], items: rule.namespaces }
       const taken = new Set(rule.namespaces)
       rule.namespaces.forEach((namespace, index) => {
         if (!isImpossible(namespace)) return
-        const meant = namespace.trim().toLowerCase().replaceAll('_', '-')
-        const isName = isDns1123Label(meant) && !taken.has(meant)
+        const suggestion = namespace.trim().toLowerCase().replaceAll('_', '-')
+        const isName = isDns1123Label(suggestion) && !taken.has(suggestion)
         report(
           'impossible',
           atValue([...list.path, index]),
           { namespace, effect },
-          { fixes: isName ? [{ title: `Change to "${meant}"`, changes: replaceItem(list, index, [meant]) }] : [] },
+          {
+            fixes: isName
+              ? [{ title: `Change to "${suggestion}"`, changes: replaceItem(list, index, [suggestion]) }]
+              : [],
+          },
         )
       })
     }
@@ -36,7 +40,7 @@ const invalidName = defineCheck<AuditPolicy>()({
 })
 
 const isImpossible = (namespace: string): boolean =>
-  namespace !== '' && !namespace.includes('*') && !hasHole(namespace) && !isDns1123Label(namespace)
+  namespace !== '' && !namespace.includes('*') && !hasPlaceholder(namespace) && !isDns1123Label(namespace)
 
 const clusterScopedResource = defineCheck<AuditPolicy>()({
   messages: {
@@ -64,8 +68,11 @@ const clusterScopedResource = defineCheck<AuditPolicy>()({
   },
 })
 
-const isLimited = ({ namespaces, resources, partial }: AuditRule): boolean =>
-  !partial && resources.length > 0 && namespaces.length > 0 && !namespaces.some(name => name === '' || hasHole(name))
+const isLimited = ({ namespaces, resources, incomplete }: AuditRule): boolean =>
+  !incomplete &&
+  resources.length > 0 &&
+  namespaces.length > 0 &&
+  !namespaces.some(name => name === '' || hasPlaceholder(name))
 
 const nameOf = ({ group, resources }: GroupResources): string =>
   resources.length > 0 ? resources.join(', ') : `everything in ${group}`

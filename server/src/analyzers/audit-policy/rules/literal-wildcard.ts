@@ -1,6 +1,6 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue, type Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import { groupOfPattern } from '../../access-lists/identities.ts'
 import { defineRule } from '../../rule.ts'
@@ -84,10 +84,10 @@ function* listsWithStars({ rules }: AuditPolicy): Generator<ComparedList> {
   }
 }
 
-const hasStar = (entry: string): boolean => entry.includes('*') && !hasHole(entry)
+const hasStar = (entry: string): boolean => entry.includes('*') && !hasPlaceholder(entry)
 
 function withoutList(rule: AuditRule, list: ListName, path: Path, isAlone: boolean): FixPlan {
-  const { matches, isMeant } = withoutCondition(rule, list)
+  const { matches, isSuggested } = withoutCondition(rule, list)
   const title = `Remove "${list}" (the rule then matches ${matches})`
-  return { title, preferred: isAlone && isMeant, changes: [{ op: 'remove', path }] }
+  return { title, preferred: isAlone && isSuggested, changes: [{ op: 'remove', path }] }
 }

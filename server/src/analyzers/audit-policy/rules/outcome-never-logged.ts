@@ -28,8 +28,8 @@ rules:
     policy:
       'No regular request is logged: RequestReceived and ResponseComplete are both omitted. Keep ResponseComplete.',
   },
-  check(policy, { report, shared }) {
-    for (const { owner, at, nothingLeft } of shared(lostOutcomes)) {
+  check(policy, { report, memo }) {
+    for (const { owner, at, nothingLeft } of memo(lostOutcomes)) {
       const message = !nothingLeft ? 'lost' : owner === policy ? 'policy' : 'rule'
       report(message, atValue(at), {}, { fixes: [writeStage(owner, 'ResponseComplete', true)] })
     }

@@ -29,7 +29,7 @@ rules:
     some: '{rules} each request twice, when it arrives and when it completes. The other rules omit RequestReceived.',
   },
   check(policy, { report }) {
-    if (policy.partial || policy.isPart || policy.omitStages.includes('RequestReceived')) return
+    if (policy.incomplete || policy.isPart || policy.omitStages.includes('RequestReceived')) return
     const logged = policy.rules.filter(isLogged)
     const twice = logged.filter(rule => isTwice(policy, rule))
     const [first] = twice

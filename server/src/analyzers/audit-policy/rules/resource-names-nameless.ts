@@ -1,7 +1,7 @@
 import { quotedOr } from '../../../base/wording.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import { areOnlyObjects, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
 import { defineRule } from '../../rule.ts'
@@ -58,7 +58,7 @@ resources:
   },
 })
 
-const isCertain = ({ partial, verbs }: AuditRule): boolean => !partial && !verbs.some(hasHole)
+const isCertain = ({ incomplete, verbs }: AuditRule): boolean => !incomplete && !verbs.some(hasPlaceholder)
 
 function finding(verbs: number, never: string[], rarely: string[]) {
   const nameless = never.length + rarely.length
@@ -71,7 +71,7 @@ function finding(verbs: number, never: string[], rarely: string[]) {
 /** Entries with only literal names and without subresources. */
 function isNamedOnly({ resources, resourceNames }: GroupResources): boolean {
   const names =
-    resourceNames.length > 0 && !resourceNames.some(name => name === '' || name.includes('*') || hasHole(name))
+    resourceNames.length > 0 && !resourceNames.some(name => name === '' || name.includes('*') || hasPlaceholder(name))
   return resources.length > 0 && areOnlyObjects(resources) && names
 }
 

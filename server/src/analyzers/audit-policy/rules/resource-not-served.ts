@@ -44,10 +44,10 @@ resources:
     gone: '"{item}" matches nothing: it was removed in Kubernetes {minor}.{instead}',
     comes: 'Before Kubernetes {minor} "{item}" matches nothing: it does not exist yet.',
   },
-  check(_policy, { report, version, shared }) {
+  check(_policy, { report, version, memo }) {
     const groupsOf = ruleGroups(version)
-    const lists = shared(listsOf)
-    const leftovers = removedUrls(shared(surprisingUrls))
+    const lists = memo(listsOf)
+    const leftovers = removedUrls(memo(surprisingUrls))
     for (const { rule, entry, groups } of lists.resources) {
       const [group] = groups
       const absence = group === undefined ? undefined : groupAbsence(group, version)
@@ -65,7 +65,7 @@ resources:
       const data = { group, minor: formatMinor(absence.gone), moved: newHomeInWords(entry, version) }
       report('group-gone', atValue(path), data, { fixes })
     }
-    for (const items of itemsByList(lists.shared(faultyItems), 'not-served')) {
+    for (const items of itemsByList(lists.memo(faultyItems), 'not-served')) {
       const { rule, entry } = items[0].list
       const pathOf = (index: number) => [...entry.path, 'resources', index]
       const unserved = items.map(({ index, item, fault }) => ({ index, item, ...unservedTime(fault, version) }))

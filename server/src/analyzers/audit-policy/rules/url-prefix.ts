@@ -40,8 +40,8 @@ nonResourceURLs: ["/healthz*", "/metrics"]`,
     alone: '"{url}" matches only this path, not the paths below it. Use "{instead}" to match both.',
     misspelt: 'kube-apiserver serves nothing at "{url}". Did you mean "{path}"?',
   },
-  check(_policy, { report, shared }) {
-    for (const { list, index, surprise } of shared(surprisingUrls)) {
+  check(_policy, { report, memo }) {
+    for (const { list, index, surprise } of memo(surprisingUrls)) {
       if (surprise.what === 'gone' || surprise.what === 'query') continue
       const data = { url: list.items[index] ?? '', ...dataOf(surprise, list) }
       report(surprise.what, atValue([...list.path, index]), data, {

@@ -40,15 +40,15 @@ resources:
   },
   messages: {
     wildcard: '"{verb}" is not a wildcard here, so {effect}. To match every verb, remove "verbs".',
-    'other-word': 'No resource request has the verb "{verb}", so {effect}. Use {meant}.',
-    case: '"{verb}" matches nothing: verbs are case-sensitive. Use {meant}.',
+    'other-word': 'No resource request has the verb "{verb}", so {effect}. Use {suggestion}.',
+    case: '"{verb}" matches nothing: verbs are case-sensitive. Use {suggestion}.',
     several: '"{verb}" is one string and matches nothing. List each verb as a separate item.',
-    misspelt: 'No request has the verb "{verb}", so {effect}. Did you mean {meant}?',
+    misspelt: 'No request has the verb "{verb}", so {effect}. Did you mean {suggestion}?',
     permission: '"{verb}" is a verb for RBAC rules, but no request has it, so {effect}.',
     unknown: 'No request has the verb "{verb}", so {effect}.',
     'object-verb':
-      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so {effect}. Use {meant}.',
-    urlOnly: 'Only non-resource requests, such as /version, have the verb "{verb}". For resources, use {meant}.',
+      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so {effect}. Use {suggestion}.',
+    urlOnly: 'Only non-resource requests, such as /version, have the verb "{verb}". For resources, use {suggestion}.',
   },
   check(policy, { report }) {
     for (const rule of policy.rules) {
@@ -57,7 +57,7 @@ resources:
         report(
           'urlOnly',
           atValue([...list.path, index]),
-          { verb, meant: quotedOr([instead]) },
+          { verb, suggestion: quotedOr([instead]) },
           {
             severity: 'information',
             fixes: [{ title: `Change to "${instead}"`, changes: replaceItem(list, index, [instead]) }],
@@ -70,7 +70,7 @@ resources:
         report(
           why,
           atValue([...rule.path, 'verbs', index]),
-          { verb, effect, meant: quotedOr(verbs) + (on === undefined ? '' : ` on ${on}`) },
+          { verb, effect, suggestion: quotedOr(verbs) + (on === undefined ? '' : ` on ${on}`) },
           { fixes: fixes(rule, found), ...(why === 'object-verb' && !dead && { severity: 'information' }) },
         )
       }
@@ -85,7 +85,7 @@ const VERB_OF_METHOD: ReadonlyMap<string, string> = new Map([
 
 /** HTTP methods in a rule for both kinds of requests, each with the equivalent verb for resources. */
 function methodsForObjects(rule: AuditRule): [number, string, string][] {
-  if (rule.partial || requestKind(rule) !== 'both') return []
+  if (rule.incomplete || requestKind(rule) !== 'both') return []
   const found = rule.verbs.flatMap((verb, index): [number, string, string][] => {
     const instead = VERB_OF_METHOD.get(verb)
     return instead === undefined ? [] : [[index, verb, instead]]
@@ -97,9 +97,9 @@ function methodsForObjects(rule: AuditRule): [number, string, string][] {
 function fixes(rule: AuditRule, { index, verb, why, verbs, instead, repeats, dead }: UnsentVerb): FixPlan[] {
   const list = { path: [...rule.path, 'verbs'], items: rule.verbs }
   if (why === 'wildcard') {
-    const { matches, isMeant } = withoutCondition(rule, 'verbs')
+    const { matches, isSuggested } = withoutCondition(rule, 'verbs')
     const title = `Remove "verbs" (the rule then matches ${matches})`
-    const preferred = rule.verbs.length === 1 && isMeant
+    const preferred = rule.verbs.length === 1 && isSuggested
     return [{ title, preferred, changes: [{ op: 'remove', path: list.path }] }]
   }
   if (dead && verbs.length === 0) return []

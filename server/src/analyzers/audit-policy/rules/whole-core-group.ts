@@ -37,7 +37,7 @@ resources:
   },
   check(policy, { report }) {
     for (const rule of policy.rules) {
-      if (rule.partial) continue
+      if (rule.incomplete) continue
       const conditions = listAnd(CONDITIONS.filter(name => rule[name].length > 0))
       const message = rule.level !== 'None' ? 'logged' : conditions === '' ? 'silent' : 'silentFor'
       for (const entry of rule.resources) {

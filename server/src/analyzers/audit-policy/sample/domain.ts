@@ -1,5 +1,5 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { urlPrefix } from '../../access-lists/url-patterns.ts'
 import { isResourceRule, isUrlRule } from '../match/conditions.ts'
 import type { AuditRule } from '../model.ts'
@@ -18,19 +18,19 @@ export interface Domain {
 }
 
 /** The number of values to try for each part, because a rule may list thousands. */
-const MOST = 60
+const MAX = 60
 
 export function domainOf(rule: AuditRule, targets: readonly RequestTarget[], own = NO_NAMES): Domain {
   const namespaces = rule.namespaces.length === 0 ? [...own.namespaces, ...ORDINARY_NAMESPACES] : rule.namespaces
   return {
-    principals: principalsFor(rule, own.users).slice(0, MOST),
-    targets: targets.slice(0, MOST),
+    principals: principalsFor(rule, own.users).slice(0, MAX),
+    targets: targets.slice(0, MAX),
     verbs: rule.verbs.length === 0 ? undefined : rule.verbs.filter(isPlain),
-    namespaces: namespaces.filter(isPlain).slice(0, MOST),
+    namespaces: namespaces.filter(isPlain).slice(0, MAX),
   }
 }
 
-const isPlain = (text: string): boolean => !hasHole(text)
+const isPlain = (text: string): boolean => !hasPlaceholder(text)
 
 const ORDINARY_NAMESPACES: readonly string[] = ['shop', 'dev', 'team-a', 'kube-system']
 
@@ -65,8 +65,8 @@ const ORDINARY_URLS: readonly RequestTarget[] = [
 
 /** The targets that match the rule's resources or URLs; common ones for a rule without them. */
 export function targetsFor(rule: AuditRule, version: Minor): RequestTarget[] {
-  if (isUrlRule(rule)) return rule.nonResourceURLs.slice(0, MOST).filter(isPlain).flatMap(pathsOf).map(urlTarget)
-  if (rule.resources.length > 0) return rule.resources.slice(0, MOST).flatMap(entry => targetsOf(entry, version))
+  if (isUrlRule(rule)) return rule.nonResourceURLs.slice(0, MAX).filter(isPlain).flatMap(pathsOf).map(urlTarget)
+  if (rule.resources.length > 0) return rule.resources.slice(0, MAX).flatMap(entry => targetsOf(entry, version))
   return isResourceRule(rule) ? [...ORDINARY_RESOURCES] : [...ORDINARY_RESOURCES, ...ORDINARY_URLS]
 }
 

@@ -1,5 +1,5 @@
 import type { Minor } from '../../../kubernetes/version.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { type ResourceCoverage, resourceCoverage } from '../cover/resources-cover.ts'
 import { groupMatches } from '../match/conditions.ts'
 import type { GroupResources } from '../model.ts'
@@ -17,19 +17,21 @@ const SOME_GROUPS: readonly string[] = [
 
 /** Targets of real requests that an entry of `resources` matches; none for template values. */
 export function targetsOf(entry: GroupResources, version: Minor): ResourceTarget[] {
-  if (hasHole(entry.group)) return []
+  if (hasPlaceholder(entry.group)) return []
   const groups = entry.group === '*' && groupMatches('*', '', version) ? SOME_GROUPS : [entry.group]
   const names = resourceNamesOf(entry)
   const reaches =
     entry.resources.length === 0
       ? resourceCoverage('*')
-      : entry.resources.filter(one => !hasHole(one)).flatMap(resourceCoverage)
+      : entry.resources.filter(one => !hasPlaceholder(one)).flatMap(resourceCoverage)
   return reaches.flatMap(reach => groups.flatMap(group => targetsReached(reach, group, names, version)))
 }
 
 /** undefined: any name. */
 export function resourceNamesOf({ resources, resourceNames }: GroupResources): readonly string[] | undefined {
-  return resources.length === 0 || resourceNames.length === 0 ? undefined : resourceNames.filter(name => !hasHole(name))
+  return resources.length === 0 || resourceNames.length === 0
+    ? undefined
+    : resourceNames.filter(name => !hasPlaceholder(name))
 }
 
 function targetsReached(

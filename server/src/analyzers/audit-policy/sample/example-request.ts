@@ -9,7 +9,7 @@ import { type Domain, domainOf, targetsFor } from './domain.ts'
 import { resourceNamesOf } from './entry-targets.ts'
 import type { OwnNames } from './own-names.ts'
 import { isAnonymous } from './principals.ts'
-import { MOST_TRIES, type SearchSpace, search } from './search.ts'
+import { MAX_TRIES, type SearchSpace, search } from './search.ts'
 import { type ResourceTarget, resourceTarget } from './targets.ts'
 
 /** A kind of request: its target and verbs. */
@@ -39,9 +39,9 @@ export function exampleFor(
   own?: OwnNames,
 ): ApiRequest | undefined {
   const rule = policy.rules[ruleIndex]
-  if (rule === undefined || policy.partial) return undefined
+  if (rule === undefined || policy.incomplete) return undefined
   const ground = { rules: policy.rules, version }
-  return search(rule, domainOf(rule, targetsFor(rule, version), own), ground, MOST_TRIES, isWanted).request
+  return search(rule, domainOf(rule, targetsFor(rule, version), own), ground, MAX_TRIES, isWanted).request
 }
 
 /**
@@ -54,16 +54,16 @@ export function witnesses(
   version: Minor,
   asked: (rule: AuditRule) => boolean = () => true,
 ): ExampleRequest[] {
-  if (policy.partial) return []
+  if (policy.incomplete) return []
   const ground: SearchSpace = { rules: policy.rules, version }
   const found: ExampleRequest[] = []
-  let left = MOST_WORK
+  let left = MAX_WORK
   for (const rule of policy.rules.filter(asked)) {
     const target = targetIn(rule, shape, version)
     if (target === undefined) continue
     const domain = domainOf(rule, [target])
     for (const verb of shape.verbs) {
-      const { request, tries } = search(rule, narrowed(domain, verb), ground, Math.min(left, MOST_TRIES))
+      const { request, tries } = search(rule, narrowed(domain, verb), ground, Math.min(left, MAX_TRIES))
       left -= tries + 1
       if (request !== undefined) found.push({ rule, request, outcome: outcomeOf(policy, rule, request) })
       if (left <= 0) return found
@@ -73,7 +73,7 @@ export function witnesses(
 }
 
 /** The limit of requests to try for one shape. If a policy needs more, its last rules are skipped. */
-const MOST_WORK = 5_000
+const MAX_WORK = 5_000
 
 const outcomeOf = (policy: AuditPolicy, rule: AuditRule, request: ApiRequest): AuditOutcome =>
   outcomeFor(ruleOutcome(policy, rule), normalizeRequest(request))

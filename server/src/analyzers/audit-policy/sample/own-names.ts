@@ -1,6 +1,6 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { isDns1123Label } from '../../../kubernetes/names.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /** Names from the user's files. Examples try them before invented ones, where a rule leaves the choice. */
 export interface OwnNames {
@@ -11,7 +11,7 @@ export interface OwnNames {
 export const NO_NAMES: OwnNames = { users: [], namespaces: [] }
 
 /** Few enough that the search still gets to the invented names if earlier rules match all of these. */
-const MOST = 3
+const MAX = 3
 
 /** Without those of Kubernetes itself, because users rarely ask about them. */
 export function ownNamesIn({ access, workloads, namespaces }: ManifestCluster): OwnNames {
@@ -24,4 +24,4 @@ export function ownNamesIn({ access, workloads, namespaces }: ManifestCluster): 
 }
 
 const firstOf = (names: readonly string[]): string[] =>
-  [...new Set(names)].filter(name => !hasHole(name)).slice(0, MOST)
+  [...new Set(names)].filter(name => !hasPlaceholder(name)).slice(0, MAX)

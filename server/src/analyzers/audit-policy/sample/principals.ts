@@ -1,5 +1,5 @@
 import { ANONYMOUS, AUTHENTICATED, impliedGroups } from '../../../kubernetes/identities.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AuditRule } from '../model.ts'
 
 /** Who sends a request. */
@@ -33,20 +33,20 @@ const ACCOUNTS_OF = 'system:serviceaccounts:'
  * them.
  */
 export function principalsFor({ users, userGroups }: AuditRule, preferred: readonly string[] = []): Principal[] {
-  const groups = userGroups.filter(group => !hasHole(group)).slice(0, MOST)
-  const names = users.filter(user => !hasHole(user)).slice(0, MOST)
+  const groups = userGroups.filter(group => !hasPlaceholder(group)).slice(0, MAX)
+  const names = users.filter(user => !hasPlaceholder(user)).slice(0, MAX)
   if (users.length === 0 && userGroups.length === 0)
     return [...preferred, ...ORDINARY].map(user => memberOf(user, undefined))
   if (users.length === 0) return groups.map(group => memberOf(userIn(group), group))
   if (userGroups.length === 0) return names.map(user => memberOf(user, undefined))
-  return names.flatMap(user => groups.slice(0, MOST_GROUPS).map(group => memberOf(user, group)))
+  return names.flatMap(user => groups.slice(0, MAX_GROUPS).map(group => memberOf(user, group)))
 }
 
 /** The number of users or groups of a rule to try. */
-const MOST = 60
+const MAX = 60
 
 /** The number of groups to try for each user, if a rule has both. */
-const MOST_GROUPS = 5
+const MAX_GROUPS = 5
 
 function userIn(group: string): string {
   if (!group.startsWith(ACCOUNTS_OF)) return MEMBERS.get(group) ?? 'alice'

@@ -21,7 +21,7 @@ export interface SearchSpace {
 }
 
 /** The default limit of requests to try for one rule. */
-export const MOST_TRIES = 200
+export const MAX_TRIES = 200
 
 export interface SampleRequest {
   request: ApiRequest | undefined
@@ -33,7 +33,7 @@ export interface SampleRequest {
 const SEED_EACH = 5
 
 /** The limit of replacements for one part of a request. */
-const MOST_CHANGES = 6
+const MAX_CHANGES = 6
 
 /**
  * A request from the domain for which the rule certainly decides. If an earlier rule matches the request, the parts
@@ -44,7 +44,7 @@ export function search(
   rule: AuditRule,
   domain: Domain,
   ground: SearchSpace,
-  most = MOST_TRIES,
+  most = MAX_TRIES,
   isWanted: (request: ApiRequest) => boolean = () => true,
 ): SampleRequest {
   const seeds = seedsOf(domain)
@@ -59,7 +59,7 @@ export function search(
     if (!isNew(seen, request)) continue
     const first = decidingRule(request, ground)
     if (first === rule && isCertain(rule, request, ground) && isWanted(request)) return { request, tries: tries + 1 }
-    if (first !== undefined && first.index < rule.index) near.push(...aroundOf(first, draft, domain, ground))
+    if (first !== undefined && first.index < rule.index) near.push(...deployedFor(first, draft, domain, ground))
   }
   return { request: undefined, tries }
 }
@@ -98,7 +98,7 @@ function* seedsOf(domain: Domain): Generator<PartialRequest, undefined> {
 }
 
 /** Drafts with one changed part, which the earlier rule no longer matches. */
-function aroundOf(
+function deployedFor(
   inTheWay: AuditRule,
   draft: PartialRequest,
   domain: Domain,
@@ -108,7 +108,7 @@ function aroundOf(
     const past = changedRequests(condition.name, draft, domain).filter(changed =>
       passes(condition, inTheWay, changed, version),
     )
-    return past.slice(0, MOST_CHANGES)
+    return past.slice(0, MAX_CHANGES)
   })
 }
 

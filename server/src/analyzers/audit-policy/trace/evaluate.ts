@@ -9,7 +9,7 @@ import type { ConditionResult, FailureCause, Matched } from './evaluatement.ts'
 import { resourcesFailure } from './resources-failure.ts'
 
 /** The result of each condition of the rule, in the order of ruleMatches (checker.go). */
-export function judgeConditions(rule: AuditRule, request: RequestAttributes, version: Minor): ConditionResult[] {
+export function evaluateConditions(rule: AuditRule, request: RequestAttributes, version: Minor): ConditionResult[] {
   return CONDITIONS.filter(condition => condition.given(rule)).map((condition): ConditionResult => {
     const { name } = condition
     const answer = conditionAnswer(condition, rule, request, version)

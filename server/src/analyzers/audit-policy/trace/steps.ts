@@ -5,26 +5,26 @@ import type { RequestAttributes } from '../../../request/normalize.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { spanOf } from '../../../yaml/locate.ts'
 import { atEntry, atValue, type Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
-import type { PlacedStep } from '../../explanation.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { StepDraft } from '../../explanation.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { LEVELS } from '../levels.ts'
 import { isScopeMismatch, ruleAnswer } from '../match/answer.ts'
 import { levelOf } from '../match/evaluate.ts'
 import type { AuditRule } from '../model.ts'
-import { judgeConditions } from './evaluate.ts'
+import { evaluateConditions } from './evaluate.ts'
 import type { ConditionResult, Failed, FailureCause } from './evaluatement.ts'
 import { causeInWords, failureInWords, failureLabel, matchInWords } from './reasons.ts'
 import { eventsInWords } from './writes.ts'
 
 /** The step of a rule that does not match, or may not match. Its place is the condition that fails. */
-export function otherStep(rule: AuditRule, request: RequestAttributes, version: Minor): PlacedStep {
+export function otherStep(rule: AuditRule, request: RequestAttributes, version: Minor): StepDraft {
   const label = ruleLabel(rule)
   const answer = ruleAnswer(rule, request, version)
-  const judgements = judgeConditions(rule, request, version)
-  const failures = judgements.filter(isFailed)
+  const evaluations = evaluateConditions(rule, request, version)
+  const failures = evaluations.filter(isFailed)
   const failed = failures.find(one => one.answer === 'no') ?? failures[0]
-  if (failed === undefined || (answer === 'depends' && rule.partial)) {
+  if (failed === undefined || (answer === 'depends' && rule.incomplete)) {
     return {
       role: 'rule',
       label,
@@ -33,15 +33,15 @@ export function otherStep(rule: AuditRule, request: RequestAttributes, version: 
       at: atEntry(rule.path),
     }
   }
-  const step: PlacedStep = {
+  const step: StepDraft = {
     role: 'rule',
     label,
     result: answer === 'depends' ? 'depends' : 'no-match',
     reason: failureInWords(failed),
     at: atValue(failed.at),
   }
-  if (!isNearMiss(failures, judgements, request)) return step
-  const steps = judgements.length > 1 ? { steps: judgements.map(conditionStep) } : {}
+  if (!isNearMiss(failures, evaluations, request)) return step
+  const steps = evaluations.length > 1 ? { steps: evaluations.map(conditionStep) } : {}
   const fix = fixForNearMiss(rule, failed)
   return { ...step, reason: `${step.reason} (near miss)`, near: true, ...(fix && { fix }), ...steps }
 }
@@ -52,8 +52,8 @@ export function matchStep(
   outcome: AuditOutcome,
   request: RequestAttributes,
   version: Minor,
-): PlacedStep {
-  const conditions = judgeConditions(rule, request, version).map(conditionStep)
+): StepDraft {
+  const conditions = evaluateConditions(rule, request, version).map(conditionStep)
   const written = levelOf(rule) === undefined ? [] : [writesStep(rule, outcome)]
   return {
     role: 'rule',
@@ -66,12 +66,12 @@ export function matchStep(
 }
 
 function levelInWords({ level }: AuditRule): string {
-  if (hasHole(level)) return 'at a level from the template'
+  if (hasPlaceholder(level)) return 'at a level from the template'
   return LEVELS.some(known => known === level) ? level : `without a known level (${quoteIfNeeded(level)})`
 }
 
 /** One step for all rules after the one that decides. Its range extends from the first to the last of them. */
-export function unreachedSteps(rules: readonly AuditRule[], { document }: KubernetesObject): PlacedStep[] {
+export function unreachedSteps(rules: readonly AuditRule[], { document }: KubernetesObject): StepDraft[] {
   const [first] = rules
   const last = rules.at(-1)
   if (first === undefined || last === undefined) return []
@@ -86,21 +86,21 @@ export function unreachedSteps(rules: readonly AuditRule[], { document }: Kubern
 
 const ruleLabel = (rule: AuditRule): string => `rule ${rule.index + 1}`
 
-function writesStep(rule: AuditRule, outcome: AuditOutcome): PlacedStep {
+function writesStep(rule: AuditRule, outcome: AuditOutcome): StepDraft {
   const reason = outcome.level === 'None' ? 'nothing' : eventsInWords(outcome.events ?? [])
   return { label: 'writes', result: 'match', reason, at: atValue([...rule.path, 'level']) }
 }
 
-function conditionStep(judgement: ConditionResult): PlacedStep {
-  const at = atValue(judgement.at)
-  if (isFailed(judgement)) {
-    const result = judgement.answer === 'no' ? 'no-match' : 'depends'
-    return { label: failureLabel(judgement), result, reason: causeInWords(judgement), at }
+function conditionStep(evaluation: ConditionResult): StepDraft {
+  const at = atValue(evaluation.at)
+  if (isFailed(evaluation)) {
+    const result = evaluation.answer === 'no' ? 'no-match' : 'depends'
+    return { label: failureLabel(evaluation), result, reason: causeInWords(evaluation), at }
   }
-  return { label: judgement.condition, result: 'match', reason: matchInWords(judgement), at }
+  return { label: evaluation.condition, result: 'match', reason: matchInWords(evaluation), at }
 }
 
-const isFailed = (judgement: ConditionResult): judgement is Failed => judgement.answer !== 'yes'
+const isFailed = (evaluation: ConditionResult): evaluation is Failed => evaluation.answer !== 'yes'
 
 /** Only one condition keeps the rule from matching, and a request of the same kind could meet it. */
 function isNearMiss(failures: readonly Failed[], all: readonly ConditionResult[], request: RequestAttributes): boolean {

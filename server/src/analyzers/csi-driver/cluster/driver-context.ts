@@ -2,8 +2,8 @@ import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { releaseOf } from '../../../cluster/release.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
-import type { RelatedObjects } from '../../deployed-objects.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { DeployedObjects } from '../../deployed-objects.ts'
 import { driverName } from '../driver-of.ts'
 import { readDriver } from '../read.ts'
 import { type Plugin, type Plugins, pluginsIn } from './plugins.ts'
@@ -22,23 +22,23 @@ export interface DriverContext {
   registrars: ReadonlyMap<string, readonly Plugin[]>
 }
 
-export function driverContextOf({ cluster, objects }: RelatedObjects): DriverContext {
-  const plugins = cluster.shared(pluginsIn)
+export function driverContextOf({ cluster, objects }: DeployedObjects): DriverContext {
+  const plugins = cluster.memo(pluginsIn)
   const drivers = groupBy(objects, ({ uri }) => releaseOf(uri))
   const registrars = groupBy(plugins.registrars, ({ workload }) => releaseOf(workload.object.uri))
   return {
     cluster,
     drivers: new Set(objects.map(driverName)),
     inlineDrivers: new Set(objects.filter(maySupportInline).map(driverName)),
-    uses: cluster.shared(driverUses),
+    uses: cluster.memo(driverUses),
     plugins,
     registrars: new Map([...registrars].filter(([release]) => drivers.get(release)?.length === 1)),
   }
 }
 
 function maySupportInline({ root, path }: KubernetesObject): boolean {
-  const { volumeLifecycleModes: modes, partial } = readDriver(root, path, true)
-  return modes.length === 0 ? partial : modes.includes('Ephemeral')
+  const { volumeLifecycleModes: modes, incomplete } = readDriver(root, path, true)
+  return modes.length === 0 ? incomplete : modes.includes('Ephemeral')
 }
 
 /**
@@ -47,6 +47,6 @@ function maySupportInline({ root, path }: KubernetesObject): boolean {
  */
 export function pluginsOf(object: KubernetesObject, { plugins, registrars }: DriverContext): readonly Plugin[] {
   const name = driverName(object)
-  const named = hasHole(name) || name === '' ? [] : plugins.of(name)
+  const named = hasPlaceholder(name) || name === '' ? [] : plugins.of(name)
   return named.length > 0 ? named : (registrars.get(releaseOf(object.uri)) ?? [])
 }

@@ -2,7 +2,7 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { type Container, type PlacedText, type PodTexts, podTexts } from '../../../cluster/read-containers.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /** A workload that runs a driver, or part of one. */
 export interface Plugin {
@@ -28,7 +28,7 @@ export function pluginsIn({ workloads }: ManifestCluster): Plugins {
   for (const workload of workloads) {
     const texts = podTexts(workload)
     for (const { text, path } of placedTexts(texts)) {
-      if (hasHole(text)) continue
+      if (hasPlaceholder(text)) continue
       const directory = directoryIn(text)
       if (directory !== undefined) registered.add(directory)
       for (const name of new Set([...(directory === undefined ? [] : [directory]), ...namesIn(text)])) {

@@ -2,7 +2,7 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { podStorage } from '../../../cluster/read-pod-storage.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atValue, type Path, type Place } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 
 /** A place in the files that refers to a driver by name. */
@@ -22,7 +22,7 @@ export interface DriverUse {
 export function driverUses(cluster: ManifestCluster): ReadonlyMap<string, DriverUse[]> {
   const uses = new Map<string, DriverUse[]>()
   for (const use of [...inlineUses(cluster), ...storageUses(cluster)]) {
-    if (use.driver === '' || hasHole(use.driver)) continue
+    if (use.driver === '' || hasPlaceholder(use.driver)) continue
     const known = uses.get(use.driver)
     if (known) known.push(use)
     else uses.set(use.driver, [use])

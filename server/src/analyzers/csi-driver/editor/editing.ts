@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Hint, Outline } from '../../editing.ts'
-import type { PlacedExplanation } from '../../explanation.ts'
+import type { ExplanationDraft } from '../../explanation.ts'
 import { formatShortList, identity, joined, quoteIfNeeded } from '../../quoting.ts'
 import { type DriverOf, driverName, driverOf } from '../driver-of.ts'
 import { resolveMount } from '../explain/resolve.ts'
@@ -35,7 +35,7 @@ export const editing: Partial<Editing> = {
 }
 
 /** For the end of a line: "tokens in secrets · pod info · not attached", "not mounted · mode Ephemeral". */
-function answer(explanation: PlacedExplanation): string {
+function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'csi-driver') return explanation.verdict()
   const { outcome, verdict } = explanation
   if (outcome.unresolved) return verdict()
@@ -53,16 +53,16 @@ function answer(explanation: PlacedExplanation): string {
   return `${tokens} · ${volumeAttachment ? 'attached' : 'not attached'} · ${outcome.lifecycleMode}`
 }
 
-const MOST = 5
+const MAX = 5
 /** The maximum number of workloads that are searched. */
-const MOST_WORKLOADS = 200
+const MAX_WORKLOADS = 200
 
 /** Mounts of volumes in the files that belong to this driver. */
 function examples(object: KubernetesObject, context: CheckContext): Mount[] {
   const name = driverName(object)
   const found: Mount[] = []
-  const cluster = context.around?.().cluster
-  for (const workload of cluster?.workloads.slice(0, MOST_WORKLOADS) ?? []) {
+  const cluster = context.deployed?.().cluster
+  for (const workload of cluster?.workloads.slice(0, MAX_WORKLOADS) ?? []) {
     for (const volume of podStorage(workload).volumes) {
       if (volume.source === 'other' || !cluster) continue
       const mount: Mount = {
@@ -71,7 +71,7 @@ function examples(object: KubernetesObject, context: CheckContext): Mount[] {
       }
       const facts = resolveMount(mount, { ...context, cluster })
       if ('volume' in facts && facts.volume.driver === name) found.push(mount)
-      if (found.length === MOST) return found
+      if (found.length === MAX) return found
     }
   }
   return found
@@ -80,25 +80,25 @@ function examples(object: KubernetesObject, context: CheckContext): Mount[] {
 /** The search for mounts ends early in large projects, so the list may be incomplete. */
 function summary(object: KubernetesObject, context: CheckContext): string | undefined {
   const mounts = examples(object, context)
-  const isAll = mounts.length < MOST && (context.around?.().cluster.workloads.length ?? 0) <= MOST_WORKLOADS
+  const isAll = mounts.length < MAX && (context.deployed?.().cluster.workloads.length ?? 0) <= MAX_WORKLOADS
   const names = joined([...new Set(mounts.map(({ pod }) => pod.name))], 'and')
   if (mounts.length > 0) return `Used by ${isAll ? '' : 'workloads such as '}${names}`
   const { driver, stored } = driverOf(object, context)
-  return driver.partial ? undefined : `For ${joined(stored.volumeLifecycleModes, 'and')} volumes`
+  return driver.incomplete ? undefined : `For ${joined(stored.volumeLifecycleModes, 'and')} volumes`
 }
 
 /** How tokens are passed, what an empty audience means, and which fields are dropped. */
 function hints(object: KubernetesObject, context: CheckContext): Hint[] {
   const { driver, stored, cleared } = driverOf(object, context)
-  const { tokenRequests, partial } = driver
+  const { tokenRequests, incomplete } = driver
   const inSecrets = stored.serviceAccountTokenInSecrets === true
   const way = inSecrets ? 'in secrets' : 'in volume_context'
   const tooltip = inSecrets ? 'Kubelets before 1.35 pass the tokens in volume_context.' : undefined
-  const isKnown = tokenRequests.length > 0 && (!partial || driver.given.has('serviceAccountTokenInSecrets'))
+  const isKnown = tokenRequests.length > 0 && (!incomplete || driver.given.has('serviceAccountTokenInSecrets'))
   return [
     ...(isKnown ? [{ at: atKey(fieldPath(driver, 'tokenRequests')), label: way, ...(tooltip && { tooltip }) }] : []),
     ...tokenRequests
-      .filter(({ audience, partial: open }) => audience === '' || (audience === undefined && !open))
+      .filter(({ audience, incomplete: open }) => audience === '' || (audience === undefined && !open))
       .map(({ audience, path }) => ({
         at: audience === '' ? atValue([...path, 'audience']) : atEntry(path),
         label: 'the API server',

@@ -42,7 +42,7 @@ function driverHover(object: KubernetesObject, context: CheckContext): string {
     title,
     effects.join('\n'),
     escapeMarkdown(aroundInWords(object, context)),
-    found.driver.partial ? `${open}. This is what is written here.` : '',
+    found.driver.incomplete ? `${open}. This is what is written here.` : '',
   )
 }
 
@@ -73,7 +73,7 @@ function tokenHover(
 ): string | undefined {
   const { driver, stored } = driverOf(object, context)
   const request = driver.tokenRequests[index]
-  if (!request || request.partial) return undefined
+  if (!request || request.incomplete) return undefined
   const { audience = '' } = request
   const who = audience === '' ? 'the API server' : code(audience)
   const seconds = lifetimeOf(request)
@@ -97,11 +97,11 @@ function minutes(seconds: number): string {
 const counted = (count: number, unit: string): string => `${count} ${unit}${count === 1 ? '' : 's'}`
 
 /** "In these files: run by DaemonSet vault-csi-node; used by Pod shop/web." "" if nothing is known. */
-function aroundInWords(object: KubernetesObject, { around }: CheckContext): string {
-  const surroundings = around?.().shared(driverContextOf)
-  if (!surroundings) return ''
-  const run = pluginsOf(object, surroundings).map(({ workload }) => `${workload.kind} ${workload.name}`)
-  const used = (surroundings.uses.get(driverName(object)) ?? []).map(({ title }) => title)
+function aroundInWords(object: KubernetesObject, { deployed }: CheckContext): string {
+  const clusterContext = deployed?.().memo(driverContextOf)
+  if (!clusterContext) return ''
+  const run = pluginsOf(object, clusterContext).map(({ workload }) => `${workload.kind} ${workload.name}`)
+  const used = (clusterContext.uses.get(driverName(object)) ?? []).map(({ title }) => title)
   const parts = [
     ...(run.length > 0 ? [`run by ${formatShortList([...new Set(run)], identity)}`] : []),
     ...(used.length > 0 ? [`used by ${formatShortList([...new Set(used)], identity)}`] : []),

@@ -21,10 +21,10 @@ export const values: Editing['values'] = (object, { path, mark }, context) => {
 }
 
 /** Drivers that the files use, but that have no CSIDriver. */
-function names(mark: string, { around }: CheckContext): ValueSuggestion[] {
-  const surroundings = around?.().shared(driverContextOf)
-  if (!surroundings) return []
-  const { drivers, uses, plugins } = surroundings
+function names(mark: string, { deployed }: CheckContext): ValueSuggestion[] {
+  const clusterContext = deployed?.().memo(driverContextOf)
+  if (!clusterContext) return []
+  const { drivers, uses, plugins } = clusterContext
   const used = [...uses].map(([value, [use]]): ValueSuggestion => ({ value, ...(use && { detail: use.title }) }))
   const registered = [...plugins.registered]
     .filter(name => !uses.has(name))

@@ -1,6 +1,6 @@
 import type { ApiServerVerdict } from '../../../api/problem.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { type Examined, examine } from '../analyze.ts'
+import { type Analysis, analyze } from '../analyze.ts'
 import { type StoredDriver, storedDriver } from '../served.ts'
 import { droppedFields } from '../stored.ts'
 import type { Versions } from './facts.ts'
@@ -16,7 +16,7 @@ export interface AdmissionResult {
   /** undefined: the CSIDriver is rejected. */
   stored: StoredDriver | undefined
   /** The answer depends on template values. */
-  partial: boolean
+  incomplete: boolean
 }
 
 /** The result if there is no CSIDriver. */
@@ -25,7 +25,7 @@ export const NOTHING_TAKEN: Omit<AdmissionResult, 'stored'> = {
   errors: [],
   dropped: [],
   warnings: [],
-  partial: false,
+  incomplete: false,
 }
 
 type Validation = Versions['fieldValidation']
@@ -34,18 +34,18 @@ export function admitDriver(
   object: KubernetesObject,
   { apiserver, apiserverGates, fieldValidation }: Versions,
 ): AdmissionResult {
-  const examined = examine(object, { version: apiserver, gates: apiserverGates })
-  const { verdicts, model, serving } = examined
+  const analysis = analyze(object, { version: apiserver, gates: apiserverGates })
+  const { verdicts, model, serving } = analysis
   const errors = errorsOf(verdicts, fieldValidation)
-  const { partial } = model
-  if (errors.length > 0) return { accepted: false, errors, dropped: [], warnings: [], stored: undefined, partial }
+  const { incomplete } = model
+  if (errors.length > 0) return { accepted: false, errors, dropped: [], warnings: [], stored: undefined, incomplete }
   return {
     accepted: true,
     errors,
-    dropped: droppedBy(examined),
+    dropped: droppedBy(analysis),
     warnings: warningsOf(verdicts, fieldValidation),
     stored: storedDriver(model, serving),
-    partial,
+    incomplete,
   }
 }
 
@@ -61,7 +61,7 @@ function errorsOf(verdicts: readonly ApiServerVerdict[], validation: Validation)
 
 const STAGES: readonly ApiServerVerdict['stage'][] = ['yaml', 'discovery', 'decode', 'strict', 'validation']
 
-function droppedBy({ verdicts, model, serving }: Examined): string[] {
+function droppedBy({ verdicts, model, serving }: Analysis): string[] {
   const unknown = verdicts.flatMap(({ type, path }) => (type === 'UnknownField' ? [path] : []))
   return [...unknown, ...droppedFields(model, serving).map(field => `spec.${field}`)]
 }

@@ -1,11 +1,11 @@
 import type { MountOutcome } from '../../../api/explanation.ts'
 import type { Mount, Request } from '../../../api/request.ts'
-import { flatMapInSteps, type Steps } from '../../../base/task.ts'
-import { type KubernetesObject, remembering } from '../../../objects/object.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
+import { createObject, type KubernetesObject } from '../../../objects/object.ts'
 import { parseDocument } from '../../../yaml/parse-document.ts'
 import { sizeOf } from '../../../yaml/size.ts'
 import type { ExplainContext } from '../../context.ts'
-import type { PlacedExplanation } from '../../explanation.ts'
+import type { ExplanationDraft } from '../../explanation.ts'
 import { driversByName } from '../driver-of.ts'
 import { type AdmissionResult, admitDriver, NOTHING_TAKEN } from './admission.ts'
 import type { MountFacts } from './facts.ts'
@@ -25,7 +25,7 @@ import { versionTable } from './versions.ts'
 export function mountExplainer(
   objects: readonly KubernetesObject[],
   context: ExplainContext,
-): (request: Request) => Steps<PlacedExplanation[]> {
+): (request: Request) => Task<ExplanationDraft[]> {
   const drivers = driversByName(objects)
   const isEmpty = objects.length === 0 && context.cluster.workloads.length === 0
   return function* (request) {
@@ -44,14 +44,14 @@ const isMountRequest = (request: Request): request is Mount => 'volume' in reque
 function* explanationsOf(
   facts: MountFacts,
   drivers: ReadonlyMap<string, readonly KubernetesObject[]>,
-): Steps<PlacedExplanation[]> {
+): Task<ExplanationDraft[]> {
   const objects = drivers.get(facts.volume.driver) ?? [undefined]
   // Each driver is validated for every version.
   for (const object of objects) yield object && 20 * sizeOf(object.root)
-  return yield* flatMapInSteps(objects, object => [explanationOf(facts, object)])
+  return yield* flatMapTask(objects, object => [explanationOf(facts, object)])
 }
 
-function explanationOf(facts: MountFacts, object: KubernetesObject | undefined): PlacedExplanation {
+function explanationOf(facts: MountFacts, object: KubernetesObject | undefined): ExplanationDraft {
   const taken = object ? admitDriver(object, facts.versions) : { ...NOTHING_TAKEN, stored: undefined }
   const found = taken.accepted ? preview(taken.stored, facts) : undefined
   const table = versionTable(object, facts)
@@ -71,7 +71,7 @@ function explanationOf(facts: MountFacts, object: KubernetesObject | undefined):
 /** A placeholder for a CSIDriver that is not in the files. */
 function missingDriver(): KubernetesObject {
   const document = parseDocument('')
-  return remembering({
+  return createObject({
     uri: '',
     index: 0,
     outer: document,

@@ -1,13 +1,13 @@
 import { podTexts } from '../../../cluster/read-containers.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { fieldOrSpecPlace, isUnset, modesOf } from '../advice-parts.ts'
 import { pluginsOf } from '../cluster/driver-context.ts'
 import type { Plugin } from '../cluster/plugins.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
 import { setting } from '../model.ts'
 
@@ -40,7 +40,7 @@ const spec = (attach: string): string => `  attachRequired: ${attach}
 
 const NAME = 'files.csi.example.com'
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/attach-without-attacher',
   severity: 'warning',
   docs: {
@@ -57,14 +57,14 @@ export default defineRule<DriverReviewContext>()({
   messages: {
     none: 'Pods never start: this driver requires attaching, but its controller {name} has no external-attacher. Set attachRequired: false, or add the sidecar.',
   },
-  check({ object, driver, surroundings, serving }, { report }) {
+  check({ object, driver, clusterContext, serving }, { report }) {
     const { attachRequired } = driver
     if (attachRequired !== true && !isUnset(driver, 'attachRequired')) return
-    if (!surroundings || !modesOf(driver)?.includes('Persistent')) return
-    const plugins = pluginsOf(object, surroundings)
+    if (!clusterContext || !modesOf(driver)?.includes('Persistent')) return
+    const plugins = pluginsOf(object, clusterContext)
     const found = plugins.find(isController)
-    if (!found || found.workload.partial || plugins.some(({ workload }) => mayAttach(workload))) return
-    if (surroundings.cluster.workloadsIn(found.workload.namespace).some(mayAttach)) return
+    if (!found || found.workload.incomplete || plugins.some(({ workload }) => mayAttach(workload))) return
+    if (clusterContext.cluster.workloadsIn(found.workload.namespace).some(mayAttach)) return
     const { workload } = found
     const related = [
       { at: atEntry(workload.object.path), object: workload.object, message: "The driver's controller." },
@@ -93,4 +93,4 @@ const isController = ({ workload, texts }: Plugin): boolean =>
 
 /** An image that a template fills in may be the attacher. */
 const mayAttach = (workload: Workload): boolean =>
-  podTexts(workload).containers.some(({ image }) => ATTACHER_IMAGE.test(image) || hasHole(image))
+  podTexts(workload).containers.some(({ image }) => ATTACHER_IMAGE.test(image) || hasPlaceholder(image))

@@ -3,13 +3,13 @@ import type { Schema } from '../../../objects/schema-terms.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { guardsOf } from '../advice-parts.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
 import { fieldPath } from '../model.ts'
 import { specFields } from '../schema.ts'
 import { droppedFields } from '../stored.ts'
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/feature-gate-off',
   severity: 'information',
   docs: {
@@ -24,11 +24,11 @@ export default defineRule<DriverReviewContext>()({
     dropped:
       'kube-apiserver {version} drops this field, because the feature gate {gate} is off. If the cluster has it on, set it in featureGates.',
   },
-  check(review, { report, version }) {
-    const { driver, serving } = review
+  check(target, { report, version }) {
+    const { driver, serving } = target
     for (const field of droppedFields(driver, serving)) {
       const { 'x-gate': gate, default: unset }: Schema = specFields[field]
-      if (!gate || driver[field] === unset || guardsOf(review, field).length > 0) continue
+      if (!gate || driver[field] === unset || guardsOf(target, field).length > 0) continue
       report('dropped', atEntry(fieldPath(driver, field)), { gate, version: formatMinor(version) })
     }
   },

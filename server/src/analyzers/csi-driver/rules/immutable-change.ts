@@ -1,8 +1,8 @@
 import { formatMinor } from '../../../kubernetes/version.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { defineRule } from '../../rule.ts'
-import { refusalOf } from '../../validation/rejection.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import { rejectionOf } from '../../validation/rejection.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import type { ImmutableField } from '../faults.ts'
 import { type CsiDriver, fieldPath, specPath } from '../model.ts'
 
@@ -17,7 +17,7 @@ spec:
   podInfoOnMount: true
 `
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/immutable-change',
   severity: 'error',
   docs: {
@@ -42,7 +42,7 @@ export default defineRule<DriverReviewContext>()({
       const since = SINCE[field]
       const fixes = [{ title: `Keep ${field} as it was`, changes: [asBefore(field, driver, old)] }]
       const data = { field, before, since: since ?? '' }
-      report(since ? 'sometime' : 'changed', at, data, { fixes, apiServer: refusalOf(error) })
+      report(since ? 'sometime' : 'changed', at, data, { fixes, apiServer: rejectionOf(error) })
     }
   },
 })

@@ -1,5 +1,5 @@
 import type { Rule } from '../../rule.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import attachWithoutAttacher from './attach-without-attacher.ts'
 import featureGateOff from './feature-gate-off.ts'
 import immutableChange from './immutable-change.ts'
@@ -15,7 +15,7 @@ import tokenInSecretsUnknown from './token-in-secrets-unknown.ts'
 import tokensInVolumeContext from './tokens-in-volume-context.ts'
 
 /** In alphabetical order of their files. */
-export const rules: readonly Rule<DriverReviewContext>[] = [
+export const rules: readonly Rule<DriverRuleContext>[] = [
   attachWithoutAttacher,
   featureGateOff,
   immutableChange,

@@ -1,7 +1,7 @@
 import type { Change } from '../../../yaml/change.ts'
 import { defineRule } from '../../rule.ts'
 import { fieldOrSpecPlace, modesOf } from '../advice-parts.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
 import { fieldPath, specPath } from '../model.ts'
 
@@ -29,7 +29,7 @@ const spec = (modes: string): string => `  attachRequired: false
 
 const NAME = 'files.csi.example.com'
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/inline-mode-missing',
   severity: 'warning',
   docs: {
@@ -45,13 +45,13 @@ export default defineRule<DriverReviewContext>()({
     missing:
       '{title} never starts: it has an inline volume, which this driver does not support. Use a PersistentVolumeClaim, or add the mode Ephemeral.',
   },
-  check({ driver, surroundings, serving }, { report }) {
+  check({ driver, clusterContext, serving }, { report }) {
     const modes = modesOf(driver)
-    if (!modes || modes.includes('Ephemeral') || !surroundings) return
-    if (surroundings.inlineDrivers.has(driver.metadata.name)) return
-    const [first, ...more] = (surroundings.uses.get(driver.metadata.name) ?? []).filter(use => use.by === 'inline')
+    if (!modes || modes.includes('Ephemeral') || !clusterContext) return
+    if (clusterContext.inlineDrivers.has(driver.metadata.name)) return
+    const [first, ...more] = (clusterContext.uses.get(driver.metadata.name) ?? []).filter(use => use.by === 'inline')
     if (!first) return
-    const related = [first, ...more.slice(0, MOST)].map(({ at, object }) => ({
+    const related = [first, ...more.slice(0, MAX)].map(({ at, object }) => ({
       at,
       object,
       message: 'An inline volume of this driver.',
@@ -66,4 +66,4 @@ export default defineRule<DriverReviewContext>()({
 })
 
 /** The maximum number of related places. */
-const MOST = 9
+const MAX = 9

@@ -1,10 +1,10 @@
 import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
 import { nearest } from '../../../kubernetes/nearest.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
 
 const CLASS = `---
@@ -19,7 +19,7 @@ const SPEC = `  attachRequired: true
   fsGroupPolicy: File
 `
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/name-mismatch',
   severity: 'warning',
   docs: {
@@ -31,29 +31,34 @@ export default defineRule<DriverReviewContext>()({
     good: exampleDriver(SPEC, 'disk.csi.example.com') + CLASS,
   },
   messages: {
-    near: 'This CSIDriver has no effect: nothing in these files uses the name {name}. Did you mean {meant}, as in {by}?',
+    near: 'This CSIDriver has no effect: nothing in these files uses the name {name}. Did you mean {suggestion}, as in {by}?',
   },
-  check({ driver: { metadata }, surroundings }, { report }) {
+  check({ driver: { metadata }, clusterContext }, { report }) {
     const { name, path } = metadata
-    if (!surroundings || name === '' || hasHole(name)) return
-    const { uses, plugins, drivers } = surroundings
+    if (!clusterContext || name === '' || hasPlaceholder(name)) return
+    const { uses, plugins, drivers } = clusterContext
     if (uses.has(name) || plugins.of(name).length > 0) return
     const others = [...uses.keys(), ...plugins.registered].filter(
       other => !drivers.has(other) && isDns1123Subdomain(other),
     )
-    const meant = nearest(name, others)
-    if (meant === undefined) return
-    const [use] = uses.get(meant) ?? []
-    const [plugin] = plugins.of(meant)
+    const suggestion = nearest(name, others)
+    if (suggestion === undefined) return
+    const [use] = uses.get(suggestion) ?? []
+    const [plugin] = plugins.of(suggestion)
     const by =
       use?.title ?? (plugin ? `${plugin.workload.kind} ${quoteIfNeeded(plugin.workload.name)}` : 'another object')
     const other = use ?? (plugin && { object: plugin.workload.object, at: atValue(plugin.path) })
     const at = atValue([...path, 'name'])
     const fix = {
-      title: `Change to ${quoteIfNeeded(meant)}`,
-      changes: [{ op: 'set', path: at.path, value: meant } as const],
+      title: `Change to ${quoteIfNeeded(suggestion)}`,
+      changes: [{ op: 'set', path: at.path, value: suggestion } as const],
     }
     const related = other ? [{ at: other.at, object: other.object, message: 'The name in use.' }] : []
-    report('near', at, { name: quoteIfNeeded(name), by, meant: quoteIfNeeded(meant) }, { fixes: [fix], related })
+    report(
+      'near',
+      at,
+      { name: quoteIfNeeded(name), by, suggestion: quoteIfNeeded(suggestion) },
+      { fixes: [fix], related },
+    )
   },
 })

@@ -1,16 +1,16 @@
 import { atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../rule.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
 
 /** ValidateCSIDriverName of pkg/apis/core/validation: CSINode, PersistentVolume and VolumeAttachment. */
-const LONGEST = 63
+const MAX_LENGTH = 63
 
 const HEAD = `  attachRequired: false
 `
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/name-too-long',
   severity: 'warning',
   docs: {
@@ -24,7 +24,7 @@ export default defineRule<DriverReviewContext>()({
   },
   check({ driver: { metadata } }, { report }) {
     const { name, path } = metadata
-    if (name.length <= LONGEST || hasHole(name)) return
-    report('long', atValue([...path, 'name']), { most: LONGEST, length: name.length })
+    if (name.length <= MAX_LENGTH || hasPlaceholder(name)) return
+    report('long', atValue([...path, 'name']), { most: MAX_LENGTH, length: name.length })
   },
 })

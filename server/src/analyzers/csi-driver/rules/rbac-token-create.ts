@@ -3,7 +3,7 @@ import { atEntry, atKey } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { pluginsOf } from '../cluster/driver-context.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver, examplePlugin, TOKEN_SPEC } from '../example.ts'
 import { fieldPath } from '../model.ts'
 
@@ -36,7 +36,7 @@ const SPEC = TOKEN_SPEC.replace('  serviceAccountTokenInSecrets: true\n', '')
 const example = (resource: string, verb: string): string =>
   exampleDriver(SPEC) + examplePlugin('vault.csi.example.com') + role(resource, verb)
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/rbac-token-create',
   preset: 'security',
   severity: 'warning',
@@ -51,12 +51,12 @@ export default defineRule<DriverReviewContext>()({
     allowed:
       'Anyone who compromises a node can take over the cluster: service account {account} can create tokens for any other ({role}). Use tokenRequests instead.',
   },
-  check({ object, driver, surroundings }, { report }) {
-    if (driver.tokenRequests.length === 0 || !surroundings) return
-    for (const { workload, texts } of pluginsOf(object, surroundings)) {
+  check({ object, driver, clusterContext }, { report }) {
+    if (driver.tokenRequests.length === 0 || !clusterContext) return
+    for (const { workload, texts } of pluginsOf(object, clusterContext)) {
       if (workload.kind !== 'DaemonSet') continue
       const account = `${workload.namespace}/${texts.serviceAccountName}`
-      for (const { rules, kind, name, object: other } of rolesOf(account, surroundings.cluster.access)) {
+      for (const { rules, kind, name, object: other } of rolesOf(account, clusterContext.cluster.access)) {
         const rule = rules.find(makesTokens)
         if (!rule) continue
         const related = [{ at: atEntry(rule.path), object: other, message: 'The rule that grants it.' }]

@@ -3,7 +3,7 @@ import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { isOff } from '../advice-parts.ts'
 import type { DriverUse } from '../cluster/uses.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
 import { OWN_KEYS, POD_INFO_KEYS, TOKENS_KEY } from '../explain/publish-parameters.ts'
 import type { CsiDriver } from '../model.ts'
@@ -31,7 +31,7 @@ const SPEC = `  attachRequired: false
   volumeLifecycleModes: [Ephemeral]
 `
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/reserved-attribute',
   severity: 'warning',
   docs: {
@@ -47,9 +47,9 @@ export default defineRule<DriverReviewContext>()({
     forgedAlways:
       'A pod may impersonate another one: {title} sets {key}, and the driver receives it unchecked. Remove it.',
   },
-  check({ driver, kept, surroundings }, { report }) {
+  check({ driver, kept, clusterContext }, { report }) {
     const { name, path } = driver.metadata
-    for (const use of surroundings?.uses.get(name) ?? []) {
+    for (const use of clusterContext?.uses.get(name) ?? []) {
       for (const key of use.attributes.keys()) {
         if (!isReserved(key, use)) continue
         const message = messageFor(key, driver, kept)
@@ -69,7 +69,7 @@ const isReserved = (key: string, { by }: DriverUse): boolean =>
 /** undefined: a template decides. */
 function messageFor(key: string, driver: CsiDriver, kept: CsiDriver): 'lost' | 'forged' | 'forgedAlways' | undefined {
   if (key === TOKENS_KEY) {
-    if (kept.partial) return undefined
+    if (kept.incomplete) return undefined
     return kept.tokenRequests.length > 0 && !kept.serviceAccountTokenInSecrets ? 'lost' : 'forgedAlways'
   }
   if (!POD_INFO.has(key)) return 'forgedAlways'

@@ -3,7 +3,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { findParts } from '../../../yaml/template/find-parts.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver, TOKEN_SPEC } from '../example.ts'
 
 const FIELD = '  serviceAccountTokenInSecrets: true\n'
@@ -16,7 +16,7 @@ const guarded = (constraint: string): string =>
     ),
   )
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/semver-prerelease',
   severity: 'warning',
   docs: {
@@ -30,7 +30,7 @@ export default defineRule<DriverReviewContext>()({
   },
   messages: {
     prerelease:
-      'This block is silently left out on GKE and EKS: {constraint} is false for versions such as v1.35.2-gke.1000. Use "{meant}".',
+      'This block is silently left out on GKE and EKS: {constraint} is false for versions such as v1.35.2-gke.1000. Use "{suggestion}".',
   },
   check({ object }, { report }) {
     const { document, path } = object
@@ -42,15 +42,20 @@ export default defineRule<DriverReviewContext>()({
       const assigned = ASSIGNMENT.exec(part)?.[1]
       if (assigned !== undefined) variables.add(assigned)
       for (const { 0: match, 1: constraint = '', index } of part.matchAll(CONSTRAINT)) {
-        const meant = withPrereleases(constraint)
-        if (meant === undefined) continue
+        const suggestion = withPrereleases(constraint)
+        if (suggestion === undefined) continue
         const at = start + index + match.length - constraint.length
         const span = { start: at, end: at + constraint.length }
-        const fix = { title: `Change to "${meant}"`, preferred: true, changes: [], edits: [{ span, newText: meant }] }
+        const fix = {
+          title: `Change to "${suggestion}"`,
+          preferred: true,
+          changes: [],
+          edits: [{ span, newText: suggestion }],
+        }
         report(
           'prerelease',
           { ...atEntry(path), span },
-          { constraint: quoteIfNeeded(constraint), meant },
+          { constraint: quoteIfNeeded(constraint), suggestion },
           { fixes: [fix] },
         )
       }

@@ -1,9 +1,9 @@
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver, TOKEN_SPEC } from '../example.ts'
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/token-audience-empty',
   preset: 'security',
   severity: 'warning',
@@ -21,9 +21,9 @@ export default defineRule<DriverReviewContext>()({
       "The driver can act as the pod's service account in the cluster: without an audience, the token is for the API server. If it is for another system, set the audience.",
   },
   check({ driver }, { report }) {
-    for (const { audience, path, partial } of driver.tokenRequests) {
+    for (const { audience, path, incomplete } of driver.tokenRequests) {
       if (audience === '') report('empty', atValue([...path, 'audience']))
-      else if (audience === undefined && !partial) report('missing', atEntry(path))
+      else if (audience === undefined && !incomplete) report('missing', atEntry(path))
     }
   },
 })

@@ -9,7 +9,7 @@ import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { fieldOrSpecPlace, guardsOf } from '../advice-parts.ts'
 import { pluginsOf } from '../cluster/driver-context.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver, examplePlugin, TOKEN_SPEC } from '../example.ts'
 import { specPath } from '../model.ts'
 
@@ -17,7 +17,7 @@ const FIELD = 'serviceAccountTokenInSecrets'
 
 const UNSET = TOKEN_SPEC.replace(`  ${FIELD}: true\n`, '')
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/token-in-secrets-two-step',
   severity: 'warning',
   docs: {
@@ -31,13 +31,13 @@ export default defineRule<DriverReviewContext>()({
   messages: {
     both: 'Mounts fail on nodes that still run the old driver, because it does not find the tokens. Roll out DaemonSet {name} first, then set this field.',
   },
-  check(review, { report }) {
-    const { kept, serving, surroundings, object } = review
+  check(target, { report }) {
+    const { kept, serving, clusterContext, object } = target
     if (kept.serviceAccountTokenInSecrets !== true || serving.old?.serviceAccountTokenInSecrets === true) return
-    if (!surroundings || guardsOf(review, FIELD)[0]?.includes('.Values')) return
-    const plugins = pluginsOf(object, surroundings).filter(
+    if (!clusterContext || guardsOf(target, FIELD)[0]?.includes('.Values')) return
+    const plugins = pluginsOf(object, clusterContext).filter(
       ({ workload }) =>
-        workload.kind === 'DaemonSet' && isOneRelease(workload.object.uri, object.uri) && arrives(workload, review),
+        workload.kind === 'DaemonSet' && isOneRelease(workload.object.uri, object.uri) && arrives(workload, target),
     )
     // Charts often have a second DaemonSet for Windows, which few clusters run.
     const plugin = plugins.find(({ workload }) => !isForWindows(workload)) ?? plugins[0]
@@ -56,7 +56,7 @@ export default defineRule<DriverReviewContext>()({
  * False if there is a baseline and no node runs an older driver: the pods do not change, or are the first ones. For other
  * files there may be no baseline.
  */
-function arrives({ object }: Workload, { before, serving, object: driver }: DriverReviewContext): boolean {
+function arrives({ object }: Workload, { before, serving, object: driver }: DriverRuleContext): boolean {
   if (!before) return true
   if (!serving.old) return false
   const old = before(object)

@@ -8,7 +8,7 @@ import { atEntry, atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { guardsOf } from '../advice-parts.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { unknownVerdict } from '../header.ts'
 import { fieldPath } from '../model.ts'
 
@@ -27,7 +27,7 @@ spec:
 
 const FIELD = 'serviceAccountTokenInSecrets'
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/token-in-secrets-unknown',
   severity: 'error',
   docs: {
@@ -47,15 +47,15 @@ export default defineRule<DriverReviewContext>()({
     chart:
       'Kubernetes {oldest} drops this field, but chart {chart} supports that version ({kubeVersion}). Add the condition semverCompare ">=1.35.0-0".',
   },
-  check(review, { report }) {
-    const { tooNew, driver, object } = review
+  check(target, { report }) {
+    const { tooNew, driver, object } = target
     const path = fieldPath(driver, FIELD)
     if (tooNew.includes(FIELD)) {
       const fixes = [{ title: `Remove ${FIELD}`, changes: [{ op: 'remove', path } as const] }]
       return report('unknown', atKey(path), {}, { fixes, apiServer: unknownVerdict(FIELD) })
     }
-    const chart = review.surroundings?.cluster.charts.find(({ folder }) => isInChart(object.uri, folder))
-    if (!chart || !driver.given.has(FIELD) || isGuarded(review)) return
+    const chart = target.clusterContext?.cluster.charts.find(({ folder }) => isInChart(object.uri, folder))
+    if (!chart || !driver.given.has(FIELD) || isGuarded(target)) return
     const oldest = BEFORE.find(minor => meetsConstraint(minor, chart.kubeVersion))
     if (oldest === undefined) return
     const { name, kubeVersion } = chart
@@ -70,9 +70,9 @@ export default defineRule<DriverReviewContext>()({
 const BEFORE: readonly Minor[] = Array.from({ length: 35 - OLDEST }, (_, i) => OLDEST + i)
 
 /** The cluster version decides, or a chart value that leaves out this field but keeps the tokens. */
-function isGuarded(review: DriverReviewContext): boolean {
-  const shared = guardsOf(review, 'tokenRequests')
-  return guardsOf(review, FIELD).some(
+function isGuarded(target: DriverRuleContext): boolean {
+  const shared = guardsOf(target, 'tokenRequests')
+  return guardsOf(target, FIELD).some(
     condition => condition.includes('.KubeVersion') || (condition.includes('.Values') && !shared.includes(condition)),
   )
 }

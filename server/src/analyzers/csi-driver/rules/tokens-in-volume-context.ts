@@ -1,6 +1,6 @@
 import { atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
-import type { DriverReviewContext } from '../driver-context.ts'
+import type { DriverRuleContext } from '../driver-context.ts'
 import { fieldPath, specPath } from '../model.ts'
 import { canSetInSecrets, driverWarnings } from '../warnings.ts'
 
@@ -19,7 +19,7 @@ spec:
 
 const FIELD = 'serviceAccountTokenInSecrets'
 
-export default defineRule<DriverReviewContext>()({
+export default defineRule<DriverRuleContext>()({
   id: 'csi/tokens-in-volume-context',
   severity: 'information',
   docs: {
@@ -37,16 +37,16 @@ export default defineRule<DriverReviewContext>()({
       "Pod tokens may end up in the driver's logs, because they are passed in volume_context. Once every node runs a driver that reads secrets, set serviceAccountTokenInSecrets: true.",
     off: "Pod tokens may end up in the driver's logs, because they are passed in volume_context. Set this to true once every node runs a driver that reads secrets.",
   },
-  check({ kept, serving, refused }, { report }) {
+  check({ kept, serving, rejected }, { report }) {
     const { tokenRequests, serviceAccountTokenInSecrets: value } = kept
-    if (!canSetInSecrets(serving) || tokenRequests.length === 0 || value === true || refused) return
+    if (!canSetInSecrets(serving) || tokenRequests.length === 0 || value === true || rejected) return
     if (kept.given.has(FIELD)) {
       if (value !== false) return
       const path = fieldPath(kept, FIELD)
       const fix = { title: `Set ${FIELD} to true`, changes: [{ op: 'set', path, value: true } as const] }
       return report('off', atKey(path), {}, { fixes: [fix] })
     }
-    if (kept.partial) return
+    if (kept.incomplete) return
     const insert = { op: 'insert', path: specPath(kept), key: FIELD, value: true } as const
     const fixes = [{ title: `Add ${FIELD}: true`, changes: [insert] }]
     const [apiServer] = driverWarnings(kept, serving)

@@ -1,13 +1,13 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, LOG_MOUNT, POLICY_FLAG, serverExample } from '../examples.ts'
-import { fileOf, isMountedItself, isWithin, mountOf, pathOnNode, type ServerReview } from '../review.ts'
+import { fileOf, isMountedItself, isWithin, mountOf, pathOnNode, type ServerContext } from '../review.ts'
 import { mountFromNode, policyMount } from '../setup.ts'
 
 /** Files that kube-apiserver reads when it starts. */
 const FILES = { 'audit-policy-file': 'audit policy', 'audit-webhook-config-file': 'webhook configuration' } as const
 
-export default defineRule<ServerReview>()({
+export default defineRule<ServerContext>()({
   id: 'apiserver-flags/file-not-mounted',
   severity: 'error',
   docs: {
@@ -25,19 +25,19 @@ export default defineRule<ServerReview>()({
     volume: 'kube-apiserver does not start: the pod has no volume with the name of this mount.',
     empty: 'kube-apiserver does not start: the {file} is in a new, empty volume.',
   },
-  check(review, { report }) {
-    const { server } = review
+  check(target, { report }) {
+    const { server } = target
     for (const [name, file] of Object.entries(FILES)) {
-      const flag = fileOf(review, name)
+      const flag = fileOf(target, name)
       if (!flag) continue
-      const mount = mountOf(flag.value, review)
+      const mount = mountOf(flag.value, target)
       const data = { path: flag.value, file }
       const added = { ...policyMount(flag.value), ...(name !== 'audit-policy-file' && { name: 'audit-webhook' }) }
       const fixes = mountFromNode(server, added)
       if (!mount) {
-        if (!server.partial) report('missing', atEntry(flag.path), data, { fixes })
+        if (!server.incomplete) report('missing', atEntry(flag.path), data, { fixes })
       } else if (mount.source === 'none') {
-        if (!server.partial) report('volume', atEntry(mount.path))
+        if (!server.incomplete) report('volume', atEntry(mount.path))
       } else if (mount.source === 'folder' && isMountedItself(flag.value, mount)) {
         report('folder', atEntry(mount.path), data, { fixes })
       } else if (mount.source === 'pod' && !mount.isShared) {
@@ -46,7 +46,7 @@ export default defineRule<ServerReview>()({
         const path = pathOnNode(flag.value, mount)
         const isThere =
           path === undefined || !server.nodeFiles || server.nodeFiles.some(file => isWithin(path, file.containerPath))
-        if (isThere || server.partial) continue
+        if (isThere || server.incomplete) continue
         const fix = { title: `Add the ${file} to extraMounts`, changes: [], outer: server.addNodeFile?.(path) }
         report('node', atEntry(mount.isOwn ? flag.path : mount.path), { path, file }, { fixes: [fix] })
       }

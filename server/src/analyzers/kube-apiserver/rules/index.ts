@@ -1,5 +1,5 @@
 import type { Rule } from '../../rule.ts'
-import type { ServerReview } from '../review.ts'
+import type { ServerContext } from '../review.ts'
 import fileNotMounted from './file-not-mounted.ts'
 import invalid from './invalid.ts'
 import invalidManifest from './invalid-manifest.ts'
@@ -9,7 +9,7 @@ import nothingLogged from './nothing-logged.ts'
 import webhookConfig from './webhook-config.ts'
 import withoutEffect from './without-effect.ts'
 
-export const rules: readonly Rule<ServerReview>[] = [
+export const rules: readonly Rule<ServerContext>[] = [
   invalid,
   invalidManifest,
   fileNotMounted,

@@ -3,9 +3,9 @@ import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
 import type { Mount } from '../model.ts'
-import { type ServerReview, trimmed } from '../review.ts'
+import { type ServerContext, trimmed } from '../review.ts'
 
-const kubeadmArguments = defineCheck<ServerReview>()({
+const kubeadmArguments = defineCheck<ServerContext>()({
   messages: {
     list: 'kubeadm rejects this: since v1beta4, extraArgs is a list of entries with "name" and "value".',
     mapping: 'kubeadm rejects this: before v1beta4, extraArgs is a mapping of names and values.',
@@ -39,11 +39,11 @@ const kubeadmArguments = defineCheck<ServerReview>()({
   },
 })
 
-const sameMountPath = defineCheck<ServerReview>()({
+const sameMountPath = defineCheck<ServerContext>()({
   messages: { twice: 'kube-apiserver does not start: another volume is already mounted at {path}.' },
   check({ server }, { report }) {
     // A template may write different paths, or only one of the volumes.
-    if (server.partial) return
+    if (server.incomplete) return
     const seen = new Map<string, Mount>()
     for (const mount of server.mounts) {
       const path = trimmed(mount.mountPath)
@@ -57,7 +57,7 @@ const sameMountPath = defineCheck<ServerReview>()({
   },
 })
 
-export default defineRule<ServerReview>()({
+export default defineRule<ServerContext>()({
   id: 'apiserver-flags/invalid-manifest',
   severity: 'error',
   docs: {

@@ -3,10 +3,10 @@ import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
 import { AUDIT_FLAGS, definitionOf, type FlagType } from '../flags.ts'
-import type { ServerReview } from '../review.ts'
+import type { ServerContext } from '../review.ts'
 import { validateFlags } from '../validate.ts'
 
-export default defineRule<ServerReview>()({
+export default defineRule<ServerContext>()({
   id: 'apiserver-flags/invalid',
   severity: 'error',
   docs: {
@@ -18,7 +18,7 @@ export default defineRule<ServerReview>()({
   },
   messages: {
     unknown: 'kube-apiserver does not start: it has no flag --{name}.',
-    misspelt: 'kube-apiserver does not start: it has no flag --{name}. Did you mean --{meant}?',
+    misspelt: 'kube-apiserver does not start: it has no flag --{name}. Did you mean --{suggestion}?',
     'one-dash': 'kube-apiserver does not start: a flag needs two dashes. Use --{name}.',
     dashes:
       'kube-apiserver does not start: --{name} gets too many dashes. In extraArgs, write the name without dashes.',
@@ -27,19 +27,19 @@ export default defineRule<ServerReview>()({
     invalid: 'kube-apiserver does not start: --{name} {problem}.',
   },
   check({ flags, server }, { version, report }) {
-    const refused = (error: string, stage: 'decode' | 'validation') => ({
+    const rejected = (error: string, stage: 'decode' | 'validation') => ({
       apiServer: { type: 'Invalid', path: '', stage, message: error, fatal: true } as const,
     })
     for (const { name, path, text, fault, error } of flags.bad) {
-      const meant = fault === 'unknown' ? nearest(name, Object.keys(AUDIT_FLAGS)) : undefined
+      const suggestion = fault === 'unknown' ? nearest(name, Object.keys(AUDIT_FLAGS)) : undefined
       const type = TYPES[definitionOf(name)?.type ?? 'string']
-      const message = meant === undefined ? fault : 'misspelt'
-      report(message, atEntry(path), { name, text, type, meant: meant ?? '' }, refused(error, 'decode'))
+      const message = suggestion === undefined ? fault : 'misspelt'
+      report(message, atEntry(path), { name, text, type, suggestion: suggestion ?? '' }, rejected(error, 'decode'))
     }
     if (flags.bad.length > 0) return
     for (const { flag, problem, error } of validateFlags(flags.given, version)) {
       const at = atEntry(flags.given.get(flag)?.path ?? server.path)
-      report('invalid', at, { name: flag, problem }, refused(error, 'validation'))
+      report('invalid', at, { name: flag, problem }, rejected(error, 'validation'))
     }
   },
 })

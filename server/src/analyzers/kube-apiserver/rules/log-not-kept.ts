@@ -1,10 +1,10 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, POLICY_MOUNT, serverExample } from '../examples.ts'
-import { fileOf, isMountedItself, mountOf, type ServerReview } from '../review.ts'
+import { fileOf, isMountedItself, mountOf, type ServerContext } from '../review.ts'
 import { logMount, mountFromNode } from '../setup.ts'
 
-export default defineRule<ServerReview>()({
+export default defineRule<ServerContext>()({
   id: 'apiserver-flags/log-not-kept',
   severity: 'warning',
   docs: {
@@ -23,20 +23,20 @@ export default defineRule<ServerReview>()({
     volume: 'kube-apiserver does not start: the pod has no volume with the name of this mount.',
     file: 'The audit log cannot be rotated: a mounted file cannot be renamed. Mount its folder instead.',
   },
-  check(review, { report }) {
-    const { server } = review
-    const log = fileOf(review, 'audit-log-path')
+  check(target, { report }) {
+    const { server } = target
+    const log = fileOf(target, 'audit-log-path')
     if (!log) return
-    const mount = mountOf(log.value, review)
+    const mount = mountOf(log.value, target)
     const added = logMount(log.value)
     const fixes = mountFromNode(server, added, log.value)
     if (!mount) {
-      if (!server.partial) report('lost', atEntry(log.path), { folder: added.path }, { fixes })
+      if (!server.incomplete) report('lost', atEntry(log.path), { folder: added.path }, { fixes })
     } else if (mount.source === 'none') {
-      if (!server.partial) report('volume', atEntry(mount.path), {}, { severity: 'error' })
+      if (!server.incomplete) report('volume', atEntry(mount.path), {}, { severity: 'error' })
     } else if (mount.readOnly) {
       // An unknown mount may be nearer to the log.
-      if (server.partial && !isMountedItself(added.path, mount)) return
+      if (server.incomplete && !isMountedItself(added.path, mount)) return
       const changes = [{ op: 'remove' as const, path: [...mount.path, 'readOnly'] }]
       const fixes = mount.isOwn ? [] : [{ title: 'Remove readOnly', changes }]
       report('read-only', atEntry(mount.isOwn ? log.path : mount.path), {}, { severity: 'error', fixes })

@@ -2,28 +2,28 @@ import { minorOf } from '../../../kubernetes/version.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
-import { fileOf, isSet, type ServerReview, settingOf } from '../review.ts'
+import { fileOf, isSet, type ServerContext, settingOf } from '../review.ts'
 import { setFlag } from '../setup.ts'
 
 /** Since this version, maxsize 0 means that a log file is never replaced. */
 const ZERO_IS_UNLIMITED = minorOf('1.36')
 
-const fillsDisk = defineCheck<ServerReview>()({
+const fillsDisk = defineCheck<ServerContext>()({
   messages: {
     kept: 'Old log files are never deleted. Set --audit-log-maxbackup or --audit-log-maxage.',
     unlimited: 'With --audit-log-maxsize=0 the log file is never replaced by a new one, so it grows without limit.',
   },
-  check(review, { version, report }) {
-    const { server } = review
-    const log = fileOf(review, 'audit-log-path')
+  check(target, { version, report }) {
+    const { server } = target
+    const log = fileOf(target, 'audit-log-path')
     // A flag that is not readable may limit it.
-    if (!log || server.partial || review.flags.bad.length > 0) return
-    const isZero = (name: string) => Number(settingOf(review, name, version)) === 0
-    const size = review.flags.given.get('audit-log-maxsize')
+    if (!log || server.incomplete || target.flags.bad.length > 0) return
+    const isZero = (name: string) => Number(settingOf(target, name, version)) === 0
+    const size = target.flags.given.get('audit-log-maxsize')
     if (size && version >= ZERO_IS_UNLIMITED && isZero(size.name))
       report('unlimited', atEntry(size.path), {}, { fixes: setFlag(server, size, '100') })
     if (!isZero('audit-log-maxage') || !isZero('audit-log-maxbackup')) return
-    const given = review.flags.given.get('audit-log-maxbackup')
+    const given = target.flags.given.get('audit-log-maxbackup')
     const changes = server.add({ arguments: { 'audit-log-maxbackup': '10' }, mounts: [] })
     const fixes = given ? setFlag(server, given, '10') : [{ title: 'Keep ten old log files', changes }]
     report('kept', atEntry(log.path), {}, { fixes })
@@ -33,23 +33,23 @@ const fillsDisk = defineCheck<ServerReview>()({
 /** An event at level Metadata has about a kilobyte, and a small cluster answers about 20 requests per second. */
 const MEGABYTES_PER_MINUTE = 1.2
 
-const keptBriefly = defineCheck<ServerReview>()({
+const keptBriefly = defineCheck<ServerContext>()({
   messages: {
     brief:
       'Only the last {size} MB of the audit log are kept. At 20 events per second, that is about {minutes} minutes.',
   },
-  check(review, { version, report }) {
-    const flag = review.flags.given.get('audit-log-maxsize')
-    if (!flag || !fileOf(review, 'audit-log-path') || isSet(review, 'audit-webhook-config-file')) return
-    const backups = Number(settingOf(review, 'audit-log-maxbackup', version))
+  check(target, { version, report }) {
+    const flag = target.flags.given.get('audit-log-maxsize')
+    if (!flag || !fileOf(target, 'audit-log-path') || isSet(target, 'audit-webhook-config-file')) return
+    const backups = Number(settingOf(target, 'audit-log-maxbackup', version))
     const size = Number(flag.value) * (backups + 1)
     const minutes = Math.round(size / MEGABYTES_PER_MINUTE)
     if (backups > 0 && size > 0 && minutes < 60)
-      report('brief', atEntry(flag.path), { size, minutes }, { fixes: setFlag(review.server, flag, '100') })
+      report('brief', atEntry(flag.path), { size, minutes }, { fixes: setFlag(target.server, flag, '100') })
   },
 })
 
-export default defineRule<ServerReview>()({
+export default defineRule<ServerContext>()({
   id: 'apiserver-flags/log-rotation',
   preset: 'security',
   severity: 'information',

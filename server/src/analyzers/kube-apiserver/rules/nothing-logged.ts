@@ -1,12 +1,12 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
-import { isSet, type ServerReview } from '../review.ts'
+import { isSet, type ServerContext } from '../review.ts'
 import { addLog, addPolicy } from '../setup.ts'
 
 const BACKENDS = ['audit-log-path', 'audit-webhook-config-file'] as const
 
-export default defineRule<ServerReview>()({
+export default defineRule<ServerContext>()({
   id: 'apiserver-flags/nothing-logged',
   severity: 'warning',
   docs: {
@@ -20,15 +20,15 @@ export default defineRule<ServerReview>()({
     backend: 'Nothing is logged: there is a policy, but neither --audit-log-path nor --audit-webhook-config-file.',
     policy: 'Nothing is logged: without --audit-policy-file there is no policy.',
   },
-  check(review, { version, report }) {
-    const { server, flags } = review
-    if (server.partial || flags.bad.length > 0) return
-    const backend = BACKENDS.find(name => isSet(review, name))
+  check(target, { version, report }) {
+    const { server, flags } = target
+    if (server.incomplete || flags.bad.length > 0) return
+    const backend = BACKENDS.find(name => isSet(target, name))
     const policy = flags.given.get('audit-policy-file')
     if (backend === undefined && policy && policy.text !== '')
-      report('backend', atEntry(policy.path), {}, { fixes: addLog(review, version) })
+      report('backend', atEntry(policy.path), {}, { fixes: addLog(target, version) })
     const log = backend === undefined ? undefined : flags.given.get(backend)
-    if (log && !isSet(review, 'audit-policy-file'))
-      report('policy', atEntry(log.path), {}, { fixes: addPolicy(review) })
+    if (log && !isSet(target, 'audit-policy-file'))
+      report('policy', atEntry(log.path), {}, { fixes: addPolicy(target) })
   },
 })

@@ -4,7 +4,7 @@ import { atEntry, atKey } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../examples.ts'
 import { entriesOf } from '../kubeconfig.ts'
-import { mountOf, type ServerReview } from '../review.ts'
+import { mountOf, type ServerContext } from '../review.ts'
 
 const example = (last: string): string => `${serverExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}---
 # webhook.yaml
@@ -21,7 +21,7 @@ contexts:
 ${last}`
 
 /** kube-apiserver 1.34 was started with each of these mistakes. */
-export default defineRule<ServerReview>()({
+export default defineRule<ServerContext>()({
   id: 'apiserver-flags/webhook-config',
   severity: 'error',
   docs: {
@@ -65,7 +65,7 @@ export default defineRule<ServerReview>()({
       const written = owner?.text(key) ?? ''
       if (!owner || written === '' || written.includes('..')) continue
       const path = written.startsWith('/') ? written : `${folder}/${written}`
-      if (!usedBy.server.partial && !mountOf(path, usedBy)) report('file', atEntry([...owner.path, key]), { path })
+      if (!usedBy.server.incomplete && !mountOf(path, usedBy)) report('file', atEntry([...owner.path, key]), { path })
     }
   },
 })

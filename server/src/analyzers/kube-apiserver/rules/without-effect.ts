@@ -1,12 +1,12 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
 import { definitionOf } from '../flags.ts'
-import { isSet, type ServerReview, settingOf } from '../review.ts'
+import { isSet, type ServerContext, settingOf } from '../review.ts'
 
-export default defineRule<ServerReview>()({
+export default defineRule<ServerContext>()({
   id: 'apiserver-flags/without-effect',
   preset: 'tidy',
   severity: 'hint',
@@ -18,14 +18,15 @@ export default defineRule<ServerReview>()({
   },
   messages: {
     unused: '--{name} has no effect {reason}.',
-    deprecated: '--{name} is deprecated. Use --{meant}.',
+    deprecated: '--{name} is deprecated. Use --{suggestion}.',
   },
-  check(review, { version, report }) {
-    for (const { name, path } of review.flags.given.values()) {
-      const meant = definitionOf(name)?.replacedBy
-      const reason = whyUnused(name, review, version)
+  check(target, { version, report }) {
+    for (const { name, path } of target.flags.given.values()) {
+      const suggestion = definitionOf(name)?.replacedBy
+      const reason = whyUnused(name, target, version)
       if (reason !== undefined) report('unused', atEntry(path), { name, reason }, { tags: ['unnecessary'] })
-      else if (meant !== undefined) report('deprecated', atEntry(path), { name, meant }, { tags: ['deprecated'] })
+      else if (suggestion !== undefined)
+        report('deprecated', atEntry(path), { name, suggestion }, { tags: ['deprecated'] })
     }
   },
 })
@@ -33,14 +34,14 @@ export default defineRule<ServerReview>()({
 const BACKENDS = { 'audit-log-': 'audit-log-path', 'audit-webhook-': 'audit-webhook-config-file' }
 const ROTATION = ['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize', 'audit-log-compress']
 
-function whyUnused(name: string, review: ServerReview, version: Minor): string | undefined {
+function whyUnused(name: string, target: ServerContext, version: Minor): string | undefined {
   const [prefix, backend] = Object.entries(BACKENDS).find(([prefix]) => name.startsWith(prefix)) ?? []
-  if (prefix === undefined || backend === undefined || name === backend || review.server.partial) return undefined
-  if (!isSet(review, backend)) return `without --${backend}`
-  if (ROTATION.includes(name) && settingOf(review, backend, version) === '-') return 'on standard output'
-  const mode = settingOf(review, `${prefix}mode`, version)
+  if (prefix === undefined || backend === undefined || name === backend || target.server.incomplete) return undefined
+  if (!isSet(target, backend)) return `without --${backend}`
+  if (ROTATION.includes(name) && settingOf(target, backend, version) === '-') return 'on standard output'
+  const mode = settingOf(target, `${prefix}mode`, version)
   const isForBatches = name.startsWith(`${prefix}batch-`) && !name.endsWith('initial-backoff')
-  if (isForBatches && mode !== 'batch' && !hasHole(mode)) return `in mode "${mode}"`
-  const isTruncated = settingOf(review, `${prefix}truncate-enabled`, version) !== 'false'
+  if (isForBatches && mode !== 'batch' && !hasPlaceholder(mode)) return `in mode "${mode}"`
+  const isTruncated = settingOf(target, `${prefix}truncate-enabled`, version) !== 'false'
   return name.startsWith(`${prefix}truncate-max`) && !isTruncated ? `without --${prefix}truncate-enabled` : undefined
 }

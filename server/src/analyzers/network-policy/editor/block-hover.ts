@@ -6,18 +6,18 @@ import type { IPBlock } from '../model.ts'
 import { partlyRead } from './partly-read.ts'
 
 /** At most this many ranges are shown. */
-const MOST = 16
+const MAX = 16
 
 /** The addresses of an ipBlock; undefined if its cidr is not valid. */
 export function blockHover(block: IPBlock): string | undefined {
   const { cidr: text, except } = block
   const cidr = parseCidr(text)
   if (!cidr) return undefined
-  const holes = except.flatMap(one => parseCidr(one) ?? [])
-  const title = `**${networkText(cidr)}**${holes.length > 0 ? ` except ${formatShortList(holes.map(networkText), identity)}` : ''}`
-  const ranges = rangesOfCidr(cidr, holes)
+  const placeholders = except.flatMap(one => parseCidr(one) ?? [])
+  const title = `**${networkText(cidr)}**${placeholders.length > 0 ? ` except ${formatShortList(placeholders.map(networkText), identity)}` : ''}`
+  const ranges = rangesOfCidr(cidr, placeholders)
   const limits =
-    holes.length > 0
+    placeholders.length > 0
       ? 'An exception does not block: another rule or policy can still allow the excluded addresses.'
       : undefined
   const count = sentences(countInWords(ranges), otherFamily(cidr), limits)
@@ -35,8 +35,8 @@ export function exceptHover(text: string): string | undefined {
 
 function rangesInWords(ranges: readonly IpRange[]): string | undefined {
   if (ranges.length === 0) return undefined
-  const listed = code(ranges.slice(0, MOST).map(formatRange).join(', '))
-  return ranges.length > MOST ? `${listed} and ${ranges.length - MOST} more ranges` : listed
+  const listed = code(ranges.slice(0, MAX).map(formatRange).join(', '))
+  return ranges.length > MAX ? `${listed} and ${ranges.length - MAX} more ranges` : listed
 }
 
 const sentences = (...all: readonly (string | undefined)[]): string => all.filter(Boolean).join(' ')

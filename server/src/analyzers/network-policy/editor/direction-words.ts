@@ -1,6 +1,6 @@
 import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { readerOf } from '../../../objects/struct-reader.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { isolates, policyTypesOf } from '../defaults.ts'
 import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 import { isSectionGiven, SECTIONS } from '../parts.ts'
@@ -25,29 +25,29 @@ const SOMETHING: Readonly<Record<Direction, string>> = {
 const ANYBODY: Readonly<Record<Direction, string>> = { Ingress: 'any source', Egress: 'any destination' }
 
 /** At most this many rules are shown; a policy may have thousands. */
-const MOST = 8
+const MAX = 8
 
 /** Markdown: what the policy does to connections of its pods in one direction. */
-export function directionInWords(review: PolicyContext, direction: Direction): string {
-  const { policy } = review
-  if (isTypeUnknown(review, direction)) return titled(direction, 'depends on the template, which fills in policyTypes.')
-  if (!isolates(policy, direction)) return titled(direction, unlimited(review, direction))
+export function directionInWords(target: PolicyContext, direction: Direction): string {
+  const { policy } = target
+  if (isTypeUnknown(target, direction)) return titled(direction, 'depends on the template, which fills in policyTypes.')
+  if (!isolates(policy, direction)) return titled(direction, unlimited(target, direction))
   const rules = rulesForDirection(policy, direction)
   if (rules.length === 0) return titled(direction, NOTHING[direction])
   const open = rules.find(allowsEverything)
   if (open) return titled(direction, `${EVERYTHING[direction]} (rule ${open.index + 1}).`)
   const lines = rules
-    .slice(0, MOST)
-    .map(rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, review))}`)
+    .slice(0, MAX)
+    .map(rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, target))}`)
     .join('\n')
-  const rest = rules.length > MOST ? `And ${rules.length - MOST} more rules.` : undefined
+  const rest = rules.length > MAX ? `And ${rules.length - MAX} more rules.` : undefined
   return paragraphs(titled(direction, SOMETHING[direction]), lines, rest)
 }
 
 const titled = (direction: Direction, text: string): string => `**${direction}** · ${text}`
 
-export const allowsEverything = ({ peers, ports, partial }: NetworkPolicyRule): boolean =>
-  peers.length === 0 && ports.length === 0 && !partial
+export const allowsEverything = ({ peers, ports, incomplete }: NetworkPolicyRule): boolean =>
+  peers.length === 0 && ports.length === 0 && !incomplete
 
 /** "pods with app=web in namespace shop: TCP 80" */
 function ruleLine(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
@@ -56,13 +56,13 @@ function ruleLine(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
 
 /** Whether a template decides if policyTypes lists the direction, or if it is set at all. */
 export function isTypeUnknown({ object, policy }: PolicyContext, direction: Direction): boolean {
-  if (policy.policyTypes.length > 0) return !isolates(policy, direction) && policy.policyTypes.some(hasHole)
-  return policy.partial && (readerOf(object.root, policy.path).struct('spec')?.given('policyTypes') ?? false)
+  if (policy.policyTypes.length > 0) return !isolates(policy, direction) && policy.policyTypes.some(hasPlaceholder)
+  return policy.incomplete && (readerOf(object.root, policy.path).struct('spec')?.given('policyTypes') ?? false)
 }
 
-function unlimited(review: PolicyContext, direction: Direction): string {
-  const { policyTypes } = review.policy
-  if (!isSectionGiven(review, direction)) return 'not restricted by this policy.'
+function unlimited(target: PolicyContext, direction: Direction): string {
+  const { policyTypes } = target.policy
+  if (!isSectionGiven(target, direction)) return 'not restricted by this policy.'
   return `not restricted by this policy: ${withoutEffect(direction, policyTypes)}`
 }
 
@@ -73,9 +73,9 @@ const withoutEffect = (direction: Direction, policyTypes: readonly string[]): st
     : `policyTypes does not list ${direction}, so ${SECTIONS[direction]} has no effect.`
 
 /** The default of policyTypes, if the policy does not set it. */
-export function impliedTypes(review: PolicyContext): string | undefined {
-  const { policy } = review
-  if (policy.policyTypes.length > 0 || isTypeUnknown(review, 'Ingress')) return undefined
+export function impliedTypes(target: PolicyContext): string | undefined {
+  const { policy } = target
+  if (policy.policyTypes.length > 0 || isTypeUnknown(target, 'Ingress')) return undefined
   const reason = policy.egress.length > 0 ? ', because there are egress rules' : ''
   return `policyTypes is not set and defaults to ${policyTypesOf(policy).join(' and ')}${reason}.`
 }

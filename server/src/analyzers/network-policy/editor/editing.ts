@@ -1,6 +1,6 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Editing } from '../../editing.ts'
-import type { PlacedExplanation } from '../../explanation.ts'
+import type { ExplanationDraft } from '../../explanation.ts'
 import { formatShortList, identity } from '../../quoting.ts'
 import { examples } from './examples/examples.ts'
 import { hints } from './hints.ts'
@@ -45,7 +45,7 @@ export const editing: Partial<Editing> = {
 }
 
 /** Shown at the end of a line: "denied at ingress · db/from-shop", "allowed · rule 2 of shop/web". */
-function answer(explanation: PlacedExplanation): string {
+function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'network-policy') return explanation.verdict()
   const { outcome } = explanation
   if (outcome.allowed === 'depends') return `depends on ${formatShortList(outcome.dependsOn, identity)}`

@@ -1,6 +1,6 @@
 import type { Workload } from '../../../cluster/workload.ts'
 import { type LabelSelector, selects } from '../../../objects/selectors.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { namespaceOf } from '../defaults.ts'
 import type { Peer } from '../model.ts'
@@ -11,24 +11,24 @@ import { namespacesOfPeer, podsMatchingPeer } from '../selected-pods.ts'
 type MatchesInWords = string | undefined
 
 /** Workloads in the policy's namespace. */
-export function podsFound(selector: LabelSelector, review: PolicyContext): MatchesInWords {
-  const namespace = namespaceOf(review.policy)
-  if (selector.partial || hasHole(namespace)) return undefined
-  const found = review.lookup.workloads(namespace, selector)
-  return workloadsInWords(found, [namespace], review, ownTitle)
+export function podsFound(selector: LabelSelector, target: PolicyContext): MatchesInWords {
+  const namespace = namespaceOf(target.policy)
+  if (selector.incomplete || hasPlaceholder(namespace)) return undefined
+  const found = target.lookup.workloads(namespace, selector)
+  return workloadsInWords(found, [namespace], target, ownTitle)
 }
 
 /** Workloads that at least one of the peers selects. */
-export function peersFound(all: readonly Peer[], review: PolicyContext): MatchesInWords {
+export function peersFound(all: readonly Peer[], target: PolicyContext): MatchesInWords {
   const peers = all.filter(
     ({ podSelector, namespaceSelector, ipBlock }) => !ipBlock && (podSelector || namespaceSelector),
   )
-  if (peers.length === 0 || peers.some(({ partial }) => partial) || hasHole(namespaceOf(review.policy)))
+  if (peers.length === 0 || peers.some(({ incomplete }) => incomplete) || hasPlaceholder(namespaceOf(target.policy)))
     return undefined
-  const found = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, review)))]
-  const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, review))
+  const found = [...new Set(peers.flatMap(peer => podsMatchingPeer(peer, target)))]
+  const namespaces = peers.flatMap(peer => namespacesOfPeer(peer, target))
   const isHere = peers.every(({ namespaceSelector }) => !namespaceSelector)
-  return workloadsInWords(found, namespaces, review, isHere ? ownTitle : workloadTitle)
+  return workloadsInWords(found, namespaces, target, isHere ? ownTitle : workloadTitle)
 }
 
 function workloadsInWords(
@@ -39,26 +39,28 @@ function workloadsInWords(
 ): MatchesInWords {
   if (cluster.workloads.length === 0) return undefined
   if (found.length > 0) return inTheseFiles(found.map(title))
-  return namespaces.some(lookup.hasPartial) ? undefined : inTheseFiles(['no workload'])
+  return namespaces.some(lookup.hasIncomplete) ? undefined : inTheseFiles(['no workload'])
 }
 
 /** Namespaces that are defined in the files or have workloads there. */
 export function namespacesFound(selector: LabelSelector, { cluster, lookup }: PolicyContext): MatchesInWords {
-  if (selector.partial) return undefined
+  if (selector.incomplete) return undefined
   const names = [...new Set([...cluster.namespaces.keys(), ...lookup.namespaces])]
   if (names.length === 0) return undefined
-  const found = names.filter(name => !hasHole(name) && selects(selector, cluster.namespaceLabels(name)))
+  const found = names.filter(name => !hasPlaceholder(name) && selects(selector, cluster.namespaceLabels(name)))
   if (found.length > 0) return inTheseFiles(found.map(name => `namespace ${quoteIfNeeded(name)}`))
-  return [...cluster.namespaces.values()].some(({ partial }) => partial) ? undefined : inTheseFiles(['no namespace'])
+  return [...cluster.namespaces.values()].some(({ incomplete }) => incomplete)
+    ? undefined
+    : inTheseFiles(['no namespace'])
 }
 
-const MOST = 8
+const MAX = 8
 const SHOWN = 6
 
 /** "In these files: Deployment web, Pod db and 7 more." */
 export function inTheseFiles(words: readonly string[]): string {
   const listed =
-    words.length > MOST ? `${words.slice(0, SHOWN).join(', ')} and ${words.length - SHOWN} more` : words.join(', ')
+    words.length > MAX ? `${words.slice(0, SHOWN).join(', ')} and ${words.length - SHOWN} more` : words.join(', ')
   return `In these files: ${listed}.`
 }
 

@@ -25,7 +25,7 @@ export function hints(object: KubernetesObject, context: CheckContext): Hint[] {
     rulesForDirection(policy, direction).flatMap(ruleHints),
   )
   // A template may add what is missing.
-  const whole = policy.partial ? [] : [...impliedHints(policy, spec), ...deniedHints(policy, spec)]
+  const whole = policy.incomplete ? [] : [...impliedHints(policy, spec), ...deniedHints(policy, spec)]
   return [...subjectHints(policy), ...whole, ...rules]
 }
 
@@ -88,7 +88,7 @@ const ANY_PORT = { label: 'every port', tooltip: 'No ports: all ports and protoc
 
 /** The effect of empty and missing parts of a rule; none if a template may fill them in. */
 const ruleHints = (rule: NetworkPolicyRule): Hint[] =>
-  rule.partial ? [] : [...listHints(rule), ...rule.peers.flatMap(peerHints), ...rule.ports.flatMap(portHints)]
+  rule.incomplete ? [] : [...listHints(rule), ...rule.peers.flatMap(peerHints), ...rule.ports.flatMap(portHints)]
 
 function listHints(rule: NetworkPolicyRule): Hint[] {
   const { direction, path, peers, peersGiven, ports, portsGiven } = rule

@@ -24,53 +24,53 @@ type HoverText = string | undefined
 /** The effect of the part of the policy at `path`, in addition to the description in the schema. */
 export function hover(object: KubernetesObject, { path }: Omit<Spot, 'span'>, context: CheckContext): HoverText {
   const own = path.slice(object.path.length)
-  const review = () => policyContextOf(object, policyOf(object, context), context)
-  if (WHOLE.has(own.join('.'))) return policyHover(review())
-  return own[0] === 'spec' ? specHover(own.slice(1), review()) : undefined
+  const target = () => policyContextOf(object, policyOf(object, context), context)
+  if (WHOLE.has(own.join('.'))) return policyHover(target())
+  return own[0] === 'spec' ? specHover(own.slice(1), target()) : undefined
 }
 
 const WHOLE: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata', 'metadata.name', 'spec'])
 
-function specHover([field, ...rest]: Path, review: PolicyContext): HoverText {
-  if (field === 'podSelector') return podSelectorHover(rest, review)
-  if (field === 'policyTypes') return typesHover(rest, review)
+function specHover([field, ...rest]: Path, target: PolicyContext): HoverText {
+  if (field === 'podSelector') return podSelectorHover(rest, target)
+  if (field === 'policyTypes') return typesHover(rest, target)
   const direction = DIRECTIONS.find(one => SECTIONS[one] === field)
-  return direction && sectionHover(direction, rest, review)
+  return direction && sectionHover(direction, rest, target)
 }
 
-function typesHover([index]: Path, review: PolicyContext): HoverText {
-  if (index === undefined) return paragraphs(impliedTypes(review), directionHover(review, DIRECTIONS))
-  const direction = DIRECTIONS.find(one => one === review.policy.policyTypes[Number(index)])
-  return direction && directionHover(review, [direction])
+function typesHover([index]: Path, target: PolicyContext): HoverText {
+  if (index === undefined) return paragraphs(impliedTypes(target), directionHover(target, DIRECTIONS))
+  const direction = DIRECTIONS.find(one => one === target.policy.policyTypes[Number(index)])
+  return direction && directionHover(target, [direction])
 }
 
-function sectionHover(direction: Direction, [index, list, at, ...rest]: Path, review: PolicyContext): HoverText {
-  if (index === undefined) return directionHover(review, [direction])
-  const rule = rulesForDirection(review.policy, direction)[Number(index)]
+function sectionHover(direction: Direction, [index, list, at, ...rest]: Path, target: PolicyContext): HoverText {
+  if (index === undefined) return directionHover(target, [direction])
+  const rule = rulesForDirection(target.policy, direction)[Number(index)]
   if (!rule) return undefined
-  if (list === undefined) return ruleHover(rule, review)
-  if (list === 'ports') return at === undefined ? portsHover(rule) : portAt(Number(at), rest, rule, review)
+  if (list === undefined) return ruleHover(rule, target)
+  if (list === 'ports') return at === undefined ? portsHover(rule) : portAt(Number(at), rest, rule, target)
   if (list !== (direction === 'Ingress' ? 'from' : 'to')) return undefined
-  if (at === undefined) return peersHover(rule, review)
+  if (at === undefined) return peersHover(rule, target)
   const peer = rule.peers[Number(at)]
-  return peer && peerPartHover(rest, peer, rule, review)
+  return peer && peerPartHover(rest, peer, rule, target)
 }
 
 const PORT_FIELDS: ReadonlySet<unknown> = new Set([undefined, 'port', 'protocol', 'endPort'])
 
-function portAt(index: number, [field]: Path, rule: NetworkPolicyRule, review: PolicyContext): HoverText {
+function portAt(index: number, [field]: Path, rule: NetworkPolicyRule, target: PolicyContext): HoverText {
   const port = rule.ports[index]
-  return port && PORT_FIELDS.has(field) ? portHover(port, rule, review) : undefined
+  return port && PORT_FIELDS.has(field) ? portHover(port, rule, target) : undefined
 }
 
-function peerPartHover([part, ...rest]: Path, peer: Peer, rule: NetworkPolicyRule, review: PolicyContext): HoverText {
+function peerPartHover([part, ...rest]: Path, peer: Peer, rule: NetworkPolicyRule, target: PolicyContext): HoverText {
   switch (part) {
     case undefined:
-      return peerHover(peer, rule, review)
+      return peerHover(peer, rule, target)
     case 'podSelector':
-      return peerPodsHover(rest, peer, rule, review)
+      return peerPodsHover(rest, peer, rule, target)
     case 'namespaceSelector':
-      return peerNamespacesHover(rest, peer, rule, review)
+      return peerNamespacesHover(rest, peer, rule, target)
     case 'ipBlock':
       return blockPartHover(rest, peer)
   }
@@ -84,14 +84,14 @@ function blockPartHover([field, index]: Path, { ipBlock }: Peer): HoverText {
 }
 
 /** What a rule allows. */
-function ruleHover(rule: NetworkPolicyRule, review: PolicyContext): string {
+function ruleHover(rule: NetworkPolicyRule, target: PolicyContext): string {
   const { direction, index, peers } = rule
-  const count = rulesForDirection(review.policy, direction).length
+  const count = rulesForDirection(target.policy, direction).length
   return paragraphs(
     `**${direction} rule ${index + 1} of ${count}**`,
-    escapeMarkdown(allowedInWords(rule, review)),
-    escapeOf(peersFound(peers, review)),
-    effectOf(direction, review),
+    escapeMarkdown(allowedInWords(rule, target)),
+    escapeOf(peersFound(peers, target)),
+    effectOf(direction, target),
     partlyRead(rule),
   )
 }
@@ -114,8 +114,8 @@ const ANYWHERE: Readonly<Record<Direction, string>> = {
   Egress: 'everything, inside and outside the cluster',
 }
 
-function effectOf(direction: Direction, review: PolicyContext): string | undefined {
-  if (isolates(review.policy, direction) || isTypeUnknown(review, direction)) return undefined
+function effectOf(direction: Direction, target: PolicyContext): string | undefined {
+  if (isolates(target.policy, direction) || isTypeUnknown(target, direction)) return undefined
   return `No effect: policyTypes does not list ${direction}.`
 }
 

@@ -11,11 +11,11 @@ import { podsInWords } from './selector-words.ts'
 
 /** Which pods, and each direction with its rules: "Ingress" (2 rules), "1 · pods with app=web in namespace shop" (TCP 80). */
 export const outline: Editing['outline'] = (object, context) => {
-  const review = policyContextOf(object, policyOf(object, context), { ...context, around: undefined })
-  const { policy } = review
+  const target = policyContextOf(object, policyOf(object, context), { ...context, deployed: undefined })
+  const { policy } = target
   return [
     ...(policy.podSelectorGiven ? [subjects(policy)] : []),
-    ...DIRECTIONS.flatMap(direction => sectionOf(direction, review)),
+    ...DIRECTIONS.flatMap(direction => sectionOf(direction, target)),
   ]
 }
 
@@ -26,15 +26,15 @@ const subjects = ({ podSelector }: NetworkPolicy): Outline => ({
   children: [],
 })
 
-function sectionOf(direction: Direction, review: PolicyContext): Outline[] {
-  const { policy } = review
-  const isGiven = isSectionGiven(review, direction)
+function sectionOf(direction: Direction, target: PolicyContext): Outline[] {
+  const { policy } = target
+  const isGiven = isSectionGiven(target, direction)
   if (!isGiven && !isolates(policy, direction)) return []
-  const path = isGiven ? sectionPath(policy, direction) : typeAt(direction, review)
+  const path = isGiven ? sectionPath(policy, direction) : typeAt(direction, target)
   return [
     {
       name: direction,
-      detail: effectOf(direction, review),
+      detail: effectOf(direction, target),
       at: atEntry(path),
       selection: isGiven ? atKey(path) : atValue(path),
       children: rulesForDirection(policy, direction).map(rule => ruleIn(rule, policy)),
@@ -54,7 +54,8 @@ function effectOf(direction: Direction, { policy }: PolicyContext): string {
   if (!isolates(policy, direction)) return 'not restricted'
   const rules = rulesForDirection(policy, direction)
   if (rules.length === 0) return 'all blocked'
-  if (rules.some(({ peers, ports, partial }) => peers.length + ports.length === 0 && !partial)) return 'all allowed'
+  if (rules.some(({ peers, ports, incomplete }) => peers.length + ports.length === 0 && !incomplete))
+    return 'all allowed'
   return rules.length === 1 ? '1 rule' : `${rules.length} rules`
 }
 

@@ -9,17 +9,17 @@ import { partlyRead } from './partly-read.ts'
 import { peerInWords } from './peer-words.ts'
 
 /** At most this many peers are shown; a rule may have thousands. */
-const MOST = 8
+const MAX = 8
 
 /** `from` or `to`: all peers; undefined if a template fills them in. */
-export function peersHover(rule: NetworkPolicyRule, review: PolicyContext): string | undefined {
-  const { direction, peers, partial } = rule
+export function peersHover(rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
+  const { direction, peers, incomplete } = rule
   const title = `**${direction === 'Ingress' ? 'from' : 'to'}**`
-  if (peers.length === 0) return partial ? undefined : `${title} · ${EMPTY[direction]}`
-  const shown = peers.slice(0, MOST).map(peer => escapeMarkdown(peerInWords(peer, review.policy)))
-  const found = escapeIfGiven(peersFound(peers, review))
+  if (peers.length === 0) return incomplete ? undefined : `${title} · ${EMPTY[direction]}`
+  const shown = peers.slice(0, MAX).map(peer => escapeMarkdown(peerInWords(peer, target.policy)))
+  const found = escapeIfGiven(peersFound(peers, target))
   if (peers.length === 1) return paragraphs(`${title} · ${shown[0]}`, found, partlyRead(rule))
-  const rest = peers.length > MOST ? `And ${peers.length - MOST} more.` : undefined
+  const rest = peers.length > MAX ? `And ${peers.length - MAX} more.` : undefined
   const lines = shown.map((words, i) => `${i + 1}. ${words}`).join('\n')
   return paragraphs(
     `${title} · any one of these ${peers.length} peers is enough (OR):`,
@@ -36,21 +36,21 @@ const EMPTY: Readonly<Record<Direction, string>> = {
 }
 
 /** One peer, at its dash. */
-export function peerHover(peer: Peer, rule: NetworkPolicyRule, review: PolicyContext): string | undefined {
-  const { podSelector, namespaceSelector, ipBlock, partial } = peer
+export function peerHover(peer: Peer, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
+  const { podSelector, namespaceSelector, ipBlock, incomplete } = peer
   if (ipBlock) return paragraphs(orInWords(peer, rule), blockHover(ipBlock))
-  if (!podSelector && !namespaceSelector && partial) return undefined
-  const words = escapeMarkdown(peerSentence(peer, review))
-  return paragraphs(orInWords(peer, rule), words, escapeIfGiven(peersFound([peer], review)))
+  if (!podSelector && !namespaceSelector && incomplete) return undefined
+  const words = escapeMarkdown(peerSentence(peer, target))
+  return paragraphs(orInWords(peer, rule), words, escapeIfGiven(peersFound([peer], target)))
 }
 
 const escapeIfGiven = (text: string | undefined): string | undefined => text && escapeMarkdown(text)
 
 /** "Pods with app=web in namespaces with team=ops. Both selectors must match (AND)." */
-function peerSentence(peer: Peer, review: PolicyContext): string {
+function peerSentence(peer: Peer, target: PolicyContext): string {
   const { podSelector, namespaceSelector } = peer
   if (!podSelector && !namespaceSelector) return 'Empty peer. kube-apiserver rejects it.'
-  const words = capital(peerInWords(peer, review.policy))
+  const words = capital(peerInWords(peer, target.policy))
   if (!namespaceSelector) return `${words}, not in other namespaces.`
   const isBoth = podSelector && !selectsAll(podSelector) && !selectsAll(namespaceSelector)
   return isBoth ? `${words}. Both selectors must match (AND).` : `${words}.`

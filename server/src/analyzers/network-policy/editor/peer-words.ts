@@ -9,9 +9,12 @@ export const ownNamespace = ({ metadata }: Pick<NetworkPolicy, 'metadata'>): str
   metadata.namespace === '' ? 'this namespace' : `namespace ${quoteIfNeeded(metadata.namespace)}`
 
 /** "pods with app=web in namespace shop", "every pod in every namespace", "addresses in 10.0.0.0/8" */
-export function peerInWords({ podSelector, namespaceSelector, ipBlock, partial }: Peer, policy: NetworkPolicy): string {
+export function peerInWords(
+  { podSelector, namespaceSelector, ipBlock, incomplete }: Peer,
+  policy: NetworkPolicy,
+): string {
   if (ipBlock) return blockInWords(ipBlock)
-  if (!podSelector && !namespaceSelector) return partial ? '…' : 'no one'
+  if (!podSelector && !namespaceSelector) return incomplete ? '…' : 'no one'
   const pods = podSelector ? podsInWords(podSelector) : 'every pod'
   return `${pods} in ${namespaceSelector ? namespacesInWords(namespaceSelector) : ownNamespace(policy)}`
 }
@@ -24,19 +27,19 @@ const rangeInWords = (text: string): string => {
   return cidr ? networkText(cidr) : quoteIfNeeded(text)
 }
 
-const MOST = 4
+const MAX = 4
 
 /** "pods with app=a in namespace shop, or every pod in namespace ops"; `anyone` if there are no peers. */
 export function peersInWords(rule: NetworkPolicyRule, policy: NetworkPolicy, anyone: string): string {
   const { peers } = rule
-  if (peers.length === 0) return rule.peersGiven && rule.partial ? '…' : anyone
-  if (peers.length <= MOST) return peers.map(peer => peerInWords(peer, policy)).join(', or ')
-  const first = peers.slice(0, MOST - 1).map(peer => peerInWords(peer, policy))
+  if (peers.length === 0) return rule.peersGiven && rule.incomplete ? '…' : anyone
+  if (peers.length <= MAX) return peers.map(peer => peerInWords(peer, policy)).join(', or ')
+  const first = peers.slice(0, MAX - 1).map(peer => peerInWords(peer, policy))
   return `${first.join(', or ')}, or ${peers.length - first.length} more`
 }
 
 /** "TCP 80, UDP 53", "every port" */
-export function portsInWords({ ports, portsGiven, partial }: NetworkPolicyRule): string {
-  if (ports.length === 0) return portsGiven && partial ? '…' : 'every port'
+export function portsInWords({ ports, portsGiven, incomplete }: NetworkPolicyRule): string {
+  if (ports.length === 0) return portsGiven && incomplete ? '…' : 'every port'
   return formatShortList(ports.map(portInWords), identity)
 }

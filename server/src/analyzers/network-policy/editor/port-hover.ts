@@ -17,18 +17,18 @@ const WHOSE: Readonly<Record<Direction, string>> = {
 
 /** All ports of a rule; undefined if a template fills them in. */
 export function portsHover(rule: NetworkPolicyRule): string | undefined {
-  const { ports, direction, partial } = rule
-  if (ports.length === 0) return partial ? undefined : '**ports** · empty: all ports and protocols.'
+  const { ports, direction, incomplete } = rule
+  if (ports.length === 0) return incomplete ? undefined : '**ports** · empty: all ports and protocols.'
   const or = ports.length > 1 ? ', any one of them is enough (OR)' : ''
   return `**ports** ${WHOSE[direction]}${or}: ${escapeMarkdown(portsInWords(rule))}`
 }
 
 /** One port of a rule; undefined if it is not valid. */
-export function portHover(port: PolicyPort, rule: NetworkPolicyRule, review: PolicyContext): string | undefined {
+export function portHover(port: PolicyPort, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
   if (!isPort(port)) return undefined
   const title = `**${escapeMarkdown(portInWords(port))}** ${WHOSE[rule.direction]}`
   const protocol = port.protocol === undefined ? 'The protocol defaults to TCP.' : undefined
-  const found = portFound(port, rule, review)
+  const found = portFound(port, rule, target)
   return paragraphs(title, rangeInWords(port), protocol, found && escapeMarkdown(found))
 }
 
@@ -46,9 +46,9 @@ function rangeInWords({ port, endPort }: PolicyPort): string | undefined {
 }
 
 /** The numbers of a named port, or the names of a port number. */
-function portFound(port: PolicyPort, rule: NetworkPolicyRule, review: PolicyContext): string | undefined {
-  if (port.partial || rule.partial || port.port === undefined || port.endPort !== undefined) return undefined
-  const pods = destinationsOf(rule, review)
+function portFound(port: PolicyPort, rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
+  if (port.incomplete || rule.incomplete || port.port === undefined || port.endPort !== undefined) return undefined
+  const pods = destinationsOf(rule, target)
   const title = rule.direction === 'Ingress' ? ownTitle : workloadTitle
   return typeof port.port === 'string' ? numbersFound(port, pods, title) : namesFound(port, pods, title)
 }
@@ -63,7 +63,7 @@ function numbersFound(port: PolicyPort, pods: readonly Workload[], title: Title)
     return numbers.length > 0 ? [`port ${formatShortList([...new Set(numbers)])} in ${title(pod)}`] : []
   })
   if (known.length > 0) return inTheseFiles(known)
-  if (pods.some(({ partial }) => partial)) return undefined
+  if (pods.some(({ incomplete }) => incomplete)) return undefined
   return inTheseFiles([`no ${quoteIfNeeded(protocolOf(port))} port with this name`])
 }
 

@@ -19,22 +19,22 @@ export const refactorings: Editing['refactorings'] = (object, path, context) => 
   const [first, second] = path.slice(object.path.length)
   const isHead = first !== 'spec' || second === undefined || second === 'podSelector' || second === 'policyTypes'
   const isAtTypes = isHead || isSection(path.slice(object.path.length))
-  const review = policyContextOf(object, policy, context)
+  const target = policyContextOf(object, policy, context)
   return [
     ...peerRefactorings(policy, path),
-    ...(isAtTypes ? policyTypesRefactoring(review) : []),
-    ...(isHead || second === 'egress' ? dnsRefactoring(review) : []),
-    ...(isHead ? defaultDenyRefactoring(review, context) : []),
+    ...(isAtTypes ? policyTypesRefactoring(target) : []),
+    ...(isHead || second === 'egress' ? dnsRefactoring(target) : []),
+    ...(isHead ? defaultDenyRefactoring(target, context) : []),
   ]
 }
 
 const isSection = (own: Path): boolean => own.length === 2 && (own[1] === 'ingress' || own[1] === 'egress')
 
-function dnsRefactoring(review: PolicyContext): Refactoring[] {
-  const { policy } = review
-  return policy.partial || !isolates(policy, 'Egress') || canReachDns(review, 'UDP')
+function dnsRefactoring(target: PolicyContext): Refactoring[] {
+  const { policy } = target
+  return policy.incomplete || !isolates(policy, 'Egress') || canReachDns(target, 'UDP')
     ? []
-    : [allowDns(policy, review.object)]
+    : [allowDns(policy, target.object)]
 }
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -50,12 +50,12 @@ const BLOCKED: Readonly<Record<string, string>> = {
 }
 
 /** A default-deny policy for the namespace, for the directions that this policy isolates and no default-deny policy has yet. */
-function defaultDenyRefactoring(review: PolicyContext, context: CheckContext): Refactoring[] {
-  const { policy, object } = review
-  if (policy.partial || object.kind === undefined) return []
-  const policyTypes = DIRECTIONS.filter(direction => isolates(policy, direction) && !isDenied(review, direction))
+function defaultDenyRefactoring(target: PolicyContext, context: CheckContext): Refactoring[] {
+  const { policy, object } = target
+  if (policy.incomplete || object.kind === undefined) return []
+  const policyTypes = DIRECTIONS.filter(direction => isolates(policy, direction) && !isDenied(target, direction))
   const name = NAMES[policyTypes.join()]
-  if (name === undefined || isTaken(name, review, context)) return []
+  if (name === undefined || isTaken(name, target, context)) return []
   const { namespace } = policy.metadata
   const traffic = BLOCKED[policyTypes.join()]
   return [
@@ -78,8 +78,8 @@ const isDenied = ({ policy, lookup }: PolicyContext, direction: Direction): bool
     .policies(namespaceOf(policy), new Map())
     .some(({ policy: other }) => selectsAll(other.podSelector) && isolates(other, direction))
 
-const isTaken = (name: string, { policy }: PolicyContext, { around }: CheckContext): boolean =>
-  (around?.().neighbours(neighborKey(namespaceOf(policy))) ?? []).some(
+const isTaken = (name: string, { policy }: PolicyContext, { deployed }: CheckContext): boolean =>
+  (deployed?.().partition(neighborKey(namespaceOf(policy))) ?? []).some(
     ({ root, path }) => readerOf(root, path).struct('metadata')?.text('name') === name,
   )
 
@@ -101,8 +101,11 @@ function peerAt(policy: NetworkPolicy, path: Path): { rule: NetworkPolicyRule; p
 }
 
 /** The last selector becomes the new item, so that the first one keeps its place. */
-function splitting({ podSelector, namespaceSelector, ipBlock, partial, path: own }: Peer, path: Path): Refactoring[] {
-  if (!podSelector || !namespaceSelector || ipBlock || partial || path.length < own.length) return []
+function splitting(
+  { podSelector, namespaceSelector, ipBlock, incomplete, path: own }: Peer,
+  path: Path,
+): Refactoring[] {
+  if (!podSelector || !namespaceSelector || ipBlock || incomplete || path.length < own.length) return []
   return [
     {
       title: 'Split into two items (all pods in these namespaces, or these pods in this namespace)',
@@ -112,15 +115,15 @@ function splitting({ podSelector, namespaceSelector, ipBlock, partial, path: own
 }
 
 /** Adds the default policyTypes explicitly. */
-function policyTypesRefactoring(review: PolicyContext): Refactoring[] {
-  const { policy, object } = review
-  if (policy.partial || policy.policyTypes.length > 0) return []
+function policyTypesRefactoring(target: PolicyContext): Refactoring[] {
+  const { policy, object } = target
+  if (policy.incomplete || policy.policyTypes.length > 0) return []
   const spec = specPath(policy)
   const value = policyTypesOf(policy)
   const title = `Add policyTypes: [${value.join(', ')}]`
   const isGiven = readerOf(object.root, policy.path).struct('spec')?.given('policyTypes')
   if (isGiven) return [{ title, changes: [{ op: 'set', path: [...spec, 'policyTypes'], value }] }]
-  const section = DIRECTIONS.find(direction => isSectionGiven(review, direction))
+  const section = DIRECTIONS.find(direction => isSectionGiven(target, direction))
   const before = section && SECTIONS[section]
   return [{ title, changes: [{ op: 'insert', path: spec, key: 'policyTypes', value, ...(before && { before }) }] }]
 }

@@ -3,7 +3,7 @@ import { capital } from '../../../base/wording.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { NetworkPolicyRule, Peer } from '../model.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { namespacesFound, peersFound, podsFound } from './found.ts'
@@ -12,9 +12,9 @@ import { selectedPodsInWords } from './policy-hover.ts'
 import { conditionSentence, namespacesInWords, podsInWords } from './selector-words.ts'
 
 /** spec.podSelector; `rest` is the path inside it. */
-export function podSelectorHover(rest: Path, review: PolicyContext): string {
-  const one = conditionAt(review.policy.podSelector, rest)
-  return one ? told(conditionSentence(one), podsFound(only(one), review)) : escapeMarkdown(selectedPodsInWords(review))
+export function podSelectorHover(rest: Path, target: PolicyContext): string {
+  const one = conditionAt(target.policy.podSelector, rest)
+  return one ? told(conditionSentence(one), podsFound(only(one), target)) : escapeMarkdown(selectedPodsInWords(target))
 }
 
 /** The podSelector of a peer. */
@@ -22,11 +22,11 @@ export function peerPodsHover(
   rest: Path,
   peer: Peer,
   rule: NetworkPolicyRule,
-  review: PolicyContext,
+  target: PolicyContext,
 ): string | undefined {
   const one = peer.podSelector && conditionAt(peer.podSelector, rest)
-  if (!one) return peerHover(peer, rule, review)
-  return told(conditionSentence(one), peersFound([{ ...peer, podSelector: only(one) }], review))
+  if (!one) return peerHover(peer, rule, target)
+  return told(conditionSentence(one), peersFound([{ ...peer, podSelector: only(one) }], target))
 }
 
 /** The namespaceSelector of a peer. */
@@ -34,7 +34,7 @@ export function peerNamespacesHover(
   rest: Path,
   peer: Peer,
   rule: NetworkPolicyRule,
-  review: PolicyContext,
+  target: PolicyContext,
 ): string | undefined {
   const { namespaceSelector, podSelector } = peer
   if (!namespaceSelector) return undefined
@@ -42,15 +42,15 @@ export function peerNamespacesHover(
   if (one) {
     const isName = one.key === NAMESPACE_NAME_LABEL
     const name = isName ? 'Every namespace has this label; its value is the name of the namespace.' : undefined
-    return paragraphs(told(conditionSentence(one), namespacesFound(only(one), review)), name)
+    return paragraphs(told(conditionSentence(one), namespacesFound(only(one), target)), name)
   }
   const pods = podSelector
     ? `Together with the podSelector: ${podsInWords(podSelector)} in these namespaces (AND).`
     : 'No podSelector: all pods in these namespaces.'
   return paragraphs(
     orInWords(peer, rule),
-    told(`${capital(namespacesInWords(namespaceSelector))}.`, namespacesFound(namespaceSelector, review)),
-    told(pods, peersFound([peer], review)),
+    told(`${capital(namespacesInWords(namespaceSelector))}.`, namespacesFound(namespaceSelector, target)),
+    told(pods, peersFound([peer], target)),
   )
 }
 
@@ -62,12 +62,12 @@ function conditionAt({ path, matchLabels, matchExpressions }: LabelSelector, [li
   if (list === 'matchExpressions' && typeof at === 'number') return matchExpressions[at]
   const value = list === 'matchLabels' && typeof at === 'string' ? matchLabels.get(at) : undefined
   if (value === undefined) return undefined
-  return { path, key: String(at), operator: 'In', values: [value], partial: hasHole(value) }
+  return { path, key: String(at), operator: 'In', values: [value], incomplete: hasPlaceholder(value) }
 }
 
 const only = (condition: SelectorRequirement): LabelSelector => ({
   path: condition.path,
   matchLabels: new Map(),
   matchExpressions: [condition],
-  partial: condition.partial,
+  incomplete: condition.incomplete,
 })

@@ -11,7 +11,7 @@ export function podsInWords(selector: LabelSelector): string {
 /** "namespaces with team=ops", "namespace shop", "every namespace" */
 export function namespacesInWords(selector: LabelSelector): string {
   const [first, ...others] = conditionsOf(selector)
-  const names = others.length === 0 && !selector.partial ? namespaceNames(first) : undefined
+  const names = others.length === 0 && !selector.incomplete ? namespaceNames(first) : undefined
   if (names) return `namespace${names.length > 1 ? 's' : ''} ${joined(names, 'and')}`
   const wanted = wordsOf(selector)
   return wanted.length === 0 ? 'every namespace' : `namespaces with ${allInWords(wanted)}`
@@ -34,15 +34,15 @@ const namespaceNames = (condition: LabelCondition | undefined): readonly string[
 /** "…" for conditions that a template fills in. */
 function wordsOf(selector: LabelSelector): string[] {
   const words = conditionsOf(selector).map(conditionInWords)
-  return selector.partial && !words.some(hasMark) ? [...words, '…'] : words
+  return selector.incomplete && !words.some(hasMark) ? [...words, '…'] : words
 }
 
 const hasMark = (words: string): boolean => words.includes('{{…}}')
 
-const MOST = 6
+const MAX = 6
 
 const allInWords = (wanted: readonly string[]): string => {
-  const words = wanted.length > MOST ? [...wanted.slice(0, MOST - 1), `${wanted.length - MOST + 1} more`] : wanted
+  const words = wanted.length > MAX ? [...wanted.slice(0, MAX - 1), `${wanted.length - MAX + 1} more`] : wanted
   return words.join(' and ')
 }
 

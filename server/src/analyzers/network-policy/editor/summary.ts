@@ -1,5 +1,5 @@
 import { selectsAll } from '../../../objects/selectors.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { Editing } from '../../editing.ts'
 import { joined } from '../../quoting.ts'
 import { policyContextOf } from '../policy-context.ts'
@@ -11,10 +11,10 @@ import { podsInWords } from './selector-words.ts'
 export const summary: Editing['summary'] = (object, context) => {
   const policy = policyOf(object, context)
   const { podSelector } = policy
-  if (podSelector.partial) return undefined
+  if (podSelector.incomplete) return undefined
   const selected = selectedWorkloads(policyContextOf(object, policy, context)).map(({ name }) => name)
   const names = joined(
-    [...new Set(selected)].filter(name => name !== '' && !hasHole(name)),
+    [...new Set(selected)].filter(name => name !== '' && !hasPlaceholder(name)),
     'and',
   )
   if (selectsAll(podSelector)) return `Selects all pods in its namespace${names && `, such as ${names}`}`

@@ -3,16 +3,16 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { isSameAddress } from './endpoint.ts'
-import type { NetworkPolicyRuleJudgement, SideJudgement } from './evaluatement.ts'
+import type { NetworkPolicyRuleResult, SideResult } from './evaluatement.ts'
 
 export type Assumption = ConnectionOutcome['assumes'][number]
 
 /** The assumptions of an answer about what network plugins do, each one once. */
-export function assumptionsOf(sides: readonly SideJudgement[], cluster: ManifestCluster): Assumption[] {
+export function assumptionsOf(sides: readonly SideResult[], cluster: ManifestCluster): Assumption[] {
   return [...new Set(sides.flatMap(side => assumptionsOfSide(side, cluster)))]
 }
 
-export function assumptionsOfSide(side: SideJudgement, cluster: ManifestCluster): Assumption[] {
+export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): Assumption[] {
   return [
     ...(restsOnPodIp(side) ? (['ipBlock-pod-ip'] as const) : []),
     ...(restsOnNode(side) ? (['node-local'] as const) : []),
@@ -22,25 +22,25 @@ export function assumptionsOfSide(side: SideJudgement, cluster: ManifestCluster)
 }
 
 /** Whether the answer would change if ipBlocks matched pods differently. */
-function restsOnPodIp(side: SideJudgement): boolean {
+function restsOnPodIp(side: SideResult): boolean {
   if (side.why !== 'policies') return false
-  const isAnyFitting = (test: (rule: NetworkPolicyRuleJudgement) => boolean) =>
+  const isAnyFitting = (test: (rule: NetworkPolicyRuleResult) => boolean) =>
     side.policies.some(({ rules }) => rules.some(rule => rule.portMatches !== false && test(rule)))
   if (side.verdict === 'denied')
     return isAnyFitting(({ peers }) => peers.some(({ cause }) => cause.type === 'no-pod-ip'))
-  const hasOther = ({ peers }: NetworkPolicyRuleJudgement) =>
+  const hasOther = ({ peers }: NetworkPolicyRuleResult) =>
     peers.length === 0 || peers.some(({ matches, onPodIp }) => matches !== false && !onPodIp)
   return !isAnyFitting(hasOther)
 }
 
 /** The address is that of the pod's own node, or the answer would change if it were another address of that node. */
-function restsOnNode({ subject, other, why, verdict }: SideJudgement): boolean {
+function restsOnNode({ subject, other, why, verdict }: SideResult): boolean {
   if (why === 'node-local') return true
   return verdict === 'denied' && subject.type === 'pod' && subject.hostIPs.length > 0 && other.type === 'address'
 }
 
 /** An ipBlock is compared with a Service address, while most plugins see the address of a pod. */
-function restsOnServiceIp({ other, policies }: SideJudgement, cluster: ManifestCluster): boolean {
+function restsOnServiceIp({ other, policies }: SideResult, cluster: ManifestCluster): boolean {
   const ip = other.type === 'address' ? other.ip : other.serviceIPs[0]
   if (!ip || !isServiceAddress(ip, cluster)) return false
   return policies.some(({ rules }) => rules.some(({ peers }) => peers.some(({ peer }) => peer.ipBlock)))

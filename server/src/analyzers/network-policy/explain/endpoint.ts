@@ -58,7 +58,7 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   return {
     end: {
       ...pod,
-      isNamespacePartial: false,
+      isNamespaceIncomplete: false,
       namespaceLabels: withNameLabel(namespace, new Map(Object.entries(namespaceLabels))),
     },
   }
@@ -84,12 +84,12 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
   const title = titleIn(namespace, name)
   if (!service && isDns(namespace, name)) return { end: { ...DNS_POD, title } }
   const isApiServer = namespace === 'default' && name === 'kubernetes'
-  if (service ? service.selector.size === 0 && !service.partial : isApiServer)
+  if (service ? service.selector.size === 0 && !service.incomplete : isApiServer)
     return { end: { type: 'address', title, ip: undefined, unknown: true } }
   const isService = true
   if (!service)
     return { end: podEndpoint({ title, namespace, workload: undefined, given: undefined }, cluster), isService }
-  const selected = { path: [], matchLabels: service.selector, matchExpressions: [], partial: false }
+  const selected = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
   const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selects(selected, labels))
   const [workload, ...more] = workloads
   if (workload && more.length === 0)
@@ -99,7 +99,7 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
   const ports =
     workload?.ports.filter(port => more.every(other => other.ports.some(one => isSamePort(one, port)))) ?? []
   const portsKnown = workloads.length > 0 && workloads.every(one => one.ports.length === ports.length)
-  return { end: { ...pod, ports, portsKnown, unknown: true, partial: service.partial }, isService, service }
+  return { end: { ...pod, ports, portsKnown, unknown: true, incomplete: service.incomplete }, isService, service }
 }
 
 /** The pods of a workload in the files; for a Pod, the pod itself. */
@@ -126,7 +126,7 @@ function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, c
     title,
     namespace,
     namespaceLabels: cluster.namespaceLabels(namespace),
-    isNamespacePartial: written?.partial === true && canDiffer(written.object),
+    isNamespaceIncomplete: written?.incomplete === true && canDiffer(written.object),
     labels: given ?? running?.labels ?? new Map(),
     openKeys: running?.openKeys ?? [],
     ports: workload?.ports ?? [],
@@ -138,16 +138,20 @@ function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, c
     podName,
     workload,
     unknown: workload === undefined && given === undefined,
-    partial: given === undefined && workload !== undefined && workload.partial && canDiffer(workload.object),
+    incomplete: given === undefined && workload !== undefined && workload.incomplete && canDiffer(workload.object),
   }
 }
 
 /** The labels of a pod's namespace. They are unknown if it is unknown what the files are applied to. */
-export const namespaceOfPod = ({ namespace, namespaceLabels, isNamespacePartial = false }: PodEndpoint): Labeled => ({
+export const namespaceOfPod = ({
+  namespace,
+  namespaceLabels,
+  isNamespaceIncomplete = false,
+}: PodEndpoint): Labeled => ({
   title: namespace === FILES_NAMESPACE ? namespace : `namespace ${namespace}`,
   labels: namespaceLabels,
   unknown: namespace === FILES_NAMESPACE,
-  partial: isNamespacePartial,
+  incomplete: isNamespaceIncomplete,
 })
 
 /**
@@ -187,12 +191,12 @@ const isSamePort = (a: ContainerPort, b: ContainerPort): boolean =>
 
 /** The port of the pods for a port of their Service, or what is known of it. Other ports are those of the pods. */
 function serviceTarget(
-  { ports, partial }: Service,
+  { ports, incomplete }: Service,
   pods: PodEndpoint,
   { protocol, port }: Pick<Connection, 'protocol' | 'port'>,
 ): number | string {
   const entry = ports.find(one => one.port === port && one.protocol === protocol)
-  if (!entry) return partial ? '' : port
+  if (!entry) return incomplete ? '' : port
   const target = entry.targetPort ?? port
   if (typeof target === 'number') return target
   return pods.ports.find(one => one.name === target && one.protocol === protocol)?.port ?? target

@@ -13,7 +13,7 @@ export interface PodEndpoint extends Labeled {
   namespace: string
   namespaceLabels: Labels
   /** A template may add labels to its namespace. */
-  isNamespacePartial?: boolean
+  isNamespaceIncomplete?: boolean
   ports: readonly ContainerPort[]
   /** False if its ports are unknown. */
   portsKnown: boolean

@@ -1,26 +1,26 @@
 import type { Connection } from '../../../api/request.ts'
+import { FILLED_IN, type Truth } from '../../truth.ts'
 import { protocolOf } from '../defaults.ts'
 import type { PolicyPort } from '../model.ts'
-import { type Answer, FILLED_IN } from './answer.ts'
 import type { Endpoint } from './endpoint.ts'
-import type { PortCause, PortJudgement } from './evaluatement.ts'
+import type { PortCause, PortResult } from './evaluatement.ts'
 
 export type RequestedPort = Pick<Connection, 'protocol' | 'port'>
 
 /** Whether a port of a rule matches the requested one: by number, by range, or by its name on the destination. */
-export function judgePort(
+export function evaluatePort(
   port: PolicyPort,
   asked: RequestedPort,
   destination: Endpoint,
   isTemplate = false,
-): PortJudgement {
+): PortResult {
   const cause = causeOf(port, asked, destination)
-  const matches = isTemplate && port.partial ? [FILLED_IN] : answerOf(port, cause, asked, destination)
+  const matches = isTemplate && port.incomplete ? [FILLED_IN] : answerOf(port, cause, asked, destination)
   return { port, matches, at: portPlace(port, cause), cause }
 }
 
 /** A template may change the names of the destination's ports. Pods that no file shows have unknown names. */
-function answerOf(wanted: PolicyPort, cause: PortCause, asked: RequestedPort, destination: Endpoint): Answer {
+function answerOf(wanted: PolicyPort, cause: PortCause, asked: RequestedPort, destination: Endpoint): Truth {
   const { port, endPort } = wanted
   if (destination.type === 'pod' && destination.targetPort !== undefined && port !== undefined) {
     if (protocolOf(wanted) !== asked.protocol) return false
@@ -30,7 +30,7 @@ function answerOf(wanted: PolicyPort, cause: PortCause, asked: RequestedPort, de
     return [{ on: what, holds: () => `${what} is ${range}`, isLikely: isMatch(cause) }]
   }
   const isNamed = typeof port === 'string' && destination.type === 'pod'
-  if (isNamed && destination.partial) return [FILLED_IN]
+  if (isNamed && destination.incomplete) return [FILLED_IN]
   if (cause.type !== 'names-unknown' || !isNamed || !destination.unknown) return isMatch(cause)
   const { title } = destination
   return [{ on: `the ports of ${title}`, holds: () => `${title} has ${port} on ${asked.port}`, isLikely: true }]
@@ -74,7 +74,7 @@ const portNames = (ports: readonly { name: string }[]): string[] => [
 ]
 
 /** The value to change: the protocol, the end of a range that is too low, or else the port. */
-function portPlace({ path, port, protocol }: PolicyPort, cause: PortCause): PortJudgement['at'] {
+function portPlace({ path, port, protocol }: PolicyPort, cause: PortCause): PortResult['at'] {
   if (cause.type === 'protocol') return protocol === undefined ? path : [...path, 'protocol']
   if (cause.type === 'number' && (cause.missedBy ?? 0) > 0) return [...path, 'endPort']
   return port === undefined ? path : [...path, 'port']

@@ -1,8 +1,8 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { type LabelSelector, type Labels, meets, type SelectorRequirement } from '../../../objects/selectors.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { quoteValue } from '../../quoting.ts'
-import { type Answer, type Condition, FILLED_IN } from './answer.ts'
+import { type Condition, FILLED_IN, type Truth } from '../../truth.ts'
 
 /** Labels of a pod or namespace, and what is unknown about them. */
 export interface Labeled {
@@ -11,20 +11,24 @@ export interface Labeled {
   /** No file shows it, so it may have other labels, too. */
   unknown: boolean
   /** A template may add labels. */
-  partial: boolean
+  incomplete: boolean
   /** The labels that it may have or lack, whatever `labels` says. */
   openKeys?: readonly string[]
 }
 
 /** Whether a selector matches, whatever the labels are that the files do not show. A template may add conditions to it. */
-export function judgeSelector(selector: LabelSelector, labeled: Labeled, isTemplate = false): Answer {
+export function evaluateSelector(selector: LabelSelector, labeled: Labeled, isTemplate = false): Truth {
   const needed: SelectorRequirement[] = []
-  let isFilledIn = isTemplate && selector.partial
+  let isFilledIn = isTemplate && selector.incomplete
   const conditions = conditionsOf(selector)
   for (const condition of conditions) {
     const had = labeled.labels.get(condition.key)
-    const isOpenLabel = had === undefined && (labeled.unknown || labeled.partial)
-    if ((had !== undefined && hasHole(had)) || condition.values.some(hasHole) || (isTemplate && condition.partial))
+    const isOpenLabel = had === undefined && (labeled.unknown || labeled.incomplete)
+    if (
+      (had !== undefined && hasPlaceholder(had)) ||
+      condition.values.some(hasPlaceholder) ||
+      (isTemplate && condition.incomplete)
+    )
       isFilledIn = true
     else if (labeled.openKeys?.includes(condition.key)) needed.push(condition)
     else if (isOpenLabel && labeled.unknown) needed.push(condition)
@@ -48,7 +52,7 @@ const equalTo = (key: string, value: string): SelectorRequirement => ({
   key,
   operator: 'In',
   values: [value],
-  partial: false,
+  incomplete: false,
 })
 
 function neededInWords({ key, operator, values }: SelectorRequirement): string {

@@ -2,17 +2,17 @@ import type { Connection } from '../../../api/request.ts'
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
 import { isInAnyChart } from '../../../cluster/release.ts'
 import { selects } from '../../../objects/selectors.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { sizeOf } from '../../../yaml/size.ts'
+import { all, any, type Condition, FILLED_IN, hasConditions, type Truth } from '../../truth.ts'
 import { isolates } from '../defaults.ts'
 import { type Direction, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
-import { type Answer, all, any, type Condition, FILLED_IN, hasConditions } from './answer.ts'
 import { type Endpoint, isSameAddress, namespaceOfPod, type PodEndpoint } from './endpoint.ts'
-import { judgePeer, meansPeer, type PeerContext } from './evaluate-peer.ts'
-import { judgePort } from './evaluate-port.ts'
-import { judgeSelector } from './evaluate-selector.ts'
-import type { NetworkPolicyRuleJudgement, PolicyJudgement, SideJudgement, TrafficSide } from './evaluatement.ts'
-import type { PlacedPolicy, PolicyIndex } from './policies.ts'
+import { evaluatePeer, meansPeer, type PeerContext } from './evaluate-peer.ts'
+import { evaluatePort } from './evaluate-port.ts'
+import { evaluateSelector } from './evaluate-selector.ts'
+import type { NetworkPolicyRuleResult, PolicyResult, SideResult, TrafficSide } from './evaluatement.ts'
+import type { IndexedPolicy, PolicyIndex } from './policies.ts'
 
 /** A connection whose ends are known. */
 export interface ResolvedConnection {
@@ -24,21 +24,21 @@ export interface ResolvedConnection {
 const DIRECTIONS: Readonly<Record<TrafficSide, Direction>> = { egress: 'Egress', ingress: 'Ingress' }
 
 /** Evaluates the egress policies in the source's namespace, or the ingress policies in the destination's. */
-export function evaluateSide(side: TrafficSide, asking: ResolvedConnection, index: PolicyIndex): SideJudgement {
+export function evaluateSide(side: TrafficSide, asking: ResolvedConnection, index: PolicyIndex): SideResult {
   const [subject, other] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
   if (subject.type === 'address')
     return { side, subject, other, cost: 0, policies: [], others: () => [], ...ALLOWED, why: 'address' }
-  const policies: PolicyJudgement[] = []
+  const policies: PolicyResult[] = []
   let cost = index.others.length
-  for (const placed of index.around(subject, DIRECTIONS[side])) {
-    const isSelected = !isOutsideChart(placed, subject, index) && selectedBy(placed, subject, side)
-    cost += sizeOf(placed.object.root) / (isSelected === false ? 20 : 2)
+  for (const indexed of index.around(subject, DIRECTIONS[side])) {
+    const isSelected = !isOutsideChart(indexed, subject, index) && selectedBy(indexed, subject, side)
+    cost += sizeOf(indexed.object.root) / (isSelected === false ? 20 : 2)
     if (isSelected !== false)
-      policies.push(judgePolicy(placed, isSelected, rulesFor(side, placed), asking, subject, index))
+      policies.push(evaluatePolicy(indexed, isSelected, rulesFor(side, indexed), asking, subject, index))
   }
   const others = () => {
-    const selecting = new Set(policies.map(({ placed }) => placed))
-    return index.isolating(subject.namespace, DIRECTIONS[side]).filter(placed => !selecting.has(placed))
+    const selecting = new Set(policies.map(({ indexed }) => indexed))
+    return index.isolating(subject.namespace, DIRECTIONS[side]).filter(indexed => !selecting.has(indexed))
   }
   return { side, subject, other, cost, policies, others, ...decideSide(side, asking, subject, other, policies, index) }
 }
@@ -49,11 +49,11 @@ const SAMPLED_POLICIES = 20
  * Every policy may select a pod that no file shows. If a few of them, together with those that select it for certain,
  * leave the answer open, the others cannot decide it. If they deny it, only those that admit the other end can.
  */
-export function evaluateSideBriefly(side: TrafficSide, asking: ResolvedConnection, index: PolicyIndex): SideJudgement {
+export function evaluateSideBriefly(side: TrafficSide, asking: ResolvedConnection, index: PolicyIndex): SideResult {
   const [subject, other] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
   if (subject.type === 'address' || !subject.unknown) return evaluateSide(side, asking, index)
   const certain = index.around({ ...subject, unknown: false }, DIRECTIONS[side])
-  const evaluateWith = (some: readonly PlacedPolicy[]) =>
+  const evaluateWith = (some: readonly IndexedPolicy[]) =>
     evaluateSide(side, asking, {
       ...index,
       around: () => [...new Set([...certain, ...some])].sort((a, b) => a.number - b.number),
@@ -64,14 +64,14 @@ export function evaluateSideBriefly(side: TrafficSide, asking: ResolvedConnectio
   return isAllowed || sampled.verdict === 'depends' ? sampled : evaluateSide(side, asking, index)
 }
 
-const selectedBy = ({ policy, namespace, isTemplate }: PlacedPolicy, subject: PodEndpoint, side: TrafficSide): Answer =>
+const selectedBy = ({ policy, namespace, isTemplate }: IndexedPolicy, subject: PodEndpoint, side: TrafficSide): Truth =>
   all([
-    judgeSelector(policy.podSelector, subject, isTemplate),
-    hasHole(namespace) || !isolates(policy, DIRECTIONS[side]) ? [FILLED_IN] : true,
+    evaluateSelector(policy.podSelector, subject, isTemplate),
+    hasPlaceholder(namespace) || !isolates(policy, DIRECTIONS[side]) ? [FILLED_IN] : true,
   ])
 
-const isOutsideChart = (placed: PlacedPolicy, { workload }: PodEndpoint, index: PolicyIndex): boolean =>
-  workload !== undefined && !isInAnyChart(workload.object.uri) && index.selectsOwnPods(placed)
+const isOutsideChart = (indexed: IndexedPolicy, { workload }: PodEndpoint, index: PolicyIndex): boolean =>
+  workload !== undefined && !isInAnyChart(workload.object.uri) && index.selectsOwnPods(indexed)
 
 /**
  * The policies of a pod's namespace that isolate in this direction: those that select the pod, and the others. For the
@@ -81,18 +81,18 @@ export function policiesFor(
   side: TrafficSide,
   { namespace, labels }: Pick<PodEndpoint, 'namespace' | 'labels'>,
   index: PolicyIndex,
-): { selecting: PlacedPolicy[]; others: PlacedPolicy[] } {
-  const selecting: PlacedPolicy[] = []
-  const others: PlacedPolicy[] = []
-  for (const placed of index.isolating(namespace, DIRECTIONS[side]))
-    (selects(placed.policy.podSelector, labels) ? selecting : others).push(placed)
+): { selecting: IndexedPolicy[]; others: IndexedPolicy[] } {
+  const selecting: IndexedPolicy[] = []
+  const others: IndexedPolicy[] = []
+  for (const indexed of index.isolating(namespace, DIRECTIONS[side]))
+    (selects(indexed.policy.podSelector, labels) ? selecting : others).push(indexed)
   return { selecting, others }
 }
 
-export const rulesFor = (side: TrafficSide, { policy }: PlacedPolicy): readonly NetworkPolicyRule[] =>
+export const rulesFor = (side: TrafficSide, { policy }: IndexedPolicy): readonly NetworkPolicyRule[] =>
   rulesForDirection(policy, DIRECTIONS[side])
 
-type SideDecision = Pick<SideJudgement, 'verdict' | 'why' | 'conditions' | 'likely' | 'by'>
+type SideDecision = Pick<SideResult, 'verdict' | 'why' | 'conditions' | 'likely' | 'by'>
 
 const ALLOWED = { verdict: 'allowed', conditions: [], likely: 'allowed' } as const
 const UNSELECTED = { ...ALLOWED, why: 'unselected' } as const
@@ -122,7 +122,7 @@ function decideSide(
   asking: ResolvedConnection,
   subject: PodEndpoint,
   other: Endpoint,
-  policies: readonly PolicyJudgement[],
+  policies: readonly PolicyResult[],
   index: PolicyIndex,
 ): SideDecision {
   const decided = decideWithoutRules(asking, subject, other, policies.length > 0)
@@ -148,17 +148,17 @@ function conditionsOfDenial({ from, to }: ResolvedConnection): Condition[] {
 }
 
 /** Whether a policy of another engine is about a pod. */
-export function isAbout({ namespace, namespaces, pods }: OtherPolicy, pod: PodEndpoint): Answer {
-  if (namespace !== undefined && namespace !== pod.namespace && !hasHole(namespace)) return false
-  const inNamespace = !namespaces || judgeSelector(namespaces, namespaceOfPod(pod))
-  return all([inNamespace, !pods || judgeSelector(pods, pod)])
+export function isAbout({ namespace, namespaces, pods }: OtherPolicy, pod: PodEndpoint): Truth {
+  if (namespace !== undefined && namespace !== pod.namespace && !hasPlaceholder(namespace)) return false
+  const inNamespace = !namespaces || evaluateSelector(namespaces, namespaceOfPod(pod))
+  return all([inNamespace, !pods || evaluateSelector(pods, pod)])
 }
 
 /**
  * A pod is isolated by each policy that selects it, and one that allows the connection is enough. The decision is only
  * certain if no condition can change it.
  */
-function decideByRules(policies: readonly PolicyJudgement[]): Omit<SideDecision, 'why'> {
+function decideByRules(policies: readonly PolicyResult[]): Omit<SideDecision, 'why'> {
   const allowing = policies.map(({ selects, allows }) => all([selects, allows]))
   const isolating = policies.map(({ selects, allows }) => allows !== true && selects)
   const denying = policies.map(({ selects, allows }) => allows === false && selects)
@@ -175,7 +175,7 @@ function decideByRules(policies: readonly PolicyJudgement[]): Omit<SideDecision,
 }
 
 /** Names suggest whose labels a pod has. */
-const isLikely = (answer: Answer): boolean => hasConditions(answer) && answer.every(one => one.isLikely)
+const isLikely = (answer: Truth): boolean => hasConditions(answer) && answer.every(one => one.isLikely)
 
 /** The same pod by name: replicas of a workload are different pods. */
 const isLoopback = (from: Endpoint, to: Endpoint): boolean =>
@@ -188,33 +188,33 @@ const isLoopback = (from: Endpoint, to: Endpoint): boolean =>
 const isOwnNode = ({ hostIPs }: PodEndpoint, other: Endpoint): boolean =>
   other.type === 'address' && other.ip !== undefined && hostIPs.some(isSameAddress(other.ip))
 
-function judgePolicy(
-  placed: PlacedPolicy,
-  isSelected: Answer,
+function evaluatePolicy(
+  indexed: IndexedPolicy,
+  isSelected: Truth,
   rules: readonly NetworkPolicyRule[],
   { connection, from, to }: ResolvedConnection,
   subject: PodEndpoint,
   { blockOf }: PolicyIndex,
-): PolicyJudgement {
+): PolicyResult {
   const other = rules[0]?.direction === 'Egress' ? to : from
-  const { isTemplate } = placed
+  const { isTemplate } = indexed
   const context = { namespace: subject.namespace, blockOf, isTemplate }
-  const judgements = rules.map((rule): NetworkPolicyRuleJudgement => {
-    const peers = rule.peers.map(peer => judgePeer(peer, other, context))
-    const ports = rule.ports.map(port => judgePort(port, connection, to, isTemplate))
+  const evaluations = rules.map((rule): NetworkPolicyRuleResult => {
+    const peers = rule.peers.map(peer => evaluatePeer(peer, other, context))
+    const ports = rule.ports.map(port => evaluatePort(port, connection, to, isTemplate))
     const [peerMatches, portMatches] = [
       isAnyOf(peers, isTemplate && rule.open),
       isAnyOf(ports, isTemplate && rule.open),
     ]
     return { rule, peers, ports, peerMatches, portMatches, matches: all([peerMatches, portMatches]) }
   })
-  const isOneAdded: Answer = isTemplate && placed.policy.open && [FILLED_IN]
-  const allows = any([...judgements.map(({ matches }) => matches), isOneAdded])
-  return { placed, selects: isSelected, rules: judgements, allows }
+  const isOneAdded: Truth = isTemplate && indexed.policy.open && [FILLED_IN]
+  const allows = any([...evaluations.map(({ matches }) => matches), isOneAdded])
+  return { indexed, selects: isSelected, rules: evaluations, allows }
 }
 
 /** An empty list matches everything. A template may add to each list. */
-function isAnyOf(list: readonly { matches: Answer }[], isOpenList: boolean): Answer {
+function isAnyOf(list: readonly { matches: Truth }[], isOpenList: boolean): Truth {
   const isAdded: readonly Condition[] | false = isOpenList && [FILLED_IN]
   return list.length === 0 ? isAdded || true : any([...list.map(({ matches }) => matches), isAdded])
 }

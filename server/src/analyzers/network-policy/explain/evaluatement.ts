@@ -1,14 +1,14 @@
 import type { SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
+import type { Condition, Truth } from '../../truth.ts'
 import type { NetworkPolicyRule, Peer, PolicyPort } from '../model.ts'
-import type { Answer, Condition } from './answer.ts'
 import type { Endpoint } from './endpoint.ts'
-import type { PlacedPolicy } from './policies.ts'
+import type { IndexedPolicy } from './policies.ts'
 
 /** The result for each part of the policies, as data. */
-export interface PeerJudgement {
+export interface PeerResult {
   peer: Peer
-  matches: Answer
+  matches: Truth
   /** The peer's ipBlock was compared with a pod. */
   onPodIp: boolean
   /** The part that decides. */
@@ -47,9 +47,9 @@ export interface FailedRequirement {
   only: boolean
 }
 
-export interface PortJudgement {
+export interface PortResult {
   port: PolicyPort
-  matches: Answer
+  matches: Truth
   at: Path
   cause: PortCause
 }
@@ -71,23 +71,23 @@ export type PortCause =
   /** Addresses have no named ports. */
   | { type: 'name-of-address' }
 
-export interface NetworkPolicyRuleJudgement {
+export interface NetworkPolicyRuleResult {
   rule: NetworkPolicyRule
   /** Empty: every peer, every port. */
-  peers: PeerJudgement[]
-  ports: PortJudgement[]
-  peerMatches: Answer
-  portMatches: Answer
-  matches: Answer
+  peers: PeerResult[]
+  ports: PortResult[]
+  peerMatches: Truth
+  portMatches: Truth
+  matches: Truth
 }
 
-export interface PolicyJudgement {
-  placed: PlacedPolicy
+export interface PolicyResult {
+  indexed: IndexedPolicy
   /** Never false. */
-  selects: Answer
-  rules: NetworkPolicyRuleJudgement[]
+  selects: Truth
+  rules: NetworkPolicyRuleResult[]
   /** Whether one of the rules matches. */
-  allows: Answer
+  allows: Truth
 }
 
 export type TrafficSide = 'egress' | 'ingress'
@@ -95,7 +95,7 @@ export type TrafficSide = 'egress' | 'ingress'
 export type SideVerdict = 'allowed' | 'denied' | 'depends'
 
 /** What the policies of one end say about the connection. */
-export interface SideJudgement {
+export interface SideResult {
   /** See Steps. */
   cost: number
   side: TrafficSide
@@ -115,9 +115,9 @@ export interface SideJudgement {
   conditions: readonly Condition[]
   likely: 'allowed' | 'denied'
   /** The policy for which they have to be true. */
-  by?: PolicyJudgement
+  by?: PolicyResult
   /** Policies that select the pod for this direction, or may select it. */
-  policies: PolicyJudgement[]
+  policies: PolicyResult[]
   /** Other policies for this direction in its namespace. */
-  others(): PlacedPolicy[]
+  others(): IndexedPolicy[]
 }

@@ -5,12 +5,12 @@ import { assumptionsOf } from './assumptions.ts'
 import { endpointsOf } from './endpoint.ts'
 import { isUnresolved } from './evaluate-port.ts'
 import { evaluateSide, evaluateSideBriefly, type ResolvedConnection } from './evaluate-side.ts'
-import type { NetworkPolicyRuleJudgement, PolicyJudgement, SideJudgement } from './evaluatement.ts'
+import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './evaluatement.ts'
 import type { PolicyIndex } from './policies.ts'
 
 type ByPolicy = ConnectionOutcome['byPolicies'][number]
 
-function outcomeOf(egress: SideJudgement, ingress: SideJudgement, cluster: ManifestCluster): ConnectionOutcome {
+function outcomeOf(egress: SideResult, ingress: SideResult, cluster: ManifestCluster): ConnectionOutcome {
   const sides = [egress, ingress]
   const isDenied = sides.some(({ verdict }) => verdict === 'denied')
   const open = isDenied ? [] : sides.filter(({ verdict }) => verdict === 'depends')
@@ -26,26 +26,26 @@ function outcomeOf(egress: SideJudgement, ingress: SideJudgement, cluster: Manif
 }
 
 /** If the side allows the connection, every rule that does; if not for certain, every isolating policy with the reason. */
-function byPolicies({ side, verdict, why, policies }: SideJudgement): ByPolicy[] {
+function byPolicies({ side, verdict, why, policies }: SideResult): ByPolicy[] {
   if (why !== 'policies') return []
   if (verdict !== 'allowed') {
     const certain = policies.filter(({ selects }) => verdict === 'depends' || selects === true)
-    return certain.map(judgement => ({
+    return certain.map(evaluation => ({
       direction: side,
-      policy: judgement.placed.title,
+      policy: evaluation.indexed.title,
       effect: 'isolate',
-      ...reasonOf(judgement),
+      ...reasonOf(evaluation),
     }))
   }
   const allowing: ByPolicy[] = []
-  for (const { placed, rules } of policies)
+  for (const { indexed, rules } of policies)
     for (const { rule, matches } of rules)
-      if (matches === true) allowing.push({ direction: side, policy: placed.title, effect: 'allow', rule: rule.index })
+      if (matches === true) allowing.push({ direction: side, policy: indexed.title, effect: 'allow', rule: rule.index })
   return allowing
 }
 
 /** The first rule whose peers match is the near miss. */
-function reasonOf({ rules }: PolicyJudgement): Pick<ByPolicy, 'reason' | 'rule'> {
+function reasonOf({ rules }: PolicyResult): Pick<ByPolicy, 'reason' | 'rule'> {
   if (rules.length === 0) return { reason: 'no-rules' }
   const near = nearestPolicyRule(rules)
   if (!near) return { reason: 'no-peer-match' }
@@ -53,24 +53,23 @@ function reasonOf({ rules }: PolicyJudgement): Pick<ByPolicy, 'reason' | 'rule'>
   return { reason: isNamed ? 'named-port-unmatched' : 'ports-mismatch', rule: near.rule.index }
 }
 
-export const nearestPolicyRule = (
-  rules: readonly NetworkPolicyRuleJudgement[],
-): NetworkPolicyRuleJudgement | undefined => rules.find(({ peerMatches }) => peerMatches === true)
+export const nearestPolicyRule = (rules: readonly NetworkPolicyRuleResult[]): NetworkPolicyRuleResult | undefined =>
+  rules.find(({ peerMatches }) => peerMatches === true)
 
-export interface JudgedConnection {
+export interface EvaluatedConnection {
   asking: ResolvedConnection
-  egress: SideJudgement
-  ingress: SideJudgement
+  egress: SideResult
+  ingress: SideResult
   outcome: ConnectionOutcome
 }
 
 /** Whether a connection is allowed: by the source's policies for egress, and by the destination's for ingress. */
-export function judgeConnection(
+export function evaluateConnection(
   connection: Connection,
   index: PolicyIndex,
   cluster: ManifestCluster,
   isBrief = false,
-): JudgedConnection {
+): EvaluatedConnection {
   const asking: ResolvedConnection = endpointsOf(connection, cluster)
   const evaluate = isBrief ? evaluateSideBriefly : evaluateSide
   const egress = evaluate('egress', asking, index)

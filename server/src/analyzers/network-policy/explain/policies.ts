@@ -10,7 +10,7 @@ import { titleIn } from '../../../objects/applied-to.ts'
 import { canDiffer, type KubernetesObject } from '../../../objects/object.ts'
 import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
 import { readerOf } from '../../../objects/struct-reader.ts'
-import { HOLE, hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import { isOutputAt } from '../../../yaml/template/written.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { type Direction, type IPBlock, type NetworkPolicy, rulesForDirection } from '../model.ts'
@@ -18,7 +18,7 @@ import { bucketsBySelector } from '../selector-index.ts'
 import type { Endpoint, PodEndpoint } from './ends.ts'
 
 /** A policy and the object that it was read from. */
-export interface PlacedPolicy {
+export interface IndexedPolicy {
   object: KubernetesObject
   policy: NetworkPolicy
   namespace: string
@@ -31,17 +31,17 @@ export interface PlacedPolicy {
 }
 
 export interface PolicyIndex {
-  inNamespace(namespace: string): readonly PlacedPolicy[]
+  inNamespace(namespace: string): readonly IndexedPolicy[]
   /** Those in a namespace that isolate in a direction. */
-  isolating(namespace: string, direction: Direction): readonly PlacedPolicy[]
+  isolating(namespace: string, direction: Direction): readonly IndexedPolicy[]
   /** Those of them that may select a pod, in the same order. The others certainly do not. */
-  around(pod: PodEndpoint, direction: Direction): readonly PlacedPolicy[]
+  around(pod: PodEndpoint, direction: Direction): readonly IndexedPolicy[]
   /** The isolating ones with a rule that may match the other end. Some are repeated. */
-  admitting(namespace: string, direction: Direction, other: Endpoint): readonly PlacedPolicy[]
+  admitting(namespace: string, direction: Direction, other: Endpoint): readonly IndexedPolicy[]
   /** Those of other engines. */
   others: readonly OtherPolicy[]
   /** Whether a template selects pods whose labels templates of the same chart fill in, and so no pods of other files. */
-  selectsOwnPods(policy: PlacedPolicy): boolean
+  selectsOwnPods(policy: IndexedPolicy): boolean
   blockOf(block: IPBlock): ParsedBlock
 }
 
@@ -56,8 +56,8 @@ export function policiesByNamespace(
   objects: readonly KubernetesObject[],
 ): (namespace: string) => readonly KubernetesObject[] {
   const groups = groupBy(objects, namespaceIn)
-  const open = [...groups].flatMap(([namespace, group]) => (hasHole(namespace) ? group : []))
-  return namespace => [...(groups.get(namespace) ?? []), ...(hasHole(namespace) ? [] : open)]
+  const open = [...groups].flatMap(([namespace, group]) => (hasPlaceholder(namespace) ? group : []))
+  return namespace => [...(groups.get(namespace) ?? []), ...(hasPlaceholder(namespace) ? [] : open)]
 }
 
 /** Reads the policies of a namespace on first use. */
@@ -80,8 +80,8 @@ export function indexPolicies(
   )
   const byPeer = memoizePair((namespace: string, direction: Direction) =>
     bucketsBySelector(
-      possiblyIsolating(namespace, direction).flatMap(placed =>
-        labelsOfPeers(placed, direction).map(labels => ({ placed, labels })),
+      possiblyIsolating(namespace, direction).flatMap(indexed =>
+        labelsOfPeers(indexed, direction).map(labels => ({ indexed, labels })),
       ),
       ({ labels }) => labels,
     ),
@@ -100,43 +100,44 @@ export function indexPolicies(
     admitting: (namespace, direction, other) =>
       other.type === 'address' || mayHaveOtherLabels(other)
         ? possiblyIsolating(namespace, direction)
-        : byPeer(namespace, direction)(other.labels).map(({ placed }) => placed),
+        : byPeer(namespace, direction)(other.labels).map(({ indexed }) => indexed),
     blockOf: memoizeByObject(({ cidr, except }) => ({ cidr: parseCidr(cidr), except: except.map(parseCidr) })),
   }
 }
 
-const memoizePair = <A, B, Answer>(ask: (a: A, b: B) => Answer): ((a: A, b: B) => Answer) => {
+const memoizePair = <A, B, Truth>(ask: (a: A, b: B) => Truth): ((a: A, b: B) => Truth) => {
   const answersTo = memoize((a: A) => memoize((b: B) => ask(a, b)))
   return (a, b) => answersTo(a)(b)
 }
 
-const hasOpenLabels = ({ object, labels, partial }: Workload): boolean =>
-  isInAnyChart(object.uri) && (partial || hasHoles(labels))
+const hasOpenLabels = ({ object, labels, incomplete }: Workload): boolean =>
+  isInAnyChart(object.uri) && (incomplete || hasPlaceholders(labels))
 
-export const isFilledIn = ({ partial, matchLabels }: LabelSelector): boolean => partial || hasHoles(matchLabels)
+export const isFilledIn = ({ incomplete, matchLabels }: LabelSelector): boolean =>
+  incomplete || hasPlaceholders(matchLabels)
 
 const isOpenSelector = (selector: LabelSelector): boolean =>
   isFilledIn(selector) || VARYING_LABELS.some(key => selector.matchLabels.has(key))
 
 /** Whether a template writes policyTypes, or the egress rules that its default depends on. */
-export const hasOpenTypes = ({ object: { root }, policy: { policyTypes } }: PlacedPolicy): boolean =>
-  policyTypes.some(hasHole) ||
+export const hasOpenTypes = ({ object: { root }, policy: { policyTypes } }: IndexedPolicy): boolean =>
+  policyTypes.some(hasPlaceholder) ||
   isOutputAt(root, 'spec', 'policyTypes') ||
   (policyTypes.length === 0 && (isOutputAt(root, 'spec') || isOutputAt(root, 'spec', 'egress')))
 
-const hasHoles = (labels: Labels): boolean => [...labels.values()].some(hasHole)
+const hasPlaceholders = (labels: Labels): boolean => [...labels.values()].some(hasPlaceholder)
 
 /** The labels that a pod certainly needs. */
-const knownLabels = ({ policy: { podSelector } }: PlacedPolicy): Labels =>
+const knownLabels = ({ policy: { podSelector } }: IndexedPolicy): Labels =>
   isOpenSelector(podSelector) ? new Map() : podSelector.matchLabels
 
-const mayHaveOtherLabels = ({ unknown, partial, labels }: PodEndpoint): boolean =>
-  unknown || partial || hasHoles(labels)
+const mayHaveOtherLabels = ({ unknown, incomplete, labels }: PodEndpoint): boolean =>
+  unknown || incomplete || hasPlaceholders(labels)
 
 /** For each peer, the labels that a pod certainly needs. */
-function labelsOfPeers({ policy, isTemplate }: PlacedPolicy, direction: Direction): Labels[] {
+function labelsOfPeers({ policy, isTemplate }: IndexedPolicy, direction: Direction): Labels[] {
   const none: Labels = new Map()
-  if (isTemplate || policy.partial) return [none]
+  if (isTemplate || policy.incomplete) return [none]
   return rulesForDirection(policy, direction).flatMap(({ peers }) =>
     peers.length === 0
       ? [none]
@@ -146,7 +147,7 @@ function labelsOfPeers({ policy, isTemplate }: PlacedPolicy, direction: Directio
   )
 }
 
-function placed(object: KubernetesObject, policy: NetworkPolicy, number: number): PlacedPolicy {
+function placed(object: KubernetesObject, policy: NetworkPolicy, number: number): IndexedPolicy {
   const { name, generateName } = policy.metadata
   const namespace = namespaceOf(policy)
   return {
@@ -163,5 +164,5 @@ function placed(object: KubernetesObject, policy: NetworkPolicy, number: number)
 export const namespaceIn = ({ root, path }: KubernetesObject): string =>
   readerOf(root, path).struct('metadata')?.text('namespace') || 'default'
 
-/** The group of `Kind.neighbours` for the policies of a namespace. */
-export const neighborKey = (namespace: string): string => (hasHole(namespace) ? HOLE : namespace)
+/** The group of `Analyzer.partitionKey` for the policies of a namespace. */
+export const neighborKey = (namespace: string): string => (hasPlaceholder(namespace) ? PLACEHOLDER : namespace)

@@ -5,7 +5,7 @@ import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 
 /** A connection that a request can mean. */
-export interface MeantConnection {
+export interface SuggestedConnection {
   connection: Connection
   /** "db is in shop"; "" if it is certain. */
   condition: string
@@ -15,11 +15,11 @@ export interface MeantConnection {
  * The connections that a request can mean: an end without a namespace can be in several. If both have none, they are in
  * the same one, if possible. A name that no file has can also be in a namespace that no file names, which comes last.
  */
-export function meantConnections(
+export function suggestConnections(
   connection: Connection,
   cluster: ManifestCluster,
   ofPolicies: readonly string[],
-): MeantConnection[] {
+): SuggestedConnection[] {
   const ends = [connection.from, connection.to].map(end => asService(end, cluster, ofPolicies))
   const known = ends.map(end => knownHomes(end, cluster))
   const areFilesPlaced = cluster.namespace === FILES_NAMESPACE && !hasObjects(FILES_NAMESPACE, cluster, ofPolicies)

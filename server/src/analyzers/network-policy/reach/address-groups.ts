@@ -39,7 +39,7 @@ function addressesOf({ rule: { peers } }: NumberedRule, blockOf: PolicyIndex['bl
     return cidr
       ? rangesOfCidr(
           cidr,
-          except.flatMap(hole => hole ?? []),
+          except.flatMap(placeholder => placeholder ?? []),
         )
       : []
   })

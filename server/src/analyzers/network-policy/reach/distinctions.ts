@@ -8,7 +8,7 @@ export interface Distinctions {
   /** Equal for pods that every selector treats alike. */
   labels(pod: Pick<PodEndpoint, 'labels'>): unknown
   /** Equal for pods for which every port name in a rule refers to the same ports. */
-  ports(pod: Pick<PodEndpoint, 'ports' | 'portsKnown' | 'partial'>): unknown
+  ports(pod: Pick<PodEndpoint, 'ports' | 'portsKnown' | 'incomplete'>): unknown
 }
 
 export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex): Distinctions {
@@ -30,9 +30,9 @@ export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex)
           return known ? [[key, known.has(value) ? value : undefined]] : []
         })
         .sort(([a = ''], [b = '']) => (a < b ? -1 : 1)),
-    ports: ({ ports, portsKnown, partial }) => {
+    ports: ({ ports, portsKnown, incomplete }) => {
       const named = ports.filter(({ name }) => names.has(name))
-      return [named.map(({ name, port, protocol }) => [name, port, protocol]), portsKnown, partial]
+      return [named.map(({ name, port, protocol }) => [name, port, protocol]), portsKnown, incomplete]
     },
   }
 }

@@ -6,8 +6,8 @@ import type { ReachScope } from '../../reach.ts'
 import { endpointOfWorkload, type PodEndpoint } from '../explain/endpoint.ts'
 
 /** A larger matrix would be too large to use. */
-const MOST_IN_SCOPE = 1000
-const MOST_AROUND = 4000
+const MAX_IN_SCOPE = 1000
+const MAX_AROUND = 4000
 
 /** Workloads sorted by name: first those in the scope, then the others. */
 export interface ReachEndpoints {
@@ -21,11 +21,11 @@ export function endsOf(cluster: ManifestCluster, { isIn }: ReachScope): ReachEnd
   const all = [...cluster.workloads].sort(byName)
   const own = all.filter(isIn)
   const others = all.filter(workload => !isIn(workload))
-  const workloads = [...own.slice(0, MOST_IN_SCOPE), ...others.slice(0, MOST_AROUND)]
+  const workloads = [...own.slice(0, MAX_IN_SCOPE), ...others.slice(0, MAX_AROUND)]
   return {
     workloads,
     pods: workloads.map(workload => endpointOfWorkload(workload, cluster)),
-    inScope: Math.min(own.length, MOST_IN_SCOPE),
+    inScope: Math.min(own.length, MAX_IN_SCOPE),
     leftOut: all.length - workloads.length,
   }
 }
@@ -51,7 +51,7 @@ export const OTHER_POD: PodEndpoint = {
   podName: undefined,
   workload: undefined,
   unknown: true,
-  partial: false,
+  incomplete: false,
 }
 
 /** "shop/web", with the kind if several have the same name; "web" if the namespace is unknown. */

@@ -7,8 +7,8 @@ import { addressesInWords } from './address-words.ts'
 import type { PodClass } from './pod-classes.ts'
 import type { PolicySet } from './policy-sets.ts'
 import type { NumberedRule, RuleNumbering } from './rule-numbering.ts'
-import { openSelections, type Selection } from './selections.ts'
-import { openSides } from './sides.ts'
+import { createSelections, type Selection } from './selections.ts'
+import { createSides } from './sides.ts'
 import { denies, type VerdictNumbers } from './verdicts.ts'
 
 /** The numbers of the verdicts for pairs of ends. */
@@ -22,9 +22,9 @@ export interface Pairs {
   selection(side: Selection['side'], pods: PodClass): Selection
 }
 
-export function openPairs(index: PolicyIndex, register: RuleNumbering, verdicts: VerdictNumbers): Pairs {
-  const selection = openSelections(index, register)
-  const sides = openSides()
+export function createPairs(index: PolicyIndex, register: RuleNumbering, verdicts: VerdictNumbers): Pairs {
+  const selection = createSelections(index, register)
+  const sides = createSides()
   const addressesFor = openAddresses(index)
   return {
     selection,

@@ -1,5 +1,5 @@
 import { formatIp } from '../../../kubernetes/ip.ts'
-import type { PlacedReach } from '../../reach.ts'
+import type { ReachDraft } from '../../reach.ts'
 import type { PodEndpoint } from '../explain/endpoint.ts'
 import type { Distinctions } from './distinctions.ts'
 import { traitsOf } from './traits.ts'
@@ -22,14 +22,14 @@ export function classesOf(pods: readonly PodEndpoint[], distinctions: Distinctio
     const ports = JSON.stringify(distinctions.ports(pod))
     const number = names.get(ports) ?? names.size + 1
     names.set(ports, number)
-    const { namespace, podIPs, hostNetwork, partial } = pod
+    const { namespace, podIPs, hostNetwork, incomplete } = pod
     const key = JSON.stringify([
       namespace,
       distinctions.labels(pod),
       number,
       podIPs.map(formatIp),
       hostNetwork,
-      partial,
+      incomplete,
     ])
     const found = known.get(key) ?? {
       number: known.size,
@@ -47,7 +47,7 @@ export function classesOf(pods: readonly PodEndpoint[], distinctions: Distinctio
  * between two different pods.
  */
 export function groupPodClasses(
-  matrix: PlacedReach['matrix'],
+  matrix: ReachDraft['matrix'],
   inScope: number,
   classes: readonly PodClass[],
   outside: (pods: PodClass) => unknown,

@@ -1,5 +1,5 @@
 import type { TrafficSide } from '../explain/evaluatement.ts'
-import type { PlacedPolicy } from '../explain/policies.ts'
+import type { IndexedPolicy } from '../explain/policies.ts'
 import type { PodClass } from './pod-classes.ts'
 import { type PortSet, unionOf } from './port-set.ts'
 import type { Destination, NumberedRule, RuleNumbering } from './rule-numbering.ts'
@@ -24,9 +24,9 @@ export interface RuleSet {
   portsAt(destination: Destination): PortSet
 }
 
-export function openPolicySets(
+export function createPolicySets(
   register: RuleNumbering,
-): (side: TrafficSide, selecting: readonly PlacedPolicy[]) => PolicySet {
+): (side: TrafficSide, selecting: readonly IndexedPolicy[]) => PolicySet {
   const sets = new Map<string, PolicySet>()
   const ruleSets = new Map<string, RuleSet>()
   const some = (rules: NumberedRule[]): RuleSet => {
@@ -43,7 +43,7 @@ export function openPolicySets(
       number: sets.size,
       policies,
       ...asked(
-        selecting.flatMap(placed => register.rulesOf(placed, side)),
+        selecting.flatMap(indexed => register.rulesOf(indexed, side)),
         some,
       ),
     }
@@ -61,8 +61,8 @@ function asked(rules: NumberedRule[], some: PolicySet['some']): Pick<PolicySet, 
     some,
     rulesFor(other) {
       if (!other.traits.some(trait => needed.has(trait))) return none
-      const isMeant = ({ means }: NumberedRule) => means(other)
-      const found = known[other.number] ?? (rules.some(isMeant) ? some(rules.filter(isMeant)) : none)
+      const isSuggested = ({ means }: NumberedRule) => means(other)
+      const found = known[other.number] ?? (rules.some(isSuggested) ? some(rules.filter(isSuggested)) : none)
       known[other.number] = found
       return found
     },

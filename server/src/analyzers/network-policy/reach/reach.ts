@@ -1,39 +1,39 @@
 import { memoize } from '../../../base/memoize.ts'
-import { flatMapInSteps, type Steps } from '../../../base/task.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import type { PlacedEnd, PlacedReach, ReachScope } from '../../reach.ts'
+import type { EndpointDraft, ReachDraft, ReachScope } from '../../reach.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
 import type { PodEndpoint } from '../explain/endpoint.ts'
 import type { PolicyIndex } from '../explain/policies.ts'
 import { distinctionsOf } from './distinctions.ts'
 import { endsOf, OTHER_POD, type ReachEndpoints, titlesOf } from './endpoints.ts'
-import { openPairs, type Pairs } from './pairs.ts'
+import { createPairs, type Pairs } from './pairs.ts'
 import { classesOf, groupPodClasses, type PodClass } from './pod-classes.ts'
-import { openRegister, type RuleNumbering } from './rule-numbering.ts'
+import { createRegister, type RuleNumbering } from './rule-numbering.ts'
 import { unseenPeers } from './unseen-peers.ts'
-import { openVerdicts } from './verdicts.ts'
+import { createVerdicts } from './verdicts.ts'
 
 /** The number of pairs of different workloads that fit into memory and into the longest JavaScript string. */
-const MOST_PAIRS = 1_500_000
+const MAX_PAIRS = 1_500_000
 /** The most pairs of different workloads for which denials name their policies. */
 const DETAILED_PAIRS = 100_000
 
 /** The traffic that policies allow between the workloads of a cluster, and between them and everything else. */
-export function* reachIn(cluster: ManifestCluster, index: PolicyIndex, scope: ReachScope): Steps<PlacedReach> {
+export function* reachIn(cluster: ManifestCluster, index: PolicyIndex, scope: ReachScope): Task<ReachDraft> {
   const found = endsOf(cluster, scope)
   const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
   const peers = yield* unseenPeers([...found.pods, ...dns, OTHER_POD], index)
   const strangers = [...peers, ...dns, OTHER_POD]
   const pods = [...found.pods, ...strangers]
   const all = classesOf(pods, distinctionsOf(pods, index))
-  const register = openRegister(index)
-  const verdicts = openVerdicts(new Set(all.slice(0, found.inScope)).size * new Set(all).size > DETAILED_PAIRS)
-  const pairs = openPairs(index, register, verdicts)
+  const register = createRegister(index)
+  const verdicts = createVerdicts(new Set(all.slice(0, found.inScope)).size * new Set(all).size > DETAILED_PAIRS)
+  const pairs = createPairs(index, register, verdicts)
   // Otherwise the first row of the matrix would find the policies of all pods in one step.
-  if (found.inScope > 0) yield* flatMapInSteps(new Set(all), pods => SIDES.map(side => pairs.selection(side, pods)))
+  if (found.inScope > 0) yield* flatMapTask(new Set(all), pods => SIDES.map(side => pairs.selection(side, pods)))
   const ends = yield* narrowed(found, all, pairs, scope)
   const { inScope, leftOut } = ends
   const rest = all.at(-1)
@@ -84,14 +84,14 @@ function* narrowed(
   classes: readonly PodClass[],
   { isDenied }: Pairs,
   { mostConnections }: ReachScope,
-): Steps<ReachEndpoints> {
+): Task<ReachEndpoints> {
   const all = [...new Set(classes)]
   const own = new Set<PodClass>()
   let [inScope, connections] = [0, 0]
   for (const pods of classes.slice(0, ends.inScope)) {
     if (!own.has(pods)) connections += all.filter(other => !isDenied(pods, other) || !isDenied(other, pods)).length
     own.add(pods)
-    if (inScope > 0 && (own.size * all.length > MOST_PAIRS || connections > mostConnections)) break
+    if (inScope > 0 && (own.size * all.length > MAX_PAIRS || connections > mostConnections)) break
     inScope++
     yield
   }
@@ -99,11 +99,11 @@ function* narrowed(
 }
 
 /** Ends of the same class have the same row. */
-function* matrixOf(classes: readonly PodClass[], inScope: number, { between }: Pairs): Steps<number[][]> {
+function* matrixOf(classes: readonly PodClass[], inScope: number, { between }: Pairs): Task<number[][]> {
   const own = classes.slice(0, inScope)
   const rowOf = memoize((from: PodClass) => classes.map(to => between(from, to)))
   const shortRowOf = memoize((from: PodClass) => own.map(to => between(from, to)))
-  return yield* flatMapInSteps(classes.entries(), ([i, from]) => [i < inScope ? rowOf(from) : shortRowOf(from)])
+  return yield* flatMapTask(classes.entries(), ([i, from]) => [i < inScope ? rowOf(from) : shortRowOf(from)])
 }
 
 /** If an end is a single pod, the diagonal is the connection of the pod to itself. */
@@ -125,13 +125,13 @@ function describe(
   classes: readonly PodClass[],
   matrix: number[][],
   pairs: Pairs,
-): PlacedEnd[] {
+): EndpointDraft[] {
   const titles = titlesOf(ends.workloads)
   const outsideOf = memoize((pods: PodClass) => outsideWith(pods, pairs))
   const own = ends.workloads.map((workload, i) => ({ workload, title: titles[i] ?? '', pods: classes[i] }))
   const seen = new Set(classes.slice(0, ends.workloads.length))
   const groups = groupPodClasses(matrix, ends.inScope, classes, pods => (seen.has(pods) ? outsideOf(pods) : ''))
-  const workloads = own.flatMap(({ workload, title, pods }, i): PlacedEnd[] =>
+  const workloads = own.flatMap(({ workload, title, pods }, i): EndpointDraft[] =>
     pods
       ? [
           {

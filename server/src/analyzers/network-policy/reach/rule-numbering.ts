@@ -1,10 +1,10 @@
 import { memoize } from '../../../base/memoize.ts'
 import { protocolOf } from '../defaults.ts'
 import type { Endpoint } from '../explain/endpoint.ts'
-import { isMatch, judgePort } from '../explain/evaluate-port.ts'
+import { evaluatePort, isMatch } from '../explain/evaluate-port.ts'
 import { meansEnd, rulesFor } from '../explain/evaluate-side.ts'
 import type { TrafficSide } from '../explain/evaluatement.ts'
-import type { PlacedPolicy, PolicyIndex } from '../explain/policies.ts'
+import type { IndexedPolicy, PolicyIndex } from '../explain/policies.ts'
 import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
 import type { PodClass } from './pod-classes.ts'
 import { EVERY_PORT, HIGHEST, LOWEST, PORT_PROTOCOLS, type PortRange } from './port-set.ts'
@@ -33,37 +33,37 @@ export interface Destination {
 
 /** Numbers policies and rules on first use. */
 export interface RuleNumbering {
-  policies: PlacedPolicy[]
+  policies: IndexedPolicy[]
   rules: NumberedRule[]
-  policyNumber(placed: PlacedPolicy): number
-  rulesOf(placed: PlacedPolicy, side: TrafficSide): NumberedRule[]
+  policyNumber(indexed: IndexedPolicy): number
+  rulesOf(indexed: IndexedPolicy, side: TrafficSide): NumberedRule[]
 }
 
-export function openRegister({ blockOf }: PolicyIndex): RuleNumbering {
-  const policies: PlacedPolicy[] = []
+export function createRegister({ blockOf }: PolicyIndex): RuleNumbering {
+  const policies: IndexedPolicy[] = []
   const rules: NumberedRule[] = []
-  const policyNumber = memoize((placed: PlacedPolicy) => policies.push(placed) - 1)
+  const policyNumber = memoize((indexed: IndexedPolicy) => policies.push(indexed) - 1)
   const known = { egress: memoize(numbered('egress')), ingress: memoize(numbered('ingress')) }
 
-  function numbered(side: TrafficSide): (placed: PlacedPolicy) => NumberedRule[] {
-    return placed => rulesFor(side, placed).map(rule => numberedRule(rule, placed, side))
+  function numbered(side: TrafficSide): (indexed: IndexedPolicy) => NumberedRule[] {
+    return indexed => rulesFor(side, indexed).map(rule => numberedRule(rule, indexed, side))
   }
-  function numberedRule(rule: NetworkPolicyRule, placed: PlacedPolicy, side: TrafficSide): NumberedRule {
-    const context = { namespace: placed.namespace, blockOf }
+  function numberedRule(rule: NetworkPolicyRule, indexed: IndexedPolicy, side: TrafficSide): NumberedRule {
+    const context = { namespace: indexed.namespace, blockOf }
     const one: NumberedRule = {
       number: rules.length,
-      policy: policyNumber(placed),
+      policy: policyNumber(indexed),
       side,
       rule,
       hasNames: hasNamedPorts(rule),
-      traits: rule.peers.length === 0 ? [ANY_POD] : rule.peers.map(peer => neededTrait(peer, placed.namespace)),
+      traits: rule.peers.length === 0 ? [ANY_POD] : rule.peers.map(peer => neededTrait(peer, indexed.namespace)),
       means: byNumber(({ pod }) => meansEnd(rule, pod, context)),
       portsAt: portsFinder(rule),
     }
     rules.push(one)
     return one
   }
-  return { policies, rules, policyNumber, rulesOf: (placed, side) => known[side](placed) }
+  return { policies, rules, policyNumber, rulesOf: (indexed, side) => known[side](indexed) }
 }
 
 /** Like `memoize`, but fast enough for hundreds of thousands of pairs. */
@@ -97,7 +97,7 @@ function rangesOf(port: PolicyPort, destination: Endpoint): PortRange[] {
   if (!protocol) return []
   const cuts = [...new Set([LOWEST, ...cutsOf(port, destination)])].filter(isPort).sort((a, b) => a - b)
   return cuts.flatMap((first, i) => {
-    const { cause } = judgePort(port, { protocol, port: first }, destination)
+    const { cause } = evaluatePort(port, { protocol, port: first }, destination)
     return isMatch(cause) ? [{ protocol, first, last: (cuts[i + 1] ?? HIGHEST + 1) - 1 }] : []
   })
 }

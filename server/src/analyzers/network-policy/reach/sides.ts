@@ -1,6 +1,6 @@
 import type { ReachSide } from '../../../api/reach.ts'
 import { memoize } from '../../../base/memoize.ts'
-import { FILLED_IN } from '../explain/answer.ts'
+import { FILLED_IN } from '../../truth.ts'
 import type { AddressEndpoint, Endpoint } from '../explain/endpoint.ts'
 import { decideWithoutRules } from '../explain/evaluate-side.ts'
 import type { PodClass } from './pod-classes.ts'
@@ -10,58 +10,62 @@ import type { Destination, NumberedRule } from './rule-numbering.ts'
 import type { Selection } from './selections.ts'
 
 /** The result at one end: the allowed ports and their rules. There is only one object for equal results. */
-export interface JudgedSide {
+export interface EvaluatedSide {
   number: number
-  judged: ReachSide
+  evaluated: ReachSide
   ports: PortSet
   /** The same result without its policies and ports. */
-  unnamed?: JudgedSide
+  unnamed?: EvaluatedSide
 }
 
 export interface Sides {
   /** An address has no policies. */
-  address: JudgedSide
+  address: EvaluatedSide
   /** For a pod that connects to itself. */
-  loopback(selection: Selection): JudgedSide
-  withPods(selection: Selection, other: PodClass): JudgedSide
+  loopback(selection: Selection): EvaluatedSide
+  withPods(selection: Selection, other: PodClass): EvaluatedSide
   /** For an address that these rules of the selection match. */
-  withAddress(selection: Selection, rules: NumberedRule[]): JudgedSide
+  withAddress(selection: Selection, rules: NumberedRule[]): EvaluatedSide
 }
 
 const ADDRESS: AddressEndpoint = { type: 'address', title: '', ip: undefined }
 /** For addresses, which have no named ports, and for rules without names, for which the number does not matter. */
 const NO_NAMES = 0
 
-export function openSides(): Sides {
-  const knownFor = memoize((_: string | undefined) => new Map<number, JudgedSide>())
-  const unmatched = new Map<Selection, JudgedSide>()
+export function createSides(): Sides {
+  const knownFor = memoize((_: string | undefined) => new Map<number, EvaluatedSide>())
+  const unmatched = new Map<Selection, EvaluatedSide>()
   let count = 0
   const unnamed = memoize((why: ReachSide['why']) =>
     memoize((allowed: ReachSide['allowed']) => ({
       number: count++,
-      judged: { allowed, why, policies: [] },
+      evaluated: { allowed, why, policies: [] },
       ports: [],
     })),
   )
 
-  function intern(key: number, dependsOn: string | undefined, judge: () => Omit<JudgedSide, 'number'>): JudgedSide {
+  function intern(
+    key: number,
+    dependsOn: string | undefined,
+    evaluate: () => Omit<EvaluatedSide, 'number'>,
+  ): EvaluatedSide {
     const known = knownFor(dependsOn)
     const found = known.get(key)
     if (found) return found
-    const { judged, ports } = judge()
+    const { evaluated, ports } = evaluate()
     const side = {
       number: count++,
-      judged: dependsOn === undefined ? judged : { ...judged, dependsOn },
+      evaluated: dependsOn === undefined ? evaluated : { ...evaluated, dependsOn },
       ports,
-      unnamed: unnamed(judged.why)(dependsOn === undefined ? judged.allowed : 'depends'),
+      unnamed: unnamed(evaluated.why)(dependsOn === undefined ? evaluated.allowed : 'depends'),
     }
     known.set(key, side)
     return side
   }
   const settled = (why: ReachSide['why'], set: Pick<PolicySet, 'number' | 'policies'>, dependsOn?: string) =>
     intern(settledKey(why, set), dependsOn, () => sideOf(why, set.policies, why === 'host-network' ? [] : OPEN))
-  const judge = ({ set, side, pods, dependsOn }: Selection, other: Other, rules: RuleSet) => {
-    const isFilledIn = other.end.type === 'pod' && other.end.partial
+  const evaluate = ({ set, side, pods, dependsOn }: Selection, other: Other, rules: RuleSet) => {
+    const isFilledIn = other.end.type === 'pod' && other.end.incomplete
     const destination = side === 'ingress' ? { end: pods.pod, names: pods.names } : other
     const at = rules.hasNames ? destination : { end: destination.end, names: NO_NAMES }
     return intern(ruledKey(set, rules, at.names), dependsOn ?? (isFilledIn ? FILLED_IN.on : undefined), () =>
@@ -70,7 +74,7 @@ export function openSides(): Sides {
   }
   const withEnd = (selection: Selection, other: Other, isSelf: boolean, rules: () => RuleSet) => {
     const why = whyWithoutRules(selection, other.end, isSelf)
-    return why ? settled(why, selection.set, selection.dependsOn) : judge(selection, other, rules())
+    return why ? settled(why, selection.set, selection.dependsOn) : evaluate(selection, other, rules())
   }
   const endOf = ({ pod, names }: PodClass): Other => ({ end: pod, names })
   const withPods = (selection: Selection, other: PodClass) =>
@@ -80,8 +84,8 @@ export function openSides(): Sides {
     loopback: selection =>
       withEnd(selection, endOf(selection.pods), true, () => selection.set.rulesFor(selection.pods)),
     withPods(selection, other) {
-      const { hostNetwork, partial } = other.pod
-      if (hostNetwork || partial || selection.set.rulesFor(other).rules.length > 0) return withPods(selection, other)
+      const { hostNetwork, incomplete } = other.pod
+      if (hostNetwork || incomplete || selection.set.rulesFor(other).rules.length > 0) return withPods(selection, other)
       // Most pods match no rule, and have the same result.
       const known = unmatched.get(selection)
       const found = known ?? withPods(selection, other)
@@ -122,8 +126,8 @@ function whyWithoutRules({ pods, set }: Selection, other: Endpoint, isSelf: bool
   }
 }
 
-function sideOf(why: ReachSide['why'], policies: number[], ports: PortSet): Omit<JudgedSide, 'number'> {
-  return { judged: { allowed: allowedOf(why, ports), why, policies }, ports }
+function sideOf(why: ReachSide['why'], policies: number[], ports: PortSet): Omit<EvaluatedSide, 'number'> {
+  return { evaluated: { allowed: allowedOf(why, ports), why, policies }, ports }
 }
 
 function allowedOf(why: ReachSide['why'], ports: PortSet): ReachSide['allowed'] {

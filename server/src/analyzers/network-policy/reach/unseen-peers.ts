@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts'
-import type { Steps } from '../../../base/task.ts'
+import type { Task } from '../../../base/task.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import { selects } from '../../../objects/selectors.ts'
 import { podOf } from '../dns-pod.ts'
@@ -13,13 +13,13 @@ import { labelsFor } from '../selected-pods.ts'
 import { neededTrait, traitsOf } from './traits.ts'
 
 /** At most this many are listed. */
-const MOST = 100
+const MAX = 100
 
 /**
  * A pod for each peer that rules allow and that none of the known pods matches: those of other repositories, and those
  * that operators create.
  */
-export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex): Steps<PodEndpoint[]> {
+export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex): Task<PodEndpoint[]> {
   const found = new Map<string, PodEndpoint>()
   const byTrait = groupBy(
     known.flatMap(pod => traitsOf(pod).map(trait => ({ trait, pod }))),
@@ -30,7 +30,7 @@ export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex):
     for (const peer of index
       .inNamespace(namespace)
       .flatMap(({ policy }) => allRules(policy).flatMap(rule => rule.peers))) {
-      if (found.size === MOST) return [...found.values()]
+      if (found.size === MAX) return [...found.values()]
       yield
       if (byTrait.get(neededTrait(peer, namespace))?.some(({ pod }) => meansPeer(peer, pod, context))) continue
       const pod = podFor(peer, namespace)
@@ -41,8 +41,8 @@ export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex):
 }
 
 /** "pods with app=web in shop", "every pod in namespaces with team=ops". undefined for addresses, and for unknown labels. */
-function podFor({ podSelector, namespaceSelector, partial }: Peer, own: string): PodEndpoint | undefined {
-  if (partial || (!podSelector && !namespaceSelector)) return undefined
+function podFor({ podSelector, namespaceSelector, incomplete }: Peer, own: string): PodEndpoint | undefined {
+  if (incomplete || (!podSelector && !namespaceSelector)) return undefined
   const namespaceLabels = namespaceSelector ? labelsFor(namespaceSelector) : new Map([[NAMESPACE_NAME_LABEL, own]])
   const labels = podSelector ? labelsFor(podSelector) : new Map<string, string>()
   const isPossible =

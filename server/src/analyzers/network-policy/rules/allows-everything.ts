@@ -18,12 +18,12 @@ const withoutConditions = defineCheck<PolicyContext>()({
   messages: {
     all: 'A rule without peers and ports allows {what}. No other policy can block it.',
   },
-  check({ policy }, { report, shared }) {
-    if (policy.partial) return
+  check({ policy }, { report, memo }) {
+    if (policy.incomplete) return
     for (const rule of allRules(policy)) {
-      const { direction, index, path, peers, ports, partial } = rule
-      if (partial || peers.length > 0 || ports.length > 0 || !isolates(policy, direction)) continue
-      if (shared(exposuresOf).has(rule) || shared(emptyListsOf).has(rule)) continue
+      const { direction, index, path, peers, ports, incomplete } = rule
+      if (incomplete || peers.length > 0 || ports.length > 0 || !isolates(policy, direction)) continue
+      if (memo(exposuresOf).has(rule) || memo(emptyListsOf).has(rule)) continue
       const title = `Remove ${SECTIONS[direction]} rule ${index + 1} (the other rules still apply)`
       // A single rule may be intended.
       const fixes =
@@ -37,13 +37,13 @@ const withoutDestination = defineCheck<PolicyContext>()({
   messages: {
     anywhere: 'Without "to", this rule allows these ports to every destination, inside and outside the cluster.',
   },
-  check({ policy }, { report, shared }) {
-    if (policy.partial || !isolates(policy, 'Egress')) return
+  check({ policy }, { report, memo }) {
+    if (policy.incomplete || !isolates(policy, 'Egress')) return
     if (policy.egress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
     const reported = new Set<string>()
     for (const rule of policy.egress) {
-      const { path, peers, ports, partial } = rule
-      if (partial || peers.length > 0 || ports.length === 0 || shared(emptyListsOf).has(rule)) continue
+      const { path, peers, ports, incomplete } = rule
+      if (incomplete || peers.length > 0 || ports.length === 0 || memo(emptyListsOf).has(rule)) continue
       if (ports.some(port => isDnsPort(port, 'UDP') || isDnsPort(port, 'TCP'))) continue
       const numbers = ports.map(({ port, endPort }) => `${port}-${endPort}`).join()
       if (!reported.has(numbers)) report('anywhere', atKey([...path, 'ports']))

@@ -3,7 +3,7 @@ import { defineRule } from '../../rule.ts'
 import { coversSelector } from '../covers.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { MOST_COMPARED } from '../lookup.ts'
+import { MAX_COMPARED } from '../lookup.ts'
 import { rulesForDirection } from '../model.ts'
 import { DIRECTIONS, directionPlace } from '../parts.ts'
 import { hasSameNamespaceCode } from '../pod-policies.ts'
@@ -39,20 +39,20 @@ policyTypes: [Ingress]`),
     undone:
       'This policy blocks no {direction} traffic: "{by}" allows all of it for the same pods, and policies are additive.',
   },
-  check(review, { report }) {
-    const { policy, lookup } = review
-    if (policy.partial) return
+  check(target, { report }) {
+    const { policy, lookup } = target
+    if (policy.incomplete) return
     for (const type of DIRECTIONS) {
       if (!isolates(policy, type) || rulesForDirection(policy, type).length > 0) continue
       const by = lookup
-        .policies(namespaceOf(policy), policy.podSelector.matchLabels, MOST_COMPARED)
+        .policies(namespaceOf(policy), policy.podSelector.matchLabels, MAX_COMPARED)
         .find(
           other =>
             rulesForDirection(other.policy, type).some(
-              ({ peers, ports, partial }) => !partial && peers.length + ports.length === 0,
+              ({ peers, ports, incomplete }) => !incomplete && peers.length + ports.length === 0,
             ) &&
-            isOtherPolicy(review, other) &&
-            hasSameNamespaceCode(review.object, other.object) &&
+            isOtherPolicy(target, other) &&
+            hasSameNamespaceCode(target.object, other.object) &&
             isolates(other.policy, type) &&
             coversSelector(other.policy.podSelector, policy.podSelector),
         )

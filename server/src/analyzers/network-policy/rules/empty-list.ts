@@ -35,9 +35,9 @@ export default defineRule<PolicyContext>()({
     ports: 'An empty "ports" allows every port. List the ports, or remove the key if that is intended.',
     port: 'An empty port allows every {protocol} port. Enter the port, or write only "protocol: {protocol}" if that is intended.',
   },
-  check({ policy }, { report, shared }) {
-    for (const port of shared(emptyPortsOf)) report('port', atEntry(port.path), { protocol: protocolOf(port) })
-    for (const [rule, keys] of shared(emptyListsOf)) {
+  check({ policy }, { report, memo }) {
+    for (const port of memo(emptyPortsOf)) report('port', atEntry(port.path), { protocol: protocolOf(port) })
+    for (const [rule, keys] of memo(emptyListsOf)) {
       for (const key of keys) {
         const path = [...rule.path, key]
         const removeKey: FixPlan = { title: `Remove "${key}" (allows the same)`, changes: [{ op: 'remove', path }] }

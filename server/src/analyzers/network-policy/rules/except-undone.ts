@@ -55,13 +55,13 @@ ingress:
     peer: '{word} does not block {what}: item {by} of this list allows it, and one matching item is enough.',
     other: '{word} does not block {what}: policy "{by}" allows it for the same pods.',
   },
-  check(review, { report }) {
-    if (review.policy.partial) return
-    const rivalsIn = memoize((direction: Direction) => rivals(direction, review))
-    for (const rule of allRules(review.policy)) {
+  check(target, { report }) {
+    if (target.policy.incomplete) return
+    const rivalsIn = memoize((direction: Direction) => rivals(direction, target))
+    for (const rule of allRules(target.policy)) {
       const undone = rule.peers
         .filter(hasExclusions)
-        .flatMap(peer => exclusionsOf(peer, review))
+        .flatMap(peer => exclusionsOf(peer, target))
         .flatMap(exclusion => {
           const by = rivalsIn(rule.direction).find(
             one => exclusion.isAllowedBy(one) && (one.rule === rule || coversPorts(one.rule.ports, rule.ports)),

@@ -79,19 +79,19 @@ spec:
       'Most network plugins do not apply policies to the pods of {kind} "{name}", because they use hostNetwork.',
     peer: 'Most network plugins do not match the pods of {kind} "{name}" by label, because they use hostNetwork. Try an ipBlock with the node addresses.',
   },
-  check(review, { report }) {
-    const { policy } = review
-    const own = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(review))
+  check(target, { report }) {
+    const { policy } = target
+    const own = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(target))
     if (own) report('selected', atKey(policy.podSelector.path), nameOf(own))
     for (const peer of allRules(policy).flatMap(({ peers }) => peers)) {
       const { podSelector } = peer
-      const other = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, review)) : undefined
+      const other = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, target)) : undefined
       if (other && podSelector) report('peer', atKey(podSelector.path), nameOf(other))
     }
   },
 })
 
 const hostOnly = (workloads: readonly Workload[]): Workload | undefined =>
-  workloads.every(({ hostNetwork, partial }) => hostNetwork && !partial) ? workloads[0] : undefined
+  workloads.every(({ hostNetwork, incomplete }) => hostNetwork && !incomplete) ? workloads[0] : undefined
 
 const nameOf = ({ kind, name }: Workload) => ({ kind, name })

@@ -4,7 +4,7 @@ import { defineRule } from '../../rule.ts'
 import { coversSelector } from '../covers.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { MOST_COMPARED } from '../lookup.ts'
+import { MAX_COMPARED } from '../lookup.ts'
 import { isSectionGiven, sectionPath, specPath } from '../parts.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
@@ -39,10 +39,10 @@ egress:
     implied:
       'Without policyTypes this policy also blocks all ingress to the selected pods. If that is not intended, set policyTypes: [Egress].',
   },
-  check(review, { report }) {
-    const { policy } = review
-    if (policy.partial || policy.policyTypes.length > 0 || policy.egress.length === 0) return
-    if (isSectionGiven(review, 'Ingress') || isIsolatedAnyway(review)) return
+  check(target, { report }) {
+    const { policy } = target
+    if (policy.incomplete || policy.policyTypes.length > 0 || policy.egress.length === 0) return
+    if (isSectionGiven(target, 'Ingress') || isIsolatedAnyway(target)) return
     const spec = specPath(policy)
     report(
       'implied',
@@ -53,14 +53,14 @@ egress:
   },
 })
 
-const isIsolatedAnyway = (review: PolicyContext): boolean =>
-  review.lookup
-    .policies(namespaceOf(review.policy), review.policy.podSelector.matchLabels, MOST_COMPARED)
+const isIsolatedAnyway = (target: PolicyContext): boolean =>
+  target.lookup
+    .policies(namespaceOf(target.policy), target.policy.podSelector.matchLabels, MAX_COMPARED)
     .some(
       other =>
-        isOtherPolicy(review, other) &&
+        isOtherPolicy(target, other) &&
         other.policy.policyTypes.includes('Ingress') &&
-        coversSelector(other.policy.podSelector, review.policy.podSelector),
+        coversSelector(other.policy.podSelector, target.policy.podSelector),
     )
 
 const withTypes = (path: Path, value: string[]): FixPlan => ({

@@ -44,15 +44,15 @@ ingress:
   messages: {
     owner: 'This selects no pods: these labels belong to {kind} "{name}" itself. Its pods have {labels}.',
   },
-  check(review, { report }) {
-    const { policy } = review
+  check(target, { report }) {
+    const { policy } = target
     const peers = allRules(policy).flatMap(one => one.peers)
     const asked = [
       { selector: policy.podSelector, namespaces: [namespaceOf(policy)] },
-      ...peers.map(peer => ({ selector: peer.podSelector, namespaces: namespacesOfPeer(peer, review) })),
+      ...peers.map(peer => ({ selector: peer.podSelector, namespaces: namespacesOfPeer(peer, target) })),
     ]
     for (const { selector, namespaces } of asked) {
-      const owner = selector && findUnmatchedSelector(selector, namespaces, review)?.owner
+      const owner = selector && findUnmatchedSelector(selector, namespaces, target)?.owner
       if (!owner) continue
       const { kind, name } = owner
       report('owner', atKey(selector.path), { kind, name, labels: shown(owner) }, { fixes: fixes(selector, owner) })

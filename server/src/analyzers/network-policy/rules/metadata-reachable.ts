@@ -50,13 +50,13 @@ egress:
     reachable:
       'This range includes 169.254.169.254, where most clouds return node credentials. Exclude it unless the pods need them.',
   },
-  check({ policy }, { report, shared }) {
+  check({ policy }, { report, memo }) {
     const address = parseCidr(ADDRESS)
-    if (policy.partial || !address || !isolates(policy, 'Egress')) return
+    if (policy.incomplete || !address || !isolates(policy, 'Egress')) return
     const rules = policy.egress.filter(one => opensPort(one, 'TCP', 80))
     if (rules.some(({ peers }) => peers.length === 0)) return
     for (const rule of rules) {
-      if (shared(emptyListsOf).has(rule)) continue
+      if (memo(emptyListsOf).has(rule)) continue
       for (const { ipBlock } of rule.peers) {
         if (!ipBlock || (parseCidr(ipBlock.cidr)?.prefix ?? 32) > WIDE || !includesRange(ipBlock)(address)) continue
         const fixes = [{ title: `Exclude ${ADDRESS}`, changes: exceptFrom(ipBlock, [ADDRESS]) }]

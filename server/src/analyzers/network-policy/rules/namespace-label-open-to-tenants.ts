@@ -52,9 +52,9 @@ ingress:
   messages: {
     open: 'This allows pods from every namespace: anyone who can create pods in the cluster can give them these labels.',
   },
-  check(review, { report }) {
-    const { policy } = review
-    if (policy.partial || !isolates(policy, 'Ingress')) return
+  check(target, { report }) {
+    const { policy } = target
+    if (policy.incomplete || !isolates(policy, 'Ingress')) return
     // A rule that allows everything is the larger problem.
     if (policy.ingress.some(({ peers, ports }) => peers.length + ports.length === 0)) return
     for (const { peers } of policy.ingress) {
@@ -62,19 +62,19 @@ ingress:
         const { path, namespaceSelector, podSelector } = peer
         if (!namespaceSelector || !podSelector || !selectsAllNamespaces(namespaceSelector) || selectsAll(podSelector))
           continue
-        report('open', atValue([...path, 'namespaceSelector']), {}, { fixes: onlyWhereTheyAre(peer, review) })
+        report('open', atValue([...path, 'namespaceSelector']), {}, { fixes: onlyWhereTheyAre(peer, target) })
       }
     }
   },
 })
 
 /** A fix only if the checked files have such pods in exactly one namespace. */
-function onlyWhereTheyAre(peer: Peer, review: PolicyContext): FixPlan[] {
-  const namespaces = [...new Set(podsMatchingPeer(peer, review).map(({ namespace }) => namespace))]
+function onlyWhereTheyAre(peer: Peer, target: PolicyContext): FixPlan[] {
+  const namespaces = [...new Set(podsMatchingPeer(peer, target).map(({ namespace }) => namespace))]
   const [only] = namespaces
   if (only === undefined || namespaces.length > 1 || !isDns1123Label(only)) return []
   const path = [...peer.path, 'namespaceSelector']
-  if (only === namespaceOf(review.policy)) {
+  if (only === namespaceOf(target.policy)) {
     return [{ title: 'Allow only pods from this namespace', changes: [{ op: 'remove', path }] }]
   }
   const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: only } }

@@ -3,7 +3,7 @@ import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import type { Change } from '../../../yaml/change.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../rule.ts'
 import { networkPolicyExample } from '../example.ts'
 import { allRules } from '../parts.ts'
@@ -50,7 +50,7 @@ ingress:
   check({ policy, cluster }, { report }) {
     const selectors = allRules(policy).flatMap(({ peers }) => peers.flatMap(peer => peer.namespaceSelector ?? []))
     for (const { value, at, change, hasOthers } of selectors.flatMap(nameConditions)) {
-      if (hasHole(value) || isCarried(value, cluster)) continue
+      if (hasPlaceholder(value) || isCarried(value, cluster)) continue
       const isKnown = cluster.namespaces.has(value)
       const isSure = isKnown || BUILT_IN.has(value)
       // Next to other labels, "name" is part of a platform's own scheme.
@@ -69,8 +69,8 @@ interface UnknownLabelValue {
   hasOthers?: boolean
 }
 
-function nameConditions({ path, matchLabels, matchExpressions, partial }: LabelSelector): UnknownLabelValue[] {
-  if (partial) return []
+function nameConditions({ path, matchLabels, matchExpressions, incomplete }: LabelSelector): UnknownLabelValue[] {
+  if (incomplete) return []
   const label = matchLabels.get('name')
   const own = [...path, 'matchLabels', 'name']
   const labels: UnknownLabelValue[] =
@@ -94,6 +94,6 @@ function nameConditions({ path, matchLabels, matchExpressions, partial }: LabelS
 }
 
 function isCarried(value: string, { namespaces }: ManifestCluster): boolean {
-  for (const { labels, partial } of namespaces.values()) if (partial || labels.get('name') === value) return true
+  for (const { labels, incomplete } of namespaces.values()) if (incomplete || labels.get('name') === value) return true
   return false
 }

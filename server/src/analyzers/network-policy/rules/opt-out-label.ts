@@ -4,7 +4,7 @@ import { defineRule } from '../../rule.ts'
 import { optOutsOf } from '../coverage.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { MOST_COMPARED } from '../lookup.ts'
+import { MAX_COMPARED } from '../lookup.ts'
 import { DIRECTIONS } from '../parts.ts'
 import { isFinal, isolatingPolicies, policiesOfWorkload } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -32,24 +32,24 @@ policyTypes: [Ingress]`,
     open: 'Anyone who can create pods here can avoid this policy with the label "{key}". Select all pods.',
     used: 'Anyone who can create pods here can avoid this policy with the label "{key}", as {kind} "{name}" does. Select all pods.',
   },
-  check(review, { report }) {
-    const { policy, object, cluster } = review
-    if (policy.partial || !isFinal(object)) return
+  check(target, { report }) {
+    const { policy, object, cluster } = target
+    if (policy.incomplete || !isFinal(object)) return
     const namespace = namespaceOf(policy)
     const directions = DIRECTIONS.filter(one => isolates(policy, one))
     const condition = optOutsOf(policy)
       .slice(0, ENOUGH)
       .find(({ key, values: [value = 'true'] }) =>
         directions.some(
-          one => isolatingPolicies({ namespace, labels: new Map([[key, value]]) }, one, review)?.length === 0,
+          one => isolatingPolicies({ namespace, labels: new Map([[key, value]]) }, one, target)?.length === 0,
         ),
       )
     if (!condition) return
     const users = cluster
       .workloadsIn(namespace)
-      .slice(0, MOST_COMPARED)
+      .slice(0, MAX_COMPARED)
       .filter(({ labels }) => !meets(labels, condition))
-    const user = users.find(pod => directions.some(one => policiesOfWorkload(pod, one, review)?.length === 0))
+    const user = users.find(pod => directions.some(one => policiesOfWorkload(pod, one, target)?.length === 0))
     const data = { key: condition.key, ...(user && { kind: user.kind, name: user.name }) }
     report(user ? 'used' : 'open', atValue([...condition.path, 'key']), data, {
       fixes: [{ title: 'Select all pods', changes: [{ op: 'set', path: policy.podSelector.path, value: {} }] }],

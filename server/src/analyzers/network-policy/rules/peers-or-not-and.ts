@@ -41,11 +41,11 @@ ingress:
     elsewhere:
       'This allows every pod in the selected namespaces: separate items are combined with OR. No pod in "{namespace}" has these labels, so put both selectors in one item.',
   },
-  check(review, { report }) {
-    const namespace = namespaceOf(review.policy)
-    for (const rule of allRules(review.policy)) {
+  check(target, { report }) {
+    const namespace = namespaceOf(target.policy)
+    for (const rule of allRules(target.policy)) {
       const pair = pairOf(rule)
-      const message = pair && evidenceIn(pair, review)
+      const message = pair && evidenceIn(pair, target)
       if (message)
         report(message, atEntry(pair.pods.path), { namespace }, { fixes: [{ ...joinPair(pair), preferred: true }] })
     }

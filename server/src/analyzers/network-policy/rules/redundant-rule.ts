@@ -8,7 +8,7 @@ import { DIRECTIONS, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 /** Every rule is compared with every other one, so longer lists are not checked. */
-const MOST_COMPARED = 100
+const MAX_COMPARED = 100
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/redundant-rule',
@@ -50,7 +50,7 @@ ingress:
     covered: '{section} rule {by} already allows all of this, so this rule has no effect.',
   },
   check({ policy }, { report }) {
-    if (policy.partial) return
+    if (policy.incomplete) return
     const namespace = namespaceOf(policy)
     for (const direction of DIRECTIONS) {
       for (const { rule, by } of coveredIn(rulesForDirection(policy, direction), namespace)) {
@@ -82,7 +82,7 @@ function coveredIn(
   rules: readonly NetworkPolicyRule[],
   namespace: string,
 ): { rule: NetworkPolicyRule; by: NetworkPolicyRule }[] {
-  if (rules.length > MOST_COMPARED) return []
+  if (rules.length > MAX_COMPARED) return []
   return rules.flatMap(rule => {
     const by = rules.find(
       wide =>

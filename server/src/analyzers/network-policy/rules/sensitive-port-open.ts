@@ -42,9 +42,9 @@ export default defineRule<PolicyContext>()({
       'This opens {server} (TCP {port}) to addresses anywhere on the internet. Allow only the ranges of its clients.',
     cluster: 'This opens {server} (TCP {port}) to every pod in every namespace. Allow only its clients.',
   },
-  check(_, { report, shared }) {
-    for (const [rule, { audience, server, port, peer }] of shared(exposuresOf)) {
-      if (shared(emptyListsOf).has(rule)) continue
+  check(_, { report, memo }) {
+    for (const [rule, { audience, server, port, peer }] of memo(exposuresOf)) {
+      if (memo(emptyListsOf).has(rule)) continue
       report(audience, atEntry((peer ?? rule).path), { server, port }, { fixes: onlyOwnNamespace(rule) })
     }
   },

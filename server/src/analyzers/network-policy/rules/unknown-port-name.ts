@@ -14,21 +14,27 @@ const unknownName = defineCheck<PolicyContext>()({
     known:
       'This port allows nothing: no container of these pods has a port named "{name}". Their named ports: {known}.',
   },
-  check(review, { report }) {
-    for (const { port, name, listed, ports, wide } of namedPorts(review)) {
+  check(target, { report }) {
+    for (const { port, name, listed, ports, wide } of namedPorts(target)) {
       if (ports.some(one => one.name === name)) continue
       const known = [...new Set(ports.flatMap(one => (one.name === '' ? [] : [one.name])))]
-      const meant = nearest(
+      const suggestion = nearest(
         name,
         known.filter(one => portNameProblem(one) === undefined),
       )
       const path = [...port.path, 'port']
       // "https" next to "http" is not a typo, but a port that is switched off.
-      const isSpare = meant !== undefined && listed.has(meant)
+      const isSpare = suggestion !== undefined && listed.has(suggestion)
       const fixes =
-        meant === undefined || isSpare
+        suggestion === undefined || isSpare
           ? []
-          : [{ title: `Change to ${meant}`, preferred: !wide, changes: [{ op: 'set' as const, path, value: meant }] }]
+          : [
+              {
+                title: `Change to ${suggestion}`,
+                preferred: !wide,
+                changes: [{ op: 'set' as const, path, value: suggestion }],
+              },
+            ]
       report(
         known.length > 0 ? 'known' : 'none',
         atValue(path),
@@ -43,8 +49,8 @@ const otherProtocol = defineCheck<PolicyContext>()({
   messages: {
     other: 'This port allows nothing: "{name}" is {had} on these pods, not {protocol}.',
   },
-  check(review, { report }) {
-    for (const { port, name, ports } of namedPorts(review)) {
+  check(target, { report }) {
+    for (const { port, name, ports } of namedPorts(target)) {
       const protocol = protocolOf(port)
       const [first, ...more] = [...new Set(ports.filter(one => one.name === name).map(one => one.protocol))]
       if (first === undefined || first === protocol || more.includes(protocol)) continue

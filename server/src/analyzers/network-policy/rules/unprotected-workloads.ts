@@ -8,7 +8,7 @@ import { type NamespaceCoverage, namespaceCoverage, needsPolicy, optOutsOf } fro
 import { defaultDenyFixes, type Host } from '../default-deny.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
-import { MOST_COMPARED } from '../lookup.ts'
+import { MAX_COMPARED } from '../lookup.ts'
 import type { Direction } from '../model.ts'
 import { DIRECTIONS, SECTIONS, specPath } from '../parts.ts'
 import { isFinal } from '../pod-policies.ts'
@@ -43,31 +43,31 @@ type Report = RuleContext<unknown, keyof typeof DEFINITION.messages>['report']
 
 export default defineRule<PolicyContext>()({
   ...DEFINITION,
-  check(review, { report }) {
-    const { policy, object } = review
+  check(target, { report }) {
+    const { policy, object } = target
     const namespace = namespaceOf(policy)
-    const leading = review.leadingPolicyIn(namespace)
-    if (!leading || isOtherPolicy(review, leading) || policy.partial) return
-    const coverage = namespaceCoverage({ namespace, object }, review)
-    if (DIRECTIONS.every(one => coverage[one].length === 0) || hasOtherCause(review)) return
-    reportGaps({ namespace, object, metadata: policy.metadata }, atKey(specPath(policy)), coverage, review, report)
+    const leading = target.leadingPolicyIn(namespace)
+    if (!leading || isOtherPolicy(target, leading) || policy.incomplete) return
+    const coverage = namespaceCoverage({ namespace, object }, target)
+    if (DIRECTIONS.every(one => coverage[one].length === 0) || hasOtherCause(target)) return
+    reportGaps({ namespace, object, metadata: policy.metadata }, atKey(specPath(policy)), coverage, target, report)
   },
 })
 
 /** The same rule for a namespace that has no policy to report it at. */
 export const withoutPolicies = defineRule<ClusterContext & { workload: Workload }>()({
   ...DEFINITION,
-  check(review, { report }) {
-    const { workload } = review
-    const found = review.withoutPolicies(workload.namespace)
+  check(target, { report }) {
+    const { workload } = target
+    const found = target.withoutPolicies(workload.namespace)
     if (!found || !isSameObject(found.leading.object, workload.object)) return
-    reportGaps(workload, atValue([...workload.metadata.path, 'name']), found.coverage, review, report)
+    reportGaps(workload, atValue([...workload.metadata.path, 'name']), found.coverage, target, report)
   },
 })
 
-function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, review: ClusterContext, report: Report): void {
+function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: ClusterContext, report: Report): void {
   const { namespace } = host
-  const isIsolated = (one: Direction) => review.index.isolating(namespace, one).length > 0
+  const isIsolated = (one: Direction) => target.index.isolating(namespace, one).length > 0
   const hasPolicies = DIRECTIONS.some(isIsolated)
   const [exposed] = coverage.Ingress.flatMap(serversIn)
   const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !hasPolicies)) || isIsolated(one)
@@ -82,7 +82,7 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, review: 
     ([which, same]) => `${same.map(one => SECTIONS[one]).join(' or ')} for ${which}`,
   )
   const related = gaps.flatMap(one =>
-    coverage[one].slice(0, MOST_RELATED).map(({ object, metadata }) => ({
+    coverage[one].slice(0, MAX_RELATED).map(({ object, metadata }) => ({
       object,
       at: atKey(metadata.path),
       message: `No policy restricts its ${SECTIONS[one]}.`,
@@ -96,11 +96,11 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, review: 
   report(exposed ? 'server' : 'open', at, data, {
     ...(exposed && { severity: 'warning' }),
     related,
-    fixes: defaultDenyFixes(host, gaps, review.lookup),
+    fixes: defaultDenyFixes(host, gaps, target.lookup),
   })
 }
 
-const MOST_RELATED = 10
+const MAX_RELATED = 10
 
 const namesOf = (all: readonly { name: string }[]): string =>
   [...all.slice(0, 2).map(({ name }) => name), ...(all.length > 2 ? ['…'] : [])].join(', ')
@@ -108,13 +108,13 @@ const namesOf = (all: readonly { name: string }[]): string =>
 const serversIn = (pod: Workload) => serversOf(pod).map(({ server }) => ({ kind: pod.kind, name: pod.name, server }))
 
 /** Other rules report a misspelled selector, and a label that avoids the default deny. A patch can change a selector. */
-const hasOtherCause = (review: PolicyContext): boolean =>
-  review.lookup
-    .policiesIn(namespaceOf(review.policy))
-    .slice(0, MOST_COMPARED)
+const hasOtherCause = (target: PolicyContext): boolean =>
+  target.lookup
+    .policiesIn(namespaceOf(target.policy))
+    .slice(0, MAX_COMPARED)
     .some(
       ({ policy, namespace, object }) =>
         !isFinal(object) ||
         optOutsOf(policy).length > 0 ||
-        findUnmatchedSelector(policy.podSelector, [namespace], review),
+        findUnmatchedSelector(policy.podSelector, [namespace], target),
     )

@@ -15,12 +15,12 @@ const inOwnNamespace = defineCheck<PolicyContext>()({
   },
   check({ policy, cluster }, { report }) {
     const namespace = namespaceOf(policy)
-    if (policy.metadata.namespace === '' || policy.metadata.partial || namespace === 'kube-system') return
+    if (policy.metadata.namespace === '' || policy.metadata.incomplete || namespace === 'kube-system') return
     // A policy for the DNS pods is in their namespace.
     if (isDnsSelector(policy.podSelector)) return
-    for (const { peers, partial } of policy.egress) {
+    for (const { peers, incomplete } of policy.egress) {
       // netpol/peers-or-not-and reports two items that were meant as one.
-      if (partial || peers.some(({ namespaceSelector, podSelector }) => namespaceSelector && !podSelector)) continue
+      if (incomplete || peers.some(({ namespaceSelector, podSelector }) => namespaceSelector && !podSelector)) continue
       for (const peer of peers.filter(isOwnDns)) {
         if (cluster.workloadsIn(namespace).some(({ labels }) => peer.podSelector && selects(peer.podSelector, labels)))
           continue
@@ -36,8 +36,8 @@ const inOwnNamespace = defineCheck<PolicyContext>()({
   },
 })
 
-const isOwnDns = ({ podSelector, namespaceSelector, partial }: Peer): boolean =>
-  !partial && !namespaceSelector && podSelector !== undefined && isDnsSelector(podSelector)
+const isOwnDns = ({ podSelector, namespaceSelector, incomplete }: Peer): boolean =>
+  !incomplete && !namespaceSelector && podSelector !== undefined && isDnsSelector(podSelector)
 
 const withOwnLabels = defineCheck<PolicyContext>()({
   messages: {
@@ -70,7 +70,7 @@ const withOwnLabels = defineCheck<PolicyContext>()({
 /** Whether the peer selects pods by a label that only the DNS pods have. */
 const isForDns = ({ podSelector }: Peer): boolean =>
   podSelector !== undefined &&
-  !podSelector.partial &&
+  !podSelector.incomplete &&
   Array.from(DNS_LABELS).some(([key, value]) => podSelector.matchLabels.get(key) === value)
 
 /** kustomize only adds labels to matchLabels. */

@@ -1,6 +1,6 @@
 import type { Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
-import { hasPlaceholder } from '../../../yaml/template/script-placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { hasScriptPlaceholder } from '../../../yaml/template/script-placeholder.ts'
 import type { AnyObject } from '../model.ts'
 import type { AnnotatedKind } from './known-annotation.ts'
 
@@ -9,7 +9,7 @@ export function annotationsOf(model: AnyObject): { key: string; value: string; p
   const { kind, metadata } = model
   if (kind === 'GuardedObject') return []
   return [...metadata.annotations].flatMap(([key, value]) =>
-    hasHole(key) || hasHole(value) || hasPlaceholder(value)
+    hasPlaceholder(key) || hasPlaceholder(value) || hasScriptPlaceholder(value)
       ? []
       : [{ key, value, path: [...metadata.path, 'annotations', key], holder: kind }],
   )

@@ -74,12 +74,12 @@ function optionsProblem(text: string, { of }: Of<'options'>): ValueProblem | und
   const odd = options.find(option => !isOption(option, of))
   if (odd === undefined) return undefined
   const name = odd.split('=')[0]?.trim() ?? ''
-  const meant = sameWord(name, Object.keys(of))
-  const values = meant === undefined ? undefined : of[meant]
+  const suggestion = sameWord(name, Object.keys(of))
+  const values = suggestion === undefined ? undefined : of[suggestion]
   const takes =
-    meant === undefined
+    suggestion === undefined
       ? `a list of ${formatShortList(Object.keys(of), identity)}`
-      : joined(values?.map(value => optionOf(meant, value)) ?? [], 'or', identity)
+      : joined(values?.map(value => optionOf(suggestion, value)) ?? [], 'or', identity)
   const right = options.map(option => (isOption(option, of) ? option : mendedOption(option, of)))
   return { takes, odd, ...(right.every(option => option !== undefined) && { better: right.join(',') }) }
 }

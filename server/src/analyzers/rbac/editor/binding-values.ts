@@ -41,9 +41,9 @@ function roleRefValues(key: unknown, { binding, index }: EditedBinding): ValueSu
   const isOfCluster = binding.kind === 'ClusterRoleBinding'
   const kind = isOfCluster ? 'ClusterRole' : binding.roleRef.kind
   const namespace = namespaceOf(binding)
-  const isMeant = (role: { namespace: string }) =>
+  const isSuggested = (role: { namespace: string }) =>
     role.namespace === '' ? kind !== 'Role' : kind !== 'ClusterRole' && role.namespace === namespace
-  const own = index.roles.filter(isMeant).map(role => ({
+  const own = index.roles.filter(isSuggested).map(role => ({
     value: role.model.metadata.name,
     detail: role.title,
     documentation: () => roleHover(role, index),
@@ -84,11 +84,11 @@ function accounts({ namespace }: Subject, { binding, index, isWhole, context }: 
 function accountOf(
   { model, title, namespace }: LocatedObject,
   index: RbacIndex,
-  { around }: CheckContext,
+  { deployed }: CheckContext,
 ): ValueSuggestion {
   const { name } = model.metadata
   const user = `system:serviceaccount:${namespace}:${name}`
-  const documentation = () => userHover(title, user, index, around !== undefined)
+  const documentation = () => userHover(title, user, index, deployed !== undefined)
   return { value: name, detail: title, documentation }
 }
 

@@ -1,9 +1,9 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Outline } from '../../editing.ts'
-import type { PlacedExplanation } from '../../explanation.ts'
+import type { ExplanationDraft } from '../../explanation.ts'
 import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
 import { namespaceOf } from '../defaults.ts'
 import { indexOfOthers } from '../deployed-index.ts'
@@ -23,7 +23,7 @@ import { questions, summary } from './summary.ts'
 import { TEMPLATES } from './templates.ts'
 
 /** The answer at the end of a line: "allowed · Role shop/reader rule 1", "denied", "denied by the webhook". */
-function answer(explanation: PlacedExplanation): string {
+function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'rbac') return explanation.verdict()
   const { allowed, by, bucketPermission, dependsOn = [] } = explanation.outcome
   if (allowed === 'depends') return `depends on ${formatShortList(dependsOn, identity)}`
@@ -91,7 +91,7 @@ const values: Editing['values'] = (object, cursor, context) => {
   const { path, mark } = cursor
   const [field, step, key] = path.slice(object.path.length)
   const index = indexOfOthers(object, context)
-  const isWhole = (text: string) => text !== '' && !text.includes(mark) && !hasHole(text)
+  const isWhole = (text: string) => text !== '' && !text.includes(mark) && !hasPlaceholder(text)
   if (field === 'metadata') {
     if (step === 'namespace') return namespaceValues([], index, context, isWhole)
     return metadataValues(object, cursor, context)

@@ -3,15 +3,15 @@ import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { resourceIn } from '../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { defaultUser } from '../../../request/user.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import { accountOf, namespaceOf } from '../defaults.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { type AnyBinding, isBinding, isRole, type PolicyRule, type Subject } from '../model.ts'
-import { placedRbac, type RbacIndex } from '../rbac-index.ts'
+import { indexedRbac, type RbacIndex } from '../rbac-index.ts'
 import { rbacObject } from './read-one.ts'
 
-const MOST = 6
+const MAX = 6
 
 type Sender = Pick<ApiRequest, 'user' | 'groups'>
 
@@ -19,8 +19,8 @@ type Sender = Pick<ApiRequest, 'user' | 'groups'>
 export function examples(object: KubernetesObject, context: CheckContext): ApiRequest[] {
   const model = rbacObject(object, context)
   if (!model) return []
-  const index = indexAround(object, context)
-  const placed = placedRbac(object, model)
+  const index = deployedIndex(object, context)
+  const placed = indexedRbac(object, model)
   if (isRole(model)) {
     const role = { ...placed, model }
     const [binding] = index.bindingsOf(role)
@@ -41,7 +41,7 @@ function givenRules(index: RbacIndex, { roleRef }: AnyBinding, namespace: string
 }
 
 const requestsFor = (rules: readonly PolicyRule[], who: Sender | undefined, namespace: string): ApiRequest[] =>
-  rules.slice(0, MOST).flatMap(rule => requestFor(rule, who ?? defaultUser(), namespace) ?? [])
+  rules.slice(0, MAX).flatMap(rule => requestFor(rule, who ?? defaultUser(), namespace) ?? [])
 
 /** undefined if a pattern or a template leaves the requested object open. */
 function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiRequest | undefined {
@@ -68,7 +68,7 @@ function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiReques
   }
 }
 
-const isPlain = (text: string): boolean => text !== '*' && !text.includes('*') && !hasHole(text)
+const isPlain = (text: string): boolean => text !== '*' && !text.includes('*') && !hasPlaceholder(text)
 
 /** The identity of the first subject that a request can have. */
 function whoOf(binding: AnyBinding): Sender | undefined {
@@ -81,7 +81,8 @@ function whoOf(binding: AnyBinding): Sender | undefined {
 
 function subjectAsUser(subject: Subject, binding: AnyBinding): Sender | undefined {
   const { kind, name } = subject
-  if (name === '' || hasHole(name) || hasHole(subject.namespace) || hasHole(namespaceOf(binding))) return undefined
+  if (name === '' || hasPlaceholder(name) || hasPlaceholder(subject.namespace) || hasPlaceholder(namespaceOf(binding)))
+    return undefined
   if (kind === 'User') return { user: name, groups: impliedGroups(name) }
   if (kind === 'Group') return { user: 'someone', groups: [...new Set([name, 'system:authenticated'])] }
   const account = kind === 'ServiceAccount' ? accountOf(subject, binding) : undefined

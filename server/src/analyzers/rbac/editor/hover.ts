@@ -2,7 +2,7 @@ import { paragraphs } from '../../../base/markdown.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { Spot } from '../../../yaml/spot.ts'
 import { plainName } from '../../access-lists/access-lists.ts'
 import { groupHover } from '../../access-lists/editor/group-hover.ts'
@@ -11,11 +11,11 @@ import { urlHover } from '../../access-lists/editor/url-hover.ts'
 import { verbHover } from '../../access-lists/editor/verb-hover.ts'
 import type { CheckContext } from '../../context.ts'
 import { annotationKeyHover } from '../annotations/editing.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { isClusterScoped } from '../lint/cluster-scoped.ts'
 import { ROLE_FORM } from '../lists.ts'
-import { type AnyRole, isBinding, isRole, type LocatedObject, type PlacedBinding, type PolicyRule } from '../model.ts'
-import { type GrantedRole, placedRbac, type RbacIndex } from '../rbac-index.ts'
+import { type AnyRole, type IndexedBinding, isBinding, isRole, type LocatedObject, type PolicyRule } from '../model.ts'
+import { type GrantedRole, indexedRbac, type RbacIndex } from '../rbac-index.ts'
 import { bucketNameHover } from '../sdewan/editor/annotation-hover.ts'
 import { rbacObject } from './read-one.ts'
 import { bindingHover, givenInWords, roleHover, ruleHover } from './role-hover.ts'
@@ -34,16 +34,16 @@ export function hover(object: KubernetesObject, spot: Omit<Spot, 'span'>, contex
   if (!model) return undefined
   const own = spot.path.slice(object.path.length)
   const isWhole = WHOLE.has(own.join('.'))
-  const placed = placedRbac(object, model)
+  const placed = indexedRbac(object, model)
   if (isRole(model)) {
     if (isWhole)
-      return roleHover(indexed({ ...placed, model }, indexAround(object, context)), indexAround(object, context))
+      return roleHover(indexed({ ...placed, model }, deployedIndex(object, context)), deployedIndex(object, context))
     return own[0] === 'rules' ? inRule(model, own.slice(1), spot, context) : undefined
   }
   if (isBinding(model)) return inBinding({ ...placed, model }, isWhole, own, object, context)
   if (!isWhole) return undefined
   const user = `system:serviceaccount:${placed.namespace}:${model.metadata.name}`
-  return userHover(placed.title, user, indexAround(object, context), context.around !== undefined)
+  return userHover(placed.title, user, deployedIndex(object, context), context.deployed !== undefined)
 }
 
 /** The role's own place in the index, which the index's functions expect. */
@@ -64,20 +64,20 @@ function inRule(
 }
 
 function inBinding(
-  binding: PlacedBinding,
+  binding: IndexedBinding,
   isWhole: boolean,
   [field, part]: Path,
   object: KubernetesObject,
   context: CheckContext,
 ): HoverText {
-  const index = indexAround(object, context)
+  const index = deployedIndex(object, context)
   const found = index.roleOf(binding)
   // If a document is checked alone, the contents of other files are unknown.
-  const given = context.around || found.isDefault ? found : undefined
+  const given = context.deployed || found.isDefault ? found : undefined
   if (isWhole) return bindingHover(binding, index, given)
   if (field === 'roleRef' && (part === undefined || part === 'name')) return given && roleRefHover(given, index)
   const subject = field === 'subjects' && part !== undefined ? binding.model.subjects[Number(part)] : undefined
-  return subject && subjectHover(subject, binding, index, context.around !== undefined)
+  return subject && subjectHover(subject, binding, index, context.deployed !== undefined)
 }
 
 const roleRefHover = (given: GrantedRole, index: RbacIndex): string =>
@@ -92,7 +92,7 @@ function ruleValueHover(
   version: Minor,
 ): string | undefined {
   const text = isList(list) ? rule[list][index] : undefined
-  if (text === undefined || hasHole(text)) return undefined
+  if (text === undefined || hasPlaceholder(text)) return undefined
   switch (list) {
     case 'verbs':
       return verbHover(text, requestKindOf(rule), specialInWords(text))

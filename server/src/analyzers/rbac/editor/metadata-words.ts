@@ -1,11 +1,11 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, KeySuggestion, ValueSuggestion } from '../../editing.ts'
 import { formatShortList, identity } from '../../quoting.ts'
 import { annotationSuggestions } from '../annotations/editing.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { isRole } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { knownBuckets } from '../sdewan/editor/known-buckets.ts'
@@ -26,7 +26,7 @@ export const metadataValues: Editing['values'] = (object, cursor, context): Valu
   return found ? found.values.map(value => ({ value })) : []
 }
 
-const isWhole = (text: string, mark: string): boolean => !text.includes(mark) && !hasHole(text)
+const isWhole = (text: string, mark: string): boolean => !text.includes(mark) && !hasPlaceholder(text)
 
 /** `path` is the path of a key or of its value. */
 function wordsAt(object: KubernetesObject, path: Path, context: CheckContext): KeySuggestion[] {
@@ -37,14 +37,14 @@ function wordsAt(object: KubernetesObject, path: Path, context: CheckContext): K
   const model = rbacObject(object, context)
   if (!model) return []
   const { kind } = model
-  if (list === 'labels') return kind === 'ClusterRole' ? aggregationLabels(indexAround(object, context)) : []
+  if (list === 'labels') return kind === 'ClusterRole' ? aggregationLabels(deployedIndex(object, context)) : []
   if (list === 'annotations') {
     const others = annotationSuggestions(kind).filter(({ key }) => key !== AUTOUPDATE.key)
     if (kind === 'ServiceAccount') return others
     return isRole(model) ? [AUTOUPDATE, permission(context), ...others] : [AUTOUPDATE, ...others]
   }
   const isSelector = first === 'aggregationRule' && own.at(-2) === 'matchLabels'
-  return isSelector ? selectedLabels(indexAround(object, context)) : []
+  return isSelector ? selectedLabels(deployedIndex(object, context)) : []
 }
 
 const AUTOUPDATE: KeySuggestion = {
@@ -107,7 +107,7 @@ function bucketLabel(object: KubernetesObject, context: CheckContext): KeySugges
   return [
     {
       key: names.label,
-      values: knownBuckets(indexAround(object, context), context, names),
+      values: knownBuckets(deployedIndex(object, context), context, names),
       detail: 'the bucket',
       documentation: () => `Writing the object requires a role whose \`${names.annotation}\` allows this value.`,
     },

@@ -1,4 +1,4 @@
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { ValueSuggestion } from '../../editing.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -7,16 +7,16 @@ import type { RbacIndex } from '../rbac-index.ts'
 export function namespaceValues(
   first: readonly string[],
   { roles, bindings, serviceAccounts }: RbacIndex,
-  { around }: CheckContext,
+  { deployed }: CheckContext,
   isWhole: (text: string) => boolean,
 ): ValueSuggestion[] {
-  const cluster = around?.().cluster
+  const cluster = deployed?.().cluster
   const written = [...(cluster?.namespaces.keys() ?? [])]
   const used = [...roles, ...bindings, ...serviceAccounts].map(({ namespace }) => namespace)
   const working = (cluster?.workloads ?? []).map(({ namespace }) => namespace)
   // "default" is also the namespace of objects that do not set one.
   const found = [...written, ...used, ...working].filter(name => name !== 'default')
   return [...first, ...found, 'default', 'kube-system']
-    .filter(name => isWhole(name) && !hasHole(name))
+    .filter(name => isWhole(name) && !hasPlaceholder(name))
     .map(value => ({ value }))
 }

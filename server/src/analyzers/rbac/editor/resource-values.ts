@@ -58,6 +58,6 @@ const virtualIn = (group: string, { kind }: AnyRole, version: Minor): SuggestedV
     .filter(one => one.group === group && !one.resource.includes('<'))
     .filter(({ since }) => since === undefined || minorOf(since) <= version)
     .filter(({ resource }) => kind === 'ClusterRole' || resourceIn(group, resource.split('/')[0] ?? '')?.namespaced)
-    .map(({ resource, what }) => ({ value: resource, detail: shorten(what, LONGEST) }))
+    .map(({ resource, what }) => ({ value: resource, detail: shorten(what, MAX_LENGTH) }))
 
-const LONGEST = 60
+const MAX_LENGTH = 60

@@ -2,18 +2,18 @@ import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { capital } from '../../../base/wording.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { unknownInWords } from '../explain/trace/binding-step.ts'
-import type { AnyRole, LocatedObject, PlacedBinding, PolicyRule } from '../model.ts'
+import type { AnyRole, IndexedBinding, LocatedObject, PolicyRule } from '../model.ts'
 import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
 import { ruleInWords, subjectsInWords } from '../words.ts'
 
-const MOST = 10
+const MAX = 10
 
 /** What a role grants in plain words, and the subjects of its bindings in the files. */
 export function roleHover(role: LocatedObject<AnyRole>, index: RbacIndex): string {
   return paragraphs(
     `**${escapeMarkdown(role.title)}**`,
     aggregationInWords(role.model, index.rulesOf(role)),
-    rulesInWords(index.rulesOf(role), role.model.partial),
+    rulesInWords(index.rulesOf(role), role.model.incomplete),
     holdersInWords(index.bindingsOf(role)),
   )
 }
@@ -23,7 +23,7 @@ export const ruleHover = (rule: PolicyRule): string =>
   paragraphs(`**Rule ${rule.index + 1}**`, escapeMarkdown(`${sentence(ruleInWords(rule))}.`))
 
 /** What a binding grants, where, and to which subjects; `given` is the role, if other files were checked. */
-export function bindingHover(binding: PlacedBinding, index: RbacIndex, given: GrantedRole | undefined): string {
+export function bindingHover(binding: IndexedBinding, index: RbacIndex, given: GrantedRole | undefined): string {
   const { model, namespace, title } = binding
   const { title: role } = index.roleOf(binding)
   const where = namespace === '' ? 'in the whole cluster' : `only in namespace ${namespace}`
@@ -38,13 +38,13 @@ export function givenInWords(given: GrantedRole): string {
   return paragraphs(rules, unknown && escapeMarkdown(unknown))
 }
 
-function rulesInWords(rules: readonly EffectiveRule[], partial: boolean): string {
-  if (rules.length === 0) return partial ? '' : 'It grants nothing.'
-  const lines = rules.slice(0, MOST).map(({ rule, from }) => {
+function rulesInWords(rules: readonly EffectiveRule[], incomplete: boolean): string {
+  if (rules.length === 0) return incomplete ? '' : 'It grants nothing.'
+  const lines = rules.slice(0, MAX).map(({ rule, from }) => {
     const origin = from ? ` (from ${from.title})` : ''
     return `- ${escapeMarkdown(`${ruleInWords(rule)}${origin}`)}`
   })
-  const more = rules.length > MOST ? [`- and ${rules.length - MOST} more rules`] : []
+  const more = rules.length > MAX ? [`- and ${rules.length - MAX} more rules`] : []
   return [...lines, ...more].join('\n')
 }
 
@@ -55,12 +55,12 @@ function aggregationInWords(role: AnyRole, rules: readonly EffectiveRule[]): str
   return `Kubernetes replaces its rules with those of the ClusterRoles that ${code('aggregationRule')} selects.${found}`
 }
 
-function holdersInWords(bindings: readonly PlacedBinding[]): string | undefined {
+function holdersInWords(bindings: readonly IndexedBinding[]): string | undefined {
   if (bindings.length === 0) return undefined
-  const lines = bindings.slice(0, MOST).map(({ title, model, namespace }) => {
+  const lines = bindings.slice(0, MAX).map(({ title, model, namespace }) => {
     return `- ${escapeMarkdown(`${title}: ${subjectsInWords(model.subjects, namespace)}`)}`
   })
-  const more = bindings.length > MOST ? [`- and ${bindings.length - MOST} more bindings`] : []
+  const more = bindings.length > MAX ? [`- and ${bindings.length - MAX} more bindings`] : []
   return ['Granted by', ...lines, ...more].join('\n')
 }
 

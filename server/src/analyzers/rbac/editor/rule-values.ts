@@ -78,7 +78,7 @@ function resourceNameValues({ rule, role, index, isWhole, context }: EditedRule)
   const known = NAMED.filter(isNamed).flatMap(([, , valuesOf]) => valuesOf(index))
   const namespaces =
     rule.resources.includes('namespaces') && rule.apiGroups.includes('')
-      ? [...(context.around?.().cluster.namespaces.keys() ?? [])].map(value => ({ value }))
+      ? [...(context.deployed?.().cluster.namespaces.keys() ?? [])].map(value => ({ value }))
       : []
   const own = role.rules.flatMap(({ resourceNames }) => resourceNames).map(value => ({ value }))
   return [...known, ...namespaces, ...own].filter(({ value }) => isWhole(value))

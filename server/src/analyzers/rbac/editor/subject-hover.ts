@@ -1,24 +1,24 @@
 import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { membersInWords, userInWords } from '../../access-lists/editor/identity-words.ts'
 import { accountOf } from '../defaults.ts'
-import type { PlacedBinding, Subject } from '../model.ts'
+import type { IndexedBinding, Subject } from '../model.ts'
 import { type Granted, grantsOf } from '../permissions/grants.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { ruleInWords, subjectInWords } from '../words.ts'
 
-const MOST = 12
+const MAX = 12
 
 /** Who a subject is, and all its permissions in the files. */
 export function subjectHover(
   subject: Subject,
-  binding: PlacedBinding,
+  binding: IndexedBinding,
   index: RbacIndex,
   hasAround: boolean,
 ): string | undefined {
   const { kind, name } = subject
-  if (name === '' || hasHole(name)) return undefined
+  if (name === '' || hasPlaceholder(name)) return undefined
   const title = subjectInWords(subject, binding.namespace)
   if (kind === 'Group')
     return permissionsHover(title, membersInWords(name), known(grantsOf(undefined, [name], index), hasAround))
@@ -41,11 +41,11 @@ function userWords(title: string, user: string): string | undefined {
 }
 
 function permissionsHover(title: string, who: string | undefined, { rules, unknown }: Granted): string {
-  const lines = rules.slice(0, MOST).map(({ effective, binding }) => {
+  const lines = rules.slice(0, MAX).map(({ effective, binding }) => {
     const where = binding.namespace === '' ? '' : `in ${binding.namespace}: `
     return `- ${escapeMarkdown(`${where}${ruleInWords(effective.rule)} (${binding.title})`)}`
   })
-  const more = rules.length > MOST ? [`- and ${rules.length - MOST} more`] : []
+  const more = rules.length > MAX ? [`- and ${rules.length - MAX} more`] : []
   const missing = [...new Set(unknown.map(({ given }) => given.title))]
   return paragraphs(
     `**${escapeMarkdown(title)}**`,

@@ -1,15 +1,15 @@
 import { counted } from '../../../base/wording.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Question } from '../../editing.ts'
 import { identity, joined, quoteIfNeeded } from '../../quoting.ts'
 import { namespaceOf } from '../defaults.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { type AnyRole, isBinding, isRole, type LocatedObject, type ServiceAccount } from '../model.ts'
-import { placedRbac, type RbacIndex } from '../rbac-index.ts'
+import { indexedRbac, type RbacIndex } from '../rbac-index.ts'
 import { readGuarded } from '../sdewan/guarded-object.ts'
-import { bucketNames, pluralMeant } from '../sdewan/names.ts'
+import { bucketNames, suggestPlural } from '../sdewan/names.ts'
 import { ruleInWords, subjectInWords } from '../words.ts'
 import { rbacObject } from './read-one.ts'
 
@@ -20,9 +20,9 @@ export const summary: Editing['summary'] = (object, context) => {
     const bucket = readGuarded(object).metadata.labels.get(bucketNames(context.bucketPermission).label)
     return bucket ? `In bucket ${quoteIfNeeded(bucket)}` : undefined
   }
-  if (!context.around || hasHole(model.metadata.name)) return undefined
-  const index = indexAround(object, context)
-  const placed = placedRbac(object, model)
+  if (!context.deployed || hasPlaceholder(model.metadata.name)) return undefined
+  const index = deployedIndex(object, context)
+  const placed = indexedRbac(object, model)
   if (isRole(model)) return roleSummary({ ...placed, model }, index)
   if (!isBinding(model)) return accountSummary(model, index)
   if (model.roleRef.name === '') return undefined
@@ -54,7 +54,7 @@ function accountSummary(account: ServiceAccount, index: RbacIndex): string | und
 
 /** A name from a template, or the same name in another namespace, can still mean the object once it is deployed. */
 const unbound = ({ metadata }: AnyRole | ServiceAccount, named: readonly { name: string }[]): string | undefined =>
-  named.some(({ name }) => name.endsWith(metadata.name) || hasHole(name))
+  named.some(({ name }) => name.endsWith(metadata.name) || hasPlaceholder(name))
     ? undefined
     : 'No binding in these files names it'
 
@@ -68,17 +68,17 @@ export const questions: Editing['questions'] = (object, context) => {
   if (!model) return guardedQuestions(object, context)
   if (model.kind !== 'ServiceAccount') return [{ title: 'Who has access to...', page: 'holders' }]
   const { name } = model.metadata
-  return model.partial || name === ''
+  return model.incomplete || name === ''
     ? []
     : [{ title: `What can ${name} do?`, page: 'permissions', about: userOf(model) }]
 }
 
 function guardedQuestions(object: KubernetesObject, { bucketPermission }: CheckContext): Question[] {
   const names = bucketNames(bucketPermission)
-  const { of, metadata, partial } = readGuarded(object)
+  const { of, metadata, incomplete } = readGuarded(object)
   const { name, namespace, labels } = metadata
-  const resource = pluralMeant(of, names)
-  if (partial || resource === undefined || name === '') return []
+  const resource = suggestPlural(of, names)
+  if (incomplete || resource === undefined || name === '') return []
   const bucket = labels.get(names.label)
   const flags = `${namespace && ` -n ${namespace}`}${bucket ? ` -l ${names.label}=${bucket}` : ''}`
   return [{ title: `Can ${name} be created by...`, start: `create ${resource}.${names.group} ${name}${flags} --as ` }]

@@ -53,6 +53,6 @@ const virtualVerbs = (group: string, name: string): readonly string[] =>
 const specialFor = (group: string, resource: string, version: Minor): string[] =>
   specialVerbs.flatMap(({ verb, resources, since }) => {
     const isThere = since === undefined || minorOf(since) <= version
-    const isMeant = resources !== 'any' && resources.some(one => one.resource === resource && one.group === group)
-    return isThere && isMeant && !verb.includes('<') ? [verb] : []
+    const isSuggested = resources !== 'any' && resources.some(one => one.resource === resource && one.group === group)
+    return isThere && isSuggested && !verb.includes('<') ? [verb] : []
   })

@@ -1,14 +1,14 @@
 import { memoize, once } from '../../../base/memoize.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { MatchResult } from '../../access-lists/url-patterns.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { type DefaultRole, mayBeExtended } from '../default-roles.ts'
 import { ruleAllows } from '../match.ts'
-import type { PlacedBinding, PlacedRole, Subject } from '../model.ts'
+import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
-import { judgeRule } from './evaluate-rule.ts'
-import type { BindingJudgement, DefaultGrant, ListJudgement, NearRule, RbacDecision } from './evaluatement.ts'
+import { evaluateRule } from './evaluate-rule.ts'
+import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision } from './evaluatement.ts'
 
 /** Its members bypass authorization (k8s.io/apiserver, privilegedGroupAuthorizer). */
 export const MASTERS = 'system:masters'
@@ -20,15 +20,15 @@ export const MASTERS = 'system:masters'
 export function authorize(request: RequestAttributes, index: RbacIndex): RbacDecision {
   const none = { bindings: [], elsewhere: [], others: [], unbound: [] }
   if (request.groups.includes(MASTERS)) return { allowed: true, bypass: true, ...none }
-  const judge = openJudge(request, index)
-  const meant = subjectsOf(request, index)
-  const reachable = [...meant].map(([binding, subject]) => judge(binding, subject))
+  const evaluate = createRiskFinder(request, index)
+  const suggestion = subjectsOf(request, index)
+  const reachable = [...suggestion].map(([binding, subject]) => evaluate(binding, subject))
   const bindings = reachable.filter(({ scope }) => scope !== 'no').sort((a, b) => orderOf(index, a) - orderOf(index, b))
   const allowed = bindings.some(({ answer }) => answer === 'yes')
   if (allowed) return { ...none, allowed, bypass: false, bindings }
   const [byDefault] = defaultGrants(index, { who: request, request })
   if (byDefault) return { ...none, allowed: true, bypass: false, byDefault }
-  return { allowed, bypass: false, bindings, ...nearMisses(request, index, judge, meant, reachable) }
+  return { allowed, bypass: false, bindings, ...nearMisses(request, index, evaluate, suggestion, reachable) }
 }
 
 /**
@@ -50,20 +50,22 @@ export function defaultGrants(
   })
 }
 
-type JudgeBinding = (binding: PlacedBinding, subject: Subject | undefined) => BindingJudgement
+type EvaluateBinding = (binding: IndexedBinding, subject: Subject | undefined) => BindingResult
 
 function nearMisses(
   request: RequestAttributes,
   index: RbacIndex,
-  judge: JudgeBinding,
-  meant: ReadonlyMap<PlacedBinding, Subject>,
-  reachable: readonly BindingJudgement[],
+  evaluate: EvaluateBinding,
+  suggestion: ReadonlyMap<IndexedBinding, Subject>,
+  reachable: readonly BindingResult[],
 ): Pick<RbacDecision, 'elsewhere' | 'others' | 'unbound'> {
   const outside = reachable.filter(({ scope, rule }) => scope === 'no' && rule)
-  const inScope = index.bindings.filter(binding => !meant.has(binding) && matchNamespace(binding, request) !== 'no')
-  const strangers = inScope.map(binding => judge(binding, undefined))
+  const inScope = index.bindings.filter(
+    binding => !suggestion.has(binding) && matchNamespace(binding, request) !== 'no',
+  )
+  const strangers = inScope.map(binding => evaluate(binding, undefined))
   const forOthers = strangers.filter(({ rule }) => rule)
-  const isBound = (role: PlacedRole): boolean => index.bindingsOf(role).length > 0
+  const isBound = (role: IndexedRole): boolean => index.bindingsOf(role).length > 0
   const unbound = index.roles.filter(
     role =>
       (role.namespace === '' || role.namespace === request.namespace) &&
@@ -77,22 +79,22 @@ function nearMisses(
   }
 }
 
-type BindingOutcome = Pick<BindingJudgement, 'given' | 'answer' | 'rule' | 'nearest'>
+type BindingOutcome = Pick<BindingResult, 'given' | 'answer' | 'rule' | 'nearest'>
 
 /** Each role is evaluated once, however many bindings grant it. */
-function openJudge(request: RequestAttributes, index: RbacIndex): JudgeBinding {
-  const known = new Map<PlacedRole | string, BindingOutcome>()
-  const answerOf = memoize((role: PlacedRole): MatchResult => {
+function createRiskFinder(request: RequestAttributes, index: RbacIndex): EvaluateBinding {
+  const known = new Map<IndexedRole | string, BindingOutcome>()
+  const answerOf = memoize((role: IndexedRole): MatchResult => {
     const { answer } = firstAllowing(index.rulesOf(role), request)
-    return answer === 'no' && role.model.partial ? 'depends' : answer
+    return answer === 'no' && role.model.incomplete ? 'depends' : answer
   })
   /** A name that a template fills in can mean any role, unless the same code names roles of the chart. */
-  const isCertain = (binding: PlacedBinding, { given, answer }: BindingOutcome): boolean => {
-    if (!hasHole(binding.model.roleRef.name)) return answer !== 'no' || given.complete
+  const isCertain = (binding: IndexedBinding, { given, answer }: BindingOutcome): boolean => {
+    if (!hasPlaceholder(binding.model.roleRef.name)) return answer !== 'no' || given.complete
     const roles = index.rolesNamedLike(binding)
     return roles.length > 0 && roles.every(role => answerOf(role) === answer)
   }
-  const ask = (binding: PlacedBinding) => {
+  const ask = (binding: IndexedBinding) => {
     const given = grantedFor(request, index.roleOf(binding))
     const role = given.role ?? given.title
     const found = known.get(role)
@@ -122,7 +124,8 @@ export function grantedFor(request: RequestAttributes, given: GrantedRole): Gran
   return isExtended ? given : { ...given, complete: false }
 }
 
-const isOpen = ({ name, kind, namespace }: Subject): boolean => hasHole(name) || hasHole(kind) || hasHole(namespace)
+const isOpen = ({ name, kind, namespace }: Subject): boolean =>
+  hasPlaceholder(name) || hasPlaceholder(kind) || hasPlaceholder(namespace)
 
 function firstAllowing(
   rules: readonly EffectiveRule[],
@@ -138,8 +141,8 @@ function firstAllowing(
 }
 
 /** The bindings that match the user, each with its first matching subject. */
-function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): ReadonlyMap<PlacedBinding, Subject> {
-  const found = new Map<PlacedBinding, Subject>()
+function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): ReadonlyMap<IndexedBinding, Subject> {
+  const found = new Map<IndexedBinding, Subject>()
   const take = (bound: readonly MatchedSubject[]): void => {
     for (const { binding, subject } of bound) {
       const known = found.get(binding)
@@ -156,27 +159,27 @@ function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): Read
 }
 
 /** A RoleBinding applies only to requests in its namespace, never to requests without one. */
-export function matchNamespace({ namespace, model, object }: PlacedBinding, request: RequestAttributes): MatchResult {
-  if (hasHole(object.kind ?? '') && (namespace === '' || namespace !== request.namespace)) return 'depends'
+export function matchNamespace({ namespace, model, object }: IndexedBinding, request: RequestAttributes): MatchResult {
+  if (hasPlaceholder(object.kind ?? '') && (namespace === '' || namespace !== request.namespace)) return 'depends'
   if (model.kind === 'ClusterRoleBinding' || namespace === request.namespace) return 'yes'
-  return hasHole(namespace) && request.namespace !== '' ? 'depends' : 'no'
+  return hasPlaceholder(namespace) && request.namespace !== '' ? 'depends' : 'no'
 }
 
-const orderOf = ({ order }: RbacIndex, { binding }: BindingJudgement): number => order.get(binding) ?? 0
+const orderOf = ({ order }: RbacIndex, { binding }: BindingResult): number => order.get(binding) ?? 0
 
 /** The rule that fails because of only one list, with that list; of several, the most informative one. */
 function nearestRule(rules: readonly EffectiveRule[], request: RequestAttributes): NearRule | undefined {
   let best: (NearRule & { rank: number }) | undefined
   for (const effective of rules) {
-    const judged = judgeRule(effective, request)
-    const list = judged.near ? judged.lists.find(({ answer }) => answer === 'no') : undefined
-    if (list && (!best || rankOf(list) > best.rank)) best = { rule: judged, list, rank: rankOf(list) }
+    const evaluated = evaluateRule(effective, request)
+    const list = evaluated.near ? evaluated.lists.find(({ answer }) => answer === 'no') : undefined
+    if (list && (!best || rankOf(list) > best.rank)) best = { rule: evaluated, list, rank: rankOf(list) }
   }
   return best
 }
 
 /** A wrong verb on the right resource is more informative than the right verb on another resource. */
-function rankOf({ list, cause }: ListJudgement): number {
+function rankOf({ list, cause }: ListResult): number {
   const isTelling = cause.type !== 'plain' ? 4 : 0
   return isTelling + { resourceNames: 3, verbs: 2, nonResourceURLs: 1, apiGroups: 1, resources: 0 }[list]
 }

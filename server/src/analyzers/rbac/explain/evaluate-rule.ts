@@ -4,12 +4,12 @@ import type { MatchResult } from '../../access-lists/url-patterns.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { combined, listsFor, matchesItem, matchList } from '../match.ts'
 import { itemPath, type PolicyRule, type RuleList } from '../model.ts'
-import type { ListJudgement, MismatchCause, RuleJudgement } from './evaluatement.ts'
+import type { ListResult, MismatchCause, RuleResult } from './evaluatement.ts'
 
 /** Compares each list of a rule with the request. */
-export function judgeRule(effective: EffectiveRule, request: RequestAttributes): RuleJudgement {
+export function evaluateRule(effective: EffectiveRule, request: RequestAttributes): RuleResult {
   const { rule } = effective
-  const lists = listsFor(rule, request).map(list => judgeList(rule, list, request))
+  const lists = listsFor(rule, request).map(list => evaluateList(rule, list, request))
   const failed = lists.filter(({ answer }) => answer !== 'yes')
   const [only, ...more] = failed
   const near = only?.answer === 'no' && more.length === 0 && isSameTarget(only, lists)
@@ -17,19 +17,19 @@ export function judgeRule(effective: EffectiveRule, request: RequestAttributes):
 }
 
 /** A rule for other resources or URLs is about something else, even if its verbs match. A typo is not. */
-function isSameTarget({ list, cause, had, wanted }: ListJudgement, lists: readonly ListJudgement[]): boolean {
+function isSameTarget({ list, cause, had, wanted }: ListResult, lists: readonly ListResult[]): boolean {
   if (cause.type !== 'plain') return cause.type !== 'other-scope'
   if (list === 'verbs' || list === 'resourceNames') return true
   const namesResource = lists.some(one => one.list === 'resources' && one.item === one.had)
   return namesResource || nearest(had, wanted) !== undefined
 }
 
-function answerOfAll(lists: readonly ListJudgement[]): MatchResult {
+function answerOfAll(lists: readonly ListResult[]): MatchResult {
   if (lists.some(({ answer }) => answer === 'no')) return 'no'
   return lists.some(({ answer }) => answer === 'depends') ? 'depends' : 'yes'
 }
 
-function judgeList(rule: PolicyRule, list: RuleList, request: RequestAttributes): ListJudgement {
+function evaluateList(rule: PolicyRule, list: RuleList, request: RequestAttributes): ListResult {
   const wanted = rule[list]
   const answer = matchList(rule, list, request)
   const had = hadOf(list, request)
@@ -64,7 +64,7 @@ function causeOf(rule: PolicyRule, list: RuleList, request: RequestAttributes): 
   const wanted = rule[list]
   if (list === 'resourceNames')
     return request.name === '' ? { type: 'nameless', why: namelessInWords(request) } : { type: 'plain' }
-  if (wanted.length === 0 && !rule.partial && list !== 'verbs') return { type: 'other-scope' }
+  if (wanted.length === 0 && !rule.incomplete && list !== 'verbs') return { type: 'other-scope' }
   const had = hadOf(list, request)
   const cased = wanted.find(item => item.toLowerCase() === had.toLowerCase())
   if (cased !== undefined) return { type: 'case', item: cased }

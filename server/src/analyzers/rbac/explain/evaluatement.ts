@@ -1,11 +1,11 @@
 import type { Path } from '../../../yaml/path.ts'
 import type { MatchResult } from '../../access-lists/url-patterns.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import type { PlacedBinding, PlacedRole, RuleList, Subject } from '../model.ts'
+import type { IndexedBinding, IndexedRole, RuleList, Subject } from '../model.ts'
 import type { GrantedRole } from '../rbac-index.ts'
 
 /** The result of comparing one list of a rule. */
-export interface ListJudgement {
+export interface ListResult {
   list: RuleList
   answer: MatchResult
   /** The item that matches or nearly matches, otherwise the list. */
@@ -34,22 +34,22 @@ export type MismatchCause =
   /** The request has no object name. */
   | { type: 'nameless'; why: string }
 
-export interface RuleJudgement {
+export interface RuleResult {
   effective: EffectiveRule
   answer: MatchResult
-  lists: readonly ListJudgement[]
+  lists: readonly ListResult[]
   /** Whether only one list does not match, and the rule is about the same resource or URL. */
   near: boolean
 }
 
 /** A rule that nearly allows the request, and the list that does not match. */
 export interface NearRule {
-  rule: RuleJudgement
-  list: ListJudgement
+  rule: RuleResult
+  list: ListResult
 }
 
-export interface BindingJudgement {
-  binding: PlacedBinding
+export interface BindingResult {
+  binding: IndexedBinding
   given: GrantedRole
   /** The subject that matches the user; undefined if none does. */
   subject: Subject | undefined
@@ -63,7 +63,7 @@ export interface BindingJudgement {
 }
 
 /** The index of the rule in the role; undefined for a default role that is not in the files. */
-export const numberOf = ({ given, rule }: BindingJudgement): number | undefined => given.role && rule?.index
+export const numberOf = ({ given, rule }: BindingResult): number | undefined => given.role && rule?.index
 
 /** A default role that every cluster grants: "ClusterRole system:discovery", "Group system:authenticated". */
 export interface DefaultGrant {
@@ -79,10 +79,10 @@ export interface RbacDecision {
   /** The role that every cluster grants to the user, if no binding in the files allows the request. */
   byDefault?: DefaultGrant | undefined
   /** The bindings that match the user and the request's namespace, in the order of the index. */
-  bindings: readonly BindingJudgement[]
+  bindings: readonly BindingResult[]
   /** Bindings that would allow the request for another namespace or subject. */
-  elsewhere: readonly BindingJudgement[]
-  others: readonly BindingJudgement[]
+  elsewhere: readonly BindingResult[]
+  others: readonly BindingResult[]
   /** Roles that would allow it, but that no binding grants. */
-  unbound: readonly PlacedRole[]
+  unbound: readonly IndexedRole[]
 }

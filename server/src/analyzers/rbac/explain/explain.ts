@@ -1,21 +1,21 @@
 import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
-import type { Steps } from '../../../base/task.ts'
+import type { Task } from '../../../base/task.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { authorizedRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/user.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
-import type { PlacedExplanation } from '../../explanation.ts'
+import type { ExplanationDraft } from '../../explanation.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { indexRbac, type RbacIndex } from '../rbac-index.ts'
-import { type JudgeBucket, openBucketJudge } from '../sdewan/explain/evaluate.ts'
-import type { BucketJudgement } from '../sdewan/explain/evaluatement.ts'
+import { createBucketEvaluator, type EvaluateBucket } from '../sdewan/explain/evaluate.ts'
+import type { BucketResult } from '../sdewan/explain/evaluatement.ts'
 import { bucketInWords, withBucket } from '../sdewan/explain/outcome.ts'
 import { isGuarded } from '../sdewan/guarded-object.ts'
 import { withCost } from './cost.ts'
 import { authorize, MASTERS } from './decide.ts'
-import { type BindingJudgement, numberOf, type RbacDecision } from './evaluatement.ts'
+import { type BindingResult, numberOf, type RbacDecision } from './evaluatement.ts'
 import { furtherOf, grantingMore, impersonationOf, type Required } from './required.ts'
 import { traceOf } from './trace/trace.ts'
 import { verdictOf } from './trace/verdict.ts'
@@ -27,40 +27,40 @@ import { verdictOf } from './trace/verdict.ts'
 export function rbacExplainer(
   objects: readonly KubernetesObject[],
   context: CheckContext,
-): (request: Request) => Steps<PlacedExplanation[]> {
+): (request: Request) => Task<ExplanationDraft[]> {
   const isOfWebhook = (object: KubernetesObject) => isGuarded(object, context.bucketPermission)
   const guarded = objects.filter(isOfWebhook)
   const own = objects.filter(object => !isOfWebhook(object))
   const { index, takeCost } = withCost(indexRbac(own, context.version))
-  const judgeBucket = openBucketJudge(index, guarded, context)
+  const evaluateBucket = createBucketEvaluator(index, guarded, context)
   const fallback = index.bindings[0]?.object ?? index.roles[0]?.object
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
-    const answer = explanationOf(request, index, judgeBucket, fallback, context)
+    const answer = explanationOf(request, index, evaluateBucket, fallback, context)
     yield takeCost()
     const { fallbackVerb } = request
     if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]
-    return [explanationOf({ ...request, verb: fallbackVerb }, index, judgeBucket, fallback, context)]
+    return [explanationOf({ ...request, verb: fallbackVerb }, index, evaluateBucket, fallback, context)]
   }
 }
 
 function explanationOf(
   request: ApiRequest,
   index: RbacIndex,
-  judgeBucket: JudgeBucket,
+  evaluateBucket: EvaluateBucket,
   fallback: KubernetesObject,
   context: CheckContext,
-): PlacedExplanation {
+): ExplanationDraft {
   const attributes = authorizedRequest(request)
   const decision = authorize(attributes, index)
   const further = decision.allowed ? furtherOf(attributes, context) : undefined
   const required = [...impersonationOf(request), ...(further ? [further] : [])]
-  const refused = refusedFor(required, index, fallback)
-  if (refused) return refused
+  const rejected = rejectedFor(required, index, fallback)
+  if (rejected) return rejected
   const object = answering(decision) ?? fallback
   const note = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
   const listing = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
-  const bucket = judgeBucket({ ...request, ...identityOf(attributes) }, decision.allowed)
+  const bucket = evaluateBucket({ ...request, ...identityOf(attributes) }, decision.allowed)
   const more = decision.allowed ? grantingMore(attributes) : undefined
   const user = quoteIfNeeded(attributes.user ?? '')
   const limits =
@@ -86,11 +86,11 @@ const identityOf = ({ user, groups }: RequestAttributes): Pick<ApiRequest, 'user
 })
 
 /** The answer for the first required permission that the user does not have; undefined if there is none. */
-function refusedFor(
+function rejectedFor(
   required: readonly Required[],
   index: RbacIndex,
   fallback: KubernetesObject,
-): PlacedExplanation | undefined {
+): ExplanationDraft | undefined {
   for (const { asked, label, reason } of required) {
     const decision = authorize(asked, index)
     if (decision.allowed) continue
@@ -112,7 +112,7 @@ function refusedFor(
 }
 
 /** The part that decides comes first. */
-function verdictInWords(rbac: string, bucket: BucketJudgement | undefined): string[] {
+function verdictInWords(rbac: string, bucket: BucketResult | undefined): string[] {
   const isDenied = bucket?.outcome.webhook === 'deny' || bucket?.outcome.webhook === 'error'
   if (!isDenied && !bucket?.depends) return [rbac, ...bucketInWords(bucket)]
   return [...bucketInWords(bucket), `RBAC: ${rbac.slice(0, 1).toLowerCase()}${rbac.slice(1)}`]
@@ -135,13 +135,13 @@ function outcomeOf({ allowed, bypass, byDefault, bindings }: RbacDecision): Rbac
 }
 
 /** Either the rules of the role are unknown, or who has them. */
-const reasonOf = ({ given, rule, binding }: BindingJudgement): string =>
+const reasonOf = ({ given, rule, binding }: BindingResult): string =>
   rule || given.role
     ? `what a template fills in for ${rule ? binding.title : given.title}`
     : `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : 'which are not in these files'}`
 
-function grantOf(judgement: BindingJudgement): { by: string; via: string } {
-  const { given, binding } = judgement
-  const number = numberOf(judgement)
+function grantOf(evaluation: BindingResult): { by: string; via: string } {
+  const { given, binding } = evaluation
+  const number = numberOf(evaluation)
   return { by: `${given.title}${number === undefined ? '' : ` rules[${number}]`}`, via: binding.title }
 }

@@ -1,6 +1,6 @@
 import { isKnownGroup, resourceIn, resourcesNamed } from '../../../kubernetes/resources.ts'
 import { virtualResource } from '../../../kubernetes/well-known.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { plainName } from '../../access-lists/access-lists.ts'
 import type { PolicyRule } from '../model.ts'
 
@@ -10,7 +10,7 @@ const VIRTUAL = new Set(['users', 'groups', 'uids', 'signers'])
 /** Whether requests for an item have no namespace, in every group of the rule that has it; false if that is not known. */
 export function isClusterScoped({ apiGroups }: PolicyRule, item: string): boolean {
   const name = plainName(item)
-  if (name === '*' || hasHole(item)) return false
+  if (name === '*' || hasPlaceholder(item)) return false
   // system:basic-user grants these reviews to everyone, so their scope does not matter.
   if (name.startsWith('selfsubject')) return false
   const found = apiGroups.flatMap(group => scopesIn(group, item, name))

@@ -1,11 +1,11 @@
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { subresourceOf } from '../../access-lists/access-lists.ts'
 import { pathMatches } from '../../access-lists/url-patterns.ts'
 import type { AnyRole, PolicyRule } from '../model.ts'
 
 /** Whether a rule grants everything that another one does. Both have to be for resources, or both for URLs. */
 export function roleRuleCovers(a: PolicyRule, b: PolicyRule): boolean {
-  if (a.partial || b.partial) return false
+  if (a.incomplete || b.incomplete) return false
   if (!coversWords(a.verbs, b.verbs)) return false
   if (b.nonResourceURLs.length > 0) return b.nonResourceURLs.every(url => coversUrl(a.nonResourceURLs, url))
   return (
@@ -19,12 +19,12 @@ export function roleRuleCovers(a: PolicyRule, b: PolicyRule): boolean {
 }
 
 /** The number of rules in a role that are compared; handwritten roles have fewer. */
-const MOST_RULES = 300
+const MAX_RULES = 300
 
 /** Whether another rule of the role allows a verb on all resources of this rule, for every name. */
 export const grantsEveryName = (role: AnyRole, rule: PolicyRule, verb: string): boolean =>
   role.rules
-    .slice(0, MOST_RULES)
+    .slice(0, MAX_RULES)
     .some(
       other =>
         other !== rule &&
@@ -35,16 +35,16 @@ export const grantsEveryName = (role: AnyRole, rule: PolicyRule, verb: string): 
 function coversWords(a: readonly string[], b: readonly string[], hasWildcard = true): boolean {
   if (hasWildcard && a.includes('*')) return true
   const words = new Set(a)
-  return b.length > 0 && b.every(word => words.has(word) && !hasHole(word))
+  return b.length > 0 && b.every(word => words.has(word) && !hasPlaceholder(word))
 }
 
 function coversResources(a: readonly string[], b: readonly string[]): boolean {
   if (a.includes('*')) return true
   const words = new Set(a)
   return b.every(
-    item => !hasHole(item) && (words.has(item) || (item.includes('/') && words.has(`*/${subresourceOf(item)}`))),
+    item => !hasPlaceholder(item) && (words.has(item) || (item.includes('/') && words.has(`*/${subresourceOf(item)}`))),
   )
 }
 
 const coversUrl = (urls: readonly string[], url: string): boolean =>
-  !hasHole(url) && urls.some(one => !hasHole(one) && pathMatches(one, url))
+  !hasPlaceholder(url) && urls.some(one => !hasPlaceholder(one) && pathMatches(one, url))

@@ -1,6 +1,6 @@
 import { normalizeRequest } from '../../../request/normalize.ts'
 import type { Finding } from '../../finding.ts'
-import { type Rule, sharedFor } from '../../rule.ts'
+import { memoFor, type Rule } from '../../rule.ts'
 import { matchesItem } from '../match.ts'
 import { isRole, type PolicyRule } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
@@ -13,9 +13,9 @@ import type { RbacContext } from '../rbac-context.ts'
  */
 export const aboutDeadEntries = (rule: Rule<RbacContext>): Rule<RbacContext> => ({
   ...rule,
-  run(review, version, shared = sharedFor(review, version)) {
-    const findings = rule.run(review, version, shared)
-    if (findings.length === 0 || !shared(grantsOwnEntries)) return findings
+  run(target, version, memo = memoFor(target, version)) {
+    const findings = rule.run(target, version, memo)
+    if (findings.length === 0 || !memo(grantsOwnEntries)) return findings
     return findings.filter(({ severity }) => severity !== 'hint').map(withCaveat)
   },
 })

@@ -2,7 +2,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { releaseOf } from '../../../cluster/release.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import type { PlacedBinding, PlacedRole, Subject } from '../model.ts'
+import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
 import type { MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { codeOfName } from '../templated.ts'
 import { canGrant, type Escalating, type Escalation, escalatingIn, hasTrait } from './escalations.ts'
@@ -36,21 +36,21 @@ const escalatingInRules = memoizeByObject((index: RbacIndex) =>
 )
 
 /** The escalations that a binding grants, the strongest first. */
-export const escalatingThrough = (binding: PlacedBinding, index: RbacIndex): Escalating[] =>
+export const escalatingThrough = (binding: IndexedBinding, index: RbacIndex): Escalating[] =>
   escalatingInRules(index)(index.grantedRules(binding)).filter(one => canGrant(binding.namespace, one.escalation))
 
 /** If a template writes the role's name, only bindings with the same code are known to grant it. */
-export const grantingBindings = (role: PlacedRole, index: RbacIndex): readonly PlacedBinding[] =>
+export const grantingBindings = (role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] =>
   codeOfName(role.object, 'metadata') === undefined ? index.bindingsOf(role) : nearestBindings(role, index)
 
 /** Projects repeat the names of roles, so bindings in the same file or chart come first. */
-export function nearestBindings(role: PlacedRole, index: RbacIndex): readonly PlacedBinding[] {
+export function nearestBindings(role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] {
   const all = index.bindingsOf(role)
   const code = codeOfName(role.object, 'metadata')
   return byOrigin(all).get(code ?? releaseOf(role.object.uri)) ?? (code === undefined ? all : [])
 }
 
-const byOrigin = memoizeByObject((bindings: readonly PlacedBinding[]) =>
+const byOrigin = memoizeByObject((bindings: readonly IndexedBinding[]) =>
   groupBy(bindings, ({ object }) => codeOfName(object, 'roleRef') ?? releaseOf(object.uri)),
 )
 
@@ -59,13 +59,13 @@ const byOrigin = memoizeByObject((bindings: readonly PlacedBinding[]) =>
  * rbac/default-service-account warns about all of its subjects. It is cached, because many roles can share the bindings.
  */
 export const worstGrant = memoizeByObject((index: RbacIndex) =>
-  memoizeByObject((bindings: readonly PlacedBinding[]) =>
+  memoizeByObject((bindings: readonly IndexedBinding[]) =>
     memoize((escalation: Escalation): EscalatingGrant | 'reported' | undefined => {
       const all = bindings
         .filter(({ namespace }) => canGrant(namespace, escalation))
         .flatMap(binding => binding.model.subjects.map(subject => ({ binding, subject })))
         .filter(({ subject }) => subject.name !== '')
-      const grants = all.filter(one => !isReported(one, index)).map(one => judge(one, escalation, index))
+      const grants = all.filter(one => !isReported(one, index)).map(one => evaluate(one, escalation, index))
       return grants.find(({ isDangerous }) => isDangerous) ?? grants[0] ?? (all.length > 0 ? 'reported' : undefined)
     }),
   ),
@@ -78,7 +78,7 @@ const isReported = ({ binding, subject }: MatchedSubject, index: RbacIndex): boo
   (EVERYBODY.has(`${subject.kind} ${subject.name}`) || isDefaultAccount(subject)) &&
   escalatingThrough(binding, index).length > 0
 
-function judge(grant: MatchedSubject, escalation: Escalation, index: RbacIndex): EscalatingGrant {
+function evaluate(grant: MatchedSubject, escalation: Escalation, index: RbacIndex): EscalatingGrant {
   if (grant.binding.namespace === '') return { ...grant, isDangerous: true }
   const stronger = hasTrait(escalation, 'accounts') ? findStronger(grant, escalation, index) : undefined
   return stronger

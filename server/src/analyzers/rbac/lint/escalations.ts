@@ -75,7 +75,8 @@ const matchRows = memoizeByObject((rule: PolicyRule) => ESCALATIONS.flatMap(row 
 
 function match(escalation: Escalation, rule: PolicyRule): Escalating | undefined {
   const verb = findEntry(rule.verbs, escalation.verbs)
-  if (verb === undefined || rule.partial || findEntry(rule.apiGroups, escalation.groups) === undefined) return undefined
+  if (verb === undefined || rule.incomplete || findEntry(rule.apiGroups, escalation.groups) === undefined)
+    return undefined
   const patterns = escalation.resources.flatMap(one => (one.includes('/') ? [one, `*/${subresourceOf(one)}`] : one))
   const resource = findEntry(rule.resources, patterns)
   return resource === undefined ? undefined : { escalation, rule, verb, resource }

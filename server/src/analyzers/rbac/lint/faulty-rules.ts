@@ -6,7 +6,7 @@ import { absentItems } from './gone.ts'
 import type { RuleResources } from './resource-rules.ts'
 
 /** Rules that do not grant what their author intended; for `shared`. */
-export function faultyRules({ shared }: AccessLists<RuleResources>): ReadonlySet<PolicyRule> {
-  const lists = [...shared(faultyItems), ...shared(deadGroups)].map(({ list }) => list)
-  return new Set([...lists, ...shared(absentItems)].map(({ rule }) => rule))
+export function faultyRules({ memo }: AccessLists<RuleResources>): ReadonlySet<PolicyRule> {
+  const lists = [...memo(faultyItems), ...memo(deadGroups)].map(({ list }) => list)
+  return new Set([...lists, ...memo(absentItems)].map(({ rule }) => rule))
 }

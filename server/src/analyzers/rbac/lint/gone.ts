@@ -3,7 +3,7 @@ import { resourceFault } from '../../../kubernetes/resource-fault.ts'
 import { homeOf } from '../../../kubernetes/resource-home.ts'
 import type { GroupResource } from '../../../kubernetes/resource-table.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AccessLists } from '../../access-lists/access-lists.ts'
 import { servedGroups } from '../../access-lists/dead-groups.ts'
 import { isOfRemovedGroup } from '../../access-lists/faulty-items.ts'
@@ -26,9 +26,9 @@ export function absentItems({ resources, live }: AccessLists<RuleResources>, min
     const { role, rule } = list
     const gone = list.groups.filter(group => groupAbsence(group, minor))
     const living = servedGroups(list, minor)
-    if (gone.length === 0 || living.length > MOST_GROUPS) return []
+    if (gone.length === 0 || living.length > MAX_GROUPS) return []
     return rule.resources.flatMap((item, index) => {
-      if (hasHole(item) || !live.test(item) || item.startsWith('*')) return []
+      if (hasPlaceholder(item) || !live.test(item) || item.startsWith('*')) return []
       // Items that only the served groups could have are reported as faults of these groups.
       if (living.length > 0 && !isOfRemovedGroup(list, item, minor)) return []
       if (living.some(group => !resourceFault(group, item, minor))) return []
@@ -46,15 +46,15 @@ function servedHome(group: string, item: string, minor: Minor): GroupResource | 
   return home && !resourceFault(home.group, home.resource, minor) ? home : undefined
 }
 
-const MOST_GROUPS = 50
-const MOST_GRANTS = 100_000
+const MAX_GROUPS = 50
+const MAX_GRANTS = 100_000
 
 /** "apps/deployments" for every resource that a rule names. */
 function grantedIn([first]: readonly RuleResources[]): ReadonlySet<string> {
   const granted = new Set<string>()
   for (const { apiGroups, resources } of first?.role.rules ?? []) {
-    for (const group of apiGroups.slice(0, MOST_GROUPS)) {
-      for (const item of resources) if (granted.size < MOST_GRANTS) granted.add(`${group}/${item}`)
+    for (const group of apiGroups.slice(0, MAX_GROUPS)) {
+      for (const item of resources) if (granted.size < MAX_GRANTS) granted.add(`${group}/${item}`)
     }
   }
   return granted

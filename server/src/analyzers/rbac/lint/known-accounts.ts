@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { RelatedObjects } from '../../deployed-objects.ts'
-import { indexRelatedObjects } from '../deployed-index.ts'
+import type { DeployedObjects } from '../../deployed-objects.ts'
+import { indexDeployedObjects } from '../deployed-index.ts'
 import type { AnyBinding, Subject } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
@@ -18,11 +18,11 @@ export interface KnownAccounts {
   in(namespace: string): readonly KnownAccount[]
 }
 
-/** For `around.shared`. */
-export function knownAccounts(around: RelatedObjects): KnownAccounts {
+/** For `deployed.memo`. */
+export function knownAccounts(deployed: DeployedObjects): KnownAccounts {
   const byName = new Map<string, KnownAccount[]>()
   const byNamespace = new Map<string, KnownAccount[]>()
-  for (const { model, title, object } of around.shared(indexRelatedObjects).serviceAccounts) {
+  for (const { model, title, object } of deployed.memo(indexDeployedObjects).serviceAccounts) {
     const { name, namespace } = model.metadata
     const account = { name, namespace, title, object }
     add(byName, name, account)
@@ -38,13 +38,13 @@ function add<T>(lists: Map<string, T[]>, key: string, item: T): void {
 }
 
 /** The service account with the same name as a user, in the namespace of the subject or of the binding. */
-export function accountMeant(
+export function suggestAccount(
   { context }: RbacContext,
   { metadata }: AnyBinding,
   { kind, name, namespace }: Subject,
 ): KnownAccount | undefined {
   const where = namespace || metadata.namespace
-  if (!context.around || kind !== 'User' || where === '') return undefined
-  const accounts = context.around().shared(knownAccounts).named(name)
+  if (!context.deployed || kind !== 'User' || where === '') return undefined
+  const accounts = context.deployed().memo(knownAccounts).named(name)
   return accounts.find(account => account.namespace === where)
 }

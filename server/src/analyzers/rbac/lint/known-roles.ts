@@ -1,10 +1,10 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { isOpenShiftRole } from '../../../cluster/read-access.ts'
-import { HOLE, hasHole } from '../../../yaml/placeholder.ts'
-import type { RelatedObjects } from '../../deployed-objects.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
+import type { DeployedObjects } from '../../deployed-objects.ts'
 import { isDefaultName } from '../default-roles.ts'
-import { indexRelatedObjects } from '../deployed-index.ts'
-import type { PlacedRole } from '../model.ts'
+import { indexDeployedObjects } from '../deployed-index.ts'
+import type { IndexedRole } from '../model.ts'
 
 /** The roles of every cluster and of kubeadm, which need not be in the files. */
 export const isBuiltInRole = (name: string): boolean =>
@@ -12,32 +12,32 @@ export const isBuiltInRole = (name: string): boolean =>
 
 /** The roles in the files, by name, and the known parts of names that a template fills in. */
 export interface KnownRoles {
-  byName: ReadonlyMap<string, readonly PlacedRole[]>
+  byName: ReadonlyMap<string, readonly IndexedRole[]>
   /** Names that may have been intended, limited to as many as are compared with a missing one. */
-  candidates: readonly PlacedRole[]
+  candidates: readonly IndexedRole[]
   /** The start and end of names that a template fills in. */
   open: readonly { kind: string; start: string; end: string }[]
 }
 
-/** For `cluster.shared`. These roles are not checked, but bindings can grant them. */
+/** For `cluster.memo`. These roles are not checked, but bindings can grant them. */
 export const openShiftRoleNames = ({ access }: ManifestCluster): ReadonlySet<string> =>
   new Set(access.filter(({ object }) => isOpenShiftRole(object)).map(({ name }) => name))
 
-const MOST_CANDIDATES = 500
+const MAX_CANDIDATES = 500
 
-/** For `around.shared`. */
-export function knownRoles(around: RelatedObjects): KnownRoles {
-  const byName = new Map<string, PlacedRole[]>()
+/** For `deployed.memo`. */
+export function knownRoles(deployed: DeployedObjects): KnownRoles {
+  const byName = new Map<string, IndexedRole[]>()
   const open: KnownRoles['open'][number][] = []
-  for (const role of around.shared(indexRelatedObjects).roles) {
+  for (const role of deployed.memo(indexDeployedObjects).roles) {
     const { name } = role.model.metadata
-    const parts = name.split(HOLE)
+    const parts = name.split(PLACEHOLDER)
     const ofName = byName.get(name)
-    if (hasHole(name)) open.push({ kind: role.model.kind, start: parts[0] ?? '', end: parts.at(-1) ?? '' })
+    if (hasPlaceholder(name)) open.push({ kind: role.model.kind, start: parts[0] ?? '', end: parts.at(-1) ?? '' })
     else if (ofName) ofName.push(role)
     else byName.set(name, [role])
   }
-  return { byName, candidates: [...byName.values()].flat().slice(0, MOST_CANDIDATES), open }
+  return { byName, candidates: [...byName.values()].flat().slice(0, MAX_CANDIDATES), open }
 }
 
 export const isTemplatedName = ({ open }: KnownRoles, kind: string, name: string): boolean =>

@@ -1,4 +1,4 @@
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ResourceList } from '../../access-lists/access-lists.ts'
 import { type AnyRole, isRole, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
@@ -21,20 +21,20 @@ export interface RuleResources extends ResourceList, RuleOfRole {}
 
 /** The rules of a role that are not partly written by a template. */
 export const certainRules = ({ model }: RbacContext): RuleOfRole[] =>
-  isRole(model) ? model.rules.filter(({ partial }) => !partial).map(rule => ({ role: model, rule })) : []
+  isRole(model) ? model.rules.filter(({ incomplete }) => !incomplete).map(rule => ({ role: model, rule })) : []
 
 /** The maximum number of pairs of a group and a resource or verb that are checked. Real rules have far fewer. */
-const MOST_PAIRS = 5_000
+const MAX_PAIRS = 5_000
 
 export const hasFewPairs = ({ apiGroups, resources, verbs }: PolicyRule): boolean =>
-  apiGroups.length * Math.max(resources.length, verbs.length) <= MOST_PAIRS
+  apiGroups.length * Math.max(resources.length, verbs.length) <= MAX_PAIRS
 
 /** The rules for resources whose groups are not filled in by a template. */
-export const resourceRules = (review: RbacContext): RuleOfRole[] =>
-  certainRules(review).filter(
+export const resourceRules = (target: RbacContext): RuleOfRole[] =>
+  certainRules(target).filter(
     ({ rule }) =>
-      rule.resources.length > 0 && hasFewPairs(rule) && !rule.apiGroups.some(hasHole) && !hasOwnSyntax(rule),
+      rule.resources.length > 0 && hasFewPairs(rule) && !rule.apiGroups.some(hasPlaceholder) && !hasOwnSyntax(rule),
   )
 
-export const urlRules = (review: RbacContext): RuleOfRole[] =>
-  certainRules(review).filter(({ rule }) => rule.resources.length === 0 && rule.nonResourceURLs.length > 0)
+export const urlRules = (target: RbacContext): RuleOfRole[] =>
+  certainRules(target).filter(({ rule }) => rule.resources.length === 0 && rule.nonResourceURLs.length > 0)

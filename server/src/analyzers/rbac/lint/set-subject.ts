@@ -1,7 +1,7 @@
 import { serviceAccountOf } from '../../../kubernetes/identities.ts'
 import type { Change, FixPlan } from '../../../yaml/change.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
-import { type IdentityList, identityMistake, type Meant } from '../../access-lists/identities.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { type IdentityList, identityMistake, type Suggestion } from '../../access-lists/identities.ts'
 import type { Subject } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 
@@ -12,7 +12,7 @@ export interface IntendedSubject {
   namespace?: string
 }
 
-export function principalOf({ list, name }: Meant): IntendedSubject {
+export function principalOf({ list, name }: Suggestion): IntendedSubject {
   if (list === 'userGroups') return { kind: 'Group', name }
   const account = serviceAccountOf(name)
   return account ? { kind: 'ServiceAccount', ...account } : { kind: 'User', name }
@@ -27,7 +27,7 @@ export function otherKind(subject: Subject): IntendedSubject | undefined {
   const list = identityList(subject)
   const mistake = list && identityMistake(list, subject.name)
   const isOther = mistake?.why === 'group-in-users' || mistake?.why === 'user-in-groups'
-  return isOther ? principalOf(mistake.meant) : undefined
+  return isOther ? principalOf(mistake.suggestion) : undefined
 }
 
 /** A name like "dev-*". Patterns for service accounts have their own message, with the group to use. */
@@ -38,21 +38,23 @@ export const isLiteralWildcard = (subject: Subject): boolean =>
   isCertainSubject(subject)
 
 /** Changes a subject into another one. */
-export function setSubject({ path, name, namespace, apiGroup, kind }: Subject, meant: IntendedSubject): FixPlan {
+export function setSubject({ path, name, namespace, apiGroup, kind }: Subject, suggestion: IntendedSubject): FixPlan {
   const changes: Change[] = []
-  if (meant.kind !== kind) changes.push({ op: 'set', path: [...path, 'kind'], value: meant.kind })
-  if (meant.name !== name) changes.push({ op: 'set', path: [...path, 'name'], value: meant.name })
-  if (meant.namespace === undefined) {
+  if (suggestion.kind !== kind) changes.push({ op: 'set', path: [...path, 'kind'], value: suggestion.kind })
+  if (suggestion.name !== name) changes.push({ op: 'set', path: [...path, 'name'], value: suggestion.name })
+  if (suggestion.namespace === undefined) {
     if (namespace !== '') changes.push({ op: 'remove', path: [...path, 'namespace'] })
-  } else if (namespace === '') changes.push({ op: 'insert', path, key: 'namespace', value: meant.namespace })
-  else if (namespace !== meant.namespace)
-    changes.push({ op: 'set', path: [...path, 'namespace'], value: meant.namespace })
-  if (meant.kind === 'ServiceAccount' && apiGroup !== '') changes.push({ op: 'remove', path: [...path, 'apiGroup'] })
-  if (meant.kind !== 'ServiceAccount' && apiGroup !== '' && apiGroup !== RBAC_GROUP)
+  } else if (namespace === '') changes.push({ op: 'insert', path, key: 'namespace', value: suggestion.namespace })
+  else if (namespace !== suggestion.namespace)
+    changes.push({ op: 'set', path: [...path, 'namespace'], value: suggestion.namespace })
+  if (suggestion.kind === 'ServiceAccount' && apiGroup !== '')
+    changes.push({ op: 'remove', path: [...path, 'apiGroup'] })
+  if (suggestion.kind !== 'ServiceAccount' && apiGroup !== '' && apiGroup !== RBAC_GROUP)
     changes.push({ op: 'set', path: [...path, 'apiGroup'], value: RBAC_GROUP })
-  const place = meant.namespace === undefined ? '' : `${meant.namespace}/`
-  return { title: `Change to ${meant.kind} ${place}${meant.name}`, preferred: true, changes }
+  const place = suggestion.namespace === undefined ? '' : `${suggestion.namespace}/`
+  return { title: `Change to ${suggestion.kind} ${place}${suggestion.name}`, preferred: true, changes }
 }
 
 /** Whether a subject is not partly written by a template. */
-export const isCertainSubject = ({ partial, name, kind }: Subject): boolean => !partial && !hasHole(name + kind)
+export const isCertainSubject = ({ incomplete, name, kind }: Subject): boolean =>
+  !incomplete && !hasPlaceholder(name + kind)

@@ -6,10 +6,15 @@ import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
 const SHORTEST = 3
 
 /** Whether one name is the other with a typo. Names that differ in a number or a single letter are different objects. */
-export function isTypo(written: string, meant: string): boolean {
-  if (written === meant || distance(written, meant, 1) === undefined || digits(written) !== digits(meant)) return false
+export function isTypo(written: string, suggestion: string): boolean {
+  if (
+    written === suggestion ||
+    distance(written, suggestion, 1) === undefined ||
+    digits(written) !== digits(suggestion)
+  )
+    return false
   const parts = written.split(SEPARATOR)
-  const others = meant.split(SEPARATOR)
+  const others = suggestion.split(SEPARATOR)
   const isTelling = (part: string, other: string | undefined) =>
     part === other || (part.length >= SHORTEST && (other ?? '').length >= SHORTEST)
   return parts.length !== others.length || parts.every((part, i) => isTelling(part, others[i]))

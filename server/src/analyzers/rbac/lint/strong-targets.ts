@@ -1,7 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { serviceAccountOf } from '../../../kubernetes/identities.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { namespaceOf } from '../defaults.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -48,7 +48,7 @@ const strongTargets = memoizeByObject((index: RbacIndex): StrongTarget[] => {
     }),
   )
   return [...roles, ...bound, ...boundByDefault].filter(
-    ({ name, namespace, escalations }) => escalations.length > 0 && !hasHole(name + namespace),
+    ({ name, namespace, escalations }) => escalations.length > 0 && !hasPlaceholder(name + namespace),
   )
 })
 

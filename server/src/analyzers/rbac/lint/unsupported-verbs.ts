@@ -3,7 +3,7 @@ import { groupAbsence } from '../../../kubernetes/api-groups.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue, type Place } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AccessLists } from '../../access-lists/access-lists.ts'
 import { faultyItems } from '../../access-lists/faulty-items.ts'
 import { joined, quoteValue } from '../../quoting.ts'
@@ -36,25 +36,25 @@ const MESSAGES = {
 export const unsupportedVerbs = ({ isMistake }: { isMistake: boolean }) =>
   defineCheck<RbacContext>()({
     messages: MESSAGES,
-    check(_, { report, shared }) {
-      for (const found of shared(listsOf).shared(findUnsupportedVerbs)) {
+    check(_, { report, memo }) {
+      for (const found of memo(listsOf).memo(findUnsupportedVerbs)) {
         if (found.isMistake === isMistake) report(found.what, found.at, found.data, { fixes: found.fixes })
       }
     },
   })
 
-function findUnsupportedVerbs({ resources, shared }: AccessLists<RuleResources>, version: Minor): UnsupportedVerbs[] {
+function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, version: Minor): UnsupportedVerbs[] {
   const all: UnsupportedVerbs[] = []
-  const faulty = shared(faultyItems).map(({ list, index }) => ({ rule: list.rule, index }))
-  const told = new Set([...faulty, ...shared(absentItems)].map(({ rule, index }) => `${rule.index} ${index}`))
+  const faulty = memo(faultyItems).map(({ list, index }) => ({ rule: list.rule, index }))
+  const told = new Set([...faulty, ...memo(absentItems)].map(({ rule, index }) => `${rule.index} ${index}`))
   for (const found of resources) {
     const { rule } = found
     if (
-      rule.verbs.some(verb => verb === '*' || hasHole(verb) || verb.startsWith('impersonate-on:')) ||
+      rule.verbs.some(verb => verb === '*' || hasPlaceholder(verb) || verb.startsWith('impersonate-on:')) ||
       !rule.verbs.some(isKnownVerb)
     )
       continue
-    if (rule.verbs.length * rule.resources.length > MOST_PAIRS) continue
+    if (rule.verbs.length * rule.resources.length > MAX_PAIRS) continue
     // No verb has a meaning in a group that is not served.
     if (rule.apiGroups.every(group => groupAbsence(group, version))) continue
     const items = rule.resources.flatMap((item, index) =>
@@ -94,7 +94,7 @@ function findUnsupportedVerbs({ resources, shared }: AccessLists<RuleResources>,
 }
 
 /** More pairs of verb and resource than a handwritten rule has. */
-const MOST_PAIRS = 20_000
+const MAX_PAIRS = 20_000
 
 /** Many roles list them together out of habit. */
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])

@@ -32,13 +32,13 @@ export function grantsOf(user: string | undefined, groups: readonly string[], in
 }
 
 /** The maximum number of listed rules: many bindings may grant a role with many rules. */
-const MOST = 20_000
+const MAX = 20_000
 
 function rulesIn(given: readonly (MatchedSubject & { given: GrantedRole })[]): GrantedRule[] {
   const rules: GrantedRule[] = []
   for (const one of given) {
     for (const effective of one.given.rules) {
-      if (rules.length === MOST) return rules
+      if (rules.length === MAX) return rules
       if (hasEffect(effective, one)) rules.push({ ...one, effective })
     }
   }

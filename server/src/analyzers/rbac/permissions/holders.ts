@@ -4,20 +4,20 @@ import { memoize } from '../../../base/memoize.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { legible } from '../../../yaml/placeholder.ts'
+import { displayText } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
-import type { PlacedHolders, WithLocation } from '../../permissions.ts'
+import type { HoldersDraft, WithLocation } from '../../permissions.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { defaultGrants, grantedFor, matchNamespace } from '../explain/decide.ts'
 import type { DefaultGrant } from '../explain/evaluatement.ts'
 import { furtherOf } from '../explain/required.ts'
 import { ruleAllows } from '../match.ts'
-import type { PlacedBinding, Subject } from '../model.ts'
+import type { IndexedBinding, Subject } from '../model.ts'
 import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
 import { defaultsInWords, grantedRuleTitle, unknownRole } from './permissions.ts'
 
 /** Everyone who can send such a request, whatever user the request has. */
-export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacIndex): PlacedHolders {
+export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
   const { fallbackVerb: verb, ...first } = asked
   const found = holdersOfAttributes(normalizeRequest(first), context, index)
   if (verb === undefined) return found
@@ -26,7 +26,7 @@ export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacI
   return { ...others, holders: [...others.holders, ...found.holders.filter(holder => !known.has(subjectOf(holder)))] }
 }
 
-function holdersOfAttributes(request: RequestAttributes, context: CheckContext, index: RbacIndex): PlacedHolders {
+function holdersOfAttributes(request: RequestAttributes, context: CheckContext, index: RbacIndex): HoldersDraft {
   const found = {
     ...holdersOfVerb(request, index),
     byDefault: defaultsInWords(defaultGrants(index, { request }).filter(isForPeople)),
@@ -42,9 +42,9 @@ const isForPeople = ({ role }: DefaultGrant): boolean => !role.includes(' system
 
 const subjectOf = ({ kind, namespace, name }: WithLocation<Holder>): string => `${kind} ${namespace}/${name}`
 
-function holdersOfVerb(request: RequestAttributes, index: RbacIndex): Omit<PlacedHolders, 'byDefault'> {
+function holdersOfVerb(request: RequestAttributes, index: RbacIndex): Omit<HoldersDraft, 'byDefault'> {
   const holders: WithLocation<Holder>[] = []
-  const unknown: PlacedHolders['unknown'] = []
+  const unknown: HoldersDraft['unknown'] = []
   const allowing = memoize((rules: readonly EffectiveRule[]) =>
     rules.find(({ rule }) => ruleAllows(rule, request) === 'yes'),
   )
@@ -61,7 +61,7 @@ function holdersOfVerb(request: RequestAttributes, index: RbacIndex): Omit<Place
   return { holders, unknown }
 }
 
-function holderOf(subject: Subject, binding: PlacedBinding, by: string): WithLocation<Holder>[] {
+function holderOf(subject: Subject, binding: IndexedBinding, by: string): WithLocation<Holder>[] {
   const { kind, name, namespace } = subject
   if (kind !== 'User' && kind !== 'Group' && kind !== 'ServiceAccount') return []
   const home = kind === 'ServiceAccount' ? namespace || binding.namespace : ''
@@ -69,7 +69,7 @@ function holderOf(subject: Subject, binding: PlacedBinding, by: string): WithLoc
   return [
     {
       kind,
-      name: legible(name),
+      name: displayText(name),
       namespace: known,
       by,
       via: binding.title,
@@ -79,5 +79,5 @@ function holderOf(subject: Subject, binding: PlacedBinding, by: string): WithLoc
   ]
 }
 
-const unknownFor = (binding: PlacedBinding, given: GrantedRole): PlacedHolders['unknown'] =>
+const unknownFor = (binding: IndexedBinding, given: GrantedRole): HoldersDraft['unknown'] =>
   binding.model.subjects.map(subject => unknownRole({ binding, subject, given }))

@@ -3,14 +3,14 @@ import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
-import type { PlacedPermissions, WithLocation } from '../../permissions.ts'
+import type { PermissionsDraft, WithLocation } from '../../permissions.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { defaultGrants } from '../explain/decide.ts'
 import type { DefaultGrant } from '../explain/evaluatement.ts'
 import { unknownInWords } from '../explain/trace/binding-step.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { bucketNames } from '../sdewan/names.ts'
-import { type BucketLimits, openBucketLimits } from '../sdewan/writable.ts'
+import { type BucketLimits, createBucketLimits } from '../sdewan/writable.ts'
 import { ruleInWords, subjectInWords } from '../words.ts'
 import { type GrantedRule, grantsOf } from './grants.ts'
 
@@ -20,8 +20,8 @@ export function permissionsOf(
   groups: readonly string[],
   index: RbacIndex,
   { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
-): PlacedPermissions {
-  const limitsOf = openBucketLimits(user, groups, index, bucketNames(bucketPermission))
+): PermissionsDraft {
+  const limitsOf = createBucketLimits(user, groups, index, bucketNames(bucketPermission))
   const { rules, unknown } = grantsOf(user, groups, index)
   return {
     user,

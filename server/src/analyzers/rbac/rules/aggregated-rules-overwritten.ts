@@ -25,7 +25,7 @@ export default defineRule<RbacContext>()({
   },
   check({ model, object }, { report }) {
     if (model.kind !== 'ClusterRole' || !model.aggregationRule || model.rules.length === 0) return
-    if (model.metadata.uid !== '' || model.partial) return
+    if (model.metadata.uid !== '' || model.incomplete) return
     report('found', atKey([...object.path, 'rules']))
   },
 })

@@ -1,12 +1,12 @@
 import { nearest } from '../../../kubernetes/nearest.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
-import type { RelatedObjects } from '../../deployed-objects.ts'
+import type { DeployedObjects } from '../../deployed-objects.ts'
 import { defineRule } from '../../rule.ts'
 import { aggregatedInto } from '../default-roles.ts'
-import { indexRelatedObjects } from '../deployed-index.ts'
+import { indexDeployedObjects } from '../deployed-index.ts'
 import { isRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 
@@ -33,7 +33,7 @@ export default defineRule<RbacContext>()({
     role: 'This label has no effect on a Role: only ClusterRoles are aggregated.',
     value: 'This role is not aggregated: the value must be "true", not {value}.',
     urls: 'This adds URLs to the default role "{target}". RoleBindings do not grant them, and kube-apiserver rejects Roles that copy its rules.',
-    key: 'This label has no effect: no role aggregates it. Did you mean {meant}?',
+    key: 'This label has no effect: no role aggregates it. Did you mean {suggestion}?',
   },
   check({ model, object, context }, { report }) {
     if (!isRole(model)) return
@@ -41,17 +41,17 @@ export default defineRule<RbacContext>()({
     const urls = target && model.rules.find(({ nonResourceURLs }) => nonResourceURLs.length > 0)
     if (urls) report('urls', atKey([...urls.path, 'nonResourceURLs']), { target }, { severity: 'information' })
     for (const [key, value] of model.metadata.labels) {
-      if (!key.includes(MARK) || hasHole(key) || hasHole(value)) continue
-      if (context.around?.().shared(aggregatedLabels).has(key)) continue
+      if (!key.includes(MARK) || hasPlaceholder(key) || hasPlaceholder(value)) continue
+      if (context.deployed?.().memo(aggregatedLabels).has(key)) continue
       const path = [...model.metadata.path, 'labels', key]
-      const meant = labelMeant(key)
-      if (meant === undefined) continue
+      const suggestion = suggestLabel(key)
+      if (suggestion === undefined) continue
       if (object.kind === 'Role') report('role', atKey(path))
-      else if (meant !== key) {
+      else if (suggestion !== key) {
         const fixes: FixPlan[] = [
-          { title: `Rename to "${meant}"`, preferred: true, changes: [{ op: 'rename', path, to: meant }] },
+          { title: `Rename to "${suggestion}"`, preferred: true, changes: [{ op: 'rename', path, to: suggestion }] },
         ]
-        report('key', atKey(path), { meant }, { fixes })
+        report('key', atKey(path), { suggestion }, { fixes })
       } else if (value !== 'true' && value !== 'false') {
         const fixes: FixPlan[] = [
           { title: 'Change to "true"', preferred: true, changes: [{ op: 'set', path, value: 'true' }] },
@@ -68,7 +68,7 @@ const LABELS: readonly string[] = ['admin', 'edit', 'view', 'cluster-reader'].ma
 )
 
 /** The label itself, or the one intended if its domain or the name of the role has a typo. */
-function labelMeant(key: string): string | undefined {
+function suggestLabel(key: string): string | undefined {
   if (LABELS.includes(key)) return key
   const [domain = ''] = key.split('/', 1)
   const end = key.slice(domain.length)
@@ -78,10 +78,10 @@ function labelMeant(key: string): string | undefined {
   return nearest(key, LABELS)
 }
 
-/** The labels that aggregationRules in the files select; for `around.shared`. */
-function aggregatedLabels(around: RelatedObjects): ReadonlySet<string> {
+/** The labels that aggregationRules in the files select; for `deployed.memo`. */
+function aggregatedLabels(deployed: DeployedObjects): ReadonlySet<string> {
   const labels = new Set<string>()
-  for (const { model } of around.shared(indexRelatedObjects).roles) {
+  for (const { model } of deployed.memo(indexDeployedObjects).roles) {
     const selectors = model.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
     for (const { matchLabels, matchExpressions } of selectors) {
       for (const key of matchLabels.keys()) labels.add(key)

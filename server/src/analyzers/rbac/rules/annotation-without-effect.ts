@@ -14,18 +14,18 @@ import { moveTo } from '../sdewan/move-annotation.ts'
 
 const misspelled = defineCheck<RbacContext>()({
   messages: {
-    found: '{key} has no effect. Did you mean {meant}?',
+    found: '{key} has no effect. Did you mean {suggestion}?',
   },
   check({ model }, { report }) {
     const all = annotationsOf(model)
     for (const { key, path } of all) {
       if (knownAnnotation(key) || OTHERS.has(key)) continue
-      const meant = MISTAKEN.get(key)?.key ?? nearest(key, NAMES)
-      if (meant === undefined) continue
-      const isThere = all.some(one => one.key === meant)
-      const changes = [{ op: 'rename' as const, path, to: meant }]
-      const fixes = isThere ? [] : [{ title: `Rename to ${meant}`, preferred: true, changes }]
-      report('found', atKey(path), { key, meant }, { fixes })
+      const suggestion = MISTAKEN.get(key)?.key ?? nearest(key, NAMES)
+      if (suggestion === undefined) continue
+      const isThere = all.some(one => one.key === suggestion)
+      const changes = [{ op: 'rename' as const, path, to: suggestion }]
+      const fixes = isThere ? [] : [{ title: `Rename to ${suggestion}`, preferred: true, changes }]
+      report('found', atKey(path), { key, suggestion }, { fixes })
     }
   },
 })
@@ -85,7 +85,7 @@ const withoutPartner = defineCheck<RbacContext>()({
   },
   check({ model, object }, { report }) {
     const { metadata } = model
-    if (metadata.partial) return
+    if (metadata.incomplete) return
     const all = annotationsOf(model)
     for (const { key, path } of all) {
       const needs = knownAnnotation(key)?.needs

@@ -1,11 +1,11 @@
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { plainName } from '../../access-lists/access-lists.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { joined } from '../../quoting.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { removeItems } from '../lint/edit-rule.ts'
@@ -22,10 +22,10 @@ const inRole = defineCheck<RbacContext>()({
       '"{item}" has no effect in a Role, because it is cluster-scoped. A ClusterRole in these files also lists it.',
     namespaces: 'A Role covers only its own namespace. To {verbs} {item}, use a ClusterRole and a ClusterRoleBinding.',
   },
-  check(review, { report, shared }) {
+  check(target, { report, memo }) {
     // The model only guesses a kind that a template fills in.
-    if (review.object.kind !== 'Role') return
-    for (const found of resourceRules(review)) {
+    if (target.object.kind !== 'Role') return
+    for (const found of resourceRules(target)) {
       const { rule } = found
       const listed = new Set(rule.resources)
       rule.resources.forEach((item, index) => {
@@ -37,7 +37,7 @@ const inRole = defineCheck<RbacContext>()({
         if (verbs.length === 0 || (item.includes('/') && (own || listed.has(plainName(item))))) return
         const isWhole = verbs.length === rule.verbs.length
         const fixes = own ? [] : removal(found, index)
-        if (shared(clusterWideRules).some(other => roleRuleCovers(other, { ...rule, verbs, resources: [item] }))) {
+        if (memo(clusterWideRules).some(other => roleRuleCovers(other, { ...rule, verbs, resources: [item] }))) {
           if (isWhole) report('granted', at, { item }, { fixes, severity: 'hint' })
           return
         }
@@ -60,10 +60,10 @@ const throughRoleBinding = defineCheck<RbacContext>()({
   },
   check({ model, object, context, hasAround }, { report }) {
     if (!hasAround || model.kind !== 'RoleBinding' || model.roleRef.kind !== 'ClusterRole') return
-    if (object.kind !== model.kind || hasHole(model.roleRef.name)) return
-    const index = indexAround(object, context)
+    if (object.kind !== model.kind || hasPlaceholder(model.roleRef.name)) return
+    const index = deployedIndex(object, context)
     const role = index.role('', model.roleRef.name)
-    if (!role || role.model.partial) return
+    if (!role || role.model.incomplete) return
     const rules = index.rulesOf(role).map(({ rule }) => rule)
     const lost = rules.flatMap(rule => lostOf(rule).map(item => ({ rule, item })))
     if (lost.length === 0) return
@@ -80,7 +80,7 @@ const throughRoleBinding = defineCheck<RbacContext>()({
 })
 
 const isLost = (rule: PolicyRule): boolean =>
-  !rule.partial && lostOf(rule).length === rule.resources.length + rule.nonResourceURLs.length
+  !rule.incomplete && lostOf(rule).length === rule.resources.length + rule.nonResourceURLs.length
 
 /** The resources and URLs of a rule that are not in a namespace. */
 const lostOf = (rule: PolicyRule): string[] => [

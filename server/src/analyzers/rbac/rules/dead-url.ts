@@ -1,7 +1,7 @@
 import { nonResourceURLs } from '../../../kubernetes/well-known.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { roleExample } from '../../access-lists/examples.ts'
 import { replaceItem } from '../../lists.ts'
 import { defineRule } from '../../rule.ts'
@@ -31,11 +31,11 @@ export default defineRule<RbacContext>()({
     objects: '"{url}" grants nothing: access to resources is granted by "resources", not by URL.',
     below: '"{url}" grants everything below {parent}, but not {parent} itself.',
   },
-  check(review, { report }) {
-    for (const { rule } of urlRules(review)) {
+  check(target, { report }) {
+    for (const { rule } of urlRules(target)) {
       const granted = new Set(rule.nonResourceURLs)
       rule.nonResourceURLs.forEach((url, index) => {
-        if (hasHole(url)) return
+        if (hasPlaceholder(url)) return
         const at = atValue([...rule.path, 'nonResourceURLs', index])
         const dead = deadUrl(url)
         if (dead)

@@ -1,11 +1,11 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { escalatingThrough, isDefaultAccount } from '../lint/escalating-grants.ts'
 import { isBinding } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { placedRbac } from '../rbac-index.ts'
+import { indexedRbac } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/default-service-account',
@@ -24,7 +24,7 @@ export default defineRule<RbacContext>()({
   check({ model, object, context }, { report }) {
     if (!isBinding(model)) return
     for (const { path } of model.subjects.filter(isDefaultAccount)) {
-      const isStrong = escalatingThrough(placedRbac(object, model), indexAround(object, context)).length > 0
+      const isStrong = escalatingThrough(indexedRbac(object, model), deployedIndex(object, context)).length > 0
       const role = model.roleRef.name === '' ? 'this role' : `the role ${model.roleRef.name}`
       report('found', atValue([...path, 'name']), { role }, { severity: isStrong ? 'warning' : 'information' })
     }

@@ -1,12 +1,12 @@
 import { atValue } from '../../../yaml/path.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { EVERYBODY, escalatingThrough } from '../lint/escalating-grants.ts'
 import { describePermission } from '../lint/escalations.ts'
-import { isBinding, type PlacedBinding } from '../model.ts'
+import { type IndexedBinding, isBinding } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { placedRbac, type RbacIndex } from '../rbac-index.ts'
+import { indexedRbac, type RbacIndex } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/granted-to-everybody',
@@ -31,12 +31,12 @@ export default defineRule<RbacContext>()({
     accounts:
       'This grants the role {role}{where} to every pod in the cluster: {name} contains all service accounts.{allows}',
   },
-  check({ model, object }, { report, shared }) {
+  check({ model, object }, { report, memo }) {
     if (!isBinding(model)) return
     for (const { kind, name, path } of model.subjects) {
       const who = EVERYBODY.get(`${kind} ${name}`)
       if (!who) continue
-      const { strong, defaultSubjects } = shared(examineRole)
+      const { strong, defaultSubjects } = memo(analyzeRole)
       const at = atValue([...path, 'name'])
       const data = { name, role: model.roleRef.name, where: object.kind === 'RoleBinding' ? ' in this namespace' : '' }
       if (strong) report(who, at, { ...data, allows: ` It allows ${describePermission(strong)}.` })
@@ -49,10 +49,10 @@ export default defineRule<RbacContext>()({
 })
 
 /** The strongest permission that a binding grants, and the subjects that have its role in every cluster. */
-function examineRole({ model, object, context }: RbacContext) {
+function analyzeRole({ model, object, context }: RbacContext) {
   if (!isBinding(model)) return {}
-  const index = indexAround(object, context)
-  const binding = placedRbac(object, model)
+  const index = deployedIndex(object, context)
+  const binding = indexedRbac(object, model)
   return {
     strong: escalatingThrough(binding, index)[0] ?? findWrite(binding, index),
     defaultSubjects: index.defaults.get(index.roleOf(binding).title)?.subjects,
@@ -65,7 +65,7 @@ const URL_WRITES = ['*', 'post', 'put', 'patch', 'delete']
 /** They store nothing, and every cluster lets its users create them. */
 const SELF_REVIEWS = ['selfsubjectaccessreviews', 'selfsubjectrulesreviews', 'selfsubjectreviews']
 
-function findWrite(binding: PlacedBinding, index: RbacIndex): { verb: string; resource: string } | undefined {
+function findWrite(binding: IndexedBinding, index: RbacIndex): { verb: string; resource: string } | undefined {
   for (const { rule } of index.grantedRules(binding)) {
     const [url] = binding.namespace === '' ? rule.nonResourceURLs : []
     const resource = url ?? rule.resources.find(one => !SELF_REVIEWS.includes(one))

@@ -1,7 +1,7 @@
 import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { resourceRules } from '../lint/resource-rules.ts'
@@ -31,11 +31,11 @@ export default defineRule<RbacContext>()({
     everybody:
       '"*" is not a wildcard here, so no user matches. To match every user, use the group system:authenticated.',
   },
-  check(review, { report }) {
-    for (const { rule } of resourceRules(review)) {
+  check(target, { report }) {
+    for (const { rule } of resourceRules(target)) {
       if (rule.resources.every(item => !hasLiteralNames(item))) continue
       rule.resourceNames.forEach((name, index) => {
-        if (!name.includes('*') || hasHole(name)) return
+        if (!name.includes('*') || hasPlaceholder(name)) return
         const at = atValue([...rule.path, 'resourceNames', index])
         // Programs that use RBAC for their own resources may check any name.
         const severity = rule.apiGroups.some(isBuiltInGroup) ? 'warning' : 'information'
@@ -43,14 +43,14 @@ export default defineRule<RbacContext>()({
         report(name === '*' ? 'every' : 'name', at, { name }, { severity, fixes })
       })
     }
-    for (const { name, path } of subjectsOf(review)) {
+    for (const { name, path } of subjectsOf(target)) {
       report(name === '*' ? 'everybody' : 'user', atValue([...path, 'name']), { name })
     }
   },
 })
 
 const hasLiteralNames = (item: string): boolean =>
-  !['signers', 'nodes', 'groups', 'admissionReviewAPIGroups', '*'].includes(item) && !hasHole(item)
+  !['signers', 'nodes', 'groups', 'admissionReviewAPIGroups', '*'].includes(item) && !hasPlaceholder(item)
 
 const everyName = (rule: PolicyRule): FixPlan[] => [
   {

@@ -1,8 +1,8 @@
 import { atEntry } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { accountMeant } from '../lint/known-accounts.ts'
+import { suggestAccount } from '../lint/known-accounts.ts'
 import { isCertainSubject } from '../lint/set-subject.ts'
 import { isBinding } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
@@ -24,24 +24,24 @@ export default defineRule<RbacContext>()({
     subject: 'This namespace has no effect: a {kind} is not in a namespace.',
     object: 'kube-apiserver drops this namespace, because a {kind} is cluster-scoped: {effect}.',
   },
-  check(review, { report }) {
-    const { model } = review
+  check(target, { report }) {
+    const { model } = target
     const { kind, metadata } = model
     const remove = (path: (string | number)[]) => [
       { title: 'Remove the namespace', preferred: true, changes: [{ op: 'remove' as const, path }] },
     ]
     const isCluster = kind === 'ClusterRole' || kind === 'ClusterRoleBinding'
-    if (isCluster && metadata.namespace !== '' && !hasHole(metadata.namespace)) {
+    if (isCluster && metadata.namespace !== '' && !hasPlaceholder(metadata.namespace)) {
       const path = [...metadata.path, 'namespace']
       const effect =
         kind === 'ClusterRole' ? 'the role exists for the whole cluster' : 'the binding grants access in all namespaces'
       report('object', atEntry(path), { kind, effect }, { fixes: remove(path) })
     }
     for (const subject of isBinding(model) ? model.subjects.filter(isCertainSubject) : []) {
-      if (subject.kind === 'ServiceAccount' || subject.namespace === '' || hasHole(subject.namespace)) continue
+      if (subject.kind === 'ServiceAccount' || subject.namespace === '' || hasPlaceholder(subject.namespace)) continue
       if (subject.kind !== 'User' && subject.kind !== 'Group') continue
       // The intended subject is a service account, which has a namespace: rbac/wrong-subject-kind reports it.
-      if (isBinding(model) && accountMeant(review, model, subject)) continue
+      if (isBinding(model) && suggestAccount(target, model, subject)) continue
       const path = [...subject.path, 'namespace']
       report('subject', atEntry(path), { kind: subject.kind }, { fixes: remove(path) })
     }

@@ -15,9 +15,9 @@ const redundantRule = defineCheck<RbacContext>()({
     found: 'This rule has no effect: rule {other} already grants all of this.',
     same: 'This rule has no effect: it repeats rule {other}.',
   },
-  check({ model }, { report, shared }) {
-    if (!isRole(model) || model.partial || costOf(model.rules) > MOST) return
-    const faulty = shared(listsOf).shared(faultyRules)
+  check({ model }, { report, memo }) {
+    if (!isRole(model) || model.incomplete || costOf(model.rules) > MAX) return
+    const faulty = memo(listsOf).memo(faultyRules)
     const gone = new Set<PolicyRule>()
     for (const rule of model.rules) {
       if (faulty.has(rule)) continue
@@ -41,7 +41,7 @@ const redundantRule = defineCheck<RbacContext>()({
 })
 
 /** All pairs of rules are compared, item by item; no handwritten role needs more comparisons. */
-const MOST = 1_000_000
+const MAX = 1_000_000
 
 function costOf(rules: readonly PolicyRule[]): number {
   const items = rules.map(({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }) =>
@@ -58,7 +58,7 @@ const noSubjects = defineCheck<RbacContext>()({
     found: 'This binding grants nothing because it has no subjects.',
   },
   check({ model, object }, { report }) {
-    if (!isBinding(model) || model.partial || object.isPatched || model.subjects.length > 0) return
+    if (!isBinding(model) || model.incomplete || object.isPatched || model.subjects.length > 0) return
     if (model.metadata.name.startsWith('system:')) return
     if (model.metadata.annotations.get('rbac.authorization.kubernetes.io/autoupdate') === 'false') return
     if (fieldOf(object.root, 'subjects')?.value?.type === 'sequence') return

@@ -1,11 +1,11 @@
 import { quotedOr } from '../../../base/wording.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { areOnlyObjects, NEVER_NAMED, RARELY_NAMED } from '../../access-lists/nameless-verbs.ts'
 import { defineRule } from '../../rule.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { grantsEveryName, roleRuleCovers } from '../lint/covers.ts'
 import { addRoleRule } from '../lint/edit-rule.ts'
 import { nearestBindings } from '../lint/escalating-grants.ts'
@@ -13,7 +13,7 @@ import { holderRules } from '../lint/other-rules.ts'
 import { type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
 import { isRole, type PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { placedRbac } from '../rbac-index.ts'
+import { indexedRbac } from '../rbac-index.ts'
 
 export default defineRule<RbacContext>()({
   id: 'rbac/resource-names-nameless',
@@ -41,8 +41,8 @@ export default defineRule<RbacContext>()({
       'With resourceNames, "create" works only for a server-side apply. A normal create has no object name and is denied.',
     rarely: 'With resourceNames, {verbs} is denied unless the request has the field selector metadata.name=NAME.',
   },
-  check(review, { report, shared }) {
-    for (const found of resourceRules(review).filter(isNamed)) {
+  check(target, { report, memo }) {
+    for (const found of resourceRules(target).filter(isNamed)) {
       const { rule, role } = found
       const open = (verb: string) => rule.verbs.includes(verb) && !grantsEveryName(role, rule, verb)
       for (const verb of NEVER_NAMED.filter(open)) {
@@ -51,7 +51,7 @@ export default defineRule<RbacContext>()({
         // A client that updates does not use server-side apply, unless the rule just lists every verb.
         const isNeeded = rule.verbs.includes('update') && !rule.verbs.includes('list') && !rule.verbs.includes('delete')
         const unnamed = { ...rule, verbs: [verb], resourceNames: [] }
-        const isGranted = shared(holderRules).some(other => roleRuleCovers(other, unnamed))
+        const isGranted = memo(holderRules).some(other => roleRuleCovers(other, unnamed))
         const extra = {
           fixes: fixesFor(found, [verb]),
           ...((isGranted || (isApply && !isNeeded)) && { severity: 'hint' as const }),
@@ -59,7 +59,7 @@ export default defineRule<RbacContext>()({
         report(isGranted ? 'granted' : isApply ? 'apply' : 'never', atVerb(rule, verb), { verb }, extra)
       }
       const [first, ...more] = RARELY_NAMED.filter(open)
-      if (first === undefined || (open('watch') && rule.verbs.includes('get') && shared(isForPrograms))) continue
+      if (first === undefined || (open('watch') && rule.verbs.includes('get') && memo(isForPrograms))) continue
       const severity = rule.verbs.length === more.length + 1 ? 'information' : 'hint'
       const verbs = [first, ...more]
       const data = { verbs: quotedOr(verbs) }
@@ -70,7 +70,7 @@ export default defineRule<RbacContext>()({
 
 /** Client libraries watch a single object with the field selector. People who run "kubectl get" do not. */
 function isForPrograms({ object, context, model }: RbacContext): boolean {
-  const bindings = isRole(model) ? nearestBindings(placedRbac(object, model), indexAround(object, context)) : []
+  const bindings = isRole(model) ? nearestBindings(indexedRbac(object, model), deployedIndex(object, context)) : []
   return bindings[0]?.model.subjects.every(({ kind }) => kind === 'ServiceAccount') ?? false
 }
 
@@ -82,7 +82,7 @@ const isForGateway = ({ apiGroups, verbs }: PolicyRule): boolean =>
 const atVerb = ({ path, verbs }: PolicyRule, verb: string) => atValue([...path, 'verbs', verbs.indexOf(verb)])
 
 const isNamed = ({ rule: { resourceNames, verbs } }: RuleOfRole): boolean =>
-  resourceNames.length > 0 && !verbs.includes('*') && !resourceNames.some(name => name === '' || hasHole(name))
+  resourceNames.length > 0 && !verbs.includes('*') && !resourceNames.some(name => name === '' || hasPlaceholder(name))
 
 function fixesFor({ role, rule }: RuleOfRole, verbs: readonly string[]): FixPlan[] {
   const { apiGroups, resources, path } = rule

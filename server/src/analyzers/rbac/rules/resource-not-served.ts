@@ -36,9 +36,9 @@ export default defineRule<RbacContext>()({
     group: '"{item}" grants nothing: group "{group}" was removed in Kubernetes {minor}.',
     comes: 'Before Kubernetes {minor} "{item}" grants nothing: it does not exist yet.',
   },
-  check({ object, context }, { report, shared }) {
+  check({ object, context }, { report, memo }) {
     if (context.isVersionAssumed && isInAnyChart(object.uri)) return
-    for (const found of shared(listsOf).shared(unservedItems)) {
+    for (const found of memo(listsOf).memo(unservedItems)) {
       const { rule, index, item, when, minor, group = '' } = found
       const instead = found.instead === '' ? '' : ` Replacement: ${found.instead}.`
       const at = atValue([...rule.path, 'resources', index])
@@ -67,9 +67,9 @@ interface UnservedItem extends RuleOfRole, UnservedTime {
 }
 
 /** Leaves out resources that moved to another group; for `shared`. */
-const unservedItems = ({ shared }: AccessLists<RuleResources>, minor: Minor): UnservedItem[] => [
-  ...shared(faultyItems).flatMap(found => ofLivingGroup(found, minor)),
-  ...shared(absentItems).flatMap(found => (found.home ? [] : ofAbsentGroup(found, minor))),
+const unservedItems = ({ memo }: AccessLists<RuleResources>, minor: Minor): UnservedItem[] => [
+  ...memo(faultyItems).flatMap(found => ofLivingGroup(found, minor)),
+  ...memo(absentItems).flatMap(found => (found.home ? [] : ofAbsentGroup(found, minor))),
 ]
 
 function ofLivingGroup(

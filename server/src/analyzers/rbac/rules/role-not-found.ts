@@ -3,15 +3,15 @@ import { isPathSegmentName } from '../../../kubernetes/names.ts'
 import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
-import type { RelatedObjects } from '../../deployed-objects.ts'
+import type { DeployedObjects } from '../../deployed-objects.ts'
 import { defineRule } from '../../rule.ts'
 import { aggregatedInto } from '../default-roles.ts'
-import { indexAround, indexRelatedObjects } from '../deployed-index.ts'
+import { deployedIndex, indexDeployedObjects } from '../deployed-index.ts'
 import { isBuiltInRole, isTemplatedName, knownRoles, openShiftRoleNames } from '../lint/known-roles.ts'
 import { isRenamed, isTypo } from '../lint/similar-names.ts'
-import { type AnyBinding, isBinding, type PlacedRole } from '../model.ts'
+import { type AnyBinding, type IndexedRole, isBinding } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { rbacObjectTitle } from '../rbac-index.ts'
@@ -47,8 +47,8 @@ export default defineRule<RbacContext>()({
     none: 'This binding grants nothing unless {title} exists, and it is not in these files.',
   },
   check({ model, object, context }, { report }) {
-    if (!context.around || !isBinding(model) || model.partial) return
-    const missing = missingRole(model, object, context.around())
+    if (!context.deployed || !isBinding(model) || model.incomplete) return
+    const missing = missingRole(model, object, context.deployed())
     if (!missing) return
     const { name, kind, path } = model.roleRef
     const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
@@ -56,13 +56,13 @@ export default defineRule<RbacContext>()({
       // Platforms and operators install ClusterRoles for others to bind, and a kustomization can have remote bases.
       if (
         (kind === 'Role' && !isKustomized(object)) ||
-        filesWithUnboundRole(indexAround(object, context)).has(object.uri)
+        filesWithUnboundRole(deployedIndex(object, context)).has(object.uri)
       )
         report('none', atValue([...path, 'name']), { title })
       return
     }
     const { why, other } = missing
-    const isSure = why === 'near' ? isUnbound(other, indexAround(object, context)) : other.object.uri === object.uri
+    const isSure = why === 'near' ? isUnbound(other, deployedIndex(object, context)) : other.object.uri === object.uri
     const related = [
       { at: atKey([...other.object.path, 'metadata', 'name']), message: other.title, object: other.object },
     ]
@@ -78,7 +78,7 @@ const filesWithUnboundRole = memoizeByObject(
   (index: RbacIndex) => new Set(index.roles.flatMap(role => (isUnbound(role, index) ? role.object.uri : []))),
 )
 
-const isUnbound = (role: PlacedRole, index: RbacIndex): boolean =>
+const isUnbound = (role: IndexedRole, index: RbacIndex): boolean =>
   index.bindingsOf(role).length === 0 && !aggregatedInto(role.model)
 
 function fixesFor({ kind, roleRef: { path } }: AnyBinding, missing: MissingRole): FixPlan[] {
@@ -95,16 +95,20 @@ const setTo = (path: Path, value: string): FixPlan => ({
 })
 
 /** Why the files do not have the role of a binding, and the similar role that they have. */
-type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: PlacedRole } | { why: 'none' }
+type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: IndexedRole } | { why: 'none' }
 
 /** undefined if the role exists, may exist, or is a default role, or if the files have no role of its kind. */
-function missingRole(binding: AnyBinding, object: KubernetesObject, around: RelatedObjects): MissingRole | undefined {
+function missingRole(
+  binding: AnyBinding,
+  object: KubernetesObject,
+  deployed: DeployedObjects,
+): MissingRole | undefined {
   const { name, kind } = binding.roleRef
-  if (name === '' || hasHole(name) || hasHole(kind) || isBuiltInRole(name)) return undefined
-  const known = around.shared(knownRoles)
+  if (name === '' || hasPlaceholder(name) || hasPlaceholder(kind) || isBuiltInRole(name)) return undefined
+  const known = deployed.memo(knownRoles)
   const named = known.byName.get(name) ?? []
   if (named.some(role => canGive(binding, role)) || isTemplatedName(known, kind, name)) return undefined
-  if (around.cluster.shared(openShiftRoleNames).has(name)) return undefined
+  if (deployed.cluster.memo(openShiftRoleNames).has(name)) return undefined
   const ofOtherKind = named.find(role => canGive(withKind(binding, role.model.kind), role))
   if (ofOtherKind) return { why: 'kind', other: ofOtherKind }
   const elsewhere = kind === 'Role' ? named.find(role => role.model.kind === 'Role') : undefined
@@ -115,7 +119,7 @@ function missingRole(binding: AnyBinding, object: KubernetesObject, around: Rela
   const renamed = valid.filter(
     role =>
       isRenamed(name, role.model.metadata.name, role.object, object) &&
-      isUnbound(role, around.shared(indexRelatedObjects)),
+      isUnbound(role, deployed.memo(indexDeployedObjects)),
   )
   // A name that is part of several others, such as "reader", does not point to one of them.
   const near = valid.find(({ model }) => isTypo(name, model.metadata.name)) ?? (renamed.length === 1 && renamed[0])
@@ -129,10 +133,10 @@ const withKind = <Binding extends AnyBinding>(binding: Binding, kind: string): B
 })
 
 /** Compares namespaces only if both are set: files that are applied with "-n" do not set them. */
-function canGive({ roleRef, metadata }: AnyBinding, { model }: PlacedRole): boolean {
+function canGive({ roleRef, metadata }: AnyBinding, { model }: IndexedRole): boolean {
   if (model.kind !== roleRef.kind) return false
   if (model.kind === 'ClusterRole') return true
   const own = model.metadata.namespace
   const wanted = metadata.namespace
-  return own === '' || wanted === '' || own === wanted || hasHole(own + wanted)
+  return own === '' || wanted === '' || own === wanted || hasPlaceholder(own + wanted)
 }

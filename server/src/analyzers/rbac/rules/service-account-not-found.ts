@@ -2,10 +2,10 @@ import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
-import { indexAround } from '../deployed-index.ts'
+import { deployedIndex } from '../deployed-index.ts'
 import { type KnownAccount, knownAccounts } from '../lint/known-accounts.ts'
 import { isRenamed, isTypo } from '../lint/similar-names.ts'
 import { isBinding, type Subject } from '../model.ts'
@@ -37,8 +37,8 @@ export default defineRule<RbacContext>()({
     near: 'These files have no service account {name} in {namespace}. Did you mean {other}?',
   },
   check({ model, object, context }, { report }) {
-    if (!context.around || !isBinding(model) || object.isPatched) return
-    const known = context.around().shared(knownAccounts)
+    if (!context.deployed || !isBinding(model) || object.isPatched) return
+    const known = context.deployed().memo(knownAccounts)
     for (const subject of model.subjects) {
       const { name, path } = subject
       const namespace = subject.namespace || model.metadata.namespace
@@ -46,18 +46,22 @@ export default defineRule<RbacContext>()({
       const same = known.named(name)
       if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace) || one.object.isMovable))
         continue
-      const similar = [...same.slice(0, MOST), ...findSimilar(name, known.in(namespace), object)]
-      const [meant, second] = similar.filter(one => !isBound(one, indexAround(object, context)))
-      if (!meant) continue
+      const similar = [...same.slice(0, MAX), ...findSimilar(name, known.in(namespace), object)]
+      const [suggestion, second] = similar.filter(one => !isBound(one, deployedIndex(object, context)))
+      if (!suggestion) continue
       const related = [
-        { at: atKey([...meant.object.path, 'metadata', 'name']), message: meant.title, object: meant.object },
+        {
+          at: atKey([...suggestion.object.path, 'metadata', 'name']),
+          message: suggestion.title,
+          object: suggestion.object,
+        },
       ]
-      const isMoved = meant.name === name
-      const fix = isMoved ? setNamespace(subject, meant.namespace) : setTo([...path, 'name'], meant.name)
+      const isMoved = suggestion.name === name
+      const fix = isMoved ? setNamespace(subject, suggestion.namespace) : setTo([...path, 'name'], suggestion.name)
       report(
         isMoved ? 'namespace' : 'near',
         atValue(isMoved ? namespacePath(subject) : [...path, 'name']),
-        { name, namespace, other: isMoved ? meant.namespace : meant.name },
+        { name, namespace, other: isMoved ? suggestion.namespace : suggestion.name },
         { related, fixes: second ? [] : [{ ...fix, preferred: true }] },
       )
     }
@@ -68,18 +72,18 @@ export default defineRule<RbacContext>()({
 const isBound = ({ name, namespace }: KnownAccount, { boundUser }: RbacIndex): boolean =>
   boundUser(`system:serviceaccount:${namespace}:${name}`).length > 0
 
-const isUnknownText = (text: string): boolean => text === '' || hasHole(text)
+const isUnknownText = (text: string): boolean => text === '' || hasPlaceholder(text)
 
-const isCertain = ({ kind, name, partial }: Subject, namespace: string): boolean =>
-  kind === 'ServiceAccount' && !partial && name !== 'default' && !isUnknownText(name) && !isUnknownText(namespace)
+const isCertain = ({ kind, name, incomplete }: Subject, namespace: string): boolean =>
+  kind === 'ServiceAccount' && !incomplete && name !== 'default' && !isUnknownText(name) && !isUnknownText(namespace)
 
 /** The number of names that are compared with a missing one. */
-const MOST = 500
+const MAX = 500
 
 /** The accounts of one program often share a prefix, so that only points to the one account of a namespace. */
 const findSimilar = (written: string, accounts: readonly KnownAccount[], binding: KubernetesObject): KnownAccount[] =>
   accounts
-    .slice(0, MOST)
+    .slice(0, MAX)
     .filter(
       ({ name, object }) =>
         isTypo(written, name) || (accounts.length === 1 && isRenamed(written, name, object, binding)),

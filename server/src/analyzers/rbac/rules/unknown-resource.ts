@@ -23,9 +23,9 @@ const movedGroup = defineCheck<RbacContext>()({
   messages: {
     moved: '"{item}" grants nothing here: it was removed from group "{group}" in Kubernetes {minor}. Use {right}.',
   },
-  check({ context }, { report, version, shared }) {
+  check({ context }, { report, version, memo }) {
     const byRule = new Map<RuleOfRole['rule'], Moved[]>()
-    for (const item of shared(listsOf).shared(absentItems).filter(isMoved)) {
+    for (const item of memo(listsOf).memo(absentItems).filter(isMoved)) {
       byRule.set(item.rule, [...(byRule.get(item.rule) ?? []), item])
     }
     for (const [rule, items] of byRule) {
@@ -63,8 +63,8 @@ const subresourceAsName = defineCheck<RbacContext>()({
   messages: {
     found: 'This covers only a pod named "{name}". For the subresource, add "pods/{name}" to "resources".',
   },
-  check(review, { report }) {
-    for (const { rule } of resourceRules(review)) {
+  check(target, { report }) {
+    for (const { rule } of resourceRules(target)) {
       const isOfPods = rule.resources.every(item => item === 'pods') && rule.apiGroups.includes('')
       if (!isOfPods) continue
       rule.resourceNames.forEach((name, index) => {

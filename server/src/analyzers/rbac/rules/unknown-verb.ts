@@ -2,7 +2,7 @@ import { quotedAnd, quotedOr } from '../../../base/wording.ts'
 import { isBuiltInGroup } from '../../../kubernetes/resources.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atValue } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { type VerbMistake, verbMistake } from '../../access-lists/verb-mistakes.ts'
 import { correctItemFix, isListed, replaceItem } from '../../lists.ts'
@@ -16,42 +16,42 @@ import type { RbacContext } from '../rbac-context.ts'
 
 const resourceVerb = defineCheck<RbacContext>()({
   messages: {
-    case: '"{verb}" grants nothing: verbs are case-sensitive. Use {meant}.',
+    case: '"{verb}" grants nothing: verbs are case-sensitive. Use {suggestion}.',
     several: '"{verb}" is one string and grants nothing. List each verb as a separate item.',
     wildcard: 'No request has the verb "{verb}", so it grants nothing. Use "*" for every verb.',
-    'other-word': 'No resource request has the verb "{verb}", so it grants nothing. Use {meant}.',
-    misspelt: 'No request has the verb "{verb}", so it grants nothing. Did you mean {meant}?',
+    'other-word': 'No resource request has the verb "{verb}", so it grants nothing. Use {suggestion}.',
+    misspelt: 'No request has the verb "{verb}", so it grants nothing. Did you mean {suggestion}?',
     unknown: 'No request has the verb "{verb}", so it grants nothing unless another program checks for it.',
   },
-  check(review, { report }) {
+  check(target, { report }) {
     // Verbs of its own on custom resources show that the role is for a program that checks such verbs.
-    const hasOwnVerbs = resourceRules(review).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
-    for (const { rule, role } of resourceRules(review)) {
+    const hasOwnVerbs = resourceRules(target).some(({ rule }) => isCustom(rule) && !rule.verbs.every(isKnownVerb))
+    for (const { rule, role } of resourceRules(target)) {
       rule.verbs.forEach((verb, index) => {
-        if (isKnownVerb(verb) || hasHole(verb)) return
+        if (isKnownVerb(verb) || hasPlaceholder(verb)) return
         const fault = verbMistake(verb, 'resource', isKnownVerb)
         // "connect" is an admission operation, and no authorizer checks it.
         // Programs name their own permissions like this.
         const isOwnWord = isCustom(rule) && (verb === 'view' || verb === 'apply')
         const why = fault.why === 'permission' || fault.why === 'object-verb' || isOwnWord ? 'unknown' : fault.why
-        const isGranted = why === 'other-word' && isMeantGranted(role, rule, fault, verb)
+        const isGranted = why === 'other-word' && isSuggestionGranted(role, rule, fault, verb)
         const severity = isGranted ? 'hint' : severityOf(why, rule)
         if (why === 'unknown' && hasOwnVerbs) return
-        const meant = quotedOr(fault.verbs) + (fault.on === undefined ? '' : ` on ${fault.on}`)
+        const suggestion = quotedOr(fault.verbs) + (fault.on === undefined ? '' : ` on ${fault.on}`)
         const at = atValue([...rule.path, 'verbs', index])
         const preferred = why !== 'wildcard' && severity !== 'hint'
         const fixes = fault.on === undefined ? correctItemFix(editableList(rule, 'verbs'), index, fault.verbs) : []
-        report(why, at, { verb, meant }, { severity, fixes: fixes.map(fix => ({ ...fix, preferred })) })
+        report(why, at, { verb, suggestion }, { severity, fixes: fixes.map(fix => ({ ...fix, preferred })) })
       })
     }
   },
 })
 
-const MOST_COMPARED = 100
+const MAX_COMPARED = 100
 
 /** Whether the role also has what a word such as "describe" or "exec" means. */
-function isMeantGranted({ rules }: AnyRole, rule: PolicyRule, { verbs, on }: VerbMistake, word: string): boolean {
-  const candidates = on === undefined ? [rule] : rules.slice(0, MOST_COMPARED).filter(one => one.resources.includes(on))
+function isSuggestionGranted({ rules }: AnyRole, rule: PolicyRule, { verbs, on }: VerbMistake, word: string): boolean {
+  const candidates = on === undefined ? [rule] : rules.slice(0, MAX_COMPARED).filter(one => one.resources.includes(on))
   const needed = word === 'describe' ? ['get'] : on === undefined ? verbs : verbs.slice(-1)
   return candidates.some(one => needed.every(verb => one.verbs.includes(verb)))
 }
@@ -65,33 +65,36 @@ function severityOf(why: VerbMistake['why'], rule: PolicyRule) {
 
 const urlVerb = defineCheck<RbacContext>()({
   messages: {
-    meant:
-      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing. Use {meant}.',
+    suggestion:
+      'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing. Use {suggestion}.',
     unclear: 'The verb of a non-resource request is its lowercase HTTP method, never "{verb}", so this grants nothing.',
   },
-  check(review, { report }) {
-    for (const { rule } of urlRules(review)) {
-      const isDead = rule.verbs.every(verb => !isUrlVerb(verb) && !hasHole(verb))
+  check(target, { report }) {
+    for (const { rule } of urlRules(target)) {
+      const isDead = rule.verbs.every(verb => !isUrlVerb(verb) && !hasPlaceholder(verb))
       rule.verbs.forEach((verb, index) => {
-        if (isUrlVerb(verb) || hasHole(verb)) return
-        const meant = verbMistake(verb, 'url', isUrlVerb).verbs
+        if (isUrlVerb(verb) || hasPlaceholder(verb)) return
+        const suggestion = verbMistake(verb, 'url', isUrlVerb).verbs
         const severity = isDead || verb !== verb.toLowerCase() ? 'warning' : 'hint'
         const at = atValue([...rule.path, 'verbs', index])
-        const data = { verb, meant: quotedOr(meant) }
-        report(meant.length > 0 ? 'meant' : 'unclear', at, data, { severity, fixes: fixesFor(rule, index, meant) })
+        const data = { verb, suggestion: quotedOr(suggestion) }
+        report(suggestion.length > 0 ? 'suggestion' : 'unclear', at, data, {
+          severity,
+          fixes: fixesFor(rule, index, suggestion),
+        })
       })
     }
   },
 })
 
-function fixesFor(rule: PolicyRule, index: number, meant: readonly string[]): FixPlan[] {
+function fixesFor(rule: PolicyRule, index: number, suggestion: readonly string[]): FixPlan[] {
   const list = editableList(rule, 'verbs')
-  const missing = meant.filter(verb => !isListed(list, verb))
+  const missing = suggestion.filter(verb => !isListed(list, verb))
   const isLast = rule.verbs.length === 1
   if (missing.length === 0 && isLast) return []
   const verb = rule.verbs[index] ?? ''
   const title = missing.length > 0 ? `Change to ${quotedAnd(missing)}` : `Remove "${verb}"`
-  return [{ title, preferred: !meant.includes('*'), changes: replaceItem(list, index, missing) }]
+  return [{ title, preferred: !suggestion.includes('*'), changes: replaceItem(list, index, missing) }]
 }
 
 export default defineRule<RbacContext>()({

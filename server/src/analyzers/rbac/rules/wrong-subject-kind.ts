@@ -3,8 +3,8 @@ import { atKey, atValue } from '../../../yaml/path.ts'
 import { malformedIdentity } from '../../access-lists/checks/malformed-identity.ts'
 import { bindingExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule, type ReportExtra } from '../../rule.ts'
-import { indexAround } from '../deployed-index.ts'
-import { accountMeant, type KnownAccount } from '../lint/known-accounts.ts'
+import { deployedIndex } from '../deployed-index.ts'
+import { type KnownAccount, suggestAccount } from '../lint/known-accounts.ts'
 import { isCertainSubject, otherKind, setSubject } from '../lint/set-subject.ts'
 import { listsOf } from '../lists.ts'
 import { isBinding, type Subject } from '../model.ts'
@@ -19,21 +19,21 @@ const wrongKind = defineCheck<RbacContext>()({
     both: '"{name}" is a {other} elsewhere in these files. A user and a group with the same name are unrelated.',
     named: 'This is not the service account "{name}" in these files. To bind it, use kind: ServiceAccount.',
   },
-  check(review, { report }) {
-    const { model } = review
+  check(target, { report }) {
+    const { model } = target
     for (const subject of isBinding(model) ? model.subjects.filter(isCertainSubject) : []) {
       const { kind, name, path } = subject
       const at = atValue([...path, 'kind'])
-      const meant = otherKind(subject)
+      const suggestion = otherKind(subject)
       const account = kind === 'User' ? serviceAccountOf(name) : undefined
-      if (meant) {
-        const message = ({ Group: 'group', User: 'user', ServiceAccount: 'account' } as const)[meant.kind]
-        report(message, at, { name }, { fixes: [setSubject(subject, meant)] })
+      if (suggestion) {
+        const message = ({ Group: 'group', User: 'user', ServiceAccount: 'account' } as const)[suggestion.kind]
+        report(message, at, { name }, { fixes: [setSubject(subject, suggestion)] })
       } else if (account) {
         const fixes = [{ ...setSubject(subject, { kind: 'ServiceAccount', ...account }), preferred: false }]
         report('long', at, { account: `${account.namespace}/${account.name}` }, { severity: 'hint', fixes })
       } else if (isBinding(model) && (kind === 'User' || kind === 'Group')) {
-        const known = accountMeant(review, model, subject)
+        const known = suggestAccount(target, model, subject)
         const isBound =
           known &&
           model.subjects.some(
@@ -41,7 +41,7 @@ const wrongKind = defineCheck<RbacContext>()({
           )
         if (isBound) continue
         if (known) report('named', at, { name }, aboutAccount(subject, known))
-        else if (isRarer(review, subject))
+        else if (isRarer(target, subject))
           report('both', at, { name, other: kind === 'User' ? 'group' : 'user' }, { severity: 'hint' })
       }
     }
@@ -57,8 +57,8 @@ const aboutAccount = (subject: Subject, { name, namespace, title, object }: Know
 
 /** Whether other bindings use the name more often for the other kind; if equally often, the group is the mistake. */
 function isRarer({ object, context }: RbacContext, { kind, name }: Subject): boolean {
-  if (!context.around) return false
-  const index = indexAround(object, context)
+  if (!context.deployed) return false
+  const index = deployedIndex(object, context)
   const users = index.boundUser(name).length
   const groups = index.boundGroup(name).length
   return kind === 'Group' ? users >= groups && users > 0 : groups > users

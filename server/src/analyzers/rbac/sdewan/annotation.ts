@@ -5,7 +5,7 @@ import { scalarText } from '../../../yaml/embedded/scalar-text.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { parseDocument } from '../../../yaml/parse-document.ts'
 import type { Path, Place } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { MappingNode, Node, ScalarNode, Span } from '../../../yaml/tree.ts'
 import { type BucketEntry, bucketEntriesOf, valuesByKey } from './entries.ts'
 import type { FaultGroup } from './faults/fault.ts'
@@ -38,7 +38,7 @@ export interface Annotation {
 
 /** The annotation `key` in `metadata.annotations`; undefined if it does not exist. */
 export const annotationOf = (object: KubernetesObject, key: string): Annotation | undefined =>
-  object.shared(annotationsByKey)(key)
+  object.memo(annotationsByKey)(key)
 
 /** Each annotation is parsed only once. */
 const annotationsByKey = (object: KubernetesObject): ((key: string) => Annotation | undefined) =>
@@ -56,7 +56,7 @@ export const mappingIn = (holder: MappingNode | undefined, key: string): Mapping
 function readAnnotation(object: KubernetesObject, path: Path, written: Node): Annotation {
   const node = deref(written)
   if (node?.type !== 'scalar') return unread(path, written, 'not-string', '')
-  if (hasHole(node.text)) return unread(path, node, 'unknown', node.text)
+  if (hasPlaceholder(node.text)) return unread(path, node, 'unknown', node.text)
   if (node.value === null) return unread(path, node, 'absent', '')
   if (typeof node.value !== 'string') return unread(path, node, 'not-string', node.text)
   if (node.value === '') return unread(path, node, 'absent', '')

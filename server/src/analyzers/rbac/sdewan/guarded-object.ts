@@ -19,6 +19,6 @@ const NAMES: readonly string[] = [...RBAC_KINDS, 'ServiceAccount']
 export function readGuarded(object: KubernetesObject): GuardedObject {
   const reader = readerOf(object.root, object.path)
   const metadata = readObjectMeta(reader)
-  const partial = object.document.problems.length > 0 || metadata.partial
-  return { kind: 'GuardedObject', of: object.kind ?? '', path: object.path, metadata, partial }
+  const incomplete = object.document.problems.length > 0 || metadata.incomplete
+  return { kind: 'GuardedObject', of: object.kind ?? '', path: object.path, metadata, incomplete }
 }

@@ -8,7 +8,7 @@ import { quoteIfNeeded } from '../../quoting.ts'
 import type { RoleBinding } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import type { AnnotatedRole, BucketAround } from './around.ts'
+import type { AnnotatedRole, BucketCluster } from './bucket-cluster.ts'
 
 /** A RoleBinding to a ClusterRole whose annotation the webhook ignores. */
 export interface IgnoredClusterRole {
@@ -22,16 +22,16 @@ export interface IgnoredClusterRole {
 
 export function ignoredClusterRole(
   { model, object }: RbacContext,
-  around: BucketAround,
+  clusterContext: BucketCluster,
   annotationKey: string,
 ): IgnoredClusterRole | undefined {
   if (model.kind !== 'RoleBinding' || model.roleRef.kind !== 'ClusterRole') return undefined
   const { name } = model.roleRef
   const namespace = model.metadata.namespace || 'default'
-  const found = around.annotatedRole(`ClusterRole ${name}`)
+  const found = clusterContext.annotatedRole(`ClusterRole ${name}`)
   if (!found?.annotation.grants) return undefined
   const { annotation, role } = found
-  const shadow = around.index.role(namespace, name)
+  const shadow = clusterContext.index.role(namespace, name)
   const related = [
     { at: atKey(annotation.path), message: 'This annotation is not read.', object: role.object },
     ...(shadow
@@ -39,7 +39,7 @@ export function ignoredClusterRole(
       : []),
   ]
   const copied = shadow ? [] : copyFix(found, model, object, annotationKey)
-  const fixes = model.partial ? [] : [...copied, clusterBindingFix(model, object)]
+  const fixes = model.incomplete ? [] : [...copied, clusterBindingFix(model, object)]
   return { name: quoteIfNeeded(name), namespace, shadow: shadow !== undefined, related, fixes }
 }
 
@@ -51,7 +51,7 @@ function copyFix(
   key: string,
 ): FixPlan[] {
   const { model } = role
-  if (model.partial || model.kind !== 'ClusterRole' || model.aggregationRule) return []
+  if (model.incomplete || model.kind !== 'ClusterRole' || model.aggregationRule) return []
   const beside: { [key: string]: Json } = {
     apiVersion: `${RBAC_GROUP}/v1`,
     kind: 'Role',

@@ -1,5 +1,5 @@
 import { nearest } from '../../../kubernetes/nearest.ts'
-import { type BucketNames, bucketResources, pluralMeant } from './names.ts'
+import { type BucketNames, bucketResources, suggestPlural } from './names.ts'
 import { isPattern, matchesAll, matching } from './pattern.ts'
 
 /** Why a key of the annotation matches no guarded resource. */
@@ -9,18 +9,18 @@ interface WrongKey {
   /** The first mistake, if there are several. */
   type: 'whitespace' | 'case' | 'singular' | 'group' | 'subresource' | 'glob' | 'typo' | 'unknown'
   /** The key without any of its mistakes; [] if that is unclear. Only a pattern can become several keys. */
-  meant: readonly string[]
+  suggestion: readonly string[]
   /** The unsupported character of a pattern. */
   character?: string
 }
 
-export interface JudgedKey {
+export interface EvaluatedKey {
   /** The guarded resources that it matches. */
   matched: readonly string[]
   fault: KeyFault | undefined
 }
 
-export function judgeKey(key: string, names: BucketNames): JudgedKey {
+export function evaluateKey(key: string, names: BucketNames): EvaluatedKey {
   const matched = matching(key, names.resources)
   return { matched, fault: matched.length > 0 ? undefined : faultOf(key, names) }
 }
@@ -30,35 +30,41 @@ export const resourcesMatchingKeys = (keys: readonly string[], names: BucketName
   names.resources.filter(resource => keys.some(key => matching(key, [resource]).length > 0))
 
 /** The intended keys; [] if the key is correct or the intention is unclear. */
-export function meantBy(key: string, names: BucketNames): readonly string[] {
-  const { fault } = judgeKey(key, names)
-  return !fault || fault.type === 'unguarded' ? [] : fault.meant
+export function suggestFor(key: string, names: BucketNames): readonly string[] {
+  const { fault } = evaluateKey(key, names)
+  return !fault || fault.type === 'unguarded' ? [] : fault.suggestion
 }
 
 function faultOf(key: string, names: BucketNames): KeyFault {
   const fault = mistakeIn(key, names) ?? typoIn(key, names)
-  const meant = fault.meant.filter(one => matching(one, names.resources).length > 0)
+  const suggestion = fault.suggestion.filter(one => matching(one, names.resources).length > 0)
   // The right spelling does not help if the webhook is never called for the resource.
-  const [resource] = [key, ...(meant.length > 0 ? [] : fault.meant)].flatMap(one => matching(one, names.unguarded))
-  return resource === undefined ? { ...fault, meant } : { type: 'unguarded', resource }
+  const [resource] = [key, ...(suggestion.length > 0 ? [] : fault.suggestion)].flatMap(one =>
+    matching(one, names.unguarded),
+  )
+  return resource === undefined ? { ...fault, suggestion } : { type: 'unguarded', resource }
 }
 
 const mistakeIn = (key: string, names: BucketNames): WrongKey | undefined =>
-  whitespaceIn(key, names) ?? slashIn(key, names) ?? groupIn(key, names) ?? wordMeant(key, names) ?? globIn(key, names)
+  whitespaceIn(key, names) ??
+  slashIn(key, names) ??
+  groupIn(key, names) ??
+  suggestWord(key, names) ??
+  globIn(key, names)
 
 function typoIn(key: string, names: BucketNames): WrongKey {
-  const meant = nearest(key, bucketResources(names))
-  return meant === undefined ? { type: 'unknown', meant: [] } : { type: 'typo', meant: [meant] }
+  const suggestion = nearest(key, bucketResources(names))
+  return suggestion === undefined ? { type: 'unknown', suggestion: [] } : { type: 'typo', suggestion: [suggestion] }
 }
 
 const works = (key: string, names: BucketNames): boolean => matching(key, bucketResources(names)).length > 0
 
 /** A mistake of this type, if the rest of the key works or has only mistakes that can be corrected. */
 function withRest(type: WrongKey['type'], rest: string, names: BucketNames): WrongKey | undefined {
-  if (works(rest, names)) return { type, meant: [rest] }
+  if (works(rest, names)) return { type, suggestion: [rest] }
   const next = mistakeIn(rest, names)
-  if (!next?.meant.length) return undefined
-  return next.type === 'glob' ? next : { type, meant: next.meant }
+  if (!next?.suggestion.length) return undefined
+  return next.type === 'glob' ? next : { type, suggestion: next.suggestion }
 }
 
 function whitespaceIn(key: string, names: BucketNames): WrongKey | undefined {
@@ -89,11 +95,11 @@ function isGroup(written: string, { group }: BucketNames): boolean {
 }
 
 /** A plural with uppercase letters, a kind, or a singular. */
-function wordMeant(key: string, names: BucketNames): WrongKey | undefined {
+function suggestWord(key: string, names: BucketNames): WrongKey | undefined {
   const lower = key.toLowerCase()
-  if (lower !== key && works(lower, names)) return { type: 'case', meant: [lower] }
-  const plural = isPattern(key) ? undefined : pluralMeant(key, names)
-  return plural === undefined ? undefined : { type: 'singular', meant: [plural] }
+  if (lower !== key && works(lower, names)) return { type: 'case', suggestion: [lower] }
+  const plural = isPattern(key) ? undefined : suggestPlural(key, names)
+  return plural === undefined ? undefined : { type: 'singular', suggestion: [plural] }
 }
 
 /** Characters of other pattern languages, which the webhook compares literally. */
@@ -102,21 +108,21 @@ const FOREIGN = /[[\]{}()^$|!\\.+,]/
 function globIn(key: string, names: BucketNames): WrongKey | undefined {
   const character = FOREIGN.exec(key)?.[0]
   if (character === undefined) return undefined
-  return { type: 'glob', character, meant: globMeant(key).filter(one => works(one, names)) }
+  return { type: 'glob', character, suggestion: suggestGlob(key).filter(one => works(one, names)) }
 }
 
 /** The maximum number of alternatives that become separate keys; more would be unreadable. */
-const MOST = 8
+const MAX = 8
 
 /** Real keys are not longer. */
-const LONGEST = 200
+const MAX_LENGTH = 200
 
 /**
  * Keys with supported patterns that are equivalent to a shell pattern, a filepath.Match pattern or a regular expression;
  * [] if there are none. No "*" is added: a character class becomes its letters, or "?".
  */
-function globMeant(key: string): string[] {
-  if (key.length > LONGEST) return []
+function suggestGlob(key: string): string[] {
+  if (key.length > MAX_LENGTH) return []
   const plain = key
     .toLowerCase()
     .replace(/^\^|\$$/g, '')
@@ -124,14 +130,14 @@ function globMeant(key: string): string[] {
     .replace(/\(([^()]*)\)/g, (_, inside: string) => `{${inside.replaceAll('|', ',')}}`)
   const alternatives = plain.split('|').flatMap(expand)
   const keys = [...new Set(alternatives.map(simplified))]
-  return keys.length > MOST || keys.some(one => /[^a-z0-9*?-]/.test(one)) ? [] : keys
+  return keys.length > MAX || keys.some(one => /[^a-z0-9*?-]/.test(one)) ? [] : keys
 }
 
 /** Expands {a,b}, (a|b) and [ab], one group after the other in all texts; stops when there are too many. */
 function expand(text: string): string[] {
   let texts = [text]
-  while (texts.length <= MOST && texts.some(one => GROUP.test(one))) texts = texts.flatMap(expandFirst)
-  return texts.flatMap(one => one.split(',')).slice(0, MOST + 1)
+  while (texts.length <= MAX && texts.some(one => GROUP.test(one))) texts = texts.flatMap(expandFirst)
+  return texts.flatMap(one => one.split(',')).slice(0, MAX + 1)
 }
 
 const GROUP = /\{([^{}]*)\}|\[([^[\]]*)\](\*?)/
@@ -143,7 +149,7 @@ function expandFirst(text: string): string[] {
   const after = text.slice(found.index + found[0].length)
   const [, list, letters = '', star] = found
   const choices = list !== undefined ? list.split(',') : star ? ['*'] : classOf(letters)
-  return choices.length > MOST ? [] : choices.map(choice => before + choice.trim() + after)
+  return choices.length > MAX ? [] : choices.map(choice => before + choice.trim() + after)
 }
 
 /** A range or a negated class becomes "?", one unknown letter. */

@@ -48,7 +48,7 @@ export const bucketResources = ({ resources, unguarded }: BucketNames): readonly
 ]
 
 /** The resource of a kind or a singular, ignoring case: "Mwan3Policy", "cnfstatus". */
-export function pluralMeant(word: string, { resources, unguarded }: BucketNames): string | undefined {
+export function suggestPlural(word: string, { resources, unguarded }: BucketNames): string | undefined {
   const singular = word.toLowerCase()
   const plurals = [`${singular}s`, `${singular}es`, singular.replace(/y$/, 'ies')]
   return [...resources, ...unguarded].find(resource => resource !== singular && plurals.includes(resource))

@@ -10,6 +10,6 @@ const slips = (length: number): number => (length < 8 ? 1 : length < 14 ? 2 : 3)
 export function isNearName(written: string, name: string): boolean {
   if (written === name || written.length > 200) return false
   const own = letters(written.slice(written.lastIndexOf('/') + 1))
-  const meant = letters(name)
-  return distance(own, meant, slips(meant.length)) !== undefined
+  const suggestion = letters(name)
+  return distance(own, suggestion, slips(suggestion.length)) !== undefined
 }

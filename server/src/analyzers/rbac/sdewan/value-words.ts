@@ -31,7 +31,7 @@ export function valueFixes(
   value: BucketValue,
   fault: ValueFault,
 ): FixPlan[] {
-  const better = meant(value.pattern ?? '', fault)
+  const better = suggestion(value.pattern ?? '', fault)
   if (better === undefined) return []
   const others = new Set(entry.values.flatMap(one => (one === value ? [] : [one.pattern])))
   const fresh = better.filter(one => !others.has(one))
@@ -47,7 +47,7 @@ export function valueFixes(
 }
 
 /** The replacement values; [] to remove the value, undefined if the intention is unclear. */
-function meant(pattern: string, fault: ValueFault): string[] | undefined {
+function suggestion(pattern: string, fault: ValueFault): string[] | undefined {
   switch (fault.type) {
     case 'empty':
       return []

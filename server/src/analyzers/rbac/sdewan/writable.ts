@@ -1,11 +1,11 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { listAnd } from '../../../base/wording.ts'
-import type { PlacedRole, PolicyRule } from '../model.ts'
+import type { IndexedRole, PolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { annotationOf } from './annotation.ts'
-import { judgeBinding } from './explain/evaluate-binding.ts'
-import type { JudgedBinding } from './explain/evaluatement.ts'
+import { evaluateBinding } from './explain/evaluate-binding.ts'
+import type { EvaluatedBinding } from './explain/evaluatement.ts'
 import type { BucketNames } from './names.ts'
 import { grantsWrites, isOfGroup } from './own-resources.ts'
 
@@ -13,25 +13,25 @@ import { grantsWrites, isOfGroup } from './own-resources.ts'
 export type BucketLimits = (rule: PolicyRule, namespace: string) => string[]
 
 /** The annotations of all the user's roles count, not only that of the role with the rule. */
-export function openBucketLimits(
+export function createBucketLimits(
   user: string,
   groups: readonly string[],
   index: RbacIndex,
   names: BucketNames,
 ): BucketLimits {
   if (groups.includes('system:masters') && groups.includes('system:authenticated')) return () => []
-  const read = memoize((role: PlacedRole) => annotationOf(role.object, names.annotation))
+  const read = memoize((role: IndexedRole) => annotationOf(role.object, names.annotation))
   const isUsed = index.roles.some(role => read(role) !== undefined)
-  const judged = names.resources.map(resource => ({
+  const evaluated = names.resources.map(resource => ({
     resource,
     bindings: index.bindings.flatMap(binding => {
       const write = { user, groups, resource, namespace: binding.namespace, bucket: '', names }
-      return judgeBinding(binding, write, index, read) ?? []
+      return evaluateBinding(binding, write, index, read) ?? []
     }),
   }))
   return (rule, namespace) => {
     if (!grantsWrites(rule) || !(isUsed ? isOfGroup(rule, names) : rule.apiGroups.includes(names.group))) return []
-    const own = judged.filter(({ resource }) => rule.resources.includes(resource) || rule.resources.includes('*'))
+    const own = evaluated.filter(({ resource }) => rule.resources.includes(resource) || rule.resources.includes('*'))
     const alike = groupBy(own, ({ bindings }) => bucketsInWords(bindings, namespace))
     return Array.from(alike, ([buckets, same]) => {
       const isWhole = same.length === rule.resources.length && !rule.resources.includes('*')
@@ -40,10 +40,10 @@ export function openBucketLimits(
   }
 }
 
-function bucketsInWords(bindings: readonly JudgedBinding[], namespace: string): string {
-  const buckets = bindings.flatMap(judged => {
-    const patterns = judged.result === 'unknown' ? ['what a template fills in'] : allowedPatterns(judged)
-    const where = judged.binding.namespace
+function bucketsInWords(bindings: readonly EvaluatedBinding[], namespace: string): string {
+  const buckets = bindings.flatMap(evaluated => {
+    const patterns = evaluated.result === 'unknown' ? ['what a template fills in'] : allowedPatterns(evaluated)
+    const where = evaluated.binding.namespace
     if (where === '' || where === namespace) return patterns
     return namespace === '' ? patterns.map(pattern => `${pattern} (in ${where})`) : []
   })
@@ -51,7 +51,7 @@ function bucketsInWords(bindings: readonly JudgedBinding[], namespace: string): 
 }
 
 /** The patterns of all buckets that the binding allows for the judged resource. */
-export const allowedPatterns = ({ result, entries }: JudgedBinding): string[] =>
+export const allowedPatterns = ({ result, entries }: EvaluatedBinding): string[] =>
   result === 'allows' || result === 'no entry'
     ? entries.flatMap(({ entry, keyFits }) => (keyFits ? entry.values.flatMap(({ pattern }) => pattern || []) : []))
     : []

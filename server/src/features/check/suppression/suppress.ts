@@ -3,7 +3,7 @@ import { cannotBeDisabled, isOwnLine, readSuppression, type SuppressionComment }
 import { remarksOnComment, remarksOnRule, type SuppressionEntry, type SuppressionRemark } from './remarks.ts'
 
 /** The rules in all comments of a document. One comment can name hundreds of thousands. */
-const MOST_ENTRIES = 30_000
+const MAX_ENTRIES = 30_000
 
 /** How to read the caller's problems. Lines are numbered as by `lineOf`. */
 export interface Suppressible<P> {
@@ -30,7 +30,7 @@ export function applySuppressions<P>(
   const targetOf = nextContentLine(comments, lineOf, describe.text)
   const entries = found
     .flatMap(item => (item.scope === 'unknown' ? [] : entriesOf(item, lineOf, targetOf)))
-    .slice(0, MOST_ENTRIES)
+    .slice(0, MAX_ENTRIES)
   const table: EntryTable = new Map(entries.toReversed().map(entry => [suppressionKey(entry.id, entry.line), entry]))
   const kept = problems.filter(problem => !isSuppressed(problem, table, describe))
   // After a syntax error few problems are reported, so the effect of the comments is unknown.

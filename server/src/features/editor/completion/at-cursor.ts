@@ -27,10 +27,10 @@ interface CursorContext {
 
 /** The keys and values that are allowed at the cursor. */
 export function completionsFor(cursor: Cursor, options: FeatureOptions): Completion[] {
-  const { object, kind, spot } = cursor
+  const { object, analyzer, spot } = cursor
   const inString = stringCompletions(cursor, options)
   if (inString) return inString
-  const root = schemaOf(kind.id, contextOf(options, kind, object).version, kind.variantOf?.(object))
+  const root = schemaOf(analyzer.id, contextOf(options, analyzer, object).version, analyzer.variantOf?.(object))
   const place: CursorContext = {
     cursor,
     token: typedWordAt(cursor),
@@ -118,7 +118,7 @@ function structure(place: CursorContext, path: Path): Completion[] {
     .slice(cursor.object.path.length)
     .filter(step => typeof step === 'string')
     .join('.')
-  const lines = cursor.kind.editing.snippets[name]
+  const lines = cursor.analyzer.editing.snippets[name]
   if (lines === undefined) return []
   const columns = dashColumn(place, path)
   const snippet = `\n${' '.repeat(columns)}${indentFollowingLines(lines, columns)}`

@@ -6,7 +6,7 @@ import type { StreamDocument } from '../../../yaml/document.ts'
 import { rangeOf } from '../../../yaml/lines.ts'
 import { offsetAt } from '../../../yaml/position.ts'
 import type { Comment, Span } from '../../../yaml/tree.ts'
-import { type Recognised, recognised } from '../../check/diagnostics.ts'
+import { type SupportedObject, supportedObjects } from '../../check/diagnostics.ts'
 import { cannotBeDisabled } from '../../check/suppression/comment.ts'
 import { ANSWER_WORDS } from '../../query/comments/answer-words.ts'
 import { innermostObjectAt } from '../object-at.ts'
@@ -20,15 +20,15 @@ export function commentCompletions(
   position: Position,
   options: FeatureOptions,
 ): Completion[] | undefined {
-  const ours = recognised(uri, place)
-  const here = commentAt(place, ours, position)
+  const supported = supportedObjects(uri, place)
+  const here = commentAt(place, supported, position)
   if (here === undefined) return undefined
-  if (ours.length === 0) return []
+  if (supported.length === 0) return []
   const before = here.comment.text.slice(0, here.offset - here.comment.start)
   const asks = /^#[#\s]*(?:explain|expect):\s*/.exec(before)
   const answers = before.indexOf('=>')
-  if (asks && answers >= 0) return textCompletions(here, answers + 2, answersOf(ours))
-  if (asks) return textCompletions(here, asks[0].length, requestExamplesOf(ours, options))
+  if (asks && answers >= 0) return textCompletions(here, answers + 2, answersOf(supported))
+  if (asks) return textCompletions(here, asks[0].length, requestExamplesOf(supported, options))
   return /^#[#\s]*whichrule-disable(?:-next-line)?\s(?!.*--\s)/.test(before) ? ruleCompletions(here, before) : []
 }
 
@@ -39,11 +39,11 @@ interface Here {
 }
 
 /** Of the file itself, or of a policy in one of its strings. */
-function commentAt(place: StreamDocument, ours: readonly Recognised[], position: Position): Here | undefined {
+function commentAt(place: StreamDocument, supported: readonly SupportedObject[], position: Position): Here | undefined {
   const at = offsetAt(place, position)
   const own = holding(place.document.comments, at)
   if (own) return { comment: own, offset: at, toRange: span => rangeOf(place, span) }
-  const inner = innermostObjectAt(ours, place, at)
+  const inner = innermostObjectAt(supported, place, at)
   const held = inner?.object.embedding && holding(inner.object.document.comments, inner.offset)
   return inner && held && { comment: held, offset: inner.offset, toRange: inner.object.toRange }
 }
@@ -51,8 +51,8 @@ function commentAt(place: StreamDocument, ours: readonly Recognised[], position:
 const holding = (comments: readonly Comment[], offset: number): Comment | undefined =>
   comments.find(({ start, end }) => start < offset && offset <= end)
 
-const answersOf = (ours: readonly Recognised[]): string[] => [
-  ...new Set(ours.flatMap(({ kind }) => ANSWER_WORDS[kind.id])),
+const answersOf = (supported: readonly SupportedObject[]): string[] => [
+  ...new Set(supported.flatMap(({ analyzer }) => ANSWER_WORDS[analyzer.id])),
 ]
 
 /** Texts for the rest of a comment, up to the expected answer. */

@@ -5,19 +5,19 @@ import type { StreamDocument } from '../../../yaml/document.ts'
 import { deref } from '../../../yaml/fields.ts'
 import { nodeAt } from '../../../yaml/locate.ts'
 import { parseEdited } from '../../../yaml/parse-document.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { offsetAt } from '../../../yaml/position.ts'
 import { type Spot, spotAt } from '../../../yaml/spot.ts'
 import type { Span } from '../../../yaml/tree.ts'
-import { type Recognised, recognised } from '../../check/diagnostics.ts'
+import { type SupportedObject, supportedObjects } from '../../check/diagnostics.ts'
 import { innermostObjectAt } from '../object-at.ts'
 import { MARK } from './completion.ts'
 import { isInOurGroup, kindsWith, missingHeader } from './header.ts'
-import { type Lead, leadsAt } from './indent-candidates.ts'
+import { type IndentCandidate, leadsAt } from './indent-candidates.ts'
 import { styleOf } from './style.ts'
 
 /** The word being typed, in a reading of the document with the mark at the cursor. */
-export interface Cursor extends Recognised {
+export interface Cursor extends SupportedObject {
   spot: Spot
   /** The mark's offset in the object's document. */
   offset: number
@@ -70,7 +70,7 @@ function isEnclosed({ object, spot }: Cursor): boolean {
 }
 
 interface Insertion {
-  lead: Lead
+  lead: IndentCandidate
   /** Offset in the document. */
   before: number
 }
@@ -100,13 +100,13 @@ function cursorWith(
 }
 
 /** The supported objects, including those whose header is still being typed. */
-function objectsAround(uri: string, place: StreamDocument): Recognised[] {
-  const ours = recognised(uri, place)
-  if (ours.length > 0) return ours
+function objectsAround(uri: string, place: StreamDocument): SupportedObject[] {
+  const supported = supportedObjects(uri, place)
+  if (supported.length > 0) return supported
   return objectsOf(uri, place).flatMap(object => {
     const isHeader = missingHeader(object.root) !== undefined || isInOurGroup(object)
-    const [kind] = isHeader ? kindsWith(object) : []
-    return kind ? [{ object, kind }] : []
+    const [analyzer] = isHeader ? kindsWith(object) : []
+    return analyzer ? [{ object, analyzer }] : []
   })
 }
 
@@ -119,7 +119,7 @@ function isWritable({ embedding, document, path }: KubernetesObject, { path: own
   const node = nodeAt(document.root, own)
   const text = part === 'key' ? String(own.at(-1)) : node?.type === 'scalar' ? node.text : ''
   const isOwn = path.every((step, i) => own[i] === step)
-  return isOwn && (style === undefined || style === 'literal') && text.includes(MARK) && !hasHole(text)
+  return isOwn && (style === undefined || style === 'literal') && text.includes(MARK) && !hasPlaceholder(text)
 }
 
 interface Inserted {

@@ -59,20 +59,21 @@ const EMPTY = { kind: 'field', detail: 'selects everything' } as const
 function hasNext(cursor: Cursor, path: Path, field: Schema, options: FeatureOptions): boolean {
   if (field['x-values'] || field.type[0] === 'boolean') return false
   if (field.properties || field.items) return true
-  const { kind, object } = cursor
+  const { analyzer, object } = cursor
   return field.additionalProperties
-    ? kind.editing.keys(object, { path: [...path, MARK], mark: MARK }, contextOf(options, kind, object)).length > 0
+    ? analyzer.editing.keys(object, { path: [...path, MARK], mark: MARK }, contextOf(options, analyzer, object))
+        .length > 0
     : suggestionsFor(cursor, path, field, options).length > 0
 }
 
 /** Cluster-scoped objects have no namespace. */
-const isForeign = ({ kind, object }: Cursor, path: Path): boolean =>
-  kind.clusterScoped?.includes(object.kind ?? '') === true && path.join('.') === 'metadata.namespace'
+const isForeign = ({ analyzer, object }: Cursor, path: Path): boolean =>
+  analyzer.clusterScoped?.includes(object.kind ?? '') === true && path.join('.') === 'metadata.namespace'
 
 function textsOf(
   name: string,
   field: Schema,
-  { lead, kind }: Cursor,
+  { lead, analyzer }: Cursor,
   token: TypedWord,
   target: TargetMapping,
   style: AuthorStyle,
@@ -83,7 +84,7 @@ function textsOf(
   const key = token.quote !== undefined || (style.json && flow) ? `"${name}"` : name
   const schemaPath = [...path, name].filter(step => typeof step === 'string').join('.')
   const columns = token.column - token.indent
-  const body = bodyOf(field, kind.editing.snippets[schemaPath], { flow, style, columns })
+  const body = bodyOf(field, analyzer.editing.snippets[schemaPath], { flow, style, columns })
   const snippet = `${lead}${key}:${body}`
   return {
     range: token.whole,

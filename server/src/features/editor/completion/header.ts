@@ -1,5 +1,5 @@
-import type { Kind } from '../../../analyzers/analyzer.ts'
-import { kinds } from '../../../analyzers/index.ts'
+import type { Analyzer } from '../../../analyzers/analyzer.ts'
+import { analyzers } from '../../../analyzers/index.ts'
 import { groupOf } from '../../../cluster/read-workload.ts'
 import { fieldsOf } from '../../../yaml/fields.ts'
 import type { MappingNode, Node } from '../../../yaml/tree.ts'
@@ -14,9 +14,9 @@ type HeaderKey = (typeof HEADER_KEYS)[number]
 export type WrittenHeader = { readonly [K in HeaderKey]?: string | undefined }
 
 /** Combinations that the API serves. */
-const SERVED = kinds.flatMap(kind =>
-  [kind, ...(kind.also ?? [])].flatMap(({ group, kinds: names }) =>
-    names.map(name => ({ apiVersion: group === '' ? 'v1' : `${group}/v1`, kind: name, of: kind })),
+const SERVED = analyzers.flatMap(analyzer =>
+  [analyzer, ...(analyzer.also ?? [])].flatMap(({ group, kinds: names }) =>
+    names.map(name => ({ apiVersion: group === '' ? 'v1' : `${group}/v1`, kind: name, of: analyzer })),
   ),
 )
 
@@ -30,7 +30,7 @@ const servedWith = ({ apiVersion, kind }: WrittenHeader) =>
   )
 
 /** The kinds of documents that an object with this header can become. */
-export const kindsWith = (header: WrittenHeader): Set<Kind> => new Set(servedWith(header).map(({ of }) => of))
+export const kindsWith = (header: WrittenHeader): Set<Analyzer> => new Set(servedWith(header).map(({ of }) => of))
 
 /** Whether an object without a kind is probably a supported one. The core group has too many others. */
 export const isInOurGroup = ({ apiVersion, kind }: WrittenHeader): boolean =>

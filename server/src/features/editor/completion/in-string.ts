@@ -11,9 +11,9 @@ import type { Cursor } from './cursor.ts'
 
 /** Completions in a string with its own language; undefined if there is none at the cursor. */
 export function stringCompletions(cursor: Cursor, options: FeatureOptions): Completion[] | undefined {
-  const { object, kind, spot } = cursor
+  const { object, analyzer, spot } = cursor
   if (spot.part !== 'value') return undefined
-  const language = kind.editing.inString(object, spot.path, contextOf(options, kind, object))
+  const language = analyzer.editing.inString(object, spot.path, contextOf(options, analyzer, object))
   const node = language && deref(nodeAt(object.document.root, spot.path))
   if (!language || node?.type !== 'scalar' || node.style === 'plain') return undefined
   const scalar = scalarText(object.document, node)

@@ -12,7 +12,7 @@ interface ContentLine {
 }
 
 /** A place for the first word of a line. */
-export interface Lead {
+export interface IndentCandidate {
   /** Inserted before the word: indentation and a dash. */
   text: string
   /** The number of characters before the word that are removed: spaces, and the dash. */
@@ -27,7 +27,12 @@ export interface Lead {
  * likely text comes first. Whether a key or item is allowed there is checked elsewhere. `dash`: the one that is typed
  * before the word. Then the word can also begin an item of a list further out.
  */
-export function leadsAt(document: YamlDocument, wordStart: number, dash: string, listOffset: number): Lead[] {
+export function leadsAt(
+  document: YamlDocument,
+  wordStart: number,
+  dash: string,
+  listOffset: number,
+): IndentCandidate[] {
   const line = lineAt(document.lineStarts, wordStart)
   const column = wordStart - (document.lineStarts[line] ?? 0)
   const above = linesAbove(document, line)
@@ -42,8 +47,8 @@ export function leadsAt(document: YamlDocument, wordStart: number, dash: string,
 }
 
 /** The keys and items around the line, starting with the innermost: the next one can follow without its indentation. */
-function further(above: readonly ContentLine[], column: number): Lead[] {
-  const leads: Lead[] = []
+function further(above: readonly ContentLine[], column: number): IndentCandidate[] {
+  const leads: IndentCandidate[] = []
   let inner = column + 1
   for (const { indent, dashes } of above) {
     if (indent >= inner) continue
@@ -77,12 +82,12 @@ function besideItem(above: readonly ContentLine[], column: number): string[] {
 const blanks = (count: number): string => ' '.repeat(Math.max(0, count))
 
 /** No object has as many levels. The text is read again for each of them. */
-const MOST_LEVELS = 20
+const MAX_LEVELS = 20
 
 /** From the nearest line to the first that begins in column 0: each has less indentation than the one before. */
 function linesAbove({ text, lineStarts }: YamlDocument, line: number): ContentLine[] {
   const found: ContentLine[] = []
-  for (let i = line - 1; i >= 0 && found.at(-1)?.indent !== 0 && found.length < MOST_LEVELS; i--) {
+  for (let i = line - 1; i >= 0 && found.at(-1)?.indent !== 0 && found.length < MAX_LEVELS; i--) {
     const [last] = found.slice(-1)
     if (last && text.startsWith(' '.repeat(last.indent), lineStarts[i])) continue
     const written = text.slice(lineStarts[i], lineStarts[i + 1]).trimEnd()

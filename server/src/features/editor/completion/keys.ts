@@ -25,10 +25,10 @@ export function keyCompletions(
   style: AuthorStyle,
   options: FeatureOptions,
 ): Completion[] {
-  const { kind, object, lead } = cursor
+  const { analyzer, object, lead } = cursor
   const there = new Set(mapping?.entries.map(({ key }) => keyName(key)))
   const inFlow = mapping?.flow ?? false
-  const suggestions = kind.editing.keys(object, { path, mark: MARK }, contextOf(options, kind, object))
+  const suggestions = analyzer.editing.keys(object, { path, mark: MARK }, contextOf(options, analyzer, object))
   return suggestions
     .filter(({ key }) => !there.has(key))
     .map(({ key, values, detail, documentation }) => ({

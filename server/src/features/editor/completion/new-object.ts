@@ -1,4 +1,4 @@
-import { kinds } from '../../../analyzers/index.ts'
+import { analyzers } from '../../../analyzers/index.ts'
 import type { Position } from '../../../api/text.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
@@ -36,9 +36,9 @@ export function newObjectCompletions(place: StreamDocument, position: Position, 
 function templates(header: WrittenHeader, missing: readonly string[]): Omit<Completion, 'range'>[] {
   if (missing.length === 1 && missing[0] === 'apiVersion') return []
   const written = ['apiVersion', 'kind'].filter(key => !missing.includes(key))
-  return kinds
-    .filter(kind => kindsWith(header).has(kind))
-    .flatMap(kind => kind.editing.templates)
+  return analyzers
+    .filter(analyzer => kindsWith(header).has(analyzer))
+    .flatMap(analyzer => analyzer.editing.templates)
     .map(({ label, documentation, snippet }) => {
       const lines = snippet.split('\n').filter(line => !written.some(key => line.startsWith(`${key}:`)))
       const left = lines.join('\n')

@@ -61,7 +61,7 @@ const emptyInQuotes = ({ quote, whole }: TypedWord): Partial<Completion> | undef
 const BOOLEANS: readonly ValueSuggestion[] = [{ value: 'true' }, { value: 'false' }]
 
 export function suggestionsFor(
-  { kind, object }: Cursor,
+  { analyzer, object }: Cursor,
   path: Path,
   schema: Schema,
   options: FeatureOptions,
@@ -73,7 +73,7 @@ export function suggestionsFor(
     return Object.entries(values).map(([value, meaning]) => ({ value, documentation: () => escapeMarkdown(meaning) }))
   }
   if (schema.type[0] !== 'string') return []
-  return withoutRepeats(kind.editing.values(object, { path, mark: MARK }, contextOf(options, kind, object)))
+  return withoutRepeats(analyzer.editing.values(object, { path, mark: MARK }, contextOf(options, analyzer, object)))
 }
 
 function withoutRepeats(suggestions: readonly ValueSuggestion[]): ValueSuggestion[] {

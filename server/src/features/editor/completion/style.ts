@@ -20,7 +20,7 @@ export interface AuthorStyle {
 }
 
 /** The number of nodes that are examined. */
-const MOST = 500
+const MAX = 500
 
 /**
  * The style of a field. Quotes are those of its own list, otherwise of the existing word, the same field elsewhere, or
@@ -101,7 +101,7 @@ interface Visit {
 /** The first nodes of a tree, in the order of the text. */
 function* visits(root: Node | undefined): Generator<Visit> {
   const open: Iterator<Visit>[] = root ? [[{ node: root, path: [], holder: undefined }].values()] : []
-  for (let left = MOST; left > 0 && open.length > 0; ) {
+  for (let left = MAX; left > 0 && open.length > 0; ) {
     const next = open.at(-1)?.next()
     if (!next || next.done) open.pop()
     else {

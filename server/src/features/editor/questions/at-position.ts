@@ -9,7 +9,7 @@ import { contextOf, type FeatureOptions } from '../../../workspace/feature-optio
 import { asDeployed, type ReadSettings } from '../../../workspace/supported-objects.ts'
 import type { YamlStream } from '../../../yaml/document.ts'
 import { atEntry, type Path } from '../../../yaml/path.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { objectAt } from '../object-at.ts'
 import { manifestAt, workloadAddress } from '../workload-at-position.ts'
 import { endOf, mountsOf, namespaceOrDefault, portsOf } from './names.ts'
@@ -30,12 +30,12 @@ export function questionsAt(
   options: ReadSettings & FeatureOptions,
 ): Questions {
   const found = objectAt(uri, stream, position, options)
-  if (found && found.kind.editing.forms.length > 0) {
-    const { kind, object } = found
+  if (found && found.analyzer.editing.forms.length > 0) {
+    const { analyzer, object } = found
     return {
-      kind: kind.id,
+      kind: analyzer.id,
       document: object.index,
-      questions: kind.editing.questions(object, contextOf(options, kind, object)),
+      questions: analyzer.editing.questions(object, contextOf(options, analyzer, object)),
     }
   }
   const object = manifestAt(uri, stream, position)
@@ -48,7 +48,7 @@ function workloadQuestions(workload: Workload, { line }: Position): Question[] {
   const { name, namespace, object } = workload
   const reach = { page: 'reach', about: workloadAddress(workload) } as const
   // A request cannot contain a name that a template fills in.
-  if (name === '' || hasHole(name + namespace))
+  if (name === '' || hasPlaceholder(name + namespace))
     return [{ title: 'Who reaches this workload, and what does it reach?', ...reach }]
   const isHere = ({ path }: { path: Path }): boolean => {
     const { start, end } = rangeOfPlace(object, atEntry(path))
@@ -71,7 +71,7 @@ function workloadQuestions(workload: Workload, { line }: Position): Question[] {
     { title: `Who reaches ${name}, and what does it reach?`, ...reach },
     { title: `Can ${name} reach...`, start: `${endOf(workload)} -> ` },
     { title: `Can ${name} be reached from...`, start: `-> ${endOf(workload)} ${port}` },
-    ...(hasHole(account) ? [] : [permissions]),
+    ...(hasPlaceholder(account) ? [] : [permissions]),
     ...mounts(false),
   ]
 }

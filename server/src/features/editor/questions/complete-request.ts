@@ -4,12 +4,12 @@ import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { quoteWord } from '../../../request/words.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { TextIndex } from '../../../workspace/text-index.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { withLabels } from './follow-ups.ts'
 import { endOf, mountsOf, namesIn, portsOf } from './names.ts'
 
 /** Longer lists are narrowed by typing, not read. */
-const MOST = 30
+const MAX = 30
 
 /**
  * The lines that continue a request with names from the files. Those that end with a space need more words. `kind` is the
@@ -23,13 +23,13 @@ export function completeRequest(typed: string, index: TextIndex, options: Featur
     const isSource = kind === 'network-policy' && !text.includes(' ')
     return isSource || ARROW.test(text) ? connections(text, cluster) : apiRequests(text, index, options)
   }
-  return text === '' ? [] : [...new Set(lines())].filter(line => line.trim() !== text.trim()).slice(0, MOST)
+  return text === '' ? [] : [...new Set(lines())].filter(line => line.trim() !== text.trim()).slice(0, MAX)
 }
 
 const ARROW = /->|→/
 
 const isNamed = ({ namespace, name }: { namespace: string; name: string }): boolean =>
-  name !== '' && !hasHole(namespace + name)
+  name !== '' && !hasPlaceholder(namespace + name)
 
 function mounts(text: string, { workloads }: ManifestCluster): string[] {
   const words = text.split(' ')
@@ -72,7 +72,7 @@ function apiRequests(text: string, index: TextIndex, options: FeatureOptions): s
   const [word = '', flag = ''] = text.split(/[ =]/).reverse()
   const part = PARTS.get(flag)
   const names = (part ? namesIn(index, part) : [])
-    .filter(name => name !== '' && name.includes(word) && !hasHole(name))
+    .filter(name => name !== '' && name.includes(word) && !hasPlaceholder(name))
     .map(name => `${text.slice(0, text.length - word.length)}${quoteWord(name)} `)
   const [unlabeled = '', label = ''] = text.split(/ -l(?: |$)/)
   const labeled = withLabels(unlabeled, index, options).map(({ request }) => request)

@@ -1,4 +1,4 @@
-import { kinds } from '../../../analyzers/index.ts'
+import { analyzers } from '../../../analyzers/index.ts'
 import type { Explanation } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
@@ -45,7 +45,9 @@ export function withLabels(text: string, index: TextIndex, options: FeatureOptio
   const request = read(text)
   // In a kubectl command, -l selects objects instead.
   if (!request || request.labels || !read(labeled('a=b'))?.labels) return []
-  return kinds
-    .flatMap(kind => kind.editing.requestLabels(request, contextOf({ ...options, around: index.around }, kind)))
+  return analyzers
+    .flatMap(analyzer =>
+      analyzer.editing.requestLabels(request, contextOf({ ...options, deployed: index.deployed }, analyzer)),
+    )
     .map(label => ({ title: `Ask with ${label}`, request: labeled(label) }))
 }

@@ -1,11 +1,11 @@
 import type { RequestPart } from '../../../analyzers/editing.ts'
-import { kinds } from '../../../analyzers/index.ts'
+import { analyzers } from '../../../analyzers/index.ts'
 import { podStorage } from '../../../cluster/read-pod-storage.ts'
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
 import { contextOf } from '../../../workspace/feature-options.ts'
 import type { TextIndex } from '../../../workspace/text-index.ts'
-import { hasHole } from '../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /** A workload or Service as the end of a connection: "shop/web", or "web" if its namespace is unknown. */
 export const endOf = ({ namespace, name }: Pick<Workload, 'namespace' | 'name'>): string => titleIn(namespace, name)
@@ -13,7 +13,7 @@ export const endOf = ({ namespace, name }: Pick<Workload, 'namespace' | 'name'>)
 /** "TCP 5432" */
 export const portsOf = (ports: readonly Pick<ContainerPort, 'protocol' | 'port'>[]): string[] =>
   ports
-    .filter(({ port, protocol }) => port > 0 && !hasHole(protocol))
+    .filter(({ port, protocol }) => port > 0 && !hasPlaceholder(protocol))
     .map(({ protocol, port }) => `${protocol} ${port}`)
 
 /** For the requests that cannot leave out a namespace. */
@@ -23,7 +23,7 @@ export const namespaceOrDefault = ({ namespace }: Workload): string =>
 /** The volumes that a CSI driver may mount, each with the request that asks about it. */
 export const mountsOf = (workload: Workload) =>
   podStorage(workload)
-    .volumes.filter(({ source, name }) => source !== 'other' && !hasHole(name))
+    .volumes.filter(({ source, name }) => source !== 'other' && !hasPlaceholder(name))
     .map(volume => ({
       volume,
       request: `mount ${namespaceOrDefault(workload)}/${workload.name} volume ${volume.name}`,
@@ -31,7 +31,9 @@ export const mountsOf = (workload: Workload) =>
 
 /** The users, groups or namespaces in the files. */
 export function namesIn(index: TextIndex, part: RequestPart): string[] {
-  const named = kinds.flatMap(kind => kind.editing.requestNames(part, contextOf({ around: index.around }, kind)))
+  const named = analyzers.flatMap(analyzer =>
+    analyzer.editing.requestNames(part, contextOf({ deployed: index.deployed }, analyzer)),
+  )
   if (part !== 'Namespace') return named
   const { namespaces, workloads } = index.cluster()
   return [...namespaces.keys(), ...workloads.map(({ namespace }) => namespace), ...named]

@@ -1,8 +1,8 @@
-import type { RelatedObjects } from '../../../analyzers/deployed-objects.ts'
+import type { DeployedObjects } from '../../../analyzers/deployed-objects.ts'
 import { memoize } from '../../../base/memoize.ts'
-import type { Steps } from '../../../base/task.ts'
+import type { Task } from '../../../base/task.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
-import type { Recognised } from '../../../workspace/supported-objects.ts'
+import type { SupportedObject } from '../../../workspace/supported-objects.ts'
 import type { YamlDocument } from '../../../yaml/document.ts'
 
 /** What the answers to comments can still cost (see Steps). Each request may have to be compared with every rule. */
@@ -11,24 +11,27 @@ export interface Allowance {
 }
 
 /** Less than a second, for each MB of the files that answer. */
-const MOST_COST = 600_000
+const MAX_COST = 600_000
 const MB = 1_000_000
 
-const megabytesOf = ({ documents }: RelatedObjects): number =>
+const megabytesOf = ({ documents }: DeployedObjects): number =>
   documents().reduce((sum, { document }) => sum + document.document.text.length, 0) / MB
 
-export const fileAllowance = (around: RelatedObjects | undefined): Allowance => ({
-  left: MOST_COST * Math.max(1, around?.shared(megabytesOf) ?? 0),
+export const fileAllowance = (deployed: DeployedObjects | undefined): Allowance => ({
+  left: MAX_COST * Math.max(1, deployed?.memo(megabytesOf) ?? 0),
 })
 
 /** The related files, if the answers of these objects depend on them. */
-export function aroundOf(objects: readonly Recognised[], { around }: FeatureOptions): RelatedObjects | undefined {
-  const related = objects.find(({ kind }) => kind.neighbours)
-  return related && around?.(related.kind)
+export function deployedFor(
+  objects: readonly SupportedObject[],
+  { deployed }: FeatureOptions,
+): DeployedObjects | undefined {
+  const related = objects.find(({ analyzer }) => analyzer.partitionKey)
+  return related && deployed?.(related.analyzer)
 }
 
 /** Returns undefined as soon as nothing is left. */
-export function* within<T>(allowance: Allowance, steps: Steps<T>): Steps<T | undefined> {
+export function* within<T>(allowance: Allowance, steps: Task<T>): Task<T | undefined> {
   while (allowance.left > 0) {
     const step = steps.next()
     if (step.done) return step.value
@@ -39,9 +42,9 @@ export function* within<T>(allowance: Allowance, steps: Steps<T>): Steps<T | und
 }
 
 /** The documents of a file share one allowance. One that only asks its own objects has a part that depends on its size. */
-export function allowanceOf(uri: string, document: YamlDocument, around: RelatedObjects | undefined): Allowance {
-  if (!around) return { left: MOST_COST * (0.1 + document.text.length / MB) }
-  const { file, spent } = around.shared(openAccounts)(uri)
+export function allowanceOf(uri: string, document: YamlDocument, deployed: DeployedObjects | undefined): Allowance {
+  if (!deployed) return { left: MAX_COST * (0.1 + document.text.length / MB) }
+  const { file, spent } = deployed.memo(createAccounts)(uri)
   // An editor checks a document many times, and only the last time counts.
   file.left += spent.get(document) ?? 0
   spent.delete(document)
@@ -56,5 +59,5 @@ export function allowanceOf(uri: string, document: YamlDocument, around: Related
   }
 }
 
-const openAccounts = (around: RelatedObjects) =>
-  memoize((_uri: string) => ({ file: fileAllowance(around), spent: new Map<YamlDocument, number>() }))
+const createAccounts = (deployed: DeployedObjects) =>
+  memoize((_uri: string) => ({ file: fileAllowance(deployed), spent: new Map<YamlDocument, number>() }))

@@ -1,9 +1,9 @@
-import type { KindId, PlacedExplanation } from '../../../analyzers/explanation.ts'
+import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/explanation.ts'
 
 const ACCESS = ['allowed', 'denied', 'depends']
 
 /** The answers of each kind that an expectation can name. */
-export const ANSWER_WORDS: Readonly<Record<KindId, readonly string[]>> = {
+export const ANSWER_WORDS: Readonly<Record<AnalyzerId, readonly string[]>> = {
   'audit-policy': ['None', 'Metadata', 'Request', 'RequestResponse', 'depends'],
   'network-policy': ACCESS,
   rbac: ACCESS,
@@ -12,7 +12,7 @@ export const ANSWER_WORDS: Readonly<Record<KindId, readonly string[]>> = {
 }
 
 /** The answer of an explanation in one of these words. */
-export function answerWord({ kind, outcome, isOpen }: PlacedExplanation): string {
+export function answerWord({ kind, outcome, isOpen }: ExplanationDraft): string {
   switch (kind) {
     case 'audit-policy':
       return isOpen ? 'depends' : outcome.level

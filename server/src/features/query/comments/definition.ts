@@ -1,11 +1,11 @@
-import type { PlacedStep } from '../../../analyzers/explanation.ts'
+import type { StepDraft } from '../../../analyzers/explanation.ts'
 import type { ObjectPlace } from '../../../analyzers/reference.ts'
-import { finish } from '../../../base/task.ts'
-import { type KubernetesObject, writtenAt } from '../../../objects/object.ts'
+import { runSync } from '../../../base/task.ts'
+import { type KubernetesObject, sourceOf } from '../../../objects/object.ts'
 import { readContents } from '../../../workspace/document-contents.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { openAnswers, summarizeAnswers } from './answer.ts'
+import { createAnswers, summarizeAnswers } from './answer.ts'
 import { requestComments } from './read.ts'
 
 /** The rules that answer the request in a comment on this line, or else the policies that deny it. */
@@ -15,10 +15,10 @@ export function answeringPlaces(
   line: number,
   options: FeatureOptions,
 ): ObjectPlace[] {
-  const { ours, part } = readContents(uri, document)
-  return requestComments(uri, document, ours).flatMap(({ comments, objects, host }) => {
+  const { supported, part } = readContents(uri, document)
+  return requestComments(uri, document, supported).flatMap(({ comments, objects, host }) => {
     const comment = comments.find(({ request }) => host.toRange(request).start.line === line)
-    const answer = comment && finish(openAnswers(objects, part, options)(comment.request.text))
+    const answer = comment && runSync(createAnswers(objects, part, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
     return summarizeAnswers(answer).flatMap(({ word, explanation: { kind, object, trace } }) =>
       kind === 'network-policy' && word === 'denied'
@@ -28,21 +28,21 @@ export function answeringPlaces(
   })
 }
 
-const isRule = ({ at }: Pick<PlacedStep, 'at'>): boolean =>
+const isRule = ({ at }: Pick<StepDraft, 'at'>): boolean =>
   at.path.some(key => key === 'rules' || key === 'ingress' || key === 'egress')
 
 /** The innermost steps with this role on a way of steps with this result. */
 const placesOf = (
-  steps: readonly PlacedStep[],
+  steps: readonly StepDraft[],
   around: KubernetesObject,
-  role: PlacedStep['role'],
-  result: PlacedStep['result'],
+  role: StepDraft['role'],
+  result: StepDraft['result'],
 ): ObjectPlace[] =>
   steps
     .filter(step => step.result === result)
     .flatMap(({ object = around, steps: inner = [], ...step }) => {
       const below = placesOf(inner, object, role, result)
       return below.length === 0 && step.role === role && (role === 'policy' || isRule(step))
-        ? [writtenAt(object, step.at)]
+        ? [sourceOf(object, step.at)]
         : below
     })

@@ -1,20 +1,20 @@
 import type { Finding } from '../../../analyzers/finding.ts'
 import { quoteValue } from '../../../analyzers/quoting.ts'
 import { once } from '../../../base/memoize.ts'
-import type { Steps } from '../../../base/task.ts'
+import type { Task } from '../../../base/task.ts'
 import { nearest } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { requestTitle } from '../../../request/format-request.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
 import { clusterPartIn } from '../../../workspace/document-contents.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
-import type { ReadSettings, Recognised } from '../../../workspace/supported-objects.ts'
+import type { ReadSettings, SupportedObject } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import type { SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import type { Span } from '../../../yaml/tree.ts'
-import { MOST_LISTED } from '../../check/first-of-each-rule.ts'
-import { allowanceOf, aroundOf, within } from './allowance.ts'
-import { type AnswerSummary, type CommentAnswer, labelOfAnswer, openAnswers, summarizeAnswers } from './answer.ts'
+import { MAX_LISTED } from '../../check/first-of-each-rule.ts'
+import { allowanceOf, deployedFor, within } from './allowance.ts'
+import { type AnswerSummary, type CommentAnswer, createAnswers, labelOfAnswer, summarizeAnswers } from './answer.ts'
 import { ANSWER_WORDS } from './answer-words.ts'
 import { hasExpectations, type RequestComment, requestComments } from './read.ts'
 
@@ -31,18 +31,18 @@ export interface ExpectationProblems {
 export function* checkExpectations(
   uri: string,
   document: StreamDocument,
-  ours: readonly Recognised[],
+  supported: readonly SupportedObject[],
   options: FeatureOptions & ReadSettings,
-): Steps<ExpectationProblems[]> {
+): Task<ExpectationProblems[]> {
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
-  const allowance = once(() => allowanceOf(uri, document.document, aroundOf(ours, options)))
+  const allowance = once(() => allowanceOf(uri, document.document, deployedFor(supported, options)))
   const part = once(() => clusterPartIn(uri, document, options))
-  for (const { host, comments, objects } of requestComments(uri, document, ours)) {
+  for (const { host, comments, objects } of requestComments(uri, document, supported)) {
     const expectations = comments.filter(({ keyword }) => keyword.text === 'expect')
-    const isKnown = objects.every(({ kind }) => !kind.neighbours || options.around)
+    const isKnown = objects.every(({ analyzer }) => !analyzer.partitionKey || options.deployed)
     if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
-    const ask = once(() => openAnswers(objects, part(), { ...options, isBrief: true }))
+    const ask = once(() => createAnswers(objects, part(), { ...options, isBrief: true }))
     const findings: Finding[] = []
     for (const comment of expectations) {
       const found =
@@ -52,7 +52,7 @@ export function* checkExpectations(
       findings.push(...(found ?? [invalidExpectation(comment.keyword, TOO_MANY)]))
       if (!found) break
       // One of the two rules has more problems than are listed.
-      if (findings.length > 2 * MOST_LISTED) break
+      if (findings.length > 2 * MAX_LISTED) break
       yield
     }
     problems.push({ host, findings })
@@ -75,7 +75,7 @@ function misplacedExpectation({ request, expected }: RequestComment): Finding[] 
   ]
 }
 
-function* checkExpectation(comment: RequestComment, ask: (request: string) => Steps<CommentAnswer>): Steps<Finding[]> {
+function* checkExpectation(comment: RequestComment, ask: (request: string) => Task<CommentAnswer>): Task<Finding[]> {
   const { keyword, request, expected } = comment
   if (request.text === '')
     return [invalidExpectation(keyword, 'Add a request and its answer: "# expect: REQUEST => ANSWER".')]

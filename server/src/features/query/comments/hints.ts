@@ -1,13 +1,13 @@
 import type { Position } from '../../../api/text.ts'
 import { once } from '../../../base/memoize.ts'
-import type { Steps } from '../../../base/task.ts'
+import type { Task } from '../../../base/task.ts'
 import { shorten } from '../../../base/wording.ts'
 import { requestTitle } from '../../../request/format-request.ts'
 import { readContents } from '../../../workspace/document-contents.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { aroundOf, type fileAllowance, within } from './allowance.ts'
-import { type CommentAnswer, labelOfAnswer, openAnswers, type RequestAnswers, summarizeAnswers } from './answer.ts'
+import { deployedFor, type fileAllowance, within } from './allowance.ts'
+import { type CommentAnswer, createAnswers, labelOfAnswer, type RequestAnswers, summarizeAnswers } from './answer.ts'
 import { hasExpectations, type RequestComment, requestComments } from './read.ts'
 
 /** A comment that contains a request, with its answer. */
@@ -27,14 +27,14 @@ export function* answeredComments(
   isAsked: (position: Position) => boolean,
   most: number,
   allowanceFor: typeof fileAllowance,
-): Steps<AnsweredComment[]> {
+): Task<AnsweredComment[]> {
   if (!document.document.text.includes('explain:') && !hasExpectations(document.document)) return []
-  const { ours, part } = readContents(uri, document)
-  const allowance = once(() => allowanceFor(aroundOf(ours, options)))
+  const { supported, part } = readContents(uri, document)
+  const allowance = once(() => allowanceFor(deployedFor(supported, options)))
   const answered: AnsweredComment[] = []
-  for (const { comments, objects, host } of requestComments(uri, document, ours)) {
+  for (const { comments, objects, host } of requestComments(uri, document, supported)) {
     if (objects.length === 0) continue
-    const answer = once(() => openAnswers(objects, part, options))
+    const answer = once(() => createAnswers(objects, part, options))
     for (const comment of comments) {
       const position = host.toRange(comment.expected ?? comment.request).end
       if (comment.request.text === '' || !isAsked(position)) continue
@@ -50,16 +50,19 @@ export function* answeredComments(
 
 const TOO_MANY = '→ not answered, because the lines above have too many requests'
 
-const LONGEST = 100
+const MAX_LENGTH = 100
 
 function hintFor({ expected }: RequestComment, answer: CommentAnswer): Pick<AnsweredComment, 'label' | 'tooltip'> {
   if ('problem' in answer)
-    return { label: `→ ${shorten(answer.problem.message, LONGEST)}`, tooltip: answer.problem.message }
+    return { label: `→ ${shorten(answer.problem.message, MAX_LENGTH)}`, tooltip: answer.problem.message }
   const { answers } = answer
   if (answers.every(({ explanations }) => explanations.length === 0))
     return { label: '→ nothing in this file applies to this request' }
   const isMet = expected !== undefined && summarizeAnswers(answer).every(({ word }) => word === expected.text)
-  return { label: isMet ? '✓' : shorten(`→ ${labelFor(answers)}`, LONGEST), tooltip: answers.map(tooltipOf).join('\n') }
+  return {
+    label: isMet ? '✓' : shorten(`→ ${labelFor(answers)}`, MAX_LENGTH),
+    tooltip: answers.map(tooltipOf).join('\n'),
+  }
 }
 
 /** One answer if all requests of a command have the same. */

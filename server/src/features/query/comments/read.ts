@@ -1,7 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { textObject } from '../../../objects/text-object.ts'
-import type { Recognised } from '../../../workspace/supported-objects.ts'
+import type { SupportedObject } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../../yaml/document.ts'
 import type { Comment, Span } from '../../../yaml/tree.ts'
 
@@ -32,21 +32,25 @@ export interface CommentScope {
   /** The text that contains the comments, or an object in it. */
   host: KubernetesObject
   comments: readonly RequestComment[]
-  objects: readonly Recognised[]
+  objects: readonly SupportedObject[]
 }
 
 /** The comments of a document and of its embedded policies. */
-export function requestComments(uri: string, document: StreamDocument, ours: readonly Recognised[]): CommentScope[] {
-  const own = ours.filter(({ object }) => !object.embedding)
+export function requestComments(
+  uri: string,
+  document: StreamDocument,
+  supported: readonly SupportedObject[],
+): CommentScope[] {
+  const own = supported.filter(({ object }) => !object.embedding)
   const embedded = groupBy(
-    ours.filter(({ object }) => object.embedding),
+    supported.filter(({ object }) => object.embedding),
     ({ object }) => object.document,
   )
   return [
     {
       host: textObject(uri, document),
       comments: document.document.comments.flatMap(readComment),
-      objects: own.length > 0 ? own : ours,
+      objects: own.length > 0 ? own : supported,
     },
     ...[...embedded].flatMap(([{ comments }, objects]) => {
       const [first] = objects

@@ -1,10 +1,10 @@
 import type { Position, TextEdit } from '../../../api/text.ts'
-import { finish } from '../../../base/task.ts'
+import { runSync } from '../../../base/task.ts'
 import { readContents } from '../../../workspace/document-contents.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { hostEdits } from '../../../yaml/embedded.ts'
-import { openAnswers, summarizeAnswers } from './answer.ts'
+import { createAnswers, summarizeAnswers } from './answer.ts'
 import { requestComments } from './read.ts'
 
 /** Turns the "explain" comment on a line into an expectation of each of its answers. */
@@ -15,12 +15,12 @@ export function toExpectation(
   options: FeatureOptions,
 ): { title: string; edits: TextEdit[] }[] {
   if (!document.document.text.includes('explain:')) return []
-  const { ours, part } = readContents(uri, document)
-  return requestComments(uri, document, ours).flatMap(({ host, comments, objects }) => {
+  const { supported, part } = readContents(uri, document)
+  return requestComments(uri, document, supported).flatMap(({ host, comments, objects }) => {
     const comment = comments.find(
       ({ keyword }) => keyword.text === 'explain' && host.toRange(keyword).start.line === line,
     )
-    const answer = comment && objects.length > 0 && finish(openAnswers(objects, part, options)(comment.request.text))
+    const answer = comment && objects.length > 0 && runSync(createAnswers(objects, part, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
     const { keyword, request } = comment
     return [...new Set(summarizeAnswers(answer).map(({ word }) => word))].flatMap(word => {

@@ -12,9 +12,13 @@ export function leakFixes(policy: AuditPolicy, leaks: readonly Leak[][]): FixPla
 }
 
 /** Lowers the level of rules for nothing else. One guard before the first other rule that leaks protects all of these. */
-function fixFor(policy: AuditPolicy, leaks: readonly Leak[][], isMeant: (leak: Leak) => boolean): FixPlan | undefined {
+function fixFor(
+  policy: AuditPolicy,
+  leaks: readonly Leak[][],
+  isSuggested: (leak: Leak) => boolean,
+): FixPlan | undefined {
   const lowered = leaks.filter(isMadeForThem)
-  const guarded = leaks.filter(found => !isMadeForThem(found)).flatMap(found => found.filter(isMeant))
+  const guarded = leaks.filter(found => !isMadeForThem(found)).flatMap(found => found.filter(isSuggested))
   const fixes = [...lowered.map(loweredLevel), ...guardAgainst(policy, guarded)]
   if (fixes.length < 2) return fixes[0]
   const names = credentialsInWords(credentialsOf([...lowered.flat(), ...guarded]))

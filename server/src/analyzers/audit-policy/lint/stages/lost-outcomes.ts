@@ -20,7 +20,7 @@ export interface LostOutcome {
 export function lostOutcomes(policy: AuditPolicy): LostOutcome[] {
   const found = new Map<AuditPolicy | AuditRule, LostOutcome>()
   for (const rule of policy.rules) {
-    if (rule.partial || !isLogged(rule)) continue
+    if (rule.incomplete || !isLogged(rule)) continue
     const at = omissionPath(policy, rule, 'ResponseComplete')
     if (!at) continue
     const owner = rule.omitStages.includes('ResponseComplete') ? rule : policy
@@ -29,6 +29,6 @@ export function lostOutcomes(policy: AuditPolicy): LostOutcome[] {
     const nothingLeft = omitStages.includes('RequestReceived') && (found.get(owner)?.nothingLeft ?? true)
     found.set(owner, { owner, at, nothingLeft })
   }
-  if (policy.partial) found.delete(policy)
+  if (policy.incomplete) found.delete(policy)
   return [...found.values()]
 }

@@ -18,31 +18,34 @@ interface ResourceConditions {
 /** Replaces the URL of a resource by these conditions. If the list has other URLs, they need a separate rule. */
 export function resourceUrlFixes(rule: AuditRule, index: number, reach: UrlReach): FixPlan[] {
   const { path, nonResourceURLs: items } = rule
-  if (rule.partial) return []
+  if (rule.incomplete) return []
   const url = items[index] ?? ''
   const list = { path: [...path, 'nonResourceURLs'], items }
-  const meant = resourcesOfUrl(url, reach)
+  const suggestion = resourcesOfUrl(url, reach)
   if (items.length === 1) {
-    return meant ? [{ title: `Match ${inWords(meant)} instead`, preferred: true, changes: inPlace(rule, meant) }] : []
+    return suggestion
+      ? [{ title: `Match ${inWords(suggestion)} instead`, preferred: true, changes: inPlace(rule, suggestion) }]
+      : []
   }
   const removal = removeItem(list, index)
   const removed: FixPlan = { title: `Remove "${url}" (no effect)`, preferred: true, changes: removal }
   const conditions = ruleValue({ ...rule, nonResourceURLs: [] })
-  if (!meant || !conditions) return [removed]
-  const { namespace } = meant
-  const resources = { resources: [entryOf(meant)], ...(namespace !== undefined && { namespaces: [namespace] }) }
+  if (!suggestion || !conditions) return [removed]
+  const { namespace } = suggestion
+  const resources = { resources: [entryOf(suggestion)], ...(namespace !== undefined && { namespaces: [namespace] }) }
   const value = { ...conditions, ...resources }
   const added: Change = { op: 'append', path: path.slice(0, -1), value, index: rule.index + 1 }
-  return [removed, { title: `Match ${inWords(meant)} in a separate rule`, changes: [...removal, added] }]
+  return [removed, { title: `Match ${inWords(suggestion)} in a separate rule`, changes: [...removal, added] }]
 }
 
-function inPlace({ path }: AuditRule, meant: ResourceConditions): Change[] {
+function inPlace({ path }: AuditRule, suggestion: ResourceConditions): Change[] {
   const urls = [...path, 'nonResourceURLs']
   const changes: Change[] = [
     { op: 'rename', path: urls, to: 'resources' },
-    { op: 'set', path: urls, value: [entryOf(meant)] },
+    { op: 'set', path: urls, value: [entryOf(suggestion)] },
   ]
-  if (meant.namespace !== undefined) changes.push({ op: 'insert', path, key: 'namespaces', value: [meant.namespace] })
+  if (suggestion.namespace !== undefined)
+    changes.push({ op: 'insert', path, key: 'namespaces', value: [suggestion.namespace] })
   return changes
 }
 

@@ -3,7 +3,7 @@ import { distance } from '../../../../kubernetes/nearest.ts'
 import { type Minor, minorOf } from '../../../../kubernetes/version.ts'
 import { nonResourceURLs } from '../../../../kubernetes/well-known.ts'
 import type { FixPlan } from '../../../../yaml/change.ts'
-import { hasHole } from '../../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { pathMatches, urlPrefix, urlReach, urlReaches } from '../../../access-lists/url-patterns.ts'
 import { isListed, replaceItem, type TextList } from '../../../lists.ts'
 import { isUrlRule } from '../../match/conditions.ts'
@@ -35,7 +35,7 @@ export const surprisingUrls = (policy: AuditPolicy, version: Minor): SurprisingU
   const reachOf = urlReaches()
   return policy.rules.filter(isUrlRule).flatMap(rule => {
     const list = { path: [...rule.path, 'nonResourceURLs'], items: rule.nonResourceURLs }
-    if (rule.partial || list.items.some(hasHole)) return []
+    if (rule.incomplete || list.items.some(hasPlaceholder)) return []
     return urlSurprises(list.items, version, reachOf).flatMap((surprise, index) =>
       surprise ? [{ rule, list, index, surprise }] : [],
     )
@@ -78,8 +78,8 @@ function surpriseOf(url: string, version: Minor, isMatched: (path: string) => bo
   if (path !== stem && isKnownUrl(path) && !isMatched(path)) {
     return { what: star ? 'below' : 'slash', path, instead: path + star }
   }
-  const meant = misspeltUrl(path, prefix !== undefined, version)
-  return meant === undefined ? undefined : { what: 'misspelt', path: meant, instead: meant + star }
+  const suggestion = misspeltUrl(path, prefix !== undefined, version)
+  return suggestion === undefined ? undefined : { what: 'misspelt', path: suggestion, instead: suggestion + star }
 }
 
 /** The number of another entry, a prefix, that matches every path that this entry matches. */

@@ -20,7 +20,7 @@ export const failedLogins = defineCheck<AuditPolicy>()({
     rule: 'Failed logins are not logged: they reach this rule, and their only event is ResponseStarted, which omitStages leaves out.',
   },
   check(policy, { report, version }) {
-    if (policy.partial) return
+    if (policy.incomplete) return
     const evaluate = compile(policy, version)
     const seen = new Set<string>()
     for (const sample of SAMPLES) {

@@ -31,7 +31,7 @@ export const noCatchAll = defineCheck<AuditPolicy>()({
       'Some requests are not logged because no rule matches them, for example "{request}". Add a last rule without conditions.',
   },
   check(policy, { report, version }) {
-    if (policy.partial || policy.rules.length === 0) return
+    if (policy.incomplete || policy.rules.length === 0) return
     const evaluate = compile(policy, version)
     const unmatched = SAMPLES.find(request => evaluate(request).ruleIndex < 0)
     // The check of operations reports important requests.

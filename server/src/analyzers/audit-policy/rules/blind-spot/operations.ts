@@ -18,9 +18,9 @@ export const operationsNotLogged = defineCheck<AuditPolicy>()({
     unmatched:
       'No rule matches {what}, for example "{request}", so they are not logged. Add a last rule without conditions.',
   },
-  check(policy, { report, version, shared }) {
-    if (policy.partial || policy.rules.length === 0) return
-    const spots = new Map(shared(blindSpots))
+  check(policy, { report, version, memo }) {
+    if (policy.incomplete || policy.rules.length === 0) return
+    const spots = new Map(memo(blindSpots))
     // Only the author knows how important the team's own users and namespaces are.
     const mayBeIntended = new Set<number>()
     for (const { rule, name, namespace, dropped } of droppedInScopes(policy, version)) {
@@ -39,7 +39,7 @@ export const operationsNotLogged = defineCheck<AuditPolicy>()({
       const [any] = missing
       const first = missing.find(({ request }) => request.sender === 'person') ?? (any as RecordedOperation)
       const { text, action } = first.request
-      const typical = shared(blindSpots).get(index) ?? []
+      const typical = memo(blindSpots).get(index) ?? []
       const senders = sendersInWords(typical)
       const data = { what: senders ?? operationsInWords(missing, typical), request: senders ? action : text }
       const rules = [...policy.path, 'rules']

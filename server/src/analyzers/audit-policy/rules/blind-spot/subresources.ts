@@ -18,10 +18,10 @@ export const subresources = defineCheck<AuditPolicy>()({
     missing:
       '"{resource}" does not include its subresources, and no rule logs {missing}. Add {which} should be logged.',
   },
-  check(policy, { report, version, shared }) {
-    if (policy.partial) return
+  check(policy, { report, version, memo }) {
+    if (policy.incomplete) return
     const expected = EXPECTED.filter(one => canBeLost(policy.rules, one, version))
-    const spots = shared(blindSpots)
+    const spots = memo(blindSpots)
     const evaluate = compile(policy, version)
     const reported = new Set<ExpectedSubresource>()
     for (const { rule, entry, resource, index } of policy.rules.filter(isLogged).flatMap(itemsOf)) {

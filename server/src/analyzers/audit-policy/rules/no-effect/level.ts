@@ -14,7 +14,7 @@ export const levelWithoutBody = defineCheck<AuditPolicy>()({
   },
   check(policy, { report }) {
     for (const rule of policy.rules) {
-      if (rule.partial || (rule.level !== 'Request' && rule.level !== 'RequestResponse')) continue
+      if (rule.incomplete || (rule.level !== 'Request' && rule.level !== 'RequestResponse')) continue
       const found = bodiless(rule)
       if (!found) continue
       const path = [...rule.path, 'level']

@@ -39,7 +39,8 @@ export const omissionWithoutEffect = defineCheck<AuditPolicy>()({
       }
       const named = rule.users.length > 0 || rule.userGroups.length > 0
       const started = rule.omitStages.indexOf('ResponseStarted')
-      if (rule.level === 'None' || rule.partial || !named || started < 0 || longRunningShare(rule) !== 'none') continue
+      if (rule.level === 'None' || rule.incomplete || !named || started < 0 || longRunningShare(rule) !== 'none')
+        continue
       const at = atValue([...rule.path, 'omitStages', started])
       report(
         'started',

@@ -1,11 +1,11 @@
-import type { PlacedStep } from '../../../explanation.ts'
+import type { StepDraft } from '../../../explanation.ts'
 import type { Attachment, KnownBoolean } from '../lifecycle.ts'
 import type { Preview } from '../preview.ts'
 import { byDefault, deciding, elsewhere, fieldPlace, type ShownMount, type ShownMounted } from './shown-mount.ts'
 
 const FIELD = 'volumeLifecycleModes'
 
-export function lifecycleStep(shown: ShownMount, { lifecycle }: Preview): PlacedStep {
+export function lifecycleStep(shown: ShownMount, { lifecycle }: Preview): StepDraft {
   const { mode, error } = lifecycle
   const { volume } = shown.facts
   const what = volume.inline ? 'inline volume' : 'PVC-backed volume'
@@ -25,7 +25,7 @@ export function lifecycleStep(shown: ShownMount, { lifecycle }: Preview): Placed
 }
 
 /** What happens before the volume is mounted for the pod: attaching and staging. */
-export function aroundSteps(shown: ShownMounted): PlacedStep[] {
+export function aroundSteps(shown: ShownMounted): StepDraft[] {
   const { attachment, stage } = shown.mounted
   return [
     {
@@ -57,7 +57,7 @@ function attachInWords({ why }: Attachment, shown: ShownMounted): string {
   }
 }
 
-function controllerStep(publishes: KnownBoolean, shown: ShownMounted): PlacedStep {
+function controllerStep(publishes: KnownBoolean, shown: ShownMounted): StepDraft {
   const reasons = {
     true: 'the driver has PUBLISH_UNPUBLISH_VOLUME, so its controller is called',
     false:
@@ -79,5 +79,5 @@ function stageInWords(stage: KnownBoolean): string {
     : 'the driver does not have STAGE_UNSTAGE_VOLUME'
 }
 
-const knownResult = (known: KnownBoolean): PlacedStep['result'] =>
+const knownResult = (known: KnownBoolean): StepDraft['result'] =>
   known === undefined ? 'depends' : known ? 'match' : 'not-reached'

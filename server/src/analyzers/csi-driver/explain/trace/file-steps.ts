@@ -1,11 +1,11 @@
 import { formatMinor } from '../../../../kubernetes/version.ts'
-import type { PlacedStep } from '../../../explanation.ts'
+import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { PublishParameters, TokenTransport } from '../publish-parameters.ts'
 import { fsGroupReason, seLinuxReason } from '../reasons.ts'
 import { byDefault, deciding, fieldPlace, type ShownMounted } from './shown-mount.ts'
 
-export function fsGroupStep(shown: ShownMounted): PlacedStep {
+export function fsGroupStep(shown: ShownMounted): StepDraft {
   const { fsGroup } = shown.mounted
   const group = shown.facts.pod.fsGroup
   return {
@@ -18,7 +18,7 @@ export function fsGroupStep(shown: ShownMounted): PlacedStep {
 
 const BY = { kubelet: 'applied by the kubelet', driver: 'applied by the driver', none: 'not applied' } as const
 
-export function seLinuxStep(shown: ShownMounted): PlacedStep {
+export function seLinuxStep(shown: ShownMounted): StepDraft {
   const { option, why } = shown.mounted.selinux
   return {
     label: 'SELinux',
@@ -28,7 +28,7 @@ export function seLinuxStep(shown: ShownMounted): PlacedStep {
   }
 }
 
-export function republishStep(shown: ShownMounted): PlacedStep {
+export function republishStep(shown: ShownMounted): StepDraft {
   const { republish } = shown.mounted
   const place = fieldPlace(shown, 'requiresRepublish')
   const label = 'republish'
@@ -55,7 +55,7 @@ function repeatedInWords({ mounted }: ShownMounted): string {
 }
 
 /** Which tokens the driver gets, and how they are passed. */
-export function tokenStep(shown: ShownMounted): PlacedStep {
+export function tokenStep(shown: ShownMounted): StepDraft {
   const { tokens, noTokens } = shown.mounted.handover
   const label = 'tokens'
   if (!tokens)

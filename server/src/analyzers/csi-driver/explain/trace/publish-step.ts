@@ -1,15 +1,15 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atKey, type Place } from '../../../../yaml/path.ts'
-import type { PlacedStep } from '../../../explanation.ts'
+import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { PublishKey, Tokens } from '../publish-parameters.ts'
 import { deciding, elsewhere, fieldPlace, type ShownMounted } from './shown-mount.ts'
 
 /** The call that mounts the volume, with its parameters. */
-export function publishStep(shown: ShownMounted): PlacedStep {
+export function publishStep(shown: ShownMounted): StepDraft {
   const { mounted, facts } = shown
   const place = elsewhere(shown, facts.volume.at)
-  const plain = (label: string, reason: string): PlacedStep => ({ label, result: 'match', reason, ...place })
+  const plain = (label: string, reason: string): StepDraft => ({ label, result: 'match', reason, ...place })
   return {
     label: 'NodePublishVolume',
     result: 'match',
@@ -27,7 +27,7 @@ export function publishStep(shown: ShownMounted): PlacedStep {
   }
 }
 
-function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[], shown: ShownMounted): PlacedStep {
+function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[], shown: ShownMounted): StepDraft {
   const unread = unreadKeys(label, shown)
   const steps = [...keys.map(handed => keyStep(handed, shown)), ...unread]
   return {
@@ -45,7 +45,7 @@ function countInWords(count: number, areMore: boolean): string {
 }
 
 /** Keys that exist but are unknown. */
-function unreadKeys(label: 'volume_context' | 'secrets', shown: ShownMounted): PlacedStep[] {
+function unreadKeys(label: 'volume_context' | 'secrets', shown: ShownMounted): StepDraft[] {
   const { volume } = shown.facts
   const place = elsewhere(shown, volume.at)
   if (label === 'volume_context') {
@@ -56,7 +56,7 @@ function unreadKeys(label: 'volume_context' | 'secrets', shown: ShownMounted): P
   return [{ label: `Secret ${inWords(volume.secret.name)}`, result: 'depends', reason: 'all its keys', ...place }]
 }
 
-function keyStep(handed: PublishKey, shown: ShownMounted): PlacedStep {
+function keyStep(handed: PublishKey, shown: ShownMounted): StepDraft {
   const { key, value, replaces } = handed
   const lost = replaces === undefined ? '' : `; overwrites ${inWords(replaces)} from volumeAttributes`
   return {

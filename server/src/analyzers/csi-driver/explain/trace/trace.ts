@@ -1,6 +1,6 @@
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import { atEntry } from '../../../../yaml/path.ts'
-import type { PlacedStep } from '../../../explanation.ts'
+import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import { aroundSteps, lifecycleStep } from './around-steps.ts'
 import { fsGroupStep, republishStep, seLinuxStep, tokenStep } from './file-steps.ts'
@@ -11,7 +11,7 @@ import { deciding, fieldPlace, type ShownMount } from './shown-mount.ts'
  * The steps from the CSIDriver to the mounted volume, in their order. A step that does not take place is not reached,
  * because "no match" would make a correct setting look like a mistake.
  */
-export function traceOf(shown: ShownMount): PlacedStep[] {
+export function traceOf(shown: ShownMount): StepDraft[] {
   const { preview } = shown
   const head = apiServerStep(shown)
   if (!preview) return [head, ...versionStep(shown)]
@@ -32,7 +32,7 @@ export function traceOf(shown: ShownMount): PlacedStep[] {
 }
 
 /** The versions with a different answer. */
-function versionStep({ object, facts, table }: ShownMount): PlacedStep[] {
+function versionStep({ object, facts, table }: ShownMount): StepDraft[] {
   if (table.length === 0) return []
   const at = atEntry(object?.path ?? [])
   const { apiserver, kubelet } = facts.versions
@@ -60,7 +60,7 @@ function includesVersion(range: string, minor: number): boolean {
 }
 
 /** What the API server does with the CSIDriver. */
-function apiServerStep(shown: ShownMount): PlacedStep {
+function apiServerStep(shown: ShownMount): StepDraft {
   const { object, facts, taken } = shown
   const label = `kube-apiserver ${formatMinor(facts.versions.apiserver)}`
   if (!object) {
@@ -73,7 +73,7 @@ function apiServerStep(shown: ShownMount): PlacedStep {
     return { label, result: 'no-match', reason: `rejects the CSIDriver: ${taken.errors.join('; ')}`, ...place }
   }
   const parts = [
-    ...taken.dropped.map((path): PlacedStep => {
+    ...taken.dropped.map((path): StepDraft => {
       const field = path.slice(path.indexOf('.') + 1)
       return {
         label: path,
@@ -84,7 +84,7 @@ function apiServerStep(shown: ShownMount): PlacedStep {
       }
     }),
     ...taken.warnings.map(
-      (warning): PlacedStep => ({ label: 'warning', result: 'no-match', reason: warning, ...place }),
+      (warning): StepDraft => ({ label: 'warning', result: 'no-match', reason: warning, ...place }),
     ),
   ]
   const reason = taken.dropped.length > 0 ? 'accepts the CSIDriver without some fields' : 'accepts the CSIDriver'

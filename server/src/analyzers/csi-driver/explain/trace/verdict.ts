@@ -1,7 +1,7 @@
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
-import type { PlacedExplanation } from '../../../explanation.ts'
+import type { ExplanationDraft } from '../../../explanation.ts'
 import { formatShortList, quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { Unresolved } from '../facts.ts'
 import type { Mounted } from '../preview.ts'
@@ -11,7 +11,7 @@ import type { ShownMount } from './shown-mount.ts'
 export function verdictOf(shown: ShownMount): string {
   const { taken, object } = shown
   const answer = answerOf(shown)
-  if (!taken.partial) return answer
+  if (!taken.incomplete) return answer
   const cause = object?.document.template ? 'Depends on template values' : 'Part of the files is unreadable'
   return `${cause}; as written: ${answer}`
 }
@@ -40,7 +40,7 @@ const attachInWords = ({ attachment }: Mounted): string =>
   attachment.volumeAttachment ? 'attached first' : 'not attached'
 
 /** The answer for a mount whose pod or volume is not in the files. `other`: the place to show if `at` is undefined. */
-export function unresolved({ problem, at }: Unresolved, other: KubernetesObject): PlacedExplanation {
+export function unresolved({ problem, at }: Unresolved, other: KubernetesObject): ExplanationDraft {
   const object = at?.object ?? other
   const place = at?.place ?? atEntry(object.path)
   return {

@@ -1,5 +1,5 @@
 import type { Connection } from '../../../../api/request.ts'
-import { hasHole } from '../../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { Editing } from '../../../editing.ts'
 import { isolates, namespaceOf, protocolOf } from '../../defaults.ts'
 import { endpointsOf } from '../../explain/endpoint.ts'
@@ -22,21 +22,21 @@ import {
 
 /** For each direction an allowed and a denied connection, as far as the policies of the selected pods decide. */
 export const examples: Editing['examples'] = (object, context) => {
-  const review = policyContextOf(object, policyOf(object, context), context)
-  if (review.policy.partial) return []
-  return DIRECTIONS.filter(direction => isolates(review.policy, direction)).flatMap(direction =>
-    examplesOf(direction, review),
+  const target = policyContextOf(object, policyOf(object, context), context)
+  if (target.policy.incomplete) return []
+  return DIRECTIONS.filter(direction => isolates(target.policy, direction)).flatMap(direction =>
+    examplesOf(direction, target),
   )
 }
 
 const SIDES: Readonly<Record<Direction, TrafficSide>> = { Ingress: 'ingress', Egress: 'egress' }
 
-function examplesOf(direction: Direction, review: PolicyContext): Connection[] {
-  const { policy, cluster, index } = review
-  const known = selectedWorkloads(review).find(hasCertainName)
+function examplesOf(direction: Direction, target: PolicyContext): Connection[] {
+  const { policy, cluster, index } = target
+  const known = selectedWorkloads(target).find(hasCertainName)
   const own = known ? writableEndOf(known) : similarEndpoint(policy.podSelector, namespaceOf(policy))
   const found: { allowed?: Connection; denied?: Connection; depends?: Connection } = {}
-  for (const connection of connectionsOf(direction, own, review)) {
+  for (const connection of connectionsOf(direction, own, target)) {
     const asking = endpointsOf(connection, cluster)
     found[evaluateSide(SIDES[direction], asking, index).verdict] ??= connection
     // There can be thousands of policies to evaluate for each connection.
@@ -46,28 +46,28 @@ function examplesOf(direction: Direction, review: PolicyContext): Connection[] {
 }
 
 /** At most this many rules are tried, and as many peers of each. */
-const MOST = 5
+const MAX = 5
 
 /** Connections with the peers of the rules, then with other pods and addresses. */
-function connectionsOf(direction: Direction, own: WritableEnd, review: PolicyContext): Connection[] {
-  const rules = rulesForDirection(review.policy, direction).slice(0, MOST)
+function connectionsOf(direction: Direction, own: WritableEnd, target: PolicyContext): Connection[] {
+  const rules = rulesForDirection(target.policy, direction).slice(0, MAX)
   const connection = (other: WritableEnd, rule: NetworkPolicyRule | undefined): Connection => {
     const [from, to] = direction === 'Ingress' ? [other, own] : [own, other]
     return { from: from.end, to: to.end, ...serviceOf(rule, to) }
   }
-  const meant = rules.flatMap(rule =>
+  const suggestion = rules.flatMap(rule =>
     (rule.peers.length === 0
-      ? unrelatedEndpoints(review)
-      : rule.peers.slice(0, MOST).flatMap(peer => endsOfPeer(peer, review))
+      ? unrelatedEndpoints(target)
+      : rule.peers.slice(0, MAX).flatMap(peer => endsOfPeer(peer, target))
     ).map(other => connection(other, rule)),
   )
-  return [...meant, ...unrelatedEndpoints(review).map(other => connection(other, rules[0]))].filter(isBetweenTwo)
+  return [...suggestion, ...unrelatedEndpoints(target).map(other => connection(other, rules[0]))].filter(isBetweenTwo)
 }
 
 /** Between two different ends, and without template values, which a request cannot contain. */
 const isBetweenTwo = ({ from, to }: Connection): boolean => {
   const [one, two] = [JSON.stringify(from), JSON.stringify(to)]
-  return one !== two && !hasHole(one + two)
+  return one !== two && !hasPlaceholder(one + two)
 }
 
 /** A port of the rule, or else one of the pods. */

@@ -6,7 +6,7 @@ import { parseCidr } from '../../../../kubernetes/cidr.ts'
 import { formatIp } from '../../../../kubernetes/ip.ts'
 import { rangesOfCidr } from '../../../../kubernetes/ip-ranges.ts'
 import { type LabelSelector, selects } from '../../../../objects/selectors.ts'
-import { hasHole } from '../../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { namespaceOf } from '../../defaults.ts'
 import type { IPBlock, Peer } from '../../model.ts'
 import type { PolicyContext } from '../../policy-context.ts'
@@ -32,16 +32,17 @@ export function similarEndpoint(selector: LabelSelector | undefined, namespace: 
 }
 
 /** An end that the peer matches. */
-export function endsOfPeer(peer: Peer, review: PolicyContext): WritableEnd[] {
-  if (peer.partial) return []
+export function endsOfPeer(peer: Peer, target: PolicyContext): WritableEnd[] {
+  if (peer.incomplete) return []
   if (peer.ipBlock) return addressIn(peer.ipBlock)
-  const picked = podsMatchingPeer(peer, review).filter(hasCertainName)
+  const picked = podsMatchingPeer(peer, target).filter(hasCertainName)
   if (picked[0]) return [writableEndOf(picked[0])]
-  const namespace = namespaceFor(peer.namespaceSelector, review)
+  const namespace = namespaceFor(peer.namespaceSelector, target)
   return namespace === undefined ? [] : [similarEndpoint(peer.podSelector, namespace)]
 }
 
-export const hasCertainName = ({ name, partial }: Workload): boolean => name !== '' && !partial && !hasHole(name)
+export const hasCertainName = ({ name, incomplete }: Workload): boolean =>
+  name !== '' && !incomplete && !hasPlaceholder(name)
 
 function namespaceFor(selector: LabelSelector | undefined, { policy, cluster }: PolicyContext): string | undefined {
   if (!selector) return namespaceOf(policy)
@@ -63,7 +64,7 @@ function addressIn({ cidr: text, except }: IPBlock): WritableEnd[] {
 }
 
 /** At most this many workloads are tried. */
-const MOST = 20
+const MAX = 20
 
 /** Ends that possibly no rule allows: other workloads, a pod with another name, a documentation address (RFC 5737). */
 export function unrelatedEndpoints({ policy, cluster }: PolicyContext): WritableEnd[] {
@@ -78,8 +79,8 @@ export function unrelatedEndpoints({ policy, cluster }: PolicyContext): Writable
 
 /** Workloads in other namespaces come first. */
 function someOf({ workloads, workloadsIn }: ManifestCluster, namespace: string): Workload[] {
-  const others = workloads.slice(0, MOST).filter(one => one.namespace !== namespace)
-  return [...others, ...workloadsIn(namespace).slice(0, MOST)].filter(hasCertainName)
+  const others = workloads.slice(0, MAX).filter(one => one.namespace !== namespace)
+  return [...others, ...workloadsIn(namespace).slice(0, MAX)].filter(hasCertainName)
 }
 
 export type PortAndProtocol = Pick<Connection, 'protocol' | 'port'>

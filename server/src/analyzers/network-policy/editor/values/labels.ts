@@ -1,6 +1,6 @@
 import { code, escapeMarkdown } from '../../../../base/markdown.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
-import { hasHole } from '../../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { KeySuggestion, ValueSuggestion } from '../../../editing.ts'
 import { formatShortList, identity } from '../../../quoting.ts'
 import type { LabeledObject, SelectorPlace } from './selectable-objects.ts'
@@ -23,21 +23,21 @@ const USUAL: Readonly<Record<SelectorPlace['of'], readonly string[]>> = {
 }
 
 /** At most this many values are shown for a label. */
-const MOST = 20
+const MAX = 20
 
 /** Keys of existing labels, the most common ones first. */
 export function keySuggestions(carriers: readonly LabeledObject[], of: SelectorPlace['of']): KeySuggestion[] {
   const byKey = new Map<string, LabeledObject[]>()
   for (const carrier of carriers) {
     for (const key of carrier.labels.keys()) {
-      if (!UNSTABLE.has(key) && !hasHole(key)) add(byKey, key, carrier)
+      if (!UNSTABLE.has(key) && !hasPlaceholder(key)) add(byKey, key, carrier)
     }
   }
   const known = byCount(byKey).map(([key, with_]) => {
     const values = byCount(valuesOf(with_, key))
     return {
       key,
-      values: values.slice(0, MOST).map(([value]) => value),
+      values: values.slice(0, MAX).map(([value]) => value),
       detail: formatShortList(values.map(([value]) => value)),
       documentation: () => listed(values),
     }
@@ -67,14 +67,14 @@ function valuesOf(carriers: readonly LabeledObject[], key: string): Map<string, 
   const byValue = new Map<string, LabeledObject[]>()
   for (const carrier of carriers) {
     const value = carrier.labels.get(key)
-    if (value !== undefined && !hasHole(value)) add(byValue, value, carrier)
+    if (value !== undefined && !hasPlaceholder(value)) add(byValue, value, carrier)
   }
   return byValue
 }
 
 const listed = (values: readonly [string, readonly LabeledObject[]][]): string =>
   values
-    .slice(0, MOST)
+    .slice(0, MAX)
     .map(
       ([value, carriers]) =>
         `- ${code(value)}: ${escapeMarkdown(

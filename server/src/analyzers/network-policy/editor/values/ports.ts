@@ -23,12 +23,12 @@ const USUAL: Readonly<Record<string, readonly [number: number, detail: string][]
 }
 
 /** Ports of the pods that the rule applies to, by number and by name. */
-export function portSuggestions(review: PolicyContext, path: Path): ValueSuggestion[] {
-  const rule = allRules(review.policy).find(one => isBelowPath(one.path, path))
+export function portSuggestions(target: PolicyContext, path: Path): ValueSuggestion[] {
+  const rule = allRules(target.policy).find(one => isBelowPath(one.path, path))
   const port = rule?.ports.find(one => isBelowPath(one.path, path))
   if (!rule || !port) return []
   const protocol = protocolOf(port)
-  const found = containerPorts(rule, review, protocol)
+  const found = containerPorts(rule, target, protocol)
   if (found.length > 0) return found
   return (USUAL[protocol] ?? []).map(([number, detail]) => ({ value: String(number), isNumber: true, detail }))
 }
@@ -41,9 +41,9 @@ interface PortUse {
   holders: Set<string>
 }
 
-function containerPorts(rule: NetworkPolicyRule, review: PolicyContext, protocol: string): ValueSuggestion[] {
+function containerPorts(rule: NetworkPolicyRule, target: PolicyContext, protocol: string): ValueSuggestion[] {
   const found = new Map<string, PortUse>()
-  for (const workload of destinationsOf(rule, review)) {
+  for (const workload of destinationsOf(rule, target)) {
     for (const port of workload.ports.filter(one => one.protocol === protocol)) {
       note(found, String(port.port), true, port.name, workloadTitle(workload))
       if (port.name !== '') note(found, port.name, false, String(port.port), workloadTitle(workload))

@@ -1,6 +1,6 @@
 import type { Labels } from '../../../../objects/selectors.ts'
 import type { Path } from '../../../../yaml/path.ts'
-import { hasHole } from '../../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { namespaceOf } from '../../defaults.ts'
 import { namespacesOf } from '../../lookup.ts'
 import type { NetworkPolicy, Peer } from '../../model.ts'
@@ -16,19 +16,19 @@ export interface LabeledObject {
 }
 
 /** Pods in the namespaces that the selector applies to, or namespaces. */
-export function selectableObjects(place: SelectorPlace, review: PolicyContext): LabeledObject[] {
-  return place.of === 'namespaces' ? namespaces(review) : pods(place, review)
+export function selectableObjects(place: SelectorPlace, target: PolicyContext): LabeledObject[] {
+  return place.of === 'namespaces' ? namespaces(target) : pods(place, target)
 }
 
 function namespaces({ cluster, lookup }: PolicyContext): LabeledObject[] {
   const names = new Set([...cluster.namespaces.keys(), ...lookup.namespaces])
   return [...names]
-    .filter(name => !hasHole(name))
+    .filter(name => !hasPlaceholder(name))
     .map(name => ({ labels: cluster.namespaceLabels(name), title: `namespace ${name}` }))
 }
 
-function pods({ peer }: SelectorPlace, review: PolicyContext): LabeledObject[] {
-  const { policy, cluster, lookup } = review
+function pods({ peer }: SelectorPlace, target: PolicyContext): LabeledObject[] {
+  const { policy, cluster, lookup } = target
   const selector = peer?.namespaceSelector
   const names = selector ? namespacesOf(selector, lookup, cluster) : [namespaceOf(policy)]
   const title = selector ? workloadTitle : ownTitle

@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../../../objects/object.ts'
 import { deref } from '../../../../yaml/fields.ts'
 import { nodeAt } from '../../../../yaml/locate.ts'
 import type { Path } from '../../../../yaml/path.ts'
-import { hasHole } from '../../../../yaml/placeholder.ts'
+import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { Editing, ValueSuggestion } from '../../../editing.ts'
 import { type PolicyContext, policyContextOf } from '../../policy-context.ts'
 import { policyOf } from '../../policy-of.ts'
@@ -17,28 +17,28 @@ export const values: Editing['values'] = (object, { path }, context) => {
   const own = path.slice(object.path.length)
   const [first, second] = own
   if (first !== 'spec' && !(first === 'metadata' && second === 'namespace')) return []
-  const review = policyContextOf(object, policyOf(object, context), context)
-  if (first === 'metadata') return namespaceSuggestions(review)
-  if (own.at(-1) === 'port' && own.at(-3) === 'ports') return portSuggestions(review, path)
+  const target = policyContextOf(object, policyOf(object, context), context)
+  if (first === 'metadata') return namespaceSuggestions(target)
+  if (own.at(-1) === 'port' && own.at(-3) === 'ports') return portSuggestions(target, path)
   if (own.at(-2) === 'ipBlock' && own.at(-1) === 'cidr') return CIDRS
   if (own.at(-3) === 'ipBlock' && own.at(-2) === 'except')
     return exceptions(writtenTextAt(object, [...path.slice(0, -2), 'cidr']))
-  return labelSuggestions(object, review, path)
+  return labelSuggestions(object, target, path)
 }
 
 /** Suggested label keys for matchLabels. */
 export const keys: Editing['keys'] = (object, { path }, context) => {
-  const review = policyContextOf(object, policyOf(object, context), context)
-  const place = selectorPlace(review.policy, path)
+  const target = policyContextOf(object, policyOf(object, context), context)
+  const place = selectorPlace(target.policy, path)
   if (place?.rest.length !== 2 || place.rest[0] !== 'matchLabels') return []
-  return keySuggestions(selectableObjects(place, review), place.of)
+  return keySuggestions(selectableObjects(place, target), place.of)
 }
 
-function labelSuggestions(object: KubernetesObject, review: PolicyContext, path: Path): ValueSuggestion[] {
-  const place = selectorPlace(review.policy, path)
+function labelSuggestions(object: KubernetesObject, target: PolicyContext, path: Path): ValueSuggestion[] {
+  const place = selectorPlace(target.policy, path)
   if (!place) return []
   const [list, step, field] = place.rest
-  const carriers = selectableObjects(place, review)
+  const carriers = selectableObjects(place, target)
   if (list === 'matchLabels' && typeof step === 'string') return labelValues(carriers, step)
   if (list !== 'matchExpressions') return []
   if (field === 'key') {
@@ -82,7 +82,7 @@ function exceptions(cidr: string): ValueSuggestion[] {
 
 /** Namespaces in the files, those with the most workloads first. */
 function namespaceSuggestions({ cluster, lookup }: PolicyContext): ValueSuggestion[] {
-  const names = [...new Set([...lookup.namespaces, ...cluster.namespaces.keys()])].filter(name => !hasHole(name))
+  const names = [...new Set([...lookup.namespaces, ...cluster.namespaces.keys()])].filter(name => !hasPlaceholder(name))
   const known = names.map(name => ({ name, count: cluster.workloadsIn(name).length }))
   known.sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1))
   return [

@@ -1,13 +1,13 @@
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import { type LabelSelector, selects, selectsAll } from '../../../../objects/selectors.ts'
 import { formatShortList, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
+import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { Peer } from '../../model.ts'
-import { conditionsInWords, hasConditions } from '../answer.ts'
 import type { Endpoint } from '../endpoint.ts'
-import type { FailedRequirement, PeerJudgement } from '../evaluatement.ts'
+import type { FailedRequirement, PeerResult } from '../evaluatement.ts'
 
 /** Why a peer matches the end, or does not: "the pod matches, but the namespace has no label "team", expected team=ops". */
-export function peerMatchInWords({ cause, peer, matches }: PeerJudgement, end: Endpoint): string {
+export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endpoint): string {
   switch (cause.type) {
     case 'selected':
       return `selects ${end.title}${hasConditions(matches) ? `, if ${conditionsInWords(matches)}` : ''}`
@@ -78,7 +78,7 @@ const byNameInWords = (unmet: FailedRequirement, end: Endpoint): string =>
   isByName(unmet, end) ? `; its name is in the label ${NAMESPACE_NAME_LABEL}` : ''
 
 /** Whether the peer would match except for one condition. */
-export function isNearPeer({ cause, peer }: PeerJudgement, end: Endpoint): boolean {
+export function isNearPeer({ cause, peer }: PeerResult, end: Endpoint): boolean {
   switch (cause.type) {
     case 'excepted':
       return true

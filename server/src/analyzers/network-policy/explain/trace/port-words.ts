@@ -3,7 +3,7 @@ import { protocolOf } from '../../defaults.ts'
 import type { PolicyPort } from '../../model.ts'
 import type { Endpoint } from '../endpoint.ts'
 import type { RequestedPort } from '../evaluate-port.ts'
-import type { PortCause, PortJudgement } from '../evaluatement.ts'
+import type { PortCause, PortResult } from '../evaluatement.ts'
 
 /** "TCP 5432", "TCP 8000-8090", "TCP http", "every TCP port" */
 export function portInWords(port: PolicyPort): string {
@@ -16,7 +16,7 @@ export function portInWords(port: PolicyPort): string {
 export const askedInWords = ({ protocol, port }: RequestedPort): string => `${protocol} ${port}`
 
 /** Why a port is the requested one, or is not: "TCP 5433, not TCP 5432". */
-export function portCauseInWords({ port, cause }: PortJudgement, asked: RequestedPort, destination: Endpoint): string {
+export function portCauseInWords({ port, cause }: PortResult, asked: RequestedPort, destination: Endpoint): string {
   const name = typeof port.port === 'string' ? quoteIfNeeded(port.port) : ''
   const own = portInWords(port)
   switch (cause.type) {
@@ -57,6 +57,6 @@ const isJustMissed = (cause: PortCause): cause is PortCause & { missedBy: number
   cause.type === 'number' && cause.missedBy !== undefined && Math.abs(cause.missedBy) <= JUST
 
 /** The port that would match except for its protocol or the end of its range. */
-export const nearestPort = (ports: readonly PortJudgement[]): PortJudgement | undefined =>
+export const nearestPort = (ports: readonly PortResult[]): PortResult | undefined =>
   ports.find(({ cause }) => cause.type === 'protocol' && cause.numberFits) ??
   ports.find(({ cause }) => isJustMissed(cause))

@@ -1,24 +1,20 @@
 import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
-import type { PlacedStep } from '../../../explanation.ts'
+import type { StepDraft } from '../../../explanation.ts'
 import { formatShortList, identity } from '../../../quoting.ts'
-import { type Answer, conditionsInWords, hasConditions } from '../answer.ts'
+import { conditionsInWords, hasConditions, type Truth } from '../../../truth.ts'
 import { isUnresolved } from '../evaluate-port.ts'
 import type { ResolvedConnection } from '../evaluate-side.ts'
-import type { NetworkPolicyRuleJudgement, PeerJudgement, PortJudgement, SideJudgement } from '../evaluatement.ts'
+import type { NetworkPolicyRuleResult, PeerResult, PortResult, SideResult } from '../evaluatement.ts'
 import { isNearPeer, peerMatchInWords } from './peer-words.ts'
 import { askedInWords, nearestPort, portCauseInWords, portInWords } from './port-words.ts'
 
 /** A rule with its peers and ports. Its place is the part that decides. */
-export function ruleStep(
-  judgement: NetworkPolicyRuleJudgement,
-  side: SideJudgement,
-  asking: ResolvedConnection,
-): PlacedStep {
-  const { rule, peers, ports, matches } = judgement
+export function ruleStep(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDraft {
+  const { rule, peers, ports, matches } = evaluation
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
   const { reason, ...told } =
-    matches === false ? marked(failureOf(judgement, side, asking)) : matchOf(judgement, side, asking)
+    matches === false ? marked(failureOf(evaluation, side, asking)) : matchOf(evaluation, side, asking)
   return {
     role: 'rule',
     label: `rule ${rule.index + 1}`,
@@ -29,14 +25,14 @@ export function ruleStep(
   }
 }
 
-type StepDetails = Pick<PlacedStep, 'reason' | 'at' | 'near' | 'fix'>
+type StepDetails = Pick<StepDraft, 'reason' | 'at' | 'near' | 'fix'>
 
 const marked = ({ reason, near, at, fix }: RuleFailure): StepDetails =>
   near ? { reason: `${reason} (near miss)`, at, near, ...(fix && { fix }) } : { reason, at }
 
 function matchOf(
-  { rule, peers, ports }: NetworkPolicyRuleJudgement,
-  side: SideJudgement,
+  { rule, peers, ports }: NetworkPolicyRuleResult,
+  side: SideResult,
   asking: ResolvedConnection,
 ): StepDetails {
   const peer = peers.find(({ matches }) => matches !== false)
@@ -47,7 +43,7 @@ function matchOf(
   return { reason: `allows it (${who}; ${what})`, at: atEntry(rule.path) }
 }
 
-const anyone = ({ side }: SideJudgement): string => (side === 'egress' ? 'any destination' : 'any source')
+const anyone = ({ side }: SideResult): string => (side === 'egress' ? 'any destination' : 'any source')
 
 /** Why a rule does not allow the connection; `near` if it would except for one condition. */
 export interface RuleFailure {
@@ -60,15 +56,15 @@ export interface RuleFailure {
 
 /** Expects a rule that does not match. */
 export function failureOf(
-  judgement: NetworkPolicyRuleJudgement,
-  side: SideJudgement,
+  evaluation: NetworkPolicyRuleResult,
+  side: SideResult,
   asking: ResolvedConnection,
 ): RuleFailure {
-  const { rule, peers, ports, peerMatches, portMatches } = judgement
+  const { rule, peers, ports, peerMatches, portMatches } = evaluation
   if (peerMatches !== false) {
     const who = peers.length > 0 ? 'matches the peer' : `is for ${anyone(side)}`
-    const at = atValue(placeOfPorts(judgement))
-    return { reason: `${who}, but ${portsMissed(ports, asking)}`, near: true, at, fix: portAdded(judgement, asking) }
+    const at = atValue(placeOfPorts(evaluation))
+    return { reason: `${who}, but ${portsMissed(ports, asking)}`, near: true, at, fix: portAdded(evaluation, asking) }
   }
   if (portMatches === false)
     return { reason: 'matches neither the peer nor the port', near: false, at: atEntry(rule.path) }
@@ -78,16 +74,13 @@ export function failureOf(
   return { reason: peerMatchInWords(told, side.other), near: near !== undefined, at: atValue(told.at) }
 }
 
-function portAdded(
-  { rule }: NetworkPolicyRuleJudgement,
-  { connection: { protocol, port } }: ResolvedConnection,
-): FixPlan {
+function portAdded({ rule }: NetworkPolicyRuleResult, { connection: { protocol, port } }: ResolvedConnection): FixPlan {
   const changes: FixPlan['changes'] = [{ op: 'append', path: [...rule.path, 'ports'], value: { protocol, port } }]
   return { title: `Also allow ${protocol} ${port} in rule ${rule.index + 1}`, changes }
 }
 
 /** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve. */
-function portsMissed(ports: readonly PortJudgement[], { connection, to }: ResolvedConnection): string {
+function portsMissed(ports: readonly PortResult[], { connection, to }: ResolvedConnection): string {
   const [only, ...others] = ports
   if (only && others.length === 0) {
     const words = portCauseInWords(only, connection, to)
@@ -99,22 +92,22 @@ function portsMissed(ports: readonly PortJudgement[], { connection, to }: Resolv
   return `allows ${formatShortList(allowed, identity)}, not ${askedInWords(connection)}`
 }
 
-const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleJudgement) =>
+const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>
   (ports.length === 1 ? ports[0] : nearestPort(ports))?.at ?? [...rule.path, 'ports']
 
-const peerStep = (judgement: PeerJudgement, { other }: SideJudgement): PlacedStep => ({
-  label: `peer ${judgement.peer.index + 1}`,
-  result: stepResult(judgement.matches),
-  reason: peerMatchInWords(judgement, other),
-  at: atValue(judgement.at),
+const peerStep = (evaluation: PeerResult, { other }: SideResult): StepDraft => ({
+  label: `peer ${evaluation.peer.index + 1}`,
+  result: stepResult(evaluation.matches),
+  reason: peerMatchInWords(evaluation, other),
+  at: atValue(evaluation.at),
 })
 
-const portStep = (judgement: PortJudgement, { connection, to }: ResolvedConnection): PlacedStep => ({
-  label: `port ${judgement.port.index + 1}`,
-  result: stepResult(judgement.matches),
-  reason: portCauseInWords(judgement, connection, to),
-  at: atValue(judgement.at),
+const portStep = (evaluation: PortResult, { connection, to }: ResolvedConnection): StepDraft => ({
+  label: `port ${evaluation.port.index + 1}`,
+  result: stepResult(evaluation.matches),
+  reason: portCauseInWords(evaluation, connection, to),
+  at: atValue(evaluation.at),
 })
 
-export const stepResult = (answer: Answer): PlacedStep['result'] =>
+export const stepResult = (answer: Truth): StepDraft['result'] =>
   hasConditions(answer) ? 'depends' : answer ? 'match' : 'no-match'

@@ -1,11 +1,11 @@
 import { formatShortList, identity, joined } from '../../../quoting.ts'
 import type { Assumption } from '../assumptions.ts'
-import type { PolicyJudgement, SideJudgement } from '../evaluatement.ts'
+import type { PolicyResult, SideResult } from '../evaluatement.ts'
 
 /** What decides on one end: "no policy isolates shop/web", "rule 2 of db/from-shop allows it". undefined: an address. */
-export function sideInWords(judged: SideJudgement): string | undefined {
-  const { side, subject, other, policies, conditions, likely, by } = judged
-  switch (judged.why) {
+export function sideInWords(evaluated: SideResult): string | undefined {
+  const { side, subject, other, policies, conditions, likely, by } = evaluated
+  switch (evaluated.why) {
     case 'address':
       return undefined
     case 'unselected':
@@ -24,38 +24,40 @@ export function sideInWords(judged: SideJudgement): string | undefined {
         identity,
       )}, which is not evaluated; NetworkPolicies ${likely === 'denied' ? 'deny' : 'allow'} it`
     case 'policies': {
-      const allowing = allowingOn(judged).length
-      if (allowing > 0) return `${allowingRules(judged)} allow${allowing > 1 ? '' : 's'} it`
-      const certain = (by ? [by] : policies.filter(({ selects }) => selects === true)).map(({ placed }) => placed.title)
+      const allowing = allowingOn(evaluated).length
+      if (allowing > 0) return `${allowingRules(evaluated)} allow${allowing > 1 ? '' : 's'} it`
+      const certain = (by ? [by] : policies.filter(({ selects }) => selects === true)).map(
+        ({ indexed }) => indexed.title,
+      )
       return certain.length > 1 ? `no rule of ${joined(certain, 'or', identity)} allows it` : certain.join()
     }
   }
 }
 
 /** "by db/from-shop", "because no rule of db/from-shop or db/deny allows it" */
-export const denialInWords = (judged: SideJudgement): string => {
-  const isBySeveral = !judged.by && judged.policies.filter(({ selects }) => selects === true).length > 1
-  return `${isBySeveral ? 'because' : 'by'} ${sideInWords(judged)}`
+export const denialInWords = (evaluated: SideResult): string => {
+  const isBySeveral = !evaluated.by && evaluated.policies.filter(({ selects }) => selects === true).length > 1
+  return `${isBySeveral ? 'because' : 'by'} ${sideInWords(evaluated)}`
 }
 
-export const policyAllows = (judgement: PolicyJudgement): boolean => judgement.allows === true
+export const policyAllows = (evaluation: PolicyResult): boolean => evaluation.allows === true
 
-const allowingOn = ({ policies, likely, by }: SideJudgement): readonly PolicyJudgement[] => {
+const allowingOn = ({ policies, likely, by }: SideResult): readonly PolicyResult[] => {
   if (likely === 'denied') return []
   return by ? [by] : policies.filter(policyAllows)
 }
 
 /** "rule 2 of db/from-shop" */
-export const allowingRules = (judged: SideJudgement): string =>
-  formatShortList([...new Set(allowingOn(judged).map(policyRuleInWords))], identity)
+export const allowingRules = (evaluated: SideResult): string =>
+  formatShortList([...new Set(allowingOn(evaluated).map(policyRuleInWords))], identity)
 
-function policyRuleInWords({ placed, rules }: PolicyJudgement): string {
+function policyRuleInWords({ indexed, rules }: PolicyResult): string {
   const rule = rules.find(({ matches }) => matches === true) ?? rules.find(({ matches }) => matches !== false)
-  return rule ? `rule ${rule.rule.index + 1} of ${placed.title}` : placed.title
+  return rule ? `rule ${rule.rule.index + 1} of ${indexed.title}` : indexed.title
 }
 
 /** The text for an assumption. */
-export function assumptionInWords(assumption: Assumption, { verdict, why, subject, other }: SideJudgement): string {
+export function assumptionInWords(assumption: Assumption, { verdict, why, subject, other }: SideResult): string {
   switch (assumption) {
     case 'ipBlock-pod-ip':
       return verdict === 'allowed'

@@ -1,10 +1,10 @@
 import { capital, listAnd } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
-import { conditionsInWords } from '../answer.ts'
+import { conditionsInWords } from '../../../truth.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
 import type { ResolvedConnection } from '../evaluate-side.ts'
-import type { SideJudgement } from '../evaluatement.ts'
-import type { JudgedConnection } from '../outcome.ts'
+import type { SideResult } from '../evaluatement.ts'
+import type { EvaluatedConnection } from '../outcome.ts'
 import { failureOf } from './rule-step.ts'
 import { allowingRules, assumptionInWords, denialInWords, sideInWords } from './side-words.ts'
 
@@ -13,7 +13,7 @@ import { allowingRules, assumptionInWords, denialInWords, sideInWords } from './
  * under which this is the answer: "Denied if these files are applied to db: at ingress by db/from-shop …".
  */
 export function verdictOf(
-  { asking, egress, ingress }: JudgedConnection,
+  { asking, egress, ingress }: EvaluatedConnection,
   cluster: ManifestCluster,
   condition?: string,
 ): string {
@@ -25,7 +25,7 @@ export function verdictOf(
 }
 
 /** For pods that no file shows. */
-function unseenInWords(sides: readonly SideJudgement[]): string[] {
+function unseenInWords(sides: readonly SideResult[]): string[] {
   const unseen = sides.flatMap(({ subject }) =>
     subject.type === 'pod' && subject.unknown && subject.podName !== undefined ? [subject.title] : [],
   )
@@ -34,7 +34,7 @@ function unseenInWords(sides: readonly SideJudgement[]): string[] {
 }
 
 function answerInWords(
-  sides: readonly SideJudgement[],
+  sides: readonly SideResult[],
   asking: ResolvedConnection,
   condition: string | undefined,
 ): string {
@@ -46,12 +46,12 @@ function answerInWords(
   const inner = (denying ? [denying] : open).flatMap(({ conditions }) => conditions)
   const conditions = [...(condition ? [condition] : []), ...(inner.length > 0 ? [conditionsInWords(inner)] : [])]
   const when = conditions.length > 0 ? ` if ${listAnd(conditions)}:` : ''
-  const refusing = denying ? [denying] : denied
-  if (refusing.length > 0) return `Denied${when} ${refusing.map(side => deniedInWords(side, asking)).join(', and ')}`
+  const rejecting = denying ? [denying] : denied
+  if (rejecting.length > 0) return `Denied${when} ${rejecting.map(side => deniedInWords(side, asking)).join(', and ')}`
   return `Allowed${when}${allowedInWords(open.length > 0 ? open : sides, when)}`
 }
 
-function allowedInWords(sides: readonly SideJudgement[], when: string): string {
+function allowedInWords(sides: readonly SideResult[], when: string): string {
   const rules = sides.filter(({ why }) => why === 'policies')
   const by = rules.map(side => `${allowingRules(side)}${rules.length > 1 ? ` (${side.side})` : ''}`).join(' and ')
   const open = sides
@@ -67,18 +67,18 @@ function allowedInWords(sides: readonly SideJudgement[], when: string): string {
   return `${when === '' ? ':' : ''} ${reasons || 'policies apply only to pods, and both ends are addresses'}`
 }
 
-function deniedInWords(side: SideJudgement, asking: ResolvedConnection): string {
+function deniedInWords(side: SideResult, asking: ResolvedConnection): string {
   const where = side.side === 'egress' ? 'at egress' : 'at ingress'
   return `${where} ${denialInWords(side)}${nearMiss(side, asking)}`
 }
 
 /** The first rule that almost allows the connection; a rule whose peers match comes first. */
-function nearMiss(side: SideJudgement, asking: ResolvedConnection): string {
+function nearMiss(side: SideResult, asking: ResolvedConnection): string {
   const policies = side.by ? [side.by] : side.policies
-  const rules = policies.flatMap(({ placed, rules }) => rules.map(judgement => ({ placed, judgement })))
-  const failures = rules.map(one => ({ ...one, ...failureOf(one.judgement, side, asking) })).filter(({ near }) => near)
-  const found = failures.find(({ judgement }) => judgement.peerMatches === true) ?? failures[0]
+  const rules = policies.flatMap(({ indexed, rules }) => rules.map(evaluation => ({ indexed, evaluation })))
+  const failures = rules.map(one => ({ ...one, ...failureOf(one.evaluation, side, asking) })).filter(({ near }) => near)
+  const found = failures.find(({ evaluation }) => evaluation.peerMatches === true) ?? failures[0]
   if (!found) return ''
-  const of = policies.length > 1 ? ` of ${found.placed.title}` : ''
-  return ` (rule ${found.judgement.rule.index + 1}${of}: ${found.reason})`
+  const of = policies.length > 1 ? ` of ${found.indexed.title}` : ''
+  return ` (rule ${found.evaluation.rule.index + 1}${of}: ${found.reason})`
 }

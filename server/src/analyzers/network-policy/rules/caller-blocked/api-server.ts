@@ -23,15 +23,15 @@ export default defineCheck<PolicyContext>()({
     address:
       'Most network plugins never match the cluster IP of kube-apiserver. Allow the endpoint addresses of Service "kubernetes".',
   },
-  check(review, { report }) {
-    const { policy, cluster } = review
-    if (policy.partial || !isolates(policy, 'Egress')) return
-    const attempts = policy.egress.filter(opensApiPort).flatMap(rule => attemptsIn(rule, review))
+  check(target, { report }) {
+    const { policy, cluster } = target
+    if (policy.incomplete || !isolates(policy, 'Egress')) return
+    const attempts = policy.egress.filter(opensApiPort).flatMap(rule => attemptsIn(rule, target))
     const attempt = attempts.find(({ isCertain }) => isCertain) ?? attempts[0]
     if (!attempt) return
     const { peer, isCertain } = attempt
-    const blocked = selectedPods(review).filter(
-      pod => !pod.hostNetwork && isolatingPolicies(pod, 'Egress', review)?.every(one => !mayAllow(one.policy)),
+    const blocked = selectedPods(target).filter(
+      pod => !pod.hostNetwork && isolatingPolicies(pod, 'Egress', target)?.every(one => !mayAllow(one.policy)),
     )
     const isNeeded = blocked.some(({ workload }) => isCertain || (workload && isApiClient(workload, cluster)))
     if (!isNeeded) return
@@ -60,19 +60,19 @@ const mayAllow = memoizeByObject(({ egress }: NetworkPolicy): boolean =>
 )
 
 /** The peers that were written for kube-apiserver. If the files have its Service or its pods, other rules report them. */
-function attemptsIn({ peers, ports }: NetworkPolicyRule, review: PolicyContext): { peer: Peer; isCertain: boolean }[] {
+function attemptsIn({ peers, ports }: NetworkPolicyRule, target: PolicyContext): { peer: Peer; isCertain: boolean }[] {
   const listed = new Set(ports.map(({ port }) => port))
   return peers.flatMap(peer => {
     const { ipBlock, namespaceSelector, podSelector } = peer
     const certain = [{ peer, isCertain: true }]
-    if (ipBlock) return CLUSTER_IPS.includes(ipBlock.cidr) && !review.cluster.shared(hasApiService) ? certain : []
+    if (ipBlock) return CLUSTER_IPS.includes(ipBlock.cidr) && !target.cluster.memo(hasApiService) ? certain : []
     if (
       !namespaceSelector ||
       !(selectsAllNamespaces(namespaceSelector) || hasValue(namespaceSelector, 'default', 'kube-system'))
     )
       return []
     if (podSelector && !selectsAll(podSelector)) {
-      return hasValue(podSelector, 'kube-apiserver', 'apiserver') && podsMatchingPeer(peer, review).length === 0
+      return hasValue(podSelector, 'kube-apiserver', 'apiserver') && podsMatchingPeer(peer, target).length === 0
         ? certain
         : []
     }

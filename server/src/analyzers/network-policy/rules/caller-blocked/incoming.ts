@@ -15,8 +15,8 @@ export default defineCheck<PolicyContext>()({
       '{kind} "{name}" fails for Service "{service}": no rule allows the ingress controller to reach these pods on {ports}.',
     inside: '{kind} "{name}" only works if {caller} runs in this namespace: no rule allows other sources on {ports}.',
   },
-  check(review, { report }) {
-    for (const blocked of review.blockedRoutes(review, namespaceOf(review.policy))) {
+  check(target, { report }) {
+    for (const blocked of target.blockedRoutes(target, namespaceOf(target.policy))) {
       const { route, backend, pod, isOpenInside, isPartlyOpen } = blocked
       const { caller, kind, name, object } = route
       const data = {
@@ -30,12 +30,12 @@ export default defineCheck<PolicyContext>()({
       const message =
         caller === 'controller' ? `This sends requests to Service "${backend.service}".` : 'This needs the connection.'
       const mayWork = isOpenInside
-        ? caller !== 'controller' || hasEntrance(review.cluster, pod.namespace)
+        ? caller !== 'controller' || hasEntrance(target.cluster, pod.namespace)
         : caller === 'outside' && isPartlyOpen
-      report(isOpenInside ? 'inside' : caller, ingressPlace(review), data, {
+      report(isOpenInside ? 'inside' : caller, ingressPlace(target), data, {
         ...(mayWork && { severity: 'information' }),
         related: [{ object, at: atEntry(backend.path), message }],
-        fixes: allowCaller(blocked, review),
+        fixes: allowCaller(blocked, target),
       })
     }
   },

@@ -6,7 +6,7 @@ import { coversSelector } from '../../covers.ts'
 import { isolates, namespaceOf } from '../../defaults.ts'
 import { allowDns, isDnsPort } from '../../dns.ts'
 import { canReachDns } from '../../dns-reach.ts'
-import { MOST_COMPARED } from '../../lookup.ts'
+import { MAX_COMPARED } from '../../lookup.ts'
 import type { NetworkPolicyRule } from '../../model.ts'
 import { sectionPath } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
@@ -19,27 +19,27 @@ export default defineCheck<PolicyContext>()({
     some: 'Some selected pods, such as "{pod}", cannot resolve DNS names: no egress rule allows them to reach the cluster DNS.',
     tcp: 'The selected pods cannot resolve DNS names: DNS uses UDP, and port 53 without "protocol: UDP" is TCP only.',
   },
-  check(review, { report }) {
-    const { policy, hasAround } = review
-    if (policy.partial || policy.egress.length === 0 || !isolates(policy, 'Egress')) return
-    if (canReachDns(review, 'UDP')) return
+  check(target, { report }) {
+    const { policy, hasAround } = target
+    if (policy.incomplete || policy.egress.length === 0 || !isolates(policy, 'Egress')) return
+    if (canReachDns(target, 'UDP')) return
     const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
-    if (!overTcp && isReportedElsewhere(review)) return
-    const pods = selectedPods(review)
-    const blocked = pods.filter(pod => !review.asksDns(pod, 'UDP'))
+    if (!overTcp && isReportedElsewhere(target)) return
+    const pods = selectedPods(target)
+    const blocked = pods.filter(pod => !target.asksDns(pod, 'UDP'))
     const pod = !overTcp && blocked.length < pods.length ? blocked[0]?.workload?.name : undefined
     // If most pods get DNS from other policies, the rest may not need it.
     const isWarning =
       blocked.length * 2 >= pods.length &&
       hasAround &&
-      (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(review) && !isOnlyForApi(review)))
+      (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(target) && !isOnlyForApi(target)))
     report(
       overTcp ? 'tcp' : pod === undefined ? 'blocked' : 'some',
       atKey(sectionPath(policy, 'Egress')),
       { pod: pod ?? '' },
       {
         ...(!isWarning && { severity: 'information' }),
-        fixes: [overTcp ? addUdp(overTcp) : allowDns(policy, review.object)],
+        fixes: [overTcp ? addUdp(overTcp) : allowDns(policy, target.object)],
       },
     )
   },
@@ -48,11 +48,11 @@ export default defineCheck<PolicyContext>()({
 /** One rule for DNS is enough for the same pods, so only the first of their policies by name is reported. */
 const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
   lookup
-    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MOST_COMPARED)
+    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MAX_COMPARED)
     .some(
       ({ policy: other }) =>
         other.metadata.name < policy.metadata.name &&
-        !other.partial &&
+        !other.incomplete &&
         isolates(other, 'Egress') &&
         other.egress.some(needsNames) &&
         coversSelector(other.podSelector, policy.podSelector) &&
@@ -72,12 +72,12 @@ const needsNames = ({ peers, ports }: NetworkPolicyRule): boolean =>
     : peers.some(({ ipBlock }) => !ipBlock) && !(ports.length === 1 && ports[0]?.port === 6443)
 
 /** For a controller, a rule for port 443 alone is usually meant for kube-apiserver. */
-function isOnlyForApi(review: PolicyContext): boolean {
+function isOnlyForApi(target: PolicyContext): boolean {
   const isHttps = ({ peers, ports }: NetworkPolicyRule) =>
     peers.length === 0 && ports.length === 1 && ports[0]?.port === 443
   return (
-    review.policy.egress.filter(needsNames).every(isHttps) &&
-    selectedPods(review).every(({ workload }) => workload && isApiClient(workload, review.cluster))
+    target.policy.egress.filter(needsNames).every(isHttps) &&
+    selectedPods(target).every(({ workload }) => workload && isApiClient(workload, target.cluster))
   )
 }
 

@@ -6,16 +6,16 @@ import { findUnmatchedSelector } from '../../unmatched-selector.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
-    near: 'In these files, this policy selects no pods in namespace "{namespace}". Did you mean "{meant}"?',
+    near: 'In these files, this policy selects no pods in namespace "{namespace}". Did you mean "{suggestion}"?',
   },
-  check(review, { report }) {
-    const { policy } = review
+  check(target, { report }) {
+    const { policy } = target
     const { podSelector } = policy
     const namespace = namespaceOf(policy)
-    const miss = findUnmatchedSelector(podSelector, [namespace], review)
-    if (!miss?.near || policy.metadata.partial) return
-    const { at, meant, change } = miss.near
-    const fix = { title: `Select ${meant}`, preferred: true, changes: [change] }
-    report('near', atKey(at), { namespace, meant }, { fixes: [fix] })
+    const miss = findUnmatchedSelector(podSelector, [namespace], target)
+    if (!miss?.near || policy.metadata.incomplete) return
+    const { at, suggestion, change } = miss.near
+    const fix = { title: `Select ${suggestion}`, preferred: true, changes: [change] }
+    report('near', atKey(at), { namespace, suggestion }, { fixes: [fix] })
   },
 })

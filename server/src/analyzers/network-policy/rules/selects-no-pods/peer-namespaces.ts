@@ -9,11 +9,11 @@ import { nearLabel } from '../../unmatched-selector.ts'
 export default defineCheck<PolicyContext>()({
   severity: 'warning',
   messages: {
-    near: 'This selects no namespace in these files. Did you mean "{meant}"?',
+    near: 'This selects no namespace in these files. Did you mean "{suggestion}"?',
   },
   check({ policy, cluster }, { report }) {
     const namespaces = [...cluster.namespaces.values()]
-    if (namespaces.length === 0 || namespaces.some(({ partial }) => partial)) return
+    if (namespaces.length === 0 || namespaces.some(({ incomplete }) => incomplete)) return
     const used = new Set(cluster.workloads.map(({ namespace }) => namespace))
     for (const { namespaceSelector } of allRules(policy).flatMap(({ peers }) => peers)) {
       if (!namespaceSelector || !isAsked(namespaceSelector)) continue
@@ -24,14 +24,14 @@ export default defineCheck<PolicyContext>()({
         namespaces.map(({ labels }) => labels),
       )
       if (!near) continue
-      const fix = { title: `Select ${near.meant}`, preferred: true, changes: [near.change] }
-      report('near', atKey(near.at), { meant: near.meant }, { fixes: [fix] })
+      const fix = { title: `Select ${near.suggestion}`, preferred: true, changes: [near.change] }
+      report('near', atKey(near.at), { suggestion: near.suggestion }, { fixes: [fix] })
     }
   },
 })
 
 const isAsked = (selector: LabelSelector): boolean =>
-  !selector.partial && !selectsAll(selector) && !selector.matchLabels.has('name')
+  !selector.incomplete && !selectsAll(selector) && !selector.matchLabels.has('name')
 
 const selectsSome = (selector: LabelSelector, namespaces: readonly Namespace[]): boolean =>
   namespaces.some(({ labels }) => selects(selector, labels))

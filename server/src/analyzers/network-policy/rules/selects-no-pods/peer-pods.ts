@@ -15,46 +15,46 @@ import { findUnmatchedSelector } from '../../unmatched-selector.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
-    near: 'This peer matches no pod in these files. Did you mean "{meant}"?',
+    near: 'This peer matches no pod in these files. Did you mean "{suggestion}"?',
     elsewhere:
       "The labels match pods in {there}, but this peer selects only pods in {own}, the policy's namespace. Add a namespaceSelector.",
   },
-  check(review, { report }) {
-    for (const peer of allRules(review.policy).flatMap(rule => unexplained(rule, review))) {
+  check(target, { report }) {
+    for (const peer of allRules(target.policy).flatMap(rule => unexplained(rule, target))) {
       const { podSelector } = peer
-      const miss = podSelector && findUnmatchedSelector(podSelector, placesOf(peer, review), review)
+      const miss = podSelector && findUnmatchedSelector(podSelector, placesOf(peer, target), target)
       if (miss?.near) {
-        const { at, meant, change } = miss.near
-        const fix = { title: `Select ${meant}`, preferred: true, changes: [change] }
-        report('near', atKey(at), { meant }, { fixes: [fix] })
+        const { at, suggestion, change } = miss.near
+        const fix = { title: `Select ${suggestion}`, preferred: true, changes: [change] }
+        report('near', atKey(at), { suggestion }, { fixes: [fix] })
       }
-      const there = miss ? undefined : onlyElsewhere(peer, review)
+      const there = miss ? undefined : onlyElsewhere(peer, target)
       if (there === undefined || !isDns1123Label(there)) continue
       const value = { matchLabels: { [NAMESPACE_NAME_LABEL]: there } }
       const add = { op: 'insert', path: peer.path, key: 'namespaceSelector', value, before: '' } as const
       const fix = { title: `Select these pods in ${quoteIfNeeded(there)}`, preferred: true, changes: [add] }
-      const data = { there: quoteIfNeeded(there), own: quoteIfNeeded(namespaceOf(review.policy)) }
+      const data = { there: quoteIfNeeded(there), own: quoteIfNeeded(namespaceOf(target.policy)) }
       report('elsewhere', atKey([...peer.path, 'podSelector']), data, { fixes: [fix] })
     }
   },
 })
 
 /** The only namespace with pods that the peer would select, if its own namespace has others. */
-function onlyElsewhere({ podSelector, namespaceSelector }: Peer, review: PolicyContext): string | undefined {
-  const { cluster, lookup, policy } = review
+function onlyElsewhere({ podSelector, namespaceSelector }: Peer, target: PolicyContext): string | undefined {
+  const { cluster, lookup, policy } = target
   const own = namespaceOf(policy)
-  if (!podSelector || podSelector.partial || namespaceSelector || selectsAll(podSelector)) return undefined
-  if (cluster.workloadsIn(own).length === 0 || lookup.hasPartial(own)) return undefined
+  if (!podSelector || podSelector.incomplete || namespaceSelector || selectsAll(podSelector)) return undefined
+  if (cluster.workloadsIn(own).length === 0 || lookup.hasIncomplete(own)) return undefined
   const found = lookup.namespaces.filter(name => lookup.workloads(name, podSelector).length > 0)
   return found.length === 1 && found[0] !== own ? found[0] : undefined
 }
 
 /** Without the peers that netpol/peers-or-not-and and netpol/wrong-dns-peer report. */
-function unexplained(rule: NetworkPolicyRule, review: PolicyContext): Peer[] {
+function unexplained(rule: NetworkPolicyRule, target: PolicyContext): Peer[] {
   const pair = pairOf(rule)
   // Every cluster has a DNS, even if the files show only other workloads of its namespace.
-  const dnsNamespace = review.cluster.namespaceLabels('kube-system')
-  const isOr = pair && evidenceIn(pair, review) !== undefined
+  const dnsNamespace = target.cluster.namespaceLabels('kube-system')
+  const isOr = pair && evidenceIn(pair, target) !== undefined
   return rule.peers.filter(
     ({ podSelector, namespaceSelector }, i) =>
       !(isOr && rule.peers[i] === pair.pods) &&
@@ -62,5 +62,5 @@ function unexplained(rule: NetworkPolicyRule, review: PolicyContext): Peer[] {
   )
 }
 
-const placesOf = (peer: Peer, review: PolicyContext) =>
-  peer.namespaceSelector?.partial ? [] : namespacesOfPeer(peer, review)
+const placesOf = (peer: Peer, target: PolicyContext) =>
+  peer.namespaceSelector?.incomplete ? [] : namespacesOfPeer(peer, target)

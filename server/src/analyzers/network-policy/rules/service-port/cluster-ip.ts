@@ -44,9 +44,9 @@ function pickPods(
   { path }: Peer,
   podsOf: (service: Service) => Json,
 ): FixPlan[] {
-  const { selector, name, partial } = service
+  const { selector, name, incomplete } = service
   const ports = changedPorts(service, rule)
-  if (partial || rule.partial || selector.size === 0 || (ports.length > 0 && rule.peers.length > 1)) return []
+  if (incomplete || rule.incomplete || selector.size === 0 || (ports.length > 0 && rule.peers.length > 1)) return []
   const changes: Change[] = [{ op: 'set', path, value: podsOf(service) }, ...ports]
   return [{ title: `Select the pods of Service ${name}`, changes }]
 }

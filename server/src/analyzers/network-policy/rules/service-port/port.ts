@@ -16,16 +16,16 @@ export default defineCheck<PolicyContext>()({
       'Port {port} has no effect: it is the port of Service "{name}". This rule already allows {target}, the port of its pods.',
     service: 'Port {port} never matches: it is the port of Service "{name}". Use {target}, the port of its pods.',
   },
-  check(review, { report }) {
-    for (const rule of allRules(review.policy)) {
-      if (rule.partial || review.policy.podSelector.partial) continue
+  check(target, { report }) {
+    for (const rule of allRules(target.policy)) {
+      if (rule.incomplete || target.policy.podSelector.incomplete) continue
       if (rule.direction === 'Egress' && rule.ports.length > 1 && rule.peers.some(isEveryPod)) continue
       const wanted = rule.ports.filter(({ port, endPort }) => typeof port === 'number' && endPort === undefined)
       if (wanted.length === 0) continue
-      const pods = destinationsOf(rule, review)
-      if (pods.some(({ partial }) => partial)) continue
-      const wide = selectsWholeNamespace(rule, review)
-      const forwarded = forwardedPorts(pods, review)
+      const pods = destinationsOf(rule, target)
+      if (pods.some(({ incomplete }) => incomplete)) continue
+      const wide = selectsWholeNamespace(rule, target)
+      const forwarded = forwardedPorts(pods, target)
       for (const port of wanted) {
         const found = mapped(port, pods, forwarded)
         // Other pods of the namespace may listen on the port.
@@ -61,7 +61,7 @@ interface Forwarded {
 
 /** The ports of all Services that select one of the pods. Many policies are for the same pods. */
 function forwardedPorts(pods: readonly Workload[], { cluster, lookup }: PolicyContext): readonly Forwarded[] {
-  const known = cluster.shared(newForwarded)
+  const known = cluster.memo(newForwarded)
   const forwarded =
     known.get(pods) ??
     pods.flatMap(pod =>
@@ -85,8 +85,8 @@ function mapped(wanted: PolicyPort, pods: readonly Workload[], forwarded: readon
   return found?.target === undefined ? undefined : { service: found.service, target: found.target }
 }
 
-function isBehind({ labels }: Workload, { selector, partial }: Service): boolean {
-  if (partial || selector.size === 0) return false
+function isBehind({ labels }: Workload, { selector, incomplete }: Service): boolean {
+  if (incomplete || selector.size === 0) return false
   for (const [key, value] of selector) if (labels.get(key) !== value) return false
   return true
 }

@@ -1,21 +1,21 @@
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atKey, atValue } from '../../../../yaml/path.ts'
-import type { PlacedStep } from '../../../explanation.ts'
+import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { type GrantedRole, UNNAMED_ROLE } from '../../rbac-index.ts'
 import { ruleInWords, subjectInWords, subjectsInWords } from '../../words.ts'
-import type { BindingJudgement, NearRule } from '../evaluatement.ts'
+import type { BindingResult, NearRule } from '../evaluatement.ts'
 import { listInWords } from './list-words.ts'
 import { ruleSteps } from './rule-step.ts'
 
 const RESULTS = { yes: 'match', no: 'no-match', depends: 'depends' } as const
 
 /** A binding that matches the user: its subject, its role, and the role's rules. */
-export function bindingStep(judgement: BindingJudgement, request: RequestAttributes): PlacedStep {
-  const { binding, answer, subject } = judgement
+export function bindingStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
+  const { binding, answer, subject } = evaluation
   const { object, model, title } = binding
-  const near = answer === 'no' && judgement.nearest()
-  const subjectStep: PlacedStep[] = subject
+  const near = answer === 'no' && evaluation.nearest()
+  const subjectStep: StepDraft[] = subject
     ? [
         {
           // The lines of the subject decide together with those of the rule.
@@ -27,7 +27,7 @@ export function bindingStep(judgement: BindingJudgement, request: RequestAttribu
         },
       ]
     : []
-  const reason = bindingInWords(judgement, request)
+  const reason = bindingInWords(evaluation, request)
   return {
     role: 'policy',
     label: title,
@@ -36,21 +36,21 @@ export function bindingStep(judgement: BindingJudgement, request: RequestAttribu
     at: atEntry([...model.path, 'roleRef']),
     object,
     ...(near && { near: true as const }),
-    steps: [...subjectStep, roleStep(judgement, request)],
+    steps: [...subjectStep, roleStep(evaluation, request)],
   }
 }
 
 /** "grants Role shop/pod-reader: rule 1 allows it" */
-export function bindingInWords(judgement: BindingJudgement, request: RequestAttributes): string {
-  const { given, rule, scope, subject } = judgement
+export function bindingInWords(evaluation: BindingResult, request: RequestAttributes): string {
+  const { given, rule, scope, subject } = evaluation
   if (rule) {
     const start = `grants ${given.title}${given.role ? `: rule ${rule.index + 1} allows it` : ', which allows it'}`
     if (scope === 'depends')
       return `${start}, if the namespace that the template fills in is ${quoteIfNeeded(request.namespace)}`
-    return judgement.answer === 'yes' || !subject ? start : `${start}, if the template fills in this user`
+    return evaluation.answer === 'yes' || !subject ? start : `${start}, if the template fills in this user`
   }
   if (!given.complete) return `grants ${given.title}, ${unknownInWords(given)}`
-  const near = judgement.nearest()
+  const near = evaluation.nearest()
   if (near) return `grants ${given.title}, which does not allow it (${nearInWords(near, given)})`
   if (given.rules.length === 0) return `grants ${given.title}, which has no rules`
   return `grants ${given.title}: ${given.rules.length === 1 ? 'its rule does not allow it' : `none of its ${given.rules.length} rules allows it`}`
@@ -68,8 +68,8 @@ export function unknownInWords({ title, role, isDefault, sameName }: GrantedRole
   return `which is not in these files${sameName ? ` (${sameName.title} is)` : ''}`
 }
 
-function roleStep(judgement: BindingJudgement, request: RequestAttributes): PlacedStep {
-  const { given, binding, rule } = judgement
+function roleStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
+  const { given, binding, rule } = evaluation
   const { role, title, rules, complete } = given
   const result = rule ? 'match' : complete ? 'no-match' : 'depends'
   const reason = rule
@@ -94,23 +94,23 @@ function roleStep(judgement: BindingJudgement, request: RequestAttributes): Plac
 }
 
 /** A binding that would allow the request if it were for this user or namespace. */
-export function elsewhereStep(judgement: BindingJudgement, request: RequestAttributes): PlacedStep {
-  const { binding, subject } = judgement
+export function elsewhereStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
+  const { binding, subject } = evaluation
   const { model, object, title } = binding
   return {
     role: 'policy',
     label: title,
     result: 'no-match',
-    reason: `${elsewhereInWords(judgement, request)} (near miss)`,
+    reason: `${elsewhereInWords(evaluation, request)} (near miss)`,
     near: true,
     at: subject ? atKey([...model.metadata.path, 'namespace']) : atEntry([...model.path, 'subjects']),
     object,
-    steps: [roleStep(judgement, request)],
+    steps: [roleStep(evaluation, request)],
   }
 }
 
 /** "applies only in namespace billing", "is only for User bob" */
-export function elsewhereInWords({ binding, subject, given }: BindingJudgement, request: RequestAttributes): string {
+export function elsewhereInWords({ binding, subject, given }: BindingResult, request: RequestAttributes): string {
   const start = `would allow it with ${given.title}, but`
   if (!subject) return `${start} is only for ${subjectsInWords(binding.model.subjects, binding.namespace)}`
   if (!request.resourceRequest) return `${start} a RoleBinding cannot grant access to URLs`

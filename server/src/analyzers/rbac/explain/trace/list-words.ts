@@ -1,8 +1,8 @@
 import { formatShortList, groupInWords, quoteIfNeeded } from '../../../quoting.ts'
-import type { ListJudgement } from '../evaluatement.ts'
+import type { ListResult } from '../evaluatement.ts'
 
 /** Why a list of a rule does not match: "watch is not among get, list", "pods does not include pods/log". */
-export function listInWords({ list, answer, cause, wanted, had, item }: ListJudgement): string {
+export function listInWords({ list, answer, cause, wanted, had, item }: ListResult): string {
   if (item !== undefined) return groupOrText(list, item)
   if (answer === 'depends') return 'depends on what the template fills in'
   switch (cause.type) {
@@ -25,18 +25,18 @@ export function listInWords({ list, answer, cause, wanted, had, item }: ListJudg
   }
 }
 
-function noPattern(list: ListJudgement['list'], item: string, had: string): string {
+function noPattern(list: ListResult['list'], item: string, had: string): string {
   if (list === 'nonResourceURLs' && item.endsWith('*') && item.indexOf('*') === item.length - 1) {
     return `${quoteIfNeeded(item)} does not include ${quoteIfNeeded(had)}`
   }
   return `${quoteIfNeeded(item)} is not a wildcard and does not match ${quoteIfNeeded(had)}`
 }
 
-function notAmong(list: ListJudgement['list'], had: string, wanted: readonly string[]): string {
+function notAmong(list: ListResult['list'], had: string, wanted: readonly string[]): string {
   const inWords = (text: string) => groupOrText(list, text)
   if (wanted.length === 0) return 'nothing is listed'
   return `${inWords(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, inWords)}`
 }
 
-const groupOrText = (list: ListJudgement['list'], text: string): string =>
+const groupOrText = (list: ListResult['list'], text: string): string =>
   list === 'apiGroups' ? groupInWords(text) : quoteIfNeeded(text)

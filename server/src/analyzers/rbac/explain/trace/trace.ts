@@ -1,16 +1,16 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
-import type { PlacedStep } from '../../../explanation.ts'
+import type { StepDraft } from '../../../explanation.ts'
 import { subjectsInWords } from '../../words.ts'
-import type { BindingJudgement, RbacDecision } from '../evaluatement.ts'
+import type { BindingResult, RbacDecision } from '../evaluatement.ts'
 import { bindingStep, elsewhereStep } from './binding-step.ts'
 
 /** The number of steps of each type that are shown individually. */
-const MOST = 10
+const MAX = 10
 
 /** One step for each binding that matches the user, then near misses; `fallback` is the object for steps without their own. */
-export function traceOf(decision: RbacDecision, request: RequestAttributes, fallback: KubernetesObject): PlacedStep[] {
+export function traceOf(decision: RbacDecision, request: RequestAttributes, fallback: KubernetesObject): StepDraft[] {
   const { bindings, elsewhere, others, unbound, allowed, bypass, byDefault } = decision
   const at = atEntry(fallback.path)
   if (bypass) {
@@ -20,14 +20,14 @@ export function traceOf(decision: RbacDecision, request: RequestAttributes, fall
     const reason = `allows it, and every cluster grants it to ${byDefault.subject}`
     return [{ label: byDefault.role, result: 'match', reason, at, object: fallback }]
   }
-  const meant = allowed ? grantingFirst(bindings) : bindings
+  const suggestion = allowed ? grantingFirst(bindings) : bindings
   return [
-    ...meant.slice(0, MOST).map(judgement => bindingStep(judgement, request)),
-    ...rest(meant, 'also for this user'),
-    ...elsewhere.slice(0, MOST).map(judgement => elsewhereStep(judgement, request)),
+    ...suggestion.slice(0, MAX).map(evaluation => bindingStep(evaluation, request)),
+    ...rest(suggestion, 'also for this user'),
+    ...elsewhere.slice(0, MAX).map(evaluation => elsewhereStep(evaluation, request)),
     ...rest(elsewhere, 'for other subjects or namespaces'),
-    ...unbound.slice(0, MOST).map(
-      ({ title, model, object }): PlacedStep => ({
+    ...unbound.slice(0, MAX).map(
+      ({ title, model, object }): StepDraft => ({
         role: 'policy',
         label: title,
         result: 'no-match',
@@ -39,31 +39,31 @@ export function traceOf(decision: RbacDecision, request: RequestAttributes, fall
     ),
     ...(allowed ? [] : otherSteps(others)),
     ...(allowed ? [] : notesFor(request)).map(
-      (reason): PlacedStep => ({ label: 'note', result: 'depends', reason, at, object: fallback }),
+      (reason): StepDraft => ({ label: 'note', result: 'depends', reason, at, object: fallback }),
     ),
   ]
 }
 
 /** Puts the bindings that allow the request first. */
-const grantingFirst = (bindings: readonly BindingJudgement[]): BindingJudgement[] => [
+const grantingFirst = (bindings: readonly BindingResult[]): BindingResult[] => [
   ...bindings.filter(({ answer }) => answer === 'yes'),
   ...bindings.filter(({ answer }) => answer !== 'yes'),
 ]
 
-function rest(bindings: readonly BindingJudgement[], reason: string): PlacedStep[] {
-  const first = bindings[MOST]
+function rest(bindings: readonly BindingResult[], reason: string): StepDraft[] {
+  const first = bindings[MAX]
   if (!first) return []
-  const count = bindings.length - MOST
+  const count = bindings.length - MAX
   const { object, model } = first.binding
   const label = `${count} more ${count === 1 ? 'binding' : 'bindings'}`
   return [{ role: 'policy', label, result: 'not-reached', reason, at: atEntry([...model.path, 'roleRef']), object }]
 }
 
 /** Bindings that apply in the request's namespace, but to other subjects. */
-function otherSteps(others: readonly BindingJudgement[]): PlacedStep[] {
+function otherSteps(others: readonly BindingResult[]): StepDraft[] {
   const [first] = others
   if (!first) return []
-  const placeOf = ({ binding }: BindingJudgement) => atEntry([...binding.model.path, 'subjects'])
+  const placeOf = ({ binding }: BindingResult) => atEntry([...binding.model.path, 'subjects'])
   return [
     {
       role: 'group',
@@ -72,14 +72,14 @@ function otherSteps(others: readonly BindingJudgement[]): PlacedStep[] {
       reason: 'for other subjects, and would not allow it either',
       at: placeOf(first),
       object: first.binding.object,
-      steps: others.slice(0, MOST).map(
-        (judgement): PlacedStep => ({
+      steps: others.slice(0, MAX).map(
+        (evaluation): StepDraft => ({
           role: 'policy',
-          label: judgement.binding.title,
+          label: evaluation.binding.title,
           result: 'no-match',
-          reason: `grants ${judgement.given.title} to ${subjectsInWords(judgement.binding.model.subjects, judgement.binding.namespace)}`,
-          at: placeOf(judgement),
-          object: judgement.binding.object,
+          reason: `grants ${evaluation.given.title} to ${subjectsInWords(evaluation.binding.model.subjects, evaluation.binding.namespace)}`,
+          at: placeOf(evaluation),
+          object: evaluation.binding.object,
         }),
       ),
     },

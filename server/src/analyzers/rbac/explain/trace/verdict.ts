@@ -2,7 +2,7 @@ import { capital } from '../../../../base/wording.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { formatShortList, quoteIfNeeded } from '../../../quoting.ts'
 import { UNNAMED_ROLE } from '../../rbac-index.ts'
-import { type BindingJudgement, numberOf, type RbacDecision } from '../evaluatement.ts'
+import { type BindingResult, numberOf, type RbacDecision } from '../evaluatement.ts'
 import { bindingInWords, elsewhereInWords, unknownInWords } from './binding-step.ts'
 
 /**
@@ -30,7 +30,7 @@ export function verdictOf(decision: RbacDecision, request: RequestAttributes, co
   return `Unknown: ${first.binding.title} grants ${first.given.title}, ${unknownInWords(first.given)}${others}. Without it, ${denied}`
 }
 
-function allowedInWords(granting: readonly BindingJudgement[], when: string): string {
+function allowedInWords(granting: readonly BindingResult[], when: string): string {
   const [first] = granting
   if (!first?.rule) return ''
   const more = granting.length - 1
@@ -43,7 +43,7 @@ function allowedInWords(granting: readonly BindingJudgement[], when: string): st
 
 function deniedInWords(decision: RbacDecision, request: RequestAttributes): string {
   const { bindings, elsewhere, unbound } = decision
-  const near = bindings.find(judgement => judgement.answer === 'no' && judgement.nearest())
+  const near = bindings.find(evaluation => evaluation.answer === 'no' && evaluation.nearest())
   if (near) return `${near.binding.title} ${bindingInWords(near, request)}`
   const [other] = elsewhere
   if (other) return `${other.binding.title} ${elsewhereInWords(other, request)}`
@@ -55,7 +55,7 @@ function deniedInWords(decision: RbacDecision, request: RequestAttributes): stri
   return bindings.length > 0 ? 'no other binding applies to this user' : `no binding applies to ${whoInWords(request)}`
 }
 
-function notGiven(bindings: readonly BindingJudgement[]): string {
+function notGiven(bindings: readonly BindingResult[]): string {
   const unnamed = bindings.find(({ given }) => given.title === UNNAMED_ROLE)
   if (unnamed) return `no role that ${unnamed.binding.title} can grant allows it`
   const titles = [...new Set(bindings.map(({ given }) => given.title))]

@@ -3,13 +3,13 @@ import { formatMinor } from '../../../../kubernetes/version.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { subresourceOf } from '../../../access-lists/access-lists.ts'
 import { defineCheck } from '../../../rule.ts'
-import { indexAround } from '../../deployed-index.ts'
+import { deployedIndex } from '../../deployed-index.ts'
 import { grantingBindings, isDangerous, worstGrant } from '../../lint/escalating-grants.ts'
 import { escalatingIn } from '../../lint/escalations.ts'
 import { resourceRules } from '../../lint/resource-rules.ts'
 import { isRole, type PolicyRule } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
-import { placedRbac } from '../../rbac-index.ts'
+import { indexedRbac } from '../../rbac-index.ts'
 
 /** Clients connect with a POST (create) or a WebSocket (get), so "get" on pods/exec is not read access. */
 export default defineCheck<RbacContext>()({
@@ -20,10 +20,10 @@ export default defineCheck<RbacContext>()({
     either:
       'Before Kubernetes {minor}, "get" on {item} is more than read access: {what}. Later versions also require "create".',
   },
-  check(review, { report, version, shared }) {
-    const created = createdIn(review)
-    const { gates, isVersionAssumed } = review.context
-    for (const { rule } of resourceRules(review)) {
+  check(target, { report, version, memo }) {
+    const created = createdIn(target)
+    const { gates, isVersionAssumed } = target.context
+    for (const { rule } of resourceRules(target)) {
       if (!rule.verbs.includes('get') || !rule.apiGroups.includes('')) continue
       const [item, what] = [...CONNECTS].find(([name]) => rule.resources.includes(name) && !created.has(name)) ?? []
       if (item === undefined || what === undefined) continue
@@ -32,7 +32,7 @@ export default defineCheck<RbacContext>()({
       const data = { item, what, minor: formatMinor(further?.since ?? version) }
       if (further && !isVersionAssumed) report('not-enough', at, data)
       else {
-        const isGrave = !further && shared(openDangers)({ ...rule, resources: [item], verbs: ['create'] })
+        const isGrave = !further && memo(createDangers)({ ...rule, resources: [item], verbs: ['create'] })
         report(further ? 'either' : 'connects', at, data, { severity: isGrave ? 'warning' : 'information' })
       }
     }
@@ -40,9 +40,9 @@ export default defineCheck<RbacContext>()({
 })
 
 /** Tells whether a rule would be a warning if the role had it. */
-function openDangers({ object, context, model }: RbacContext): (rule: PolicyRule) => boolean {
-  const index = indexAround(object, context)
-  const grantOf = worstGrant(index)(isRole(model) ? grantingBindings(placedRbac(object, model), index) : [])
+function createDangers({ object, context, model }: RbacContext): (rule: PolicyRule) => boolean {
+  const index = deployedIndex(object, context)
+  const grantOf = worstGrant(index)(isRole(model) ? grantingBindings(indexedRbac(object, model), index) : [])
   return rule => escalatingIn([rule]).some(({ escalation }) => isDangerous(grantOf(escalation)))
 }
 

@@ -1,11 +1,11 @@
 import { memoizeByObject, once } from '../../../../base/memoize.ts'
 import { capital } from '../../../../base/wording.ts'
 import { atValue } from '../../../../yaml/path.ts'
-import { HOLE, legible } from '../../../../yaml/placeholder.ts'
+import { displayText, PLACEHOLDER } from '../../../../yaml/placeholder.ts'
 import { defineCheck, type RuleContext } from '../../../rule.ts'
 import type { EffectiveRule } from '../../aggregate.ts'
 import { aggregatedInto } from '../../default-roles.ts'
-import { indexAround } from '../../deployed-index.ts'
+import { deployedIndex } from '../../deployed-index.ts'
 import {
   type EscalatingGrant,
   escalatingThrough,
@@ -24,7 +24,7 @@ import {
 import { limitToName } from '../../lint/strong-targets.ts'
 import { type AnyBinding, type AnyRole, isBinding, isRole, itemPath } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
-import { placedRbac } from '../../rbac-index.ts'
+import { indexedRbac } from '../../rbac-index.ts'
 
 const messages = {
   unbound: '{anyone} with {permission} can {what}.',
@@ -37,17 +37,17 @@ type Report = RuleContext<RbacContext, keyof typeof messages>['report']
 
 export default defineCheck<RbacContext>()({
   messages,
-  check(review, { report }) {
-    if (isRole(review.model)) checkRole(review, review.model, report)
-    else if (isBinding(review.model)) checkBinding(review, review.model, report)
+  check(target, { report }) {
+    if (isRole(target.model)) checkRole(target, target.model, report)
+    else if (isBinding(target.model)) checkBinding(target, target.model, report)
   },
 })
 
 function checkRole({ object, context }: RbacContext, model: AnyRole, report: Report): void {
   if (isReportedAtBindings(model)) return
   // A role that does not read the other files is not checked again when they change.
-  const index = once(() => indexAround(object, context))
-  const role = placedRbac(object, model)
+  const index = once(() => deployedIndex(object, context))
+  const role = indexedRbac(object, model)
   const namespace = object.kind === 'Role' ? role.namespace : ''
   const limit: LimitToName = (row, name) => (row.target ? limitToName(index())(row, name) : undefined)
   const all = escalatingIn(model.rules, limit).filter(one => canGrant(namespace, one.escalation))
@@ -63,7 +63,7 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
   const found = granted.find(({ grant }) => isDangerous(grant)) ?? granted.find(({ grant }) => grant) ?? granted[0]
   if (!found || found.grant === 'reported') return
   // If a template chooses the kind of the binding, the model only has the weaker one.
-  const grant = isDangerous(found.grant) || found.grant?.binding.object.kind !== HOLE ? found.grant : undefined
+  const grant = isDangerous(found.grant) || found.grant?.binding.object.kind !== PLACEHOLDER ? found.grant : undefined
   const related = grant && [
     { at: atValue([...grant.subject.path, 'name']), message: grant.binding.title, object: grant.binding.object },
   ]
@@ -75,8 +75,8 @@ function checkRole({ object, context }: RbacContext, model: AnyRole, report: Rep
 
 /** Default and aggregated roles have no rule in the files that could be changed, so the binding has the problem. */
 function checkBinding({ object, context }: RbacContext, model: AnyBinding, report: Report): void {
-  const index = indexAround(object, context)
-  const binding = placedRbac(object, model)
+  const index = deployedIndex(object, context)
+  const binding = indexedRbac(object, model)
   const { role, rules } = index.roleOf(binding)
   if (role && !isReportedAtBindings(role.model)) return
   // What the files add to a default role is reported where they add it.
@@ -112,7 +112,8 @@ const describeEscalation = (found: Escalating) => ({
   what: found.escalation.what,
 })
 
-const describeNamed = (kind: string, name: string): string => legible(name === HOLE ? `a ${kind}` : `${kind} ${name}`)
+const describeNamed = (kind: string, name: string): string =>
+  displayText(name === PLACEHOLDER ? `a ${kind}` : `${kind} ${name}`)
 
 const describeGrant = ({ binding, subject, stronger }: EscalatingGrant) => ({
   binding: capital(describeNamed(binding.model.kind, binding.model.metadata.name)),

@@ -5,7 +5,7 @@ import type { CheckContext } from '../../../context.ts'
 import { formatShortList } from '../../../quoting.ts'
 import { type Annotation, annotationOf } from '../annotation.ts'
 import { isGuarded } from '../guarded-object.ts'
-import { judgeKey } from '../keys.ts'
+import { evaluateKey } from '../keys.ts'
 import { type BucketNames, bucketNames } from '../names.ts'
 import { matchesAll } from '../pattern.ts'
 
@@ -38,7 +38,7 @@ function annotationInWords(annotation: Annotation, names: BucketNames): string {
   if (state === 'absent') return 'It is empty and allows nothing.'
   if (!grants) return 'It is not valid, so the webhook ignores all of it.'
   const lines = [...grants].map(([key, values]) => {
-    const { matched } = judgeKey(key, names)
+    const { matched } = evaluateKey(key, names)
     const what = matched.length === 0 ? 'no resource' : formatShortList(matched, codeInTable)
     const which = values.some(matchesAll)
       ? 'every label value'

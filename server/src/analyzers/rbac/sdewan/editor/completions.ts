@@ -17,17 +17,24 @@ interface AnnotationContext {
 }
 
 /** Suggests resources for a key, and buckets in a list. */
-export function annotationCompletions(text: string, mark: string, around: AnnotationContext): StringCompletion[] {
+export function annotationCompletions(
+  text: string,
+  mark: string,
+  annotationContext: AnnotationContext,
+): StringCompletion[] {
   const at = text.indexOf(mark)
   const { root } = parseDocument(text, { format: 'json' })
   const spot = at < 0 ? undefined : spotAt(root, at + 1)
   if (!spot) return []
   const token = tokenAt(text, spot.span, at + mark.length)
   const { path, part } = spot
-  if (path.length === 0) return around.names.resources.length > 0 ? keys(text, mark, token, around, true) : []
-  if (path.length === 1 && part === 'key') return keys(text, mark, token, around, false)
-  if (path.length === 1) return values(token, text, path, mark, around, true)
-  return path.length === 2 && typeof path[1] === 'number' ? values(token, text, path, mark, around, false) : []
+  if (path.length === 0)
+    return annotationContext.names.resources.length > 0 ? keys(text, mark, token, annotationContext, true) : []
+  if (path.length === 1 && part === 'key') return keys(text, mark, token, annotationContext, false)
+  if (path.length === 1) return values(token, text, path, mark, annotationContext, true)
+  return path.length === 2 && typeof path[1] === 'number'
+    ? values(token, text, path, mark, annotationContext, false)
+    : []
 }
 
 /** The word at the cursor. */
@@ -54,10 +61,10 @@ function keys(
   text: string,
   mark: string,
   token: WordAtCursor,
-  around: AnnotationContext,
+  annotationContext: AnnotationContext,
   isWhole: boolean,
 ): StringCompletion[] {
-  const { names, role } = around
+  const { names, role } = annotationContext
   const there = new Set(
     bucketEntriesOf(deref(parseDocument(text, { format: 'json' }).root)).flatMap(({ key }) =>
       key.includes(mark) ? [] : [key],

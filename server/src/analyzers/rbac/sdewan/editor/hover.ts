@@ -5,7 +5,7 @@ import { spotAt } from '../../../../yaml/spot.ts'
 import type { Span } from '../../../../yaml/tree.ts'
 import { formatShortList, joined } from '../../../quoting.ts'
 import { type BucketEntry, bucketEntriesOf } from '../entries.ts'
-import { judgeKey } from '../keys.ts'
+import { evaluateKey } from '../keys.ts'
 import type { BucketNames } from '../names.ts'
 import { matchesAll } from '../pattern.ts'
 
@@ -39,7 +39,7 @@ function entryInWords(entry: BucketEntry, names: BucketNames): string {
   const { key, values, lost } = entry
   if (lost) return `${code(key)} is repeated below, and only the last one counts.`
   const patterns = values.flatMap(({ pattern }) => (pattern ? [pattern] : []))
-  const { matched } = judgeKey(key, names)
+  const { matched } = evaluateKey(key, names)
   if (matched.length === 0) return `${code(key)} matches no guarded resource, so the entry allows nothing.`
   if (patterns.length === 0)
     return `${resourcesInWords(key, matched)}\n\nThe list is empty, so the entry allows nothing.`
@@ -47,7 +47,7 @@ function entryInWords(entry: BucketEntry, names: BucketNames): string {
 }
 
 function valueInWords(value: string, entry: BucketEntry, names: BucketNames): string {
-  const { matched } = judgeKey(entry.key, names)
+  const { matched } = evaluateKey(entry.key, names)
   if (matched.length === 0) return `Allows nothing, because ${code(entry.key)} matches no guarded resource.`
   return `Allows ${WRITES} of ${formatShortList(matched, code)} ${labelsInWords([value], names)}, if RBAC also allows it.`
 }

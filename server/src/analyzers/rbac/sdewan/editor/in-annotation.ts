@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { Path } from '../../../../yaml/path.ts'
 import type { CheckContext } from '../../../context.ts'
 import type { StringEditing } from '../../../editing.ts'
-import { indexAround } from '../../deployed-index.ts'
+import { deployedIndex } from '../../deployed-index.ts'
 import { isRole } from '../../model.ts'
 import { readRbac } from '../../read.ts'
 import { isGuarded } from '../guarded-object.ts'
@@ -26,7 +26,7 @@ export function inAnnotation(object: KubernetesObject, path: Path, context: Chec
       annotationCompletions(text, mark, {
         names,
         role,
-        buckets: knownBuckets(indexAround(object, context), context, names).filter(bucket => !bucket.includes(mark)),
+        buckets: knownBuckets(deployedIndex(object, context), context, names).filter(bucket => !bucket.includes(mark)),
       }),
   }
 }

@@ -6,8 +6,8 @@ import { valueFault } from '../label-values.ts'
 import type { BucketNames } from '../names.ts'
 
 /** The label values of guarded objects, and those that roles allow: suggestions for a list in the annotation. */
-export function knownBuckets(index: RbacIndex, { around }: CheckContext, names: BucketNames): string[] {
-  const objects = around?.().objects ?? []
+export function knownBuckets(index: RbacIndex, { deployed }: CheckContext, names: BucketNames): string[] {
+  const objects = deployed?.().objects ?? []
   const carried = objects.flatMap(object =>
     isGuarded(object, names) ? [readGuarded(object).metadata.labels.get(names.label) ?? ''] : [],
   )

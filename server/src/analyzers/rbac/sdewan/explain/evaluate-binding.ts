@@ -1,12 +1,12 @@
 import { accountOf } from '../../defaults.ts'
-import type { PlacedBinding, Subject } from '../../model.ts'
+import type { IndexedBinding, Subject } from '../../model.ts'
 import type { RbacIndex } from '../../rbac-index.ts'
 import { rbacObjectTitle } from '../../rbac-index.ts'
 import type { Annotation } from '../annotation.ts'
-import { meantBy } from '../keys.ts'
+import { suggestFor } from '../keys.ts'
 import type { BucketNames } from '../names.ts'
 import { matches } from '../pattern.ts'
-import type { BindingResult, JudgedBinding, JudgedEntry } from './evaluatement.ts'
+import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './evaluatement.ts'
 
 /** A write that the webhook is called for. */
 export interface GuardedWrite {
@@ -20,18 +20,18 @@ export interface GuardedWrite {
 }
 
 /** Reads the annotation that the webhook finds through a binding, only once for many requests. */
-export type ReadAnnotation = (role: NonNullable<JudgedBinding['role']>) => Annotation | undefined
+export type ReadAnnotation = (role: NonNullable<EvaluatedBinding['role']>) => Annotation | undefined
 
 /**
  * Judges a binding like bucket_permission_webhook.go: for a RoleBinding it reads the Role with that name in its namespace,
  * whatever roleRef.kind is. undefined if no subject is the user or one of the user's groups.
  */
-export function judgeBinding(
-  binding: PlacedBinding,
+export function evaluateBinding(
+  binding: IndexedBinding,
   write: GuardedWrite,
   index: RbacIndex,
   read: ReadAnnotation,
-): JudgedBinding | undefined {
+): EvaluatedBinding | undefined {
   const { subjects, roleRef } = binding.model
   const named = subjects.some(subject => indexedName(subject) === write.user)
   const grouped = subjects.some(({ kind, name }) => kind === 'Group' && write.groups.includes(name))
@@ -41,8 +41,8 @@ export function judgeBinding(
   const role = index.role(namespace, roleRef.name)
   const roleTitle = rbacObjectTitle(namespace === '' ? 'ClusterRole' : 'Role', namespace, roleRef.name)
   const annotation = role && read(role)
-  const entries = annotation?.grants ? annotation.entries.map(entry => judgeEntry(entry, write)) : []
-  const found: Omit<JudgedBinding, 'result'> = { binding, roleTitle, role, annotation, entries }
+  const entries = annotation?.grants ? annotation.entries.map(entry => evaluateEntry(entry, write)) : []
+  const found: Omit<EvaluatedBinding, 'result'> = { binding, roleTitle, role, annotation, entries }
   const result = bindingOutcome(found, write, index, read)
   return { ...found, result: named ? result : isLeft ? 'no namespace' : 'group' }
 }
@@ -51,7 +51,7 @@ export function judgeBinding(
 const indexedName = ({ kind, namespace, name }: Subject): string =>
   kind === 'ServiceAccount' ? `system:serviceaccount:${namespace}:${name}` : name
 
-function judgeEntry(entry: JudgedEntry['entry'], write: GuardedWrite): JudgedEntry {
+function evaluateEntry(entry: EvaluatedEntry['entry'], write: GuardedWrite): EvaluatedEntry {
   const { resource, bucket } = write
   // If a key is repeated, only the last one counts.
   const keyFits = !entry.lost && matches(entry.key, resource)
@@ -60,17 +60,17 @@ function judgeEntry(entry: JudgedEntry['entry'], write: GuardedWrite): JudgedEnt
 }
 
 /** Whether the entry would allow the write if its key or a value were spelled correctly. */
-function isNear({ key, values }: JudgedEntry['entry'], keyFits: boolean, write: GuardedWrite): boolean {
+function isNear({ key, values }: EvaluatedEntry['entry'], keyFits: boolean, write: GuardedWrite): boolean {
   const { resource, bucket, names } = write
   const permits = values.some(({ pattern }) => matches(pattern ?? '', bucket))
-  if (!keyFits) return permits && meantBy(key, names).some(meant => matches(meant, resource))
+  if (!keyFits) return permits && suggestFor(key, names).some(suggestion => matches(suggestion, resource))
   return values.some(({ pattern = '' }) => matches(pattern.trim().toLowerCase(), bucket.toLowerCase()))
 }
 
-export const entryAllows = ({ fits }: JudgedEntry): boolean => fits?.includes(true) ?? false
+export const entryAllows = ({ fits }: EvaluatedEntry): boolean => fits?.includes(true) ?? false
 
 function bindingOutcome(
-  { binding, role, annotation, entries }: Omit<JudgedBinding, 'result'>,
+  { binding, role, annotation, entries }: Omit<EvaluatedBinding, 'result'>,
   write: GuardedWrite,
   index: RbacIndex,
   read: ReadAnnotation,

@@ -2,31 +2,31 @@ import type { ApiRequest } from '../../../../api/request.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../../request/normalize.ts'
 import type { CheckContext } from '../../../context.ts'
-import type { PlacedRole } from '../../model.ts'
+import type { IndexedRole } from '../../model.ts'
 import type { RbacIndex } from '../../rbac-index.ts'
 import { type Annotation, annotationOf } from '../annotation.ts'
 import { type BucketNames, bucketNames, SDEWAN } from '../names.ts'
 import { allowedPatterns } from '../writable.ts'
-import { type GuardedWrite, judgeBinding } from './evaluate-binding.ts'
-import type { BucketJudgement, JudgedBinding } from './evaluatement.ts'
+import { evaluateBinding, type GuardedWrite } from './evaluate-binding.ts'
+import type { BucketResult, EvaluatedBinding } from './evaluatement.ts'
 import { allowedSteps, bindingSteps, plainStep } from './steps.ts'
 import { type LabelsOf, openLabels } from './stored-labels.ts'
 
 /** undefined if nothing indicates such a webhook: neither a role with the annotation nor a request for its group. */
-export type JudgeBucket = (request: ApiRequest, rbacAllows: boolean) => BucketJudgement | undefined
+export type EvaluateBucket = (request: ApiRequest, rbacAllows: boolean) => BucketResult | undefined
 
 /**
  * Returns the label-permission webhook's decision for requests that RBAC allows or denies. `guarded` are objects of its
  * group, which provide the labels of the requested object.
  */
-export function openBucketJudge(
+export function createBucketEvaluator(
   index: RbacIndex,
   guarded: readonly KubernetesObject[],
   { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
-): JudgeBucket {
+): EvaluateBucket {
   const names = bucketNames(bucketPermission)
-  const known = new Map<PlacedRole, Annotation | undefined>()
-  const read = (role: PlacedRole): Annotation | undefined => {
+  const known = new Map<IndexedRole, Annotation | undefined>()
+  const read = (role: IndexedRole): Annotation | undefined => {
     if (!known.has(role)) known.set(role, annotationOf(role.object, names.annotation))
     return known.get(role)
   }
@@ -43,11 +43,11 @@ export function openBucketJudge(
     const before = formerBucket(given, labelsOf, names)
     const { user = '', groups, resource, namespace } = request
     const write: GuardedWrite = { user, groups, resource, namespace, bucket, names }
-    const bindings = index.bindings.flatMap(binding => judgeBinding(binding, write, index, read) ?? [])
+    const bindings = index.bindings.flatMap(binding => evaluateBinding(binding, write, index, read) ?? [])
     const forAll = !labels && bindings.find(one => allowedPatterns(one).includes('*'))
     if (forAll) return plain(forAll.roleTitle, 'allow', true, `${forAll.roleTitle} allows every bucket of ${resource}`)
     if (bucket === '') return withFormer(unlabelled(names, labels !== undefined), bucket, before)
-    return withFormer(judgeWrite(write, bindings), bucket, before)
+    return withFormer(evaluateWrite(write, bindings), bucket, before)
   }
 }
 
@@ -59,13 +59,13 @@ function formerBucket(given: ApiRequest, labelsOf: LabelsOf, { label }: BucketNa
 }
 
 /** Anyone who can write the new label can take over the object from its former bucket. */
-function withFormer(judged: BucketJudgement, bucket: string, before: string | undefined): BucketJudgement {
-  if (!judged.outcome.allowed || !before || before === bucket) return judged
+function withFormer(evaluated: BucketResult, bucket: string, before: string | undefined): BucketResult {
+  if (!evaluated.outcome.allowed || !before || before === bucket) return evaluated
   const note = `; it was in bucket ${before} before, but for an update only the new label is checked`
-  const { outcome, steps } = judged
+  const { outcome, steps } = evaluated
   const [first, ...rest] = steps
   return {
-    ...judged,
+    ...evaluated,
     outcome: { ...outcome, reason: outcome.reason + note },
     steps: first ? [{ ...first, reason: first.reason + note }, ...rest] : steps,
   }
@@ -74,7 +74,7 @@ function withFormer(judged: BucketJudgement, bucket: string, before: string | un
 const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete', 'deletecollection'])
 
 /** Decisions that do not depend on the object: steps 1 to 4 of the handler, and whether it is called at all. */
-function beforeLabels(request: RequestAttributes, rbac: boolean, names: BucketNames): BucketJudgement | undefined {
+function beforeLabels(request: RequestAttributes, rbac: boolean, names: BucketNames): BucketResult | undefined {
   const isGuarded = request.apiGroup === names.group
   if (!rbac) return plain('rbac', 'not-reached', false, 'not called, because RBAC denies the request', isGuarded)
   const quiet = notCalled(request, names)
@@ -107,11 +107,11 @@ function notCalled(
 
 function plain(
   by: string,
-  webhook: BucketJudgement['outcome']['webhook'],
+  webhook: BucketResult['outcome']['webhook'],
   allowed: boolean,
   reason: string,
   isShown = true,
-): BucketJudgement {
+): BucketResult {
   const isAsked = webhook !== 'not-reached' && webhook !== 'not-called'
   return {
     outcome: { allowed, by, rbac: webhook !== 'not-reached', webhook, reason },
@@ -120,16 +120,19 @@ function plain(
   }
 }
 
-function unlabelled({ label }: BucketNames, isKnown: boolean): BucketJudgement {
+function unlabelled({ label }: BucketNames, isKnown: boolean): BucketResult {
   const reason = isKnown
     ? `the object has no label ${label}, so RBAC alone decides who can write it`
     : `the object's labels are unknown; without ${label}, RBAC alone decides who can write it`
-  const judged = plain('unlabelled', 'allow', true, reason)
-  return isKnown ? judged : { ...judged, steps: [plainStep('depends', reason)], depends: true }
+  const evaluated = plain('unlabelled', 'allow', true, reason)
+  return isKnown ? evaluated : { ...evaluated, steps: [plainStep('depends', reason)], depends: true }
 }
 
 /** Checks the user's RoleBindings first, then the ClusterRoleBindings; the first one that allows the write decides. */
-function judgeWrite({ user, resource, bucket, names }: GuardedWrite, all: readonly JudgedBinding[]): BucketJudgement {
+function evaluateWrite(
+  { user, resource, bucket, names }: GuardedWrite,
+  all: readonly EvaluatedBinding[],
+): BucketResult {
   const bindings = [...all.filter(({ binding }) => binding.namespace !== ''), ...all.filter(isOfCluster)]
   const found = bindings.findIndex(({ result }) => result === 'allows')
   const deciding = bindings[found]
@@ -155,4 +158,4 @@ function judgeWrite({ user, resource, bucket, names }: GuardedWrite, all: readon
 
 const DENIED = 'admission webhook "validate-sdewan-bucket.akraino.org" denied the request'
 
-const isOfCluster = ({ binding }: JudgedBinding): boolean => binding.namespace === ''
+const isOfCluster = ({ binding }: EvaluatedBinding): boolean => binding.namespace === ''

@@ -1,15 +1,15 @@
 import type { RbacOutcome } from '../../../../api/explanation.ts'
-import type { PlacedStep } from '../../../explanation.ts'
-import type { PlacedBinding, PlacedRole } from '../../model.ts'
+import type { StepDraft } from '../../../explanation.ts'
+import type { IndexedBinding, IndexedRole } from '../../model.ts'
 import type { Annotation } from '../annotation.ts'
 import type { BucketEntry } from '../entries.ts'
 
 export type BucketOutcome = NonNullable<RbacOutcome['bucketPermission']>
 
 /** The webhook's decision after RBAC, and the steps that explain it. */
-export interface BucketJudgement {
+export interface BucketResult {
   outcome: BucketOutcome
-  steps: PlacedStep[]
+  steps: StepDraft[]
   /** Whether the object's labels are unknown. It is then judged like an object without labels. */
   depends: boolean
 }
@@ -31,17 +31,17 @@ export type BindingResult =
  * A binding whose subjects name the user, or, in ways that the webhook ignores, one of the user's groups or a service
  * account without a namespace.
  */
-export interface JudgedBinding {
-  binding: PlacedBinding
+export interface EvaluatedBinding {
+  binding: IndexedBinding
   result: BindingResult
   /** The role that the webhook reads. */
   roleTitle: string
-  role: PlacedRole | undefined
+  role: IndexedRole | undefined
   annotation: Annotation | undefined
-  entries: readonly JudgedEntry[]
+  entries: readonly EvaluatedEntry[]
 }
 
-export interface JudgedEntry {
+export interface EvaluatedEntry {
   entry: BucketEntry
   keyFits: boolean
   /** Whether each value matches; undefined if the key does not match, because values are then not compared. */

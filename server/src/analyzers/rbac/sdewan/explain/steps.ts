@@ -1,15 +1,15 @@
 import { atKey, atValue, type Place } from '../../../../yaml/path.ts'
-import type { PlacedStep } from '../../../explanation.ts'
+import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { entryAllows } from './evaluate-binding.ts'
-import type { BindingResult, JudgedBinding, JudgedEntry } from './evaluatement.ts'
+import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './evaluatement.ts'
 
 const LABEL = 'Webhook'
 
 const TOP: Place = { path: [], part: 'value' }
 
 /** A step that shows only its result. */
-export const plainStep = (result: PlacedStep['result'], reason: string): PlacedStep => ({
+export const plainStep = (result: StepDraft['result'], reason: string): StepDraft => ({
   label: LABEL,
   result,
   reason,
@@ -17,10 +17,10 @@ export const plainStep = (result: PlacedStep['result'], reason: string): PlacedS
 })
 
 /** The bindings up to the one that allows the write; later ones are not checked. */
-export function allowedSteps(bindings: readonly JudgedBinding[], found: number, reason: string): PlacedStep[] {
-  const asked = bindings.slice(0, found + 1).map(judgedBindingStep)
+export function allowedSteps(bindings: readonly EvaluatedBinding[], found: number, reason: string): StepDraft[] {
+  const asked = bindings.slice(0, found + 1).map(evaluatedBindingStep)
   const rest = bindings.slice(found + 1).map(
-    ({ binding }): PlacedStep => ({
+    ({ binding }): StepDraft => ({
       role: 'policy',
       subject: LABEL,
       label: binding.title,
@@ -33,18 +33,25 @@ export function allowedSteps(bindings: readonly JudgedBinding[], found: number, 
   return [{ ...plainStep('match', reason), role: 'group', ...standing(bindings[found]), steps: [...asked, ...rest] }]
 }
 
-export function bindingSteps(bindings: readonly JudgedBinding[], reason: string, depends: boolean): PlacedStep[] {
+export function bindingSteps(bindings: readonly EvaluatedBinding[], reason: string, depends: boolean): StepDraft[] {
   const result = depends ? 'depends' : 'no-match'
   return [
-    { ...plainStep(result, reason), role: 'group', ...standing(bindings[0]), steps: bindings.map(judgedBindingStep) },
+    {
+      ...plainStep(result, reason),
+      role: 'group',
+      ...standing(bindings[0]),
+      steps: bindings.map(evaluatedBindingStep),
+    },
   ]
 }
 
-const standing = (judged: JudgedBinding | undefined): Pick<PlacedStep, 'object' | 'at'> =>
-  judged ? { object: judged.binding.object, at: atKey([...judged.binding.model.path, 'roleRef']) } : { at: TOP }
+const standing = (evaluated: EvaluatedBinding | undefined): Pick<StepDraft, 'object' | 'at'> =>
+  evaluated
+    ? { object: evaluated.binding.object, at: atKey([...evaluated.binding.model.path, 'roleRef']) }
+    : { at: TOP }
 
 /** The webhook's result for a binding, in words that follow its name. */
-const REASONS: Readonly<Record<BindingResult, (judged: JudgedBinding) => string>> = {
+const REASONS: Readonly<Record<BindingResult, (evaluated: EvaluatedBinding) => string>> = {
   allows: ({ roleTitle }) => `grants ${roleTitle}`,
   'no role': ({ roleTitle }) => `the webhook looks for ${roleTitle}, which is not in these files`,
   'cluster role': ({ roleTitle }) =>
@@ -68,28 +75,28 @@ const NEAR: ReadonlySet<BindingResult> = new Set([
   'unreadable',
 ])
 
-function judgedBindingStep(judged: JudgedBinding): PlacedStep {
-  const { binding, result } = judged
-  const isAllowed = judged.entries.some(entryAllows)
+function evaluatedBindingStep(evaluated: EvaluatedBinding): StepDraft {
+  const { binding, result } = evaluated
+  const isAllowed = evaluated.entries.some(entryAllows)
   const isNear =
     result === 'cluster role' ||
     result === 'unreadable' ||
     (NEAR.has(result) && isAllowed) ||
-    judged.entries.some(({ near }) => near)
+    evaluated.entries.some(({ near }) => near)
   return {
     role: 'policy',
     subject: LABEL,
     label: binding.title,
     result: result === 'allows' ? 'match' : result === 'unknown' ? 'depends' : 'no-match',
-    reason: REASONS[result](judged) + (isNear ? ' (near miss)' : ''),
+    reason: REASONS[result](evaluated) + (isNear ? ' (near miss)' : ''),
     object: binding.object,
     at: atKey([...binding.model.path, 'roleRef']),
     ...(isNear && { near: true as const }),
-    ...(judged.role && judged.annotation && { steps: [roleStep(judged)] }),
+    ...(evaluated.role && evaluated.annotation && { steps: [roleStep(evaluated)] }),
   }
 }
 
-function roleStep({ role, roleTitle, annotation, entries, result, binding }: JudgedBinding): PlacedStep {
+function roleStep({ role, roleTitle, annotation, entries, result, binding }: EvaluatedBinding): StepDraft {
   const fits = entries.some(entryAllows)
   const count = `${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`
   return {
@@ -103,7 +110,10 @@ function roleStep({ role, roleTitle, annotation, entries, result, binding }: Jud
   }
 }
 
-function entryStep({ entry, keyFits, fits, near }: JudgedEntry, annotation: JudgedBinding['annotation']): PlacedStep {
+function entryStep(
+  { entry, keyFits, fits, near }: EvaluatedEntry,
+  annotation: EvaluatedBinding['annotation'],
+): StepDraft {
   const at = (span: { start: number; end: number }, inside = entry.inside): Place =>
     annotation?.at(inside, span) ?? atValue([])
   const isAllowed = fits?.includes(true) ?? false
@@ -123,7 +133,7 @@ function entryStep({ entry, keyFits, fits, near }: JudgedEntry, annotation: Judg
     at: at(entry.node.key),
     ...(fits && {
       steps: entry.values.map(
-        ({ pattern, node, inside }, i): PlacedStep => ({
+        ({ pattern, node, inside }, i): StepDraft => ({
           label: quoteIfNeeded(pattern ?? ''),
           result: fits[i] ? 'match' : 'no-match',
           reason: fits[i] ? 'matches the bucket' : 'does not match the bucket',

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { readGuarded } from '../guarded-object.ts'
-import { type BucketNames, pluralMeant } from '../names.ts'
+import { type BucketNames, suggestPlural } from '../names.ts'
 
 export type LabelsOf = (request: RequestAttributes) => Record<string, string> | undefined
 
@@ -13,9 +13,9 @@ export function openLabels(objects: readonly KubernetesObject[], names: BucketNa
   const byName = new Map<string, Record<string, string>>()
   const byResource = new Map<string, Record<string, string>[]>()
   for (const object of objects) {
-    const { of, metadata, partial } = readGuarded(object)
-    const resource = pluralMeant(of, names)
-    if (resource === undefined || partial) continue
+    const { of, metadata, incomplete } = readGuarded(object)
+    const resource = suggestPlural(of, names)
+    if (resource === undefined || incomplete) continue
     const labels = Object.fromEntries(metadata.labels)
     const place = `${resource} ${metadata.namespace || 'default'}`
     byName.set(`${place} ${metadata.name}`, labels)

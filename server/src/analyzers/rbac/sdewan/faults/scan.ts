@@ -5,7 +5,7 @@ import {
   afterValue,
   isInObject,
   type JsonScanner,
-  MOST_FAULTS,
+  MAX_FAULTS,
   reportFault,
   reportMissing,
   reportUnreadable,
@@ -20,7 +20,7 @@ const DEPTH = 50
 /** The recognized faults of the JSON, in order. */
 export function scanFaults(text: string): Fault[] {
   const s = scannerOf(text)
-  while (s.faults.length < MOST_FAULTS && step(s));
+  while (s.faults.length < MAX_FAULTS && step(s));
   return s.faults
 }
 
@@ -71,7 +71,7 @@ function readColon(s: JsonScanner): boolean {
 
 /** Reads the rest as the content of the object whose braces are added. */
 function readToWrapEnd(s: JsonScanner): boolean {
-  while (s.faults.length < MOST_FAULTS) {
+  while (s.faults.length < MAX_FAULTS) {
     skipSpace(s)
     if (s.pos >= s.text.length && s.frames.length === 1 && s.expected !== 'colon' && s.expected !== 'value') {
       dropComma(s)

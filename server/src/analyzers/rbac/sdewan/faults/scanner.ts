@@ -42,7 +42,7 @@ export const scannerOf = (text: string): JsonScanner => ({
 export const AHEAD = 100
 
 /** More faults than anyone reads. */
-export const MOST_FAULTS = 200
+export const MAX_FAULTS = 200
 
 export function reportFault(
   s: JsonScanner,

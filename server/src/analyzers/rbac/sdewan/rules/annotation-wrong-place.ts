@@ -7,11 +7,11 @@ import { defineCheck, defineRule } from '../../../rule.ts'
 import { isRole } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import { mappingIn } from '../annotation.ts'
+import { type BucketContext, bucketContext } from '../bucket-context.ts'
 import { documents, GOOD_ROLE, objectExample } from '../examples.ts'
 import { type MisplacedAnnotation, misplacedAnnotations } from '../misplaced-annotations.ts'
 import { moveTo } from '../move-annotation.ts'
 import { isNearName } from '../near-names.ts'
-import { type BucketReview, bucketReview } from '../review.ts'
 import { placeKey } from '../superseded.ts'
 
 const misplaced = defineCheck<RbacContext>()({
@@ -21,17 +21,17 @@ const misplaced = defineCheck<RbacContext>()({
     object: 'This annotation has no effect on a {kind}. It belongs on a Role or ClusterRole.',
     guarded: 'This annotation belongs on a Role or ClusterRole. On a guarded object, set the bucket in the {label}.',
   },
-  check(review, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(target, { report, memo }) {
+    const bucket = memo(bucketContext)
     const { names, annotation } = bucket
-    for (const found of misplacedAnnotations(review.object, names)) {
-      const apiServer = review.verdicts.get(placeKey(found.path))
-      const extra = { fixes: misplacedFixes(review.object, found), ...(apiServer && { apiServer }) }
+    for (const found of misplacedAnnotations(target.object, names)) {
+      const apiServer = target.verdicts.get(placeKey(found.path))
+      const extra = { fixes: misplacedFixes(target.object, found), ...(apiServer && { apiServer }) }
       const message = found.type === 'holder' ? 'holder' : 'entry'
       report(message, atKey(found.path), { key: String(found.path.at(-1)) }, { ...extra, severity: 'error' })
     }
-    if (!annotation || isRole(review.model)) return
-    const { model } = review
+    if (!annotation || isRole(target.model)) return
+    const { model } = target
     if (model.kind === 'GuardedObject') report('guarded', atKey(annotation.path), { label: `label ${names.label}` })
     else report('object', atKey(annotation.path), { kind: model.kind })
   },
@@ -60,8 +60,8 @@ const misspelled = defineCheck<RbacContext>()({
     near: 'This role allows no bucket: the webhook ignores {key}. Did you mean {right}?',
     label: 'This role allows no bucket: {key} is the label for guarded objects. On a role, use {right}.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const right = bucket.names.annotation
     const found = misspelledAnnotations(bucket)
     for (const { path, key, isLabel } of found) {
@@ -80,15 +80,15 @@ interface Misspelled {
 }
 
 /** Annotations of a role that were intended as the permission: with a similar name, or with the label's name and JSON as value. */
-function misspelledAnnotations({ role, review, names, annotation }: BucketReview): Misspelled[] {
-  const annotations = mappingIn(mappingIn(review.object.root, 'metadata'), 'annotations')
+function misspelledAnnotations({ role, target, names, annotation }: BucketContext): Misspelled[] {
+  const annotations = mappingIn(mappingIn(target.object.root, 'metadata'), 'annotations')
   if (!role || !annotations || annotation) return []
   return fieldsOf(annotations).all.flatMap(({ key, value }) => {
     const node = deref(value)
     const isJson = node?.type === 'scalar' && node.text.trimStart().startsWith('{')
     const isLabel = isNearName(key, names.label) || key === names.label
     if (!isNearName(key, names.annotation) && !(isLabel && isJson)) return []
-    return [{ key, path: [...review.object.path, 'metadata', 'annotations', key], isLabel }]
+    return [{ key, path: [...target.object.path, 'metadata', 'annotations', key], isLabel }]
   })
 }
 
@@ -97,9 +97,9 @@ const bucketAsAnnotation = defineCheck<RbacContext>()({
     found:
       'RBAC alone decides who can write this object: the bucket has no effect as an annotation. Move it to metadata.labels.',
   },
-  check(review, { report, shared }) {
-    const { names } = shared(bucketReview)
-    const { model, object } = review
+  check(target, { report, memo }) {
+    const { names } = memo(bucketContext)
+    const { model, object } = target
     if (model.kind !== 'GuardedObject' || !model.metadata.annotations.has(names.label)) return
     const path = [...object.path, 'metadata', 'annotations', names.label]
     const fixes = model.metadata.labels.has(names.label)

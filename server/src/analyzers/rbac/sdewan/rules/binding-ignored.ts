@@ -5,11 +5,11 @@ import { defineCheck, defineRule } from '../../../rule.ts'
 import { type ClusterRole, isBinding } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import { type RbacIndex, rbacObjectTitle } from '../../rbac-index.ts'
-import { type BucketAround, bucketAround, placedBinding, placedRole } from '../around.ts'
+import { type BucketCluster, bucketCluster, indexedBinding, indexedRole } from '../bucket-cluster.ts'
+import { bucketContext } from '../bucket-context.ts'
 import { documents, GOOD_ROLE, guardedBindingExample, guardedRoleExample } from '../examples.ts'
 import { ignoredClusterRole } from '../ignored-cluster-role.ts'
 import { bucketNames } from '../names.ts'
-import { bucketReview } from '../review.ts'
 
 const clusterRoleInRoleBinding = defineCheck<RbacContext>()({
   messages: {
@@ -18,14 +18,16 @@ const clusterRoleInRoleBinding = defineCheck<RbacContext>()({
     shadowed:
       'For a RoleBinding, the webhook reads Role {namespace}/{name}, not the ClusterRole with the same name. Use a Role with the annotation, or a ClusterRoleBinding.',
   },
-  check(review, { report, shared }) {
-    const around = shared(bucketAround)
-    const found = around && ignoredClusterRole(review, around, bucketNames(review.context.bucketPermission).annotation)
+  check(target, { report, memo }) {
+    const clusterContext = memo(bucketCluster)
+    const found =
+      clusterContext &&
+      ignoredClusterRole(target, clusterContext, bucketNames(target.context.bucketPermission).annotation)
     if (!found) return
     const { name, namespace, shadow, related, fixes } = found
     report(
       shadow ? 'shadowed' : 'found',
-      atValue([...review.object.path, 'roleRef', 'kind']),
+      atValue([...target.object.path, 'roleRef', 'kind']),
       { name, namespace },
       { related, fixes },
     )
@@ -36,28 +38,30 @@ const groupSubject = defineCheck<RbacContext>()({
   messages: {
     found: 'Members of {group} get no bucket of {role}: the webhook ignores groups. Bind users or service accounts.',
   },
-  check(review, { report, shared }) {
-    const around = shared(bucketAround)
-    const found = around && onlyGroups(review, around)
+  check(target, { report, memo }) {
+    const clusterContext = memo(bucketCluster)
+    const found = clusterContext && onlyGroups(target, clusterContext)
     if (found) report('found', atEntry(found.path), { group: found.group, role: found.role })
   },
 })
 
 /** A binding for groups whose annotated role is not bound to any user or service account. */
 function onlyGroups(
-  review: RbacContext,
-  around: BucketAround,
+  target: RbacContext,
+  clusterContext: BucketCluster,
 ): { path: Path; group: string; role: string } | undefined {
-  const binding = isBinding(review.model) ? placedBinding(around, review) : undefined
+  const binding = isBinding(target.model) ? indexedBinding(clusterContext, target) : undefined
   if (!binding) return undefined
-  const { roleRef, subjects, partial } = binding.model
+  const { roleRef, subjects, incomplete } = binding.model
   const isRole = binding.namespace !== ''
-  const role = around.annotatedRole(rbacObjectTitle(isRole ? 'Role' : 'ClusterRole', binding.namespace, roleRef.name))
+  const role = clusterContext.annotatedRole(
+    rbacObjectTitle(isRole ? 'Role' : 'ClusterRole', binding.namespace, roleRef.name),
+  )
   const [first] = subjects
-  if (!role?.annotation.grants || !first || partial) return undefined
+  if (!role?.annotation.grants || !first || incomplete) return undefined
   // The webhook never reads a ClusterRole for a RoleBinding.
   if (roleRef.kind !== (isRole ? 'Role' : 'ClusterRole')) return undefined
-  const all = around.index.bindingsOf(role.role).flatMap(({ model }) => model.subjects)
+  const all = clusterContext.index.bindingsOf(role.role).flatMap(({ model }) => model.subjects)
   if (all.some(({ kind }) => kind !== 'Group')) return undefined
   return { path: first.path, group: quoteIfNeeded(first.name), role: role.role.title }
 }
@@ -67,13 +71,13 @@ const onlyAggregated = defineCheck<RbacContext>()({
     found:
       'This annotation is never read: {aggregator} aggregates the rules but not the annotations. Move it to the ClusterRole that is bound.',
   },
-  check(review, { report, shared }) {
-    const { annotation, role } = shared(bucketReview)
+  check(target, { report, memo }) {
+    const { annotation, role } = memo(bucketContext)
     if (!annotation?.grants || role?.kind !== 'ClusterRole') return
-    const around = shared(bucketAround)
-    const placed = around && placedRole(around, review)
-    if (!placed || around.index.bindingsOf(placed).length > 0) return
-    const aggregator = aggregatorOf(role, around.index)
+    const clusterContext = memo(bucketCluster)
+    const indexed = clusterContext && indexedRole(clusterContext, target)
+    if (!indexed || clusterContext.index.bindingsOf(indexed).length > 0) return
+    const aggregator = aggregatorOf(role, clusterContext.index)
     if (aggregator !== undefined) report('found', atKey(annotation.path), { aggregator })
   },
 })

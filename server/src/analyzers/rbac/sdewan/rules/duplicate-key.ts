@@ -3,10 +3,10 @@ import { quoteValue } from '../../../quoting.ts'
 import { defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
+import { bucketContext, roleAnnotation } from '../bucket-context.ts'
 import type { BucketEntry } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
 import { atEntryKey, editJson, jsonTextAt, removeEntries, replace } from '../json-edits.ts'
-import { bucketReview, roleAnnotation } from '../review.ts'
 
 export default defineRule<RbacContext>()({
   id: 'sdewan/duplicate-key',
@@ -21,8 +21,8 @@ export default defineRule<RbacContext>()({
   messages: {
     found: 'These label values have no effect: {key} is repeated below, and only the last one counts.',
   },
-  check(_, { report, shared }) {
-    const annotation = roleAnnotation(shared(bucketReview))
+  check(_, { report, memo }) {
+    const annotation = roleAnnotation(memo(bucketContext))
     if (annotation?.state !== 'read' && annotation?.state !== 'misshapen') return
     const told = new Set<string>()
     for (const entry of annotation.entries.filter(({ lost, key }) => lost && !told.has(key))) {

@@ -9,11 +9,11 @@ import { quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
+import { bucketContext, roleAnnotation } from '../bucket-context.ts'
 import { type BucketEntry, isNull } from '../entries.ts'
 import { documents, GOOD_ROLE, guardedRoleExample } from '../examples.ts'
 import { FAULT_WORDS } from '../faults/words.ts'
 import { editJson, jsonTextAt, replace } from '../json-edits.ts'
-import { bucketReview, roleAnnotation } from '../review.ts'
 import { placeKey } from '../superseded.ts'
 
 const notString = defineCheck<RbacContext>()({
@@ -23,15 +23,15 @@ const notString = defineCheck<RbacContext>()({
     scalar:
       'kube-apiserver rejects the object: an annotation must be a string, not {what}. Use a string with the JSON of the permission.',
   },
-  check(_, { report, shared }) {
-    const { annotation, review } = shared(bucketReview)
+  check(_, { report, memo }) {
+    const { annotation, target } = memo(bucketContext)
     if (annotation?.state !== 'not-string') return
     const { node, path } = annotation
-    const apiServer = review.verdicts.get(placeKey(path))
+    const apiServer = target.verdicts.get(placeKey(path))
     const extra = { ...(apiServer && { apiServer }) }
     if (node.type === 'scalar') report('scalar', atValue(path), { what: node.text }, extra)
     else {
-      const value = jsonText(node, review.object.document.text)
+      const value = jsonText(node, target.object.document.text)
       const what = node.type === 'sequence' ? 'list' : 'mapping'
       const fixes =
         value === undefined
@@ -66,8 +66,8 @@ const invalidJson = defineCheck<RbacContext>()({
   messages: {
     found: 'This role allows no bucket: the webhook ignores the annotation because its JSON is invalid ({fault}).',
   },
-  check(_, { report, shared }) {
-    const annotation = roleAnnotation(shared(bucketReview))
+  check(_, { report, memo }) {
+    const annotation = roleAnnotation(memo(bucketContext))
     for (const group of annotation?.faults ?? []) {
       const words = FAULT_WORDS[group.type]
       const fixes =
@@ -84,8 +84,8 @@ const notObject = defineCheck<RbacContext>()({
     found: 'This role allows no bucket: the JSON is {what}, but must map resources to lists of label values.',
     twice: 'This role allows no bucket: the JSON is encoded twice, as a string inside a string.',
   },
-  check(_, { report, shared }) {
-    const annotation = roleAnnotation(shared(bucketReview))
+  check(_, { report, memo }) {
+    const annotation = roleAnnotation(memo(bucketContext))
     const root = deref(annotation?.json)
     if (annotation?.state !== 'misshapen' || !root || root.type === 'mapping') return
     const isTwice = root.type === 'scalar' && /^\s*\{/.test(root.text) && typeof root.value === 'string'
@@ -99,8 +99,8 @@ const valueNotList = defineCheck<RbacContext>()({
   messages: {
     found: 'This role allows no bucket: the webhook ignores the annotation because the value of {key} is not a list.',
   },
-  check(_, { report, shared }) {
-    const annotation = roleAnnotation(shared(bucketReview))
+  check(_, { report, memo }) {
+    const annotation = roleAnnotation(memo(bucketContext))
     if (annotation?.state !== 'misshapen') return
     for (const entry of annotation.entries) {
       if (entry.list || isNull(entry.node.value)) continue
@@ -128,8 +128,8 @@ const itemNotString = defineCheck<RbacContext>()({
   messages: {
     found: 'This role allows no bucket: the webhook ignores the annotation because {value} is not a string.',
   },
-  check(_, { report, shared }) {
-    const annotation = roleAnnotation(shared(bucketReview))
+  check(_, { report, memo }) {
+    const annotation = roleAnnotation(memo(bucketContext))
     if (annotation?.state !== 'misshapen') return
     for (const { pattern, inside, node } of annotation.entries.flatMap(({ values }) => values)) {
       if (pattern !== undefined) continue

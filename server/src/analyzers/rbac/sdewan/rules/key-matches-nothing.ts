@@ -3,11 +3,11 @@ import { identity, joined, quoteValue } from '../../../quoting.ts'
 import { defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
+import { type BucketContext, bucketContext, roleAnnotation } from '../bucket-context.ts'
 import type { BucketEntry } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
 import { atEntryKey, editJson, removeEntry, replace } from '../json-edits.ts'
 import { resourcesMatchingKeys } from '../keys.ts'
-import { type BucketReview, bucketReview, roleAnnotation } from '../review.ts'
 
 export default defineRule<RbacContext>()({
   id: 'sdewan/key-matches-nothing',
@@ -21,37 +21,37 @@ export default defineRule<RbacContext>()({
     good: GOOD_ROLE,
   },
   messages: {
-    whitespace: '{key} matches nothing because it contains a space. Use {meant}.',
-    case: '{key} matches nothing: keys are case-sensitive. Use {meant}.',
-    singular: '{key} matches nothing: keys are lowercase plurals. Use {meant}.',
-    group: '{key} matches nothing: leave out the API group. Use {meant}.',
-    subresource: '{key} matches nothing: the webhook is not called for subresources. Use {meant}.',
+    whitespace: '{key} matches nothing because it contains a space. Use {suggestion}.',
+    case: '{key} matches nothing: keys are case-sensitive. Use {suggestion}.',
+    singular: '{key} matches nothing: keys are lowercase plurals. Use {suggestion}.',
+    group: '{key} matches nothing: leave out the API group. Use {suggestion}.',
+    subresource: '{key} matches nothing: the webhook is not called for subresources. Use {suggestion}.',
     glob: '{key} matches nothing: only * and ? are wildcards, and "{character}" is matched literally.',
-    typo: '{key} matches no guarded resource. Did you mean {meant}?',
+    typo: '{key} matches no guarded resource. Did you mean {suggestion}?',
     unknown: '{key} matches no guarded resource, so the entry allows nothing.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     if (!annotation) return
     for (const { entry, fault } of bucket.entries) {
       if (!fault || fault.type === 'unguarded') continue
-      const { type, meant, character = '' } = fault
-      const data = { key: quoteValue(entry.key), meant: quoteValue(meant[0] ?? ''), character }
-      report(type, atEntryKey(annotation, entry), data, { fixes: keyFixes(bucket, annotation, entry, meant) })
+      const { type, suggestion, character = '' } = fault
+      const data = { key: quoteValue(entry.key), suggestion: quoteValue(suggestion[0] ?? ''), character }
+      report(type, atEntryKey(annotation, entry), data, { fixes: keyFixes(bucket, annotation, entry, suggestion) })
     }
   },
 })
 
 /** Writes the intended keys that do not exist yet, each with the values of the entry. */
 function keyFixes(
-  bucket: BucketReview,
+  bucket: BucketContext,
   annotation: Annotation,
   entry: BucketEntry,
-  meant: readonly string[],
+  suggestion: readonly string[],
 ): FixPlan[] {
-  if (meant.length === 0) return []
-  const keys = meant.filter(key => !bucket.keys.has(key))
+  if (suggestion.length === 0) return []
+  const keys = suggestion.filter(key => !bucket.keys.has(key))
   if (keys.length === 0)
     return [
       { title: 'Remove the entry', preferred: true, changes: editJson(annotation, removeEntry(annotation, entry)) },

@@ -1,11 +1,11 @@
 import { quoteValue } from '../../../quoting.ts'
 import { defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
+import { bucketContext, roleAnnotation } from '../bucket-context.ts'
 import { isNull } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
 import { editJson, removeValue } from '../json-edits.ts'
 import { matchesAll } from '../pattern.ts'
-import { bucketReview, roleAnnotation } from '../review.ts'
 
 export default defineRule<RbacContext>()({
   id: 'sdewan/no-effect',
@@ -23,8 +23,8 @@ export default defineRule<RbacContext>()({
     repeated: '{value} is already in this list and has no effect here.',
     shadowed: '{value} has no effect: "*" in the same list allows every label value.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     if (!annotation) return
     for (const { entry } of bucket.entries) {

@@ -5,24 +5,24 @@ import { defineCheck, defineRule } from '../../../rule.ts'
 import { itemPath, type PolicyRule } from '../../model.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import type { Annotation } from '../annotation.ts'
+import { type BucketContext, bucketContext, hasLabelPermission, roleAnnotation } from '../bucket-context.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
 import { addEntry, atEntryKey, editJson, jsonTextAt } from '../json-edits.ts'
-import { meantBy, resourcesMatchingKeys } from '../keys.ts'
+import { resourcesMatchingKeys, suggestFor } from '../keys.ts'
 import { type BucketNames, bucketResources } from '../names.ts'
 import { grantsWrites, guardedResourcesIn, isOfGroup, READ_VERBS, resourcesIn } from '../own-resources.ts'
-import { type BucketReview, bucketReview, hasLabelPermission, roleAnnotation } from '../review.ts'
 
 const resourceWithoutKey = defineCheck<RbacContext>()({
   messages: {
     found:
       'RBAC allows writing {resource}, but the webhook denies labeled objects unless another role allows them: no key of this annotation matches.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     const { role, names } = bucket
-    if (annotation?.state !== 'read' || annotation.entries.length === 0 || !role || role.partial) return
-    const told = new Set([...bucket.entries.flatMap(({ matched }) => matched), ...meantKeys(bucket)])
+    if (annotation?.state !== 'read' || annotation.entries.length === 0 || !role || role.incomplete) return
+    const told = new Set([...bucket.entries.flatMap(({ matched }) => matched), ...suggestedKeys(bucket)])
     const rules = role.rules.filter(rule => isOfGroup(rule, names) && grantsWrites(rule))
     for (const { rule, index, resource } of guardedResourcesIn(rules, names)) {
       if (told.has(resource) || !names.resources.includes(resource)) continue
@@ -34,7 +34,7 @@ const resourceWithoutKey = defineCheck<RbacContext>()({
 })
 
 /** Adds the key with the values that all others have; nothing if these differ or contain "*", which was not meant for this key. */
-function addEntryFix({ entries }: BucketReview, annotation: Annotation, resource: string): FixPlan[] {
+function addEntryFix({ entries }: BucketContext, annotation: Annotation, resource: string): FixPlan[] {
   const [first, ...others] = entries.map(({ entry }) => entry)
   if (!first?.list || first.values.some(({ pattern }) => pattern === undefined || /[*?]/.test(pattern))) return []
   const patterns = JSON.stringify(first.values.map(({ pattern }) => pattern))
@@ -44,8 +44,8 @@ function addEntryFix({ entries }: BucketReview, annotation: Annotation, resource
 }
 
 /** The resources intended by keys that match nothing: only these keys are reported. */
-function meantKeys({ entries, names }: BucketReview): string[] {
-  const keys = entries.flatMap(({ entry }) => meantBy(entry.key, names))
+function suggestedKeys({ entries, names }: BucketContext): string[] {
+  const keys = entries.flatMap(({ entry }) => suggestFor(entry.key, names))
   const empty = entries.filter(({ entry }) => entry.values.length === 0).map(({ entry }) => entry.key)
   return resourcesMatchingKeys([...keys, ...empty], names)
 }
@@ -55,11 +55,11 @@ const keyWithoutRule = defineCheck<RbacContext>()({
   messages: {
     found: "This entry has no effect unless another role allows writing {key}: this role's rules do not.",
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     const { role, names, own } = bucket
-    if (!annotation || !role || role.partial) return
+    if (!annotation || !role || role.incomplete) return
     const written = resourcesIn(role, names, rule => isOfGroup(rule, names) && grantsWrites(rule))
     // A role without any such rule exists only for its annotation.
     if (written.size === 0) return
@@ -75,8 +75,8 @@ const coreGroup = defineCheck<RbacContext>()({
   messages: {
     found: 'This rule grants nothing: {resource} is not in the core group (""). Use {group}.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     if (!hasLabelPermission(bucket)) return
     for (const { rule, index, resource } of coreGroupRules(bucket)) {
       const fixes = coreGroupFixes(rule, index, bucket.names)
@@ -86,11 +86,11 @@ const coreGroup = defineCheck<RbacContext>()({
 })
 
 /** Rules that list guarded resources in the core group, with the first of these; `index` is the index of "" in apiGroups. */
-function coreGroupRules({ role, names }: BucketReview): { rule: PolicyRule; index: number; resource: string }[] {
+function coreGroupRules({ role, names }: BucketContext): { rule: PolicyRule; index: number; resource: string }[] {
   return (role?.rules ?? []).flatMap(rule => {
     const index = rule.apiGroups.indexOf('')
     const [named] = guardedResourcesIn([rule], names)
-    return index < 0 || !named || isOfGroup(rule, names) || rule.partial
+    return index < 0 || !named || isOfGroup(rule, names) || rule.incomplete
       ? []
       : [{ rule, index, resource: named.resource }]
   })
@@ -112,10 +112,10 @@ const patchMissing = defineCheck<RbacContext>()({
   messages: {
     found: 'kubectl apply is denied for {resource}: it needs patch, which update does not include.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const { role, names } = bucket
-    if (!role || role.partial || !hasLabelPermission(bucket)) return
+    if (!role || role.incomplete || !hasLabelPermission(bucket)) return
     const rules = role.rules.filter(rule => isOfGroup(rule, names))
     const patched = rules.filter(({ verbs }) => verbs.includes('patch') || verbs.includes('*'))
     const known = new Set(patched.flatMap(({ resources }) => resources))
@@ -136,11 +136,11 @@ const readOnly = defineCheck<RbacContext>()({
   messages: {
     found: 'This rule can read objects of every bucket: the annotation does not restrict reads ({verbs}).',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     const { role, names } = bucket
-    if (!annotation || !role || role.partial) return
+    if (!annotation || !role || role.incomplete) return
     const written = resourcesIn(role, names, rule => isOfGroup(rule, names) && grantsWrites(rule))
     const permitted = new Set(bucket.entries.flatMap(({ matched }) => matched))
     for (const rule of role.rules) {

@@ -6,20 +6,20 @@ import { quoteIfNeeded } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
 import { mappingIn } from '../annotation.ts'
-import { bucketAround } from '../around.ts'
+import { bucketCluster } from '../bucket-cluster.ts'
+import { bucketContext, roleAnnotation } from '../bucket-context.ts'
 import { documents, GOOD_ROLE, guardedRoleExample, objectExample } from '../examples.ts'
 import { atEntryKey } from '../json-edits.ts'
-import { pluralMeant } from '../names.ts'
+import { suggestPlural } from '../names.ts'
 import { isNearName } from '../near-names.ts'
 import { matchesAll } from '../pattern.ts'
-import { bucketReview, roleAnnotation } from '../review.ts'
 
 const allowsAll = defineCheck<RbacContext>()({
   messages: {
     found: 'This role allows every bucket of every guarded resource. Only the operator needs that.',
   },
-  check({ model }, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check({ model }, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     const isAll = bucket.entries.some(
       ({ entry }) => matchesAll(entry.key) && entry.values.some(({ pattern }) => matchesAll(pattern ?? '')),
@@ -37,25 +37,25 @@ const unlabeledObject = defineCheck<RbacContext>()({
     missing: 'RBAC alone decides who can write this object: it has no label {label}.',
     near: 'RBAC alone decides who can write this object: the webhook ignores the label {key}. Did you mean {label}?',
   },
-  check(review, { report, shared }) {
-    const { names } = shared(bucketReview)
-    const { model } = review
-    const around = shared(bucketAround)
-    if (model.kind !== 'GuardedObject' || model.partial || !around || !around.isUsed) return
-    const resource = pluralMeant(model.of, names)
+  check(target, { report, memo }) {
+    const { names } = memo(bucketContext)
+    const { model } = target
+    const clusterContext = memo(bucketCluster)
+    if (model.kind !== 'GuardedObject' || model.incomplete || !clusterContext || !clusterContext.isUsed) return
+    const resource = suggestPlural(model.of, names)
     const { labels, annotations } = model.metadata
     const isTold = annotations.has(names.label) || annotations.has(names.annotation)
     if (resource === undefined || !names.resources.includes(resource) || labels.get(names.label) || isTold) return
     const label = names.label
-    const near = nearLabel(review.object, label)
+    const near = nearLabel(target.object, label)
     if (near) {
       const changes = [{ op: 'rename' as const, path: near, to: label }]
       const fixes = [{ title: `Rename to ${label}`, preferred: true, changes }]
       const key = quoteIfNeeded(String(near.at(-1)))
       report('near', atKey(near), { key, label }, { severity: 'warning', fixes })
     } else {
-      const fixes = labelFixes(review.object, label, around.permitted(resource))
-      report('missing', atKey([...review.object.path, 'metadata']), { label }, { fixes })
+      const fixes = labelFixes(target.object, label, clusterContext.permitted(resource))
+      report('missing', atKey([...target.object.path, 'metadata']), { label }, { fixes })
     }
   },
 })
@@ -68,13 +68,13 @@ function nearLabel({ root, path }: KubernetesObject, label: string): Path | unde
 }
 
 /** The maximum number of suggested buckets. */
-const MOST = 5
+const MAX = 5
 
 /** Offers each bucket separately, because only the author knows which one is intended. */
 function labelFixes({ root, path }: KubernetesObject, label: string, buckets: readonly string[]): FixPlan[] {
   const labels = mappingIn(mappingIn(root, 'metadata'), 'labels')
   const metadata = [...path, 'metadata']
-  return buckets.slice(0, MOST).map(bucket => {
+  return buckets.slice(0, MAX).map(bucket => {
     const added: Change = labels
       ? { op: 'insert', path: [...metadata, 'labels'], key: label, value: bucket }
       : { op: 'insert', path: metadata, key: 'labels', value: { [label]: bucket } }
@@ -88,8 +88,8 @@ const notRegistered = defineCheck<RbacContext>()({
     found:
       'This entry has no effect: the webhook is never called for {resource}, because its configuration lists {singular}, which does not exist.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     for (const { entry, fault } of bucket.entries) {
       if (!annotation || fault?.type !== 'unguarded') continue

@@ -3,19 +3,19 @@ import { atKey } from '../../../../yaml/path.ts'
 import { quoteValue } from '../../../quoting.ts'
 import { defineCheck, defineRule } from '../../../rule.ts'
 import type { RbacContext } from '../../rbac-context.ts'
+import { bucketContext, roleAnnotation } from '../bucket-context.ts'
 import { isNull } from '../entries.ts'
 import { GOOD_ROLE, guardedRoleExample } from '../examples.ts'
 import { atEntryKey, editJson, removeEntry } from '../json-edits.ts'
 import { valueFault } from '../label-values.ts'
-import { bucketReview, roleAnnotation } from '../review.ts'
 import { valueFixes, valueInWords } from '../value-words.ts'
 
 const impossibleValue = defineCheck<RbacContext>()({
   messages: {
     found: 'No label value can match {value}: {fault}.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     if (!annotation) return
     for (const { entry } of bucket.entries) {
@@ -39,8 +39,8 @@ const emptyList = defineCheck<RbacContext>()({
   messages: {
     found: '{key} has no label values, so the entry allows nothing.',
   },
-  check(_, { report, shared }) {
-    const bucket = shared(bucketReview)
+  check(_, { report, memo }) {
+    const bucket = memo(bucketContext)
     const annotation = roleAnnotation(bucket)
     if (!annotation) return
     for (const { entry } of bucket.entries) {
@@ -58,8 +58,8 @@ const emptyAnnotation = defineCheck<RbacContext>()({
     found:
       'The annotation has no effect: {what} allows no bucket. The JSON must map resources to lists of label values.',
   },
-  check(_, { report, shared }) {
-    const annotation = roleAnnotation(shared(bucketReview))
+  check(_, { report, memo }) {
+    const annotation = roleAnnotation(memo(bucketContext))
     if (!annotation) return
     const root = deref(annotation.json)
     const isEmpty = annotation.state === 'read' && annotation.entries.length === 0

@@ -3,14 +3,14 @@ import { type AnyRole, isRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
 import { type Annotation, annotationOf } from './annotation.ts'
 import type { BucketEntry } from './entries.ts'
-import { type JudgedKey, judgeKey } from './keys.ts'
+import { type EvaluatedKey, evaluateKey } from './keys.ts'
 import { type BucketNames, bucketNames } from './names.ts'
 import { resourcesIn } from './own-resources.ts'
 
 /** The input of the rules about label permissions. */
-export interface BucketReview {
+export interface BucketContext {
   names: BucketNames
-  review: RbacContext
+  target: RbacContext
   /** The permission annotation, if it exists under its exact name. */
   annotation: Annotation | undefined
   /** The object, if it is a Role or ClusterRole. */
@@ -23,22 +23,22 @@ export interface BucketReview {
   own: ReadonlySet<string>
 }
 
-export interface ReviewedEntry extends JudgedKey {
+export interface ReviewedEntry extends EvaluatedKey {
   entry: BucketEntry
 }
 
 /** Computed once for all rules of an object: `shared(bucketReview)`. */
-export function bucketReview(review: RbacContext, _version?: Minor): BucketReview {
-  const names = bucketNames(review.context.bucketPermission)
-  const annotation = annotationOf(review.object, names.annotation)
-  const role = isRole(review.model) ? review.model : undefined
+export function bucketContext(target: RbacContext, _version?: Minor): BucketContext {
+  const names = bucketNames(target.context.bucketPermission)
+  const annotation = annotationOf(target.object, names.annotation)
+  const role = isRole(target.model) ? target.model : undefined
   const isTold = annotation?.state === 'read' || annotation?.state === 'misshapen'
   const entries = isTold
-    ? annotation.entries.filter(({ lost }) => !lost).map(entry => ({ entry, ...judgeKey(entry.key, names) }))
+    ? annotation.entries.filter(({ lost }) => !lost).map(entry => ({ entry, ...evaluateKey(entry.key, names) }))
     : []
   return {
     names,
-    review,
+    target,
     annotation,
     role,
     entries,
@@ -48,16 +48,16 @@ export function bucketReview(review: RbacContext, _version?: Minor): BucketRevie
 }
 
 /** The annotation, if the object is a role: the webhook reads it only there. */
-export const roleAnnotation = ({ role, annotation }: BucketReview): Annotation | undefined => role && annotation
+export const roleAnnotation = ({ role, annotation }: BucketContext): Annotation | undefined => role && annotation
 
 /** Whether the role has the annotation, a similar one, or the guarded group. Otherwise nothing is reported. */
 export function hasLabelPermission({
   annotation,
-  review,
+  target,
   names,
-}: Pick<BucketReview, 'annotation' | 'review' | 'names'>): boolean {
+}: Pick<BucketContext, 'annotation' | 'target' | 'names'>): boolean {
   if (annotation) return true
-  const { document, root } = review.object
+  const { document, root } = target.object
   const text = document.text.slice(root.start, root.end)
   return text.includes(names.group) || text.includes(names.annotation)
 }

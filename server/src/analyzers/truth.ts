@@ -1,10 +1,10 @@
-import { listAnd } from '../../../base/wording.ts'
+import { listAnd } from '../base/wording.ts'
 
 /**
  * Whether something is true: for certain, or only under conditions, because it depends on something that no file shows.
  * The conditions together make it true.
  */
-export type Answer = boolean | readonly Condition[]
+export type Truth = boolean | readonly Condition[]
 
 export interface Condition {
   /** What it depends on: "the labels of shop/web-0". */
@@ -15,17 +15,17 @@ export interface Condition {
   isLikely?: boolean
 }
 
-export const hasConditions = (answer: Answer): answer is readonly Condition[] => typeof answer !== 'boolean'
+export const hasConditions = (answer: Truth): answer is readonly Condition[] => typeof answer !== 'boolean'
 
 /** True if one of them is. Otherwise the most likely one decides. */
-export function any(answers: readonly Answer[]): Answer {
+export function any(answers: readonly Truth[]): Truth {
   if (answers.includes(true)) return true
   const open = answers.filter(hasConditions)
   return open.find(conditions => conditions.every(({ isLikely }) => isLikely)) ?? open[0] ?? false
 }
 
 /** True if all of them are. */
-export function all(answers: readonly Answer[]): Answer {
+export function all(answers: readonly Truth[]): Truth {
   if (answers.includes(false)) return false
   const open = answers.filter(hasConditions)
   const conditions = open.length > 1 ? open.flat() : (open[0] ?? [])

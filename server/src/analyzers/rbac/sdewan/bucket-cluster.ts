@@ -1,15 +1,15 @@
 import { memoize } from '../../../base/memoize.ts'
-import type { RelatedObjects } from '../../deployed-objects.ts'
-import { indexAround, indexRelatedObjects } from '../deployed-index.ts'
-import type { PlacedBinding, PlacedRole } from '../model.ts'
+import type { DeployedObjects } from '../../deployed-objects.ts'
+import { deployedIndex, indexDeployedObjects } from '../deployed-index.ts'
+import type { IndexedBinding, IndexedRole } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
-import { isPlacedBinding, isPlacedRole, type RbacIndex } from '../rbac-index.ts'
+import { isIndexedBinding, isIndexedRole, type RbacIndex } from '../rbac-index.ts'
 import { type Annotation, annotationOf } from './annotation.ts'
 import { bucketNames } from './names.ts'
 import { isPattern, matches } from './pattern.ts'
 
 /** The roles, bindings and guarded objects in the files that are checked together. */
-export interface BucketAround extends Annotated {
+export interface BucketCluster extends Annotated {
   index: RbacIndex
 }
 
@@ -24,7 +24,7 @@ interface Annotated {
 }
 
 export interface AnnotatedRole {
-  role: PlacedRole
+  role: IndexedRole
   annotation: Annotation
 }
 
@@ -32,14 +32,14 @@ export interface AnnotatedRole {
  * The objects in the same files; undefined if the object is checked alone. They are only read when they are needed,
  * because a check that did not need them is not repeated when they change.
  */
-export function bucketAround(review: RbacContext): BucketAround | undefined {
-  const { around, bucketPermission } = review.context
-  if (!around) return undefined
+export function bucketCluster(target: RbacContext): BucketCluster | undefined {
+  const { deployed, bucketPermission } = target.context
+  if (!deployed) return undefined
   const { annotation } = bucketNames(bucketPermission)
-  const annotated = () => around().shared(annotatedRoles)(annotation)
+  const annotated = () => deployed().memo(annotatedRoles)(annotation)
   return {
     get index() {
-      return indexAround(review.object, review.context)
+      return deployedIndex(target.object, target.context)
     },
     get isUsed() {
       return annotated().isUsed
@@ -50,9 +50,9 @@ export function bucketAround(review: RbacContext): BucketAround | undefined {
 }
 
 /** The index for the files, by the name of the annotation. */
-const annotatedRoles = (around: RelatedObjects): ((key: string) => Annotated) =>
+const annotatedRoles = (deployed: DeployedObjects): ((key: string) => Annotated) =>
   memoize(key => {
-    const roles = around.shared(indexRelatedObjects).roles.flatMap(role => {
+    const roles = deployed.memo(indexDeployedObjects).roles.flatMap(role => {
       const annotation = role.model.metadata.annotations.has(key) ? annotationOf(role.object, key) : undefined
       return annotation ? [{ role, annotation }] : []
     })
@@ -71,12 +71,12 @@ function permittedBuckets(roles: readonly AnnotatedRole[], resource: string): st
 }
 
 /** The object's own place in the index. */
-export function placedRole({ index }: BucketAround, { object }: RbacContext): PlacedRole | undefined {
-  const placed = index.placeOf(object)
-  return placed && isPlacedRole(placed) ? placed : undefined
+export function indexedRole({ index }: BucketCluster, { object }: RbacContext): IndexedRole | undefined {
+  const indexed = index.placeOf(object)
+  return indexed && isIndexedRole(indexed) ? indexed : undefined
 }
 
-export function placedBinding({ index }: BucketAround, { object }: RbacContext): PlacedBinding | undefined {
-  const placed = index.placeOf(object)
-  return placed && isPlacedBinding(placed) ? placed : undefined
+export function indexedBinding({ index }: BucketCluster, { object }: RbacContext): IndexedBinding | undefined {
+  const indexed = index.placeOf(object)
+  return indexed && isIndexedBinding(indexed) ? indexed : undefined
 }
