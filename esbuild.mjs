@@ -8,7 +8,20 @@ execFileSync(process.execPath, ['--import', 'tsx', 'scripts/compile-schemas.ts']
 
 for (const folder of ['server/dist', 'server/.cache']) rmSync(folder, { recursive: true, force: true })
 
-const common = { bundle: true, format: 'esm', target: 'es2022', logLevel: 'warning', sourcemap: true, metafile: true }
+const common = {
+  bundle: true,
+  format: 'esm',
+  target: 'es2022',
+  logLevel: 'warning',
+  sourcemap: true,
+  metafile: true,
+  alias: {
+    // The package's build for browsers has ES modules, so the bundles only contain the printer.
+    yaml: './node_modules/yaml/browser/index.js',
+    // The other builds contain a copy of graphlib, which the notices would then not name.
+    '@dagrejs/dagre': './node_modules/@dagrejs/dagre/dist/dagre.cjs',
+  },
+}
 
 const library = await build({
   ...common,
@@ -25,8 +38,6 @@ const commandLine = await build({
   format: 'cjs',
   outExtension: { '.js': '.cjs' },
   minify: true,
-  // The package's build for browsers has ES modules, so the bundle only contains the printer.
-  alias: { yaml: './node_modules/yaml/browser/index.js' },
 })
 
 /**

@@ -5,7 +5,7 @@ import { newestVersion, oldestVersion } from './scripts/vscode/versions.ts'
 
 /** They take long and rarely fail. */
 const SLOW = [
-  'test/{growth,other-editors,site}/*.test.ts',
+  'test/{large-inputs,other-editors,site}/*.test.ts',
   'test/fuzz/random.test.ts',
   'test/cli/installed.test.ts',
   'test/editor/{two-folders,web-host}.test.ts',
@@ -56,7 +56,7 @@ export default defineConfig({
         include: ['test/editor/{explain-match,problems,in-host,web-host}.test.ts'],
         provide: { vscodeVersion: oldestVersion },
       }),
-      // The tests of growth change built-in functions, and count what runs in their process.
+      // Large inputs leave much in memory, so each file has its own process.
       project('slow', {
         include: SLOW,
         globalSetup: BUILD,

@@ -1,8 +1,10 @@
+import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
+
 /** What the server asks about files that it cannot read itself. Files are named by URI. */
 export interface Files {
-  /** Files that may be manifests. */
+  /** Files that may be manifests. If there are more than the limit, the server tells the user. */
   list(): Promise<string[]>
-  /** undefined: there is no such file, or it is too large for a manifest. */
+  /** undefined: there is no such file. Rejects if it is too large for a manifest, which the server logs. */
   read(uri: string): Promise<string | undefined>
 }
 
@@ -19,28 +21,23 @@ export interface FileAccess {
   read(uri: string): Promise<string>
 }
 
-export const MAX_FILES = 10_000
-
-/** In bytes. */
-export const MAX_FILE_SIZE = 1_000_000
-
 const MANIFEST = /\.(?:yaml|yml|json)$|^Kustomization$/i
 
 /** `patience`: how long the search can take, in milliseconds. */
 export const openFiles = (access: FileAccess, patience = 3000): Files => ({
   async list() {
     const searching = access
-      .find('**/{*.yaml,*.yml,*.json,Kustomization}', '**/node_modules/**', MAX_FILES)
+      .find('**/{*.yaml,*.yml,*.json,Kustomization}', '**/node_modules/**', INPUT_LIMITS.workspaceFiles + 1)
       .catch(() => [])
     const found = await Promise.race([searching, nothingAfter(patience)])
     return found.length > 0 ? found : await walk(access)
   },
   async read(uri) {
-    try {
-      return (await access.bytes(uri)) < MAX_FILE_SIZE ? await access.read(uri) : undefined
-    } catch {
-      return undefined
-    }
+    const bytes = await access.bytes(uri).catch(() => undefined)
+    if (bytes === undefined) return undefined
+    if (bytes > INPUT_LIMITS.foundFileBytes)
+      throw new Error(`it is larger than ${INPUT_LIMITS.foundFileBytes / 1_000_000} MB`)
+    return access.read(uri).catch(() => undefined)
   },
 })
 
@@ -59,7 +56,7 @@ async function walk(access: FileAccess): Promise<string[]> {
       if (!isFolder && MANIFEST.test(name)) found.push(uri)
       if (isFolder && !name.startsWith('.') && name !== 'node_modules') folders.push(uri)
     }
-    if (found.length >= MAX_FILES || folders.length >= MAX_FILES) break
+    if (found.length > INPUT_LIMITS.workspaceFiles) break
   }
-  return found.slice(0, MAX_FILES)
+  return found
 }

@@ -1,7 +1,7 @@
 import type { Problem } from '../../server/src/api/problem.ts'
 import { CONFIG_FILE } from '../../server/src/config/config.ts'
 import { readConfig } from '../../server/src/config/read-config.ts'
-import { check } from '../../server/src/features/check/diagnostics.ts'
+import { check } from '../../server/src/index.ts'
 import { ruleIds } from '../../server/src/rules/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import type { RulePage } from '../../server/src/rules/rule-page.ts'

@@ -1,6 +1,5 @@
 const { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('node:fs')
 const { basename, dirname, join } = require('node:path')
-const { setFlagsFromString } = require('node:v8')
 const { Script } = require('node:vm')
 const { gunzipSync, gzipSync } = require('node:zlib')
 
@@ -21,24 +20,12 @@ module.exports = function start(bundle) {
   // At the end, the functions that have run are compiled too.
   if (script.cachedDataRejected !== false) process.once('exit', () => ifPossible(() => keep(script, cache)))
   script.runInThisContext()(require, dirname(filename))
-  // The server first has to load more of Node's modules.
-  if (bundle.startsWith('lsp/')) setImmediate(optimizeLater, 8)
-  else optimizeLater(8)
-}
-
-/**
- * Node 20 optimizes functions much earlier than later versions. For a few thousand documents that costs more time than it saves.
- * V8 only accepts cached code, also that of Node's own modules, with the flags that it was made with.
- */
-function optimizeLater(times) {
-  if (process.version.startsWith('v20.')) setFlagsFromString(`--interrupt-budget=${times * 66 * 1024}`)
 }
 
 /** Another process reads the whole file or none. */
 function keep(script, cache) {
   const unfinished = `${cache}.${process.pid}`
   mkdirSync(dirname(cache), { recursive: true, mode: 0o755 })
-  optimizeLater(1)
   try {
     writeFileSync(unfinished, gzipSync(script.createCachedData(), AS_IT_IS), { flag: 'wx', flush: true, mode: 0o644 })
     renameSync(unfinished, cache)

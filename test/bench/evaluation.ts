@@ -1,4 +1,4 @@
-import { compile, type Evaluate } from '../../server/src/analyzers/audit-policy/match/evaluate.ts'
+import { compile, type Evaluate } from '../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import type { ApiRequest } from '../../server/src/api/request.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { policyOf, type RuleLiteral } from '../unit/audit-policy/policy-of.ts'
@@ -111,7 +111,7 @@ function nanosecondsFor(evaluate: Evaluate, requests: readonly ApiRequest[]): nu
   return Math.round(Math.min(...rounds))
 }
 
-function cpuMilliseconds(work: () => void): number {
+export function cpuMilliseconds(work: () => void): number {
   const before = process.cpuUsage()
   work()
   const { user, system } = process.cpuUsage(before)

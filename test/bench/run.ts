@@ -8,6 +8,7 @@ import { evaluationFigures } from './evaluation.ts'
 import { measureEdits, SERVERS } from './keystrokes.ts'
 import { parseFigures } from './parse-after-edit.ts'
 import { programFigures } from './programs.ts'
+import { questionFigures } from './questions.ts'
 import { ONE_POLICY, WORKLOADS } from './workloads.ts'
 
 // Node 20 reads these certificates at each start, which takes longer than the rest of its start.
@@ -79,6 +80,10 @@ if (words.length === 0) {
       'package / whole': ratio(other, whole),
     })),
   )
+
+  console.log('Questions to an open workspace of 400 files (ms of CPU)')
+  const { first, second } = questionFigures()
+  console.table([{ first: first.toFixed(1), second: second.toFixed(1), 'first / second': ratio(first, second) }])
 
   console.log('Evaluating a request (ns of CPU)')
   console.table(evaluationFigures())

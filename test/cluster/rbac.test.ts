@@ -85,7 +85,7 @@ function predictAnswer(text: string, request: AccessRequest): string {
   const outcome = explanations.find(explanation => explanation.kind === 'rbac')?.outcome
   if (!outcome) return 'no answer'
   if (outcome.allowed !== 'depends') return outcome.allowed ? 'allowed' : 'denied'
-  const { dependsOn = [] } = outcome
+  const { dependsOn } = outcome
   const isDenied = dependsOn.length > 0 && dependsOn.every(text => isAbsentFromCluster(text, request))
   return isDenied ? 'denied' : `depends on ${dependsOn.join(', ')}`
 }

@@ -34,7 +34,7 @@ for (const [option, project] of Object.entries({ '--kustomize': 'bookshop', '--h
 }
 
 test('Without kubectl or Helm, the message says where to get them', () => {
-  const kustomize = run('bookshop', ['check', '--kustomize', 'overlays/production'], '')
+  const kustomize = run('bookshop', ['check', '--external', '--kustomize', 'overlays/production'], '')
   assert.deepEqual(kustomize, {
     stdout: '',
     stderr:
@@ -46,7 +46,7 @@ test('Without kubectl or Helm, the message says where to get them', () => {
 })
 
 test('The message of kubectl or Helm is shown if it fails', () => {
-  const kustomize = run('bookshop', ['check', '--kustomize', 'overlays'])
+  const kustomize = run('bookshop', ['check', '--external', '--kustomize', 'overlays'])
   assert.match(
     kustomize.stderr,
     /^whichrule: --kustomize overlays: kubectl failed\.\n.*unable to find .*kustomization/s,
@@ -63,7 +63,7 @@ test('--helm needs a namespace, and other options of Helm need --helm', () => {
 })
 
 test('All commands lead to the line of the file or patch that a rendered object comes from', () => {
-  const staging = ['--kustomize', 'overlays/staging']
+  const staging = ['--external', '--kustomize', 'overlays/staging']
   const account = 'system:serviceaccount:bookshop-staging:staging-catalog'
   const { stdout: permissions } = run('bookshop', ['permissions', ...staging, '--as', account])
   assert.match(permissions, /rule 1 {2}overlays\/staging\/catalog-may-debug\.yaml:6$/m)

@@ -29,7 +29,7 @@ const rows = async (code: VsCode): Promise<string[]> =>
 /** The comma in the JSON in the block scalar, and nothing else. */
 async function seeWhatIsBroken(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.underlined(), ['10:36 ,']))
-  assert.match(await code.hover(', ],'), /sdewan\/invalid-json/)
+  assert.match(await code.hover(', ],'), /sdewan\/invalid/)
   await code.screenshot('permission-broken')
 }
 

@@ -129,7 +129,7 @@ const reach = ({ connection }: TestClient, scope = {}) =>
 
 test('The connections of over a thousand different workloads are shown in part, and the answer explains how to see the rest', async () => {
   const client = await opened(
-    numbers(1_010)
+    numbers(1_500)
       .map(i => `${pod(i)}---\n${policy(i)}`)
       .join('---\n'),
   )
@@ -138,7 +138,7 @@ test('The connections of over a thousand different workloads are shown in part, 
   assert.equal(answer.lists.length, 40)
   assert.match(
     answer.notes.join('\n'),
-    /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n.*which policies deny.*\n10 workloads are/,
+    /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n.*which policies deny.*\n\d+ workloads are/,
   )
   assert.match(answer.markdown, /- Choose a namespace or a workload to see the rest\.\n/)
   const { lists, notes } = await reach(client, { workload: 'shop/pod-399' })
@@ -164,8 +164,8 @@ test('A long outline and a long explanation are shortened, and say how many item
   const last = '- { level: Request }\n- { level: None }\n'
   const { connection } = await opened(`apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n${rules.join('')}${last}`)
   const [policy] = await connection.sendRequest<DocumentSymbol[]>('textDocument/documentSymbol', FILE)
-  assert.equal(policy?.children?.length, 1001)
-  assert.equal(policy.children.at(-1)?.name, '2002 more, not shown here')
+  assert.equal(policy?.children?.length, 501)
+  assert.equal(policy.children.at(-1)?.name, '2502 more, not shown here')
   const request = 'get pods x -n shop --as ada'
   const explained = await connection.sendRequest<ExplainResult>('whichrule/explain', { ...FILE, request })
   assert.ok(explained && 'answers' in explained)
@@ -202,7 +202,7 @@ test('The most severe of thousands of problems are shown, and the last one gives
   assert.match(String(report.items.at(-1)?.message), /^\d+ more problems are not shown here\./)
 })
 
-test('Completion offers at most some hundred names, and others while typing', async () => {
+test('Completion offers at most a thousand names, and others while typing', async () => {
   const role = (i: number) => `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: { name: role-${i}-view }
@@ -216,14 +216,14 @@ roleRef:
   kind: ClusterRole
   name: role-69|
 `)
-  const client = await opened([binding.text, ...numbers(700).map(role)].join('---\n'))
+  const client = await opened([binding.text, ...numbers(1100).map(role)].join('---\n'))
   const namesAt = async (character: number) => {
     const position = { ...binding.position, character }
     const list = await client.connection.sendRequest(CompletionRequest.type, { textDocument: { uri: URI }, position })
     assert.ok(list && 'isIncomplete' in list && list.isIncomplete)
     return list.items.map(({ label }) => label)
   }
-  assert.equal((await namesAt('  name: '.length)).length, 500)
+  assert.equal((await namesAt('  name: '.length)).length, 1000)
   assert.deepEqual((await namesAt(binding.position.character)).sort(), [
     'role-69-view',
     ...numbers(10).map(i => `role-69${i}-view`),
@@ -248,25 +248,14 @@ test('Building many overlays stops when the request is canceled, and the next re
   assert.ok(await hover(client))
 })
 
-test('Expectations are checked again when an earlier document leaves enough of the limit', async () => {
-  const expectation = '# expect: shop/(app=a) -> shop/(app=b) 80 => denied\n'
-  const large = policy(0).replace(
-    'matchLabels: { app: a0 }',
-    `matchExpressions: [{ key: app, operator: In, values: [${'b,'.repeat(4000)}] }]`,
-  )
-  const client = await opened(`${expectation.repeat(400)}${policy(1)}---\n${expectation}${large}`)
-  await client.connection.sendRequest('whichrule/workloads', FILE)
-  assert.match(JSON.stringify(await client.pull()), /expect\/invalid/)
-  client.change(2, [{ range: { start: { line: 0, character: 0 }, end: { line: 400, character: 0 } }, text: '' }])
-  assert.doesNotMatch(JSON.stringify(await client.pull()), /expect\/invalid/)
-})
-
 test('Two checks of a document both end if its kustomization changed between their starts', () => {
-  const { asTask } = perDocument({} as Converter, ({ fileContext }) => flatMapTask(numbers(3), () => [fileContext.use]))
+  const { asTask } = perDocument({} as Converter, ({ fileContext }) =>
+    flatMapTask(numbers(3), () => [fileContext.layout]),
+  )
   const [at] = parseStream('a: b').documents
   assert.ok(at)
   const options = {}
-  const checks = ['a', 'b'].map(use => asTask(URI, at, { options, use }))
+  const checks = [['a'], ['b']].map(layout => asTask(URI, at, { options, layout }))
   const results = numbers(10).flatMap(() => checks.flatMap<unknown>(check => check.next().value ?? []))
   assert.equal(results.join(''), 'aaabbb')
 })

@@ -16,17 +16,17 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   cluster: 'api base yaml kubernetes objects',
   request: 'api base yaml kubernetes',
   analyzers: 'api base yaml kubernetes objects cluster request ajv',
-  'analyzers/*': 'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated',
+  'analyzers/*': 'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble',
   rules: 'api base kubernetes analyzers',
-  config: 'api yaml kubernetes request rules',
-  workspace: 'api base yaml kubernetes objects cluster request analyzers features',
+  config: 'api base yaml kubernetes request rules',
+  workspace: 'api base yaml kubernetes objects cluster request analyzers',
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
-  output: 'api base objects analyzers',
+  output: 'api base objects analyzers @dagrejs',
   node: 'api base yaml kubernetes objects request analyzers rules config workspace features node:',
   cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node:',
   lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver',
   generated: 'ajv',
-  client: 'api kubernetes lsp vscode vscode-languageclient',
+  client: 'api base kubernetes lsp vscode vscode-languageclient',
 }
 
 /** The lists of all analyzers, and the features that are about one of them. */
@@ -101,4 +101,17 @@ test('Every file is used', () => {
   const build = readFileSync(`${root}esbuild.mjs`, 'utf8')
   const unused = files.filter(file => !used.has(file) && !build.includes(`'${file}'`) && !file.endsWith('.d.ts'))
   assert.deepEqual(unused, [], 'No file imports these. Rules belong in the index.ts of their folder')
+})
+
+/** The files of the server whose text matches. */
+const filesWith = (pattern: RegExp): string[] =>
+  readdirSync(`${root}server/src`, { recursive: true, encoding: 'utf8' })
+    .filter(name => name.endsWith('.ts') && pattern.test(readFileSync(`${root}server/src/${name}`, 'utf8')))
+    .map(name => name.replaceAll('\\', '/'))
+    .sort()
+
+test('Only workspace/ creates clusters, and only across reads the cases of a scenario', () => {
+  const creating = filesWith(/\breader\.read\(|\bcreateClusterReader\(|import \{[^}]*\bclusterOf\b/)
+  assert.deepEqual(new Set(creating.map(name => name.split('/')[0])), new Set(['workspace']))
+  assert.deepEqual(filesWith(/\.scenario\(\)|\.assume\(/), ['workspace/scenarios/across.ts'])
 })

@@ -4,7 +4,7 @@ import { readArguments } from '../../server/src/cli/arguments.ts'
 import { DEPLOYMENT_OPTIONS, deploymentSources } from '../../server/src/cli/deployment.ts'
 import { NAMESPACE_OPTION } from '../../server/src/cli/options.ts'
 import type { Deployment } from '../../server/src/config/deployments.ts'
-import { check, explain, type Reach, reach, type SourceText } from '../../server/src/index.ts'
+import type { Reach, Workspace } from '../../server/src/index.ts'
 import { allowedPortsInWords } from '../../server/src/output/connections/words.ts'
 import { mainRequest, parseRequest } from '../../server/src/request/parse-request.ts'
 
@@ -17,6 +17,8 @@ export interface Question {
   request?: string
   allowed?: boolean | 'depends' | (boolean | 'depends')[]
   dependsOn?: string[]
+  says?: string[]
+  saysNot?: string[]
   of?: string
   reachedBy?: Reached
   reaches?: Reached
@@ -48,42 +50,54 @@ export const projects: readonly Project[] = readdirSync(folder)
     questions: JSON.parse(readFileSync(new URL(`${name}/questions.json`, folder), 'utf8')).questions,
   }))
 
+/** The options and paths of a question. */
+export const argumentsOf = ({ args }: Question) =>
+  readArguments(args, { ...NAMESPACE_OPTION, ...DEPLOYMENT_OPTIONS, preset: { type: 'string', multiple: true } })
+
 /** What kustomize or Helm renders for a question, each with the name of its recording. */
-export function renderedDeployments(project: Project, { args }: Question): { name: string; deployment: Deployment }[] {
-  const { values } = readArguments(args, { ...NAMESPACE_OPTION, ...DEPLOYMENT_OPTIONS })
-  return deploymentSources(values).map(({ deployment }) => ({
+export function renderedDeployments(project: Project, question: Question): { name: string; deployment: Deployment }[] {
+  const { values } = argumentsOf(question)
+  return deploymentSources({ ...values, external: true }).map(({ deployment }) => ({
     name: [project.name, ...Object.values(deployment).flat()].filter(Boolean).join(' '),
     deployment,
   }))
 }
 
-/** Asks about these texts, and compares the answer. */
-export function ask(question: Question, texts: SourceText[], options: { namespace?: string | undefined }): void {
-  if (question.command === 'explain') assertAnswer(question, texts, options)
-  else if (question.command === 'check') assertProblem(question, texts, options)
-  else assertReach(question, reach(texts, { ...options, workload: question.of ?? '' }))
+/** Asks the workspace, and compares the answer. */
+export function ask(question: Question, workspace: Workspace): void {
+  if (question.command === 'explain') assertAnswer(question, workspace)
+  else if (question.command === 'check') assertProblem(question, workspace)
+  else assertReach(question, workspace.reach({ workload: question.of ?? '' }))
 }
 
-function assertAnswer({ request = '', allowed, dependsOn = [] }: Question, texts: SourceText[], options: object): void {
+function assertAnswer(
+  { request = '', allowed, dependsOn = [], says = [], saysNot = [] }: Question,
+  workspace: Workspace,
+): void {
   const asked = mainRequest(parseRequest(request)) ?? request
-  const [answer] = explain(texts, asked, options).filter(({ kind }) => kind === 'rbac' || kind === 'network-policy')
+  const [answer] = workspace.explain(asked).filter(({ kind }) => kind === 'rbac' || kind === 'network-policy')
   assert(answer?.kind === 'rbac' || answer?.kind === 'network-policy')
   const { outcome, verdict } = answer
   assert([allowed].flat().includes(outcome.allowed), verdict)
+  const text = JSON.stringify(answer).toLowerCase()
+  for (const word of says) assert(text.includes(word.toLowerCase()), word)
+  for (const word of saysNot) assert(!text.includes(word.toLowerCase()), word)
   if (outcome.allowed !== 'depends') return
-  const reasons = (outcome.dependsOn ?? []).join()
+  const reasons = outcome.dependsOn.join()
   assert.notEqual(reasons, '')
   for (const word of dependsOn) assert(reasons.includes(word), `${word} in ${reasons}`)
 }
 
-function assertProblem({ problem = {}, reported }: Question, texts: SourceText[], options: object): void {
+function assertProblem({ problem = {}, reported }: Question, workspace: Workspace): void {
   const { rule, severity, file } = problem
-  const found = check(texts, options).filter(
-    one =>
-      [rule ?? one.rule].flat().includes(one.rule) &&
-      one.severity === (severity ?? one.severity) &&
-      one.uri === (file ?? one.uri),
-  )
+  const found = workspace
+    .check()
+    .filter(
+      one =>
+        [rule ?? one.rule].flat().includes(one.rule) &&
+        one.severity === (severity ?? one.severity) &&
+        one.uri === (file ?? one.uri),
+    )
   assert.equal(found.length > 0, reported, found[0]?.message)
 }
 

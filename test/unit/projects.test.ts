@@ -1,22 +1,24 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import { describe, it } from 'vitest'
-import { readArguments } from '../../server/src/cli/arguments.ts'
-import { DEPLOYMENT_OPTIONS } from '../../server/src/cli/deployment.ts'
-import { NAMESPACE_OPTION } from '../../server/src/cli/options.ts'
-import type { SourceText } from '../../server/src/index.ts'
+import { kustomizationFiles } from '../../server/src/cli/kustomization-files.ts'
+import { openWorkspace, type SourceText } from '../../server/src/index.ts'
+import { PRESETS } from '../../server/src/rules/presets.ts'
 import { readRecording } from '../recordings.ts'
-import { ask, projects, renderedDeployments } from './project-questions.ts'
+import { argumentsOf, ask, projects, renderedDeployments } from './project-questions.ts'
 
 for (const project of projects) {
   describe(`the project ${project.name}`, () => {
     for (const question of project.questions) {
+      const { values, positionals } = argumentsOf(question)
+      const { namespace, kustomize: overlays } = values
+      const presets = PRESETS.filter(preset => values.preset?.includes(preset))
+      const read = (paths: readonly string[]) => paths.flatMap(path => textsIn(path, project.files))
       it(`${question.id}: ${question.because}`, () => {
-        const { values, positionals } = readArguments(question.args, { ...NAMESPACE_OPTION, ...DEPLOYMENT_OPTIONS })
-        const texts = [
-          ...positionals.flatMap(path => textsIn(path, project.files)),
-          ...renderedDeployments(project, question).map(({ name }) => readRecording(name)),
-        ]
-        ask(question, texts, { namespace: values.namespace })
+        const built = overlays ? kustomizationFiles(overlays, fileURLToPath(project.files)) : []
+        const charts = renderedDeployments(project, question).filter(({ deployment }) => deployment.helm)
+        const texts = [...read([...positionals, ...built]), ...charts.map(({ name }) => readRecording(name))]
+        ask(question, openWorkspace(texts, { namespace, overlays, presets }))
       })
     }
   })

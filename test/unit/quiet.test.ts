@@ -102,10 +102,10 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
   ],
   [
     'hint netpol/redundant-rule',
-    '[a.yaml]',
-    '[]',
-    resources => ({
-      kustomization: `namespace: system-a\nresources: ${resources}`,
+    'system-a',
+    'system-b',
+    namespace => ({
+      kustomization: `namespace: ${namespace}\nresources: [a.yaml]`,
       a: policy(
         `${DENY}, ingress: [{from: [{${DENY}}]}, {from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: system-a}}}]}]`,
       ),
@@ -169,9 +169,9 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     namespace => ({
       'base/kustomization': 'resources: [account.yaml]',
       'base/account': object('v1', 'ServiceAccount', 'name: bot, namespace: base'),
-      'a/kustomization': 'resources: [../base]\nnamespace: a',
+      'a/kustomization': 'resources: [../base, binding.yaml]\nnamespace: a',
       'b/kustomization': `resources: [../base]\nnamespace: ${namespace}`,
-      binding: bind('b'),
+      'a/binding': bind('b'),
     }),
   ],
   ['warning netpol/dns-blocked', '5432', '6443', port => ({ a: egress(DENY, port) + pod('') })],

@@ -3,11 +3,11 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { fixTexts } from '../../server/src/features/fix/fix-texts.ts'
-import { createExplainer } from '../../server/src/features/query/explain.ts'
 import {
   type Connection,
   check,
   type Explanation,
+  openWorkspace,
   parseRequest,
   type Request,
   type SourceText,
@@ -84,7 +84,7 @@ const MAX_PORTS = 4
 
 function worse(before: SourceText, after: SourceText): string[] {
   const requests = before.text.includes('NetworkPolicy') ? connectionsIn([before.text, after.text]) : API_REQUESTS
-  const [old, now] = [createExplainer([before]), createExplainer([after])]
+  const [old, now] = [openWorkspace([before]).explain, openWorkspace([after]).explain]
   return requests
     .filter(request => {
       const answers = now(request)

@@ -1,4 +1,5 @@
 import { env, l10n, type QuickPick, type QuickPickItem, QuickPickItemKind, ThemeIcon, UIKind, window } from 'vscode'
+import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 import type { Page, Question } from '../../../server/src/lsp/protocol.ts'
 import { serially } from '../serially.ts'
 import {
@@ -39,9 +40,6 @@ const EDIT = { iconPath: new ThemeIcon('edit'), tooltip: l10n.t('Edit Request') 
 const QUICK = 250
 
 const TYPED: RequestChoice = { kind: 'typed', label: '' }
-
-/** A longer text in the clipboard is not treated as a request. */
-const MAX_CLIPBOARD_LENGTH = 20_000
 
 /** Lets the user choose or type a request, and shows its answer, or what is wrong with it, while typing. */
 export function askForRequest(asking: RequestInput): Promise<string | undefined> {
@@ -131,7 +129,7 @@ const mayBeNone = ({ kind }: RequestChoice): boolean => kind === 'typed' || kind
 /** The clipboard's text, if it is a request. */
 async function clipboardRequest(asking: RequestInput): Promise<string | undefined> {
   const text = (await env.clipboard.readText()).trim()
-  if (text === '' || text.length > MAX_CLIPBOARD_LENGTH || asking.recent.includes(text)) return undefined
+  if (text === '' || text.length > INPUT_LIMITS.foundFileBytes || asking.recent.includes(text)) return undefined
   return isAnswer(await asking.explain(text)) ? text : undefined
 }
 

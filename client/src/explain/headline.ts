@@ -1,4 +1,5 @@
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 import { type Explained, visibleExplanations } from './explained.ts'
 import { fileName } from './file-names.ts'
 import { isRejection } from './marks.ts'
@@ -7,13 +8,14 @@ import { isRejection } from './marks.ts'
 export function headlineOf(explained: Explained): string | undefined {
   if ('problem' in explained.result) return undefined
   const verdicts = visibleExplanations(explained).map(one => {
-    const places = [...new Set(placesOf(one))].slice(0, MAX_PLACES)
-    return places.length > 0 ? `${one.verdict} (${places.join(', ')})` : one.verdict
+    const places = [...new Set(placesOf(one))]
+    const more = places.length > DISPLAY_LIMITS.names ? ` and ${places.length - DISPLAY_LIMITS.names} more` : ''
+    return places.length > 0
+      ? `${one.verdict} (${places.slice(0, DISPLAY_LIMITS.names).join(', ')}${more})`
+      : one.verdict
   })
   return [explained.result.text ?? [], verdicts].flat().join(' · ') || undefined
 }
-
-const MAX_PLACES = 3
 
 /** The rules that match, or for a denial, the policies or bindings that apply and do not allow it. */
 function placesOf({ kind, uri, outcome, trace }: Explanation): string[] {

@@ -1,5 +1,5 @@
-const MAX_LENGTH = 12
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 
 /** Earlier requests without repetition, the latest first. */
 export const withRequest = (history: readonly string[], request: string): string[] =>
-  [request, ...history.filter(other => other !== request)].slice(0, MAX_LENGTH)
+  [request, ...history.filter(other => other !== request)].slice(0, DISPLAY_LIMITS.items)

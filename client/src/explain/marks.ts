@@ -1,4 +1,6 @@
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import { shorten } from '../../../server/src/base/wording.ts'
 
 /** The decorations of one file. Lines count from 0, and spans include their last line. */
 export interface Marks {
@@ -22,8 +24,6 @@ export interface Note {
 export type Tone = 'match' | 'near' | 'other'
 
 const SIGNS: Record<TraceStep['result'], string> = { match: '✓', 'no-match': '✗', 'not-reached': '–', depends: '?' }
-
-const MAX_LENGTH = 120
 
 /** The request or connection is not allowed. */
 export const isRejection = (outcome: Explanation['outcome']): boolean =>
@@ -118,4 +118,4 @@ export const TONES: readonly Tone[] = ['match', 'near', 'other']
 
 const toneOf = ({ result, near }: TraceStep): Tone => (result === 'match' ? 'match' : near ? 'near' : 'other')
 
-const shortened = (text: string): string => (text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH - 1)}…` : text)
+const shortened = (text: string): string => shorten(text, DISPLAY_LIMITS.hintLength)

@@ -1,10 +1,14 @@
 import type { Who } from '../api/permissions.ts'
 import type { ApiRequest, Request } from '../api/request.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
+import { formatCount } from '../base/wording.ts'
 import type { ManifestCluster } from '../cluster/cluster.ts'
 import type { Workload } from '../cluster/workload.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
+import { atValue } from '../yaml/path.ts'
+import { sizeOf } from '../yaml/size.ts'
 import type { MappingNode } from '../yaml/tree.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
 import { beyondCorrection } from './corrections.ts'
@@ -39,6 +43,9 @@ export interface Analyzer {
   /** Whether a document without apiVersion or kind can only be of this kind. */
   looksLike(root: MappingNode): boolean
   rules: readonly RuleInfo[]
+  /** What kubectl and the API server say about the object. */
+  validate(object: KubernetesObject, context: CheckContext): Finding[]
+  /** The same, and the findings of the rules. */
   check(object: KubernetesObject, context: CheckContext): Finding[]
   /** What is missing for a workload, if no object of the kind can have the problem. Its namespace is its key of `neighbours`. */
   checkWorkload?(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[]
@@ -72,7 +79,8 @@ export interface Analyzer {
   editing: Editing
 }
 
-export interface AnalyzerDefinition<Model> extends Omit<Analyzer, 'check' | 'risks' | 'rules' | 'editing'> {
+export interface AnalyzerDefinition<Model>
+  extends Omit<Analyzer, 'validate' | 'check' | 'risks' | 'rules' | 'editing'> {
   rules: readonly Rule<Model>[]
   /** Editor features that the schema does not provide. */
   editing?: Partial<Editing>
@@ -86,10 +94,12 @@ export function defineAnalyzer<Model>(definition: AnalyzerDefinition<Model>): An
   return {
     ...definition,
     editing: { ...SCHEMA_ONLY, ...definition.editing },
+    validate: (object, context) => definition.read(object, context).findings,
     check(object, context) {
       const { model, findings } = definition.read(object, context)
       // After a syntax error the content is partly guessed, so rules are not run on it.
       if (object.document.problems.length > 0) return findings
+      if (sizeOf(object.root) > INPUT_LIMITS.objectValues) return [...findings, tooLarge(object)]
       const memo = memoFor(model, context.version)
       const advice: Finding[] = []
       for (const rule of definition.rules) for (const one of rule.run(model, context.version, memo)) advice.push(one)
@@ -105,6 +115,14 @@ export function defineAnalyzer<Model>(definition: AnalyzerDefinition<Model>): An
     },
   }
 }
+
+/** Rules compare the parts of an object with each other, and have no limits of their own. */
+const tooLarge = ({ path }: KubernetesObject): Finding => ({
+  rule: 'yaml/too-large',
+  severity: 'warning',
+  message: `This object has more than ${formatCount(INPUT_LIMITS.objectValues)} values, so it is only checked for what kube-apiserver rejects. Split it or make it smaller.`,
+  at: atValue(path),
+})
 
 /** Its fixes are available, but not applied automatically. */
 const withoutPreferred = (finding: Finding): Finding =>

@@ -54,12 +54,6 @@ export function compareLists<T extends ItemWithPath>(
 
 const lastPlaces = (texts: readonly string[]): Map<string, number> => new Map(texts.map((text, i) => [text, i]))
 
-/** In a longer list each rule is compared with itself alone: all pairs would take too long. */
-const MAX_RULES = 300
-
-/** The rules before a change that may already say what a changed rule says. */
-export const comparedWith = <T>(rules: readonly T[], own: T): readonly T[] => (rules.length > MAX_RULES ? [own] : rules)
-
 /** Whether two models have the same contents, in the same order. */
 export const isEqual = (a: unknown, b: unknown): boolean => serializeValue(a) === serializeValue(b)
 

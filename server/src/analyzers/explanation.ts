@@ -2,6 +2,7 @@ import type { Explanation, StepRole } from '../api/explanation.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
+import { hasConditions, type Truth } from './truth.ts'
 
 /** The kinds that answer requests. */
 export type AnsweringAnalyzer = Explanation['kind']
@@ -29,6 +30,10 @@ export interface StepDraft {
   steps?: StepDraft[]
 }
 
+/** The result of a step that compares something with the request. */
+export const stepResult = (matches: Truth): StepDraft['result'] =>
+  hasConditions(matches) ? 'depends' : matches ? 'match' : 'no-match'
+
 /**
  * The explanation of a kind, before it has ranges: its steps have paths in `object`. The answers to thousands of requests
  * are compared without their texts, so these are only written on demand.
@@ -40,8 +45,6 @@ export type ExplanationDraft = {
     /** With the condition under which the verdict is right: "these files are applied to shop". */
     verdict(condition?: string): string
     outcome: Extract<Explanation, { kind: K }>['outcome']
-    /** The outcome may be another one, because of template values or unreadable text. */
-    isOpen?: boolean
     trace(): StepDraft[]
   }
 }[AnsweringAnalyzer]

@@ -1,10 +1,11 @@
 import type { ApiServerVerdict, Preset, ProblemTag, Severity } from '../api/problem.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
 
-/** The maximum for one rule and object, far more than are listed. A small file can have hundreds of thousands. */
-export const MAX_FINDINGS = 1_000
+/** A search for findings can stop here, because the document then has the problem yaml/too-many-problems. */
+export const MAX_FINDINGS = INPUT_LIMITS.documentProblems + 1
 
 /** A preset that is off by default. */
 export type OptionalPreset = Exclude<Preset, 'recommended'>

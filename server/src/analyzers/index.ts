@@ -1,9 +1,12 @@
 import type { Analyzer } from './analyzer.ts'
 import auditPolicy from './audit-policy/analyzer.ts'
 import csiDriver from './csi-driver/analyzer.ts'
+import type { AnalyzerId } from './explanation.ts'
 import kubeApiServer from './kube-apiserver/analyzer.ts'
 import networkPolicy from './network-policy/analyzer.ts'
 import rbac from './rbac/analyzer.ts'
 
 /** All kinds of documents that Whichrule supports. */
 export const analyzers: readonly Analyzer[] = [auditPolicy, networkPolicy, rbac, csiDriver, kubeApiServer]
+
+export const analyzerById = (id: AnalyzerId): Analyzer => analyzers.find(one => one.id === id) as Analyzer

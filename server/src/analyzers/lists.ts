@@ -8,11 +8,7 @@ export interface TextList {
   items: readonly string[]
 }
 
-/** The maximum number of items that are searched. audit/no-effect reports duplicates in longer lists. */
-const MAX_LOOKED_THROUGH = 200
-
-export const isListed = ({ items }: TextList, word: string): boolean =>
-  items.slice(0, MAX_LOOKED_THROUGH).includes(word)
+export const isListed = ({ items }: TextList, word: string): boolean => items.includes(word)
 
 /** Replaces one item with `words`, or removes it if there are none. */
 export function replaceItem(list: TextList, index: number, words: readonly string[]): Change[] {

@@ -1,7 +1,5 @@
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { displayText } from '../yaml/placeholder.ts'
-
-const MAX_LENGTH = 60
-const MAX = 4
 
 /** A value from a file or request, for lists and traces: quoted only if it could be misread. */
 export function quoteIfNeeded(text: string): string {
@@ -13,22 +11,22 @@ export function quoteIfNeeded(text: string): string {
 export const quoteValue = (text: string): string => JSON.stringify(shortened(text))
 
 function shortened(text: string): string {
-  const start = displayText(text.slice(0, MAX_LENGTH + 1))
-  return text.length > MAX_LENGTH ? `${start.slice(0, MAX_LENGTH - 1)}…` : start
+  const start = displayText(text.slice(0, DISPLAY_LIMITS.valueLength + 1))
+  return text.length > DISPLAY_LIMITS.valueLength ? `${start.slice(0, DISPLAY_LIMITS.valueLength - 1)}…` : start
 }
 
 type InWords = (text: string) => string
 
 /** "create, update and 5 more" */
 export function formatShortList(texts: readonly string[], inWords: InWords = quoteIfNeeded): string {
-  if (texts.length <= MAX) return texts.map(inWords).join(', ')
-  const first = texts.slice(0, MAX - 2).map(inWords)
+  if (texts.length <= DISPLAY_LIMITS.names) return texts.map(inWords).join(', ')
+  const first = texts.slice(0, DISPLAY_LIMITS.names - 2).map(inWords)
   return `${first.join(', ')} and ${texts.length - first.length} more`
 }
 
 /** "get, list and watch", "get, list and 5 more" */
 export function joined(texts: readonly string[], last: 'and' | 'or', inWords: InWords = quoteIfNeeded): string {
-  if (texts.length < 2 || texts.length > MAX) return formatShortList(texts, inWords)
+  if (texts.length < 2 || texts.length > DISPLAY_LIMITS.names) return formatShortList(texts, inWords)
   const words = texts.map(inWords)
   return `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`
 }

@@ -12,7 +12,7 @@ export interface ReachScope {
 }
 
 /** `Reach` before it has ranges: everything in a file has an object and a place in it. */
-export interface ReachDraft extends Omit<Reach, 'ends' | 'policies' | 'rules'> {
+export interface ReachDraft extends Omit<Reach, 'ends' | 'policies' | 'rules' | 'dependsOn' | 'deployments'> {
   ends: EndpointDraft[]
   policies: (Unplaced<ReachPolicy> & InObject)[]
   rules: (Unplaced<ReachRule> & { at: Place })[]

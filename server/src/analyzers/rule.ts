@@ -109,20 +109,20 @@ export const defineCheck =
           const finding: Finding = { rule: rule.id, severity, message: writers[message](data), at }
           if (tags) finding.tags = tags
           findings.push(Object.assign(finding, extra))
-          if (findings.length === MAX_FINDINGS) throw ENOUGH
+          if (findings.length === MAX_FINDINGS) throw STOP
         },
       }
       try {
         definition.check(model, context)
       } catch (error) {
-        if (error !== ENOUGH) throw error
+        if (error !== STOP) throw error
       }
       return findings
     }
   }
 
 /** Ends a check that has found the maximum, so that no rule has to count. */
-const ENOUGH = new Error('enough findings')
+const STOP = new Error('too many findings')
 
 type MessageData = Record<string, string | number>
 

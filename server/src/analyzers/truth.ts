@@ -11,17 +11,20 @@ export interface Condition {
   on: string
   /** What makes it true, in words that few answers need: "shop/web-0 has app=web". */
   holds(): string
-  /** Names suggest that it is true. */
-  isLikely?: boolean
+  /** It is true if the files are taken literally. */
+  isAsWritten?: boolean
 }
 
 export const hasConditions = (answer: Truth): answer is readonly Condition[] => typeof answer !== 'boolean'
 
-/** True if one of them is. Otherwise the most likely one decides. */
+export const holdsAsWritten = (answer: Truth): boolean =>
+  hasConditions(answer) ? answer.every(({ isAsWritten }) => isAsWritten) : answer
+
+/** True if one of them is. Otherwise the first one that is true as written decides, or else the first one that can be. */
 export function any(answers: readonly Truth[]): Truth {
   if (answers.includes(true)) return true
   const open = answers.filter(hasConditions)
-  return open.find(conditions => conditions.every(({ isLikely }) => isLikely)) ?? open[0] ?? false
+  return open.find(holdsAsWritten) ?? open[0] ?? false
 }
 
 /** True if all of them are. */
@@ -41,3 +44,8 @@ export const FILLED_IN: Condition = {
   on: 'template values, patches or unreadable text',
   holds: () => 'the template values match',
 }
+
+/** True only with certain template values. */
+export const IF_FILLED_IN: readonly Condition[] = [FILLED_IN]
+/** For a part that a template can change, and that has this result as written. */
+export const filledIn = (isAsWritten: boolean): readonly Condition[] => [{ ...FILLED_IN, isAsWritten }]

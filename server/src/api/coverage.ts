@@ -1,5 +1,15 @@
 import type { AuditLevel } from './explanation.ts'
 import type { ApiRequest } from './request.ts'
+import type { SourceText } from './text.ts'
+
+export interface CoverageOptions {
+  /** "1.36". Default: the newest supported version. */
+  kubernetesVersion?: string | undefined
+  /** An earlier version of the file, to find what is recorded differently. */
+  baseline?: SourceText | undefined
+  /** Further requests to list, by title: `{ 'Read a certificate': ['get certificates.cert-manager.io web -n shop'] }`. */
+  operations?: Readonly<Record<string, readonly string[]>> | undefined
+}
 
 /** What an audit policy records of the operations that matter for security. */
 export interface Coverage {
@@ -7,19 +17,18 @@ export interface Coverage {
   operations: RecordedRequest[]
   /** Requests of the same operations by other users or in another namespace, if they get another level or another rule drops them. */
   exceptions: RecordedRequest[]
-  /** The requests that the policy records in another way than the baseline, one example for each difference. */
+  /**
+   * The requests that the policy records in another way than the baseline, one for each pair of old and new rule, lost events
+   * first. Missing without a baseline that kube-apiserver accepts, or if the two are too different to compare.
+   */
   changes?: RecordingChange[]
   /**
-   * The policy is a template. The answers are about it as written, without the rules with these 0-based indexes, because
-   * they depend on its values.
+   * What the files do not show or what was not compared, such as "template values in rules 1 and 2". Such rules are left
+   * out, and of several policies in a file only the first is used. Empty if the answers are definite and complete.
    */
-  template?: { leftOut: number[] }
-  /** The file contains further policies. The answers are about the first one. */
-  hasOtherPolicies?: true
-  /** There can be further changes, in parts that template values decide or in other policies of the file. */
-  isPartlyCompared?: true
-  /** The policies are too different to find all changes. */
-  undecided?: true
+  dependsOn: string[]
+  /** Always empty, because an audit policy is not applied to a cluster. */
+  deployments: string[]
   /** What the policy does with the events of audit logs. Only the command line reads them, with --log. */
   log?: LogCoverage
 }
@@ -67,6 +76,8 @@ export interface LogCoverage extends LogVolume {
   /** Events of which the policy would log less or more than the log contains, because the level differs. */
   lowerLevel: LogVolume
   higherLevel: LogVolume
+  /** The log has too many different events to keep all of them, so the sizes of sources are lower bounds. */
+  areSourcesEstimated?: true
   /** Rules that would drop the largest sources, but none of the operations. They have to be the first ones. */
   suggestions: LogSuggestion[]
 }
@@ -74,7 +85,7 @@ export interface LogCoverage extends LogVolume {
 export interface LogRule extends Recording, LogVolume {
   /** The policy omits the stage of these events, so it does not log them. The rule can have other events that it logs. */
   isStageOmitted?: true
-  /** The requests with the largest events. */
+  /** The 12 sources with the most bytes. The volume of the rule also includes all others. */
   sources: LogSource[]
 }
 

@@ -1,5 +1,6 @@
 import type { BucketPermission } from './bucket-permission.ts'
 import type { ProposedFix } from './problem.ts'
+import type { RequestProblem } from './request.ts'
 import type { Range } from './text.ts'
 
 export interface ExplainOptions {
@@ -19,6 +20,8 @@ interface ExplanationOf<K extends string, O> {
   /** The answer in one line, for people. */
   verdict: string
   outcome: O
+  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
+  deployments: string[]
   trace: TraceStep[]
 }
 
@@ -27,6 +30,11 @@ export type Explanation =
   | ExplanationOf<'network-policy', ConnectionOutcome>
   | ExplanationOf<'rbac', RbacOutcome>
   | ExplanationOf<'csi-driver', MountOutcome>
+
+/**
+ * The answers to a request. The list is empty if no policy applies. If the request is invalid, it is empty and has `problem`.
+ */
+export type Explanations = Explanation[] & { problem?: RequestProblem }
 
 /**
  * What a step is about: an object with rules, a rule or a similar part that matches or does not, or one of its
@@ -67,6 +75,11 @@ export interface AuditOutcome {
   omitManagedFields: boolean
   /** The audit events for this request, in order. */
   events?: AuditEvent[]
+  /**
+   * What the answer depends on, such as "template values in rule 2". The other fields are then those of the first rule that
+   * certainly matches. Empty if the answer is definite.
+   */
+  dependsOn: string[]
 }
 
 export interface AuditEvent {
@@ -102,8 +115,8 @@ export interface ConnectionOutcome {
 export interface RbacOutcome {
   /** The answer of RBAC, and of the label-permission webhook if it is called. */
   allowed: boolean | 'depends'
-  /** If it depends: on what, such as "ClusterRole edit, whose rules are not in the files". */
-  dependsOn?: string[]
+  /** If it depends: on what, such as "the rules of ClusterRole ops, which are not in these files". Otherwise empty. */
+  dependsOn: string[]
   /** "Role shop/pod-reader rules[0]", "ClusterRole reader rules[2]", "system:masters". */
   by?: string
   /** "RoleBinding shop/ada-reads". */
@@ -119,6 +132,48 @@ export interface RbacOutcome {
   }
 }
 
-export interface MountOutcome {
-  [key: string]: unknown
+/** The members of `PublishedVolume` are present if the kubelet calls NodePublishVolume. */
+export interface MountOutcome extends Partial<PublishedVolume> {
+  /** Whether the kubelet calls NodePublishVolume. 'depends' if the files do not show enough to tell. */
+  published: boolean | 'depends'
+  /** What any part of the outcome depends on, such as "whether the node has SELinux". Empty if all of it is definite. */
+  dependsOn: string[]
+  /** What kube-apiserver does with the CSIDriver. Absent if the files do not lead to a CSI volume. */
+  apiServer?: {
+    accepted: boolean
+    errors: string[]
+    /** The fields that it does not store, such as "spec.seLinuxMount". */
+    dropped: string[]
+    warnings: string[]
+  }
+  /** Absent if kube-apiserver rejects the CSIDriver. */
+  lifecycleMode?: 'Ephemeral' | 'Persistent'
+  /** The kubelet's error, if the driver does not support the mode. */
+  error?: string
+  /** What differs between versions, with ranges such as "1.35-1.37". Empty if all have the same outcome. */
+  versions?: { apiserver: string; kubelet: string; says: string }[]
 }
+
+/** What the driver gets for a volume, and what else Kubernetes does for it. */
+export interface PublishedVolume {
+  /** Whether Kubernetes creates a VolumeAttachment, and whether ControllerPublishVolume is called. */
+  attach: { volumeAttachment: boolean; controllerPublish: boolean | 'depends' }
+  /** Whether NodeStageVolume is called. */
+  nodeStage: boolean | 'depends'
+  /** Parts that are only known when the pod runs are in angle brackets: "<pod UID>". */
+  volumeId: string
+  targetPath: string
+  volumeContext: Record<string, PublishValue>
+  secrets: Record<string, PublishValue>
+  /** Who applies the pod's fsGroup. */
+  fsGroup: { by: 'kubelet' | 'driver' | 'none' | 'depends'; reason: string }
+  /** `mountOption` is 'context="…"', null if there is none, or 'depends'. */
+  selinux: { mountOption: string | null; reason: string }
+  mountFlags: string[]
+  readOnly: boolean
+  /** Whether NodePublishVolume is repeated while the pod runs; null for raw block volumes. */
+  republish: boolean | null
+}
+
+/** A text, or service account tokens: for each audience, the seconds that its token is valid. */
+export type PublishValue = string | { $tokens: Record<string, number> }

@@ -1,3 +1,4 @@
+import type { RequestProblem } from './request.ts'
 import type { Range } from './text.ts'
 
 /** A user, as authenticated. Without groups, those that the name implies (system:authenticated, …) are used. */
@@ -12,12 +13,15 @@ export interface Permissions {
   groups: string[]
   /** One entry for each rule and binding, in the order in which RBAC checks them. */
   permissions: Permission[]
-  /** The user's bindings whose role is not in the files, or only in part, so that it may allow more. */
-  unknown: UnknownRole[]
   /** What every cluster grants to the user: "Group system:authenticated has ClusterRole system:basic-user". */
   byDefault: string[]
-  /** The condition under which the answer is right: "these files are applied to shop". */
-  onlyIf?: string
+  /**
+   * What can change the list, such as "the namespace that these files are applied to", or what a binding grants with a role
+   * that is not in the files. Empty if the list is definite.
+   */
+  dependsOn: string[]
+  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
+  deployments: string[]
 }
 
 /** One rule that a binding grants to the user. */
@@ -30,10 +34,10 @@ export interface Permission extends PlaceInFile {
   /** "get and list on pods (core)" */
   words: string
   /**
-   * The namespace where it applies; "" for all namespaces and for cluster-scoped resources, "the namespace of these
-   * files" if that is unknown.
+   * The namespace where it applies; "" for all namespaces and for cluster-scoped resources. null if it is one namespace
+   * that the files do not name; `dependsOn` of the answer then has the reason.
    */
-  namespace: string
+  namespace: string | null
   /** The subject that includes the user: "User alice", "Group dev". */
   subject: string
   /** "Role shop/reader rules[0]" */
@@ -42,26 +46,19 @@ export interface Permission extends PlaceInFile {
   via: string
 }
 
-export interface UnknownRole extends PlaceInFile {
-  /** "ClusterRole view" */
-  role: string
-  via: string
-  subject: string
-  namespace: string
-  /** For people: "which is not in the files". */
-  reason: string
-}
-
 /** Everyone who can send a request, regardless of its user. */
 export interface Holders {
   /** One entry for each subject and binding. */
   holders: Holder[]
-  /** Bindings that apply to the request, but whose role is not in the files, or only in part. */
-  unknown: UnknownRole[]
   /** Who can send it in every cluster, besides controllers: "Group system:masters has ClusterRole cluster-admin". */
   byDefault: string[]
-  /** The condition under which the answer is right: "these files are applied to shop". */
-  onlyIf?: string
+  /**
+   * What can change the list, such as "the namespace that these files are applied to", or what a binding grants with a role
+   * that is not in the files. Empty if the list is definite.
+   */
+  dependsOn: string[]
+  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
+  deployments: string[]
 }
 
 export interface Holder extends PlaceInFile {
@@ -73,7 +70,7 @@ export interface Holder extends PlaceInFile {
   via: string
 }
 
-/** The place in the file: the rule, the binding if its role is not in the files, or the subject. */
+/** The place in the file: the rule, the binding of a default role, or the subject. */
 interface PlaceInFile {
   uri: string
   /** The 0-based index of the document in the file. */
@@ -82,3 +79,6 @@ interface PlaceInFile {
   /** "rules[0]" */
   path: string
 }
+
+/** If the request is invalid, or is not one to the API server, the lists are empty and `problem` says why. */
+export type HoldersResult = Holders & { problem?: RequestProblem }

@@ -24,8 +24,13 @@ export interface Reach {
   rules: ReachRule[]
   /** Assumptions on which an answer depends, because network plugins differ. */
   assumes: 'ipBlock-pod-ip'[]
-  /** The condition under which the answers are right. */
-  onlyIf?: string
+  /**
+   * What can change the answer as a whole, such as "whether overlays/prod is applied"; empty if nothing can. What only concerns
+   * some connections is in their verdicts.
+   */
+  dependsOn: string[]
+  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
+  deployments: string[]
   /** The number of workloads that are omitted, because there are too many. */
   leftOut: number
 }
@@ -103,7 +108,7 @@ export interface ReachSide {
   policies: number[]
   /**
    * What can change the result, which is for the NetworkPolicies as written: "CiliumNetworkPolicy shop/web", "template
-   * values, patches or unreadable text".
+   * values, patches or unreadable text", "the labels of shop/db".
    */
   dependsOn?: string
 }

@@ -7,10 +7,75 @@
 export const INPUT_LIMITS = {
   /** The objects that all kustomizations build together. Each level of kustomizations can double them. */
   builtObjects: 300_000,
+  /** The levels of kustomizations that take in each other. */
+  kustomizationDepth: 50,
+  /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. */
+  alternatives: 64,
+  /** The rules that all aggregated ClusterRoles collect, and the levels of such roles. Each can select all the others. */
+  aggregation: { rules: 2_000_000, depth: 100 },
+  /** The permissions that are listed for one user. Many bindings can grant a role with many rules. */
+  listedPermissions: 20_000,
+  /** The API groups times resources of a role's rule whose entries are checked. */
+  resourcePairs: 10_000,
+  /** The verbs times groups times resources of a rule that are compared. A fix for a larger rule does not count as safe. */
+  comparedPermissions: 2_000,
+  /**
+   * The comparisons of a value with an audit rule in one search for the requests that reach rules: about a second. A small
+   * policy can distinguish billions of requests, so its size cannot be the limit.
+   */
+  auditComparisons: 10_000_000,
+  /** What is kept of an audit log. Longer lines count as damaged; with more different events, small sources are estimated. */
+  auditLog: { lineBytes: 64_000_000, differentEvents: 100_000 },
+  /** The pairs of ends in a list of connections. More do not fit into memory, or into the longest JavaScript string. */
+  reachPairs: 2_000_000,
+  /** The bytes of a file that is found in a folder. */
+  foundFileBytes: 1_000_000,
+  /** The bytes of a file that the user names, and of the output of a program. */
+  namedFileBytes: 256_000_000,
+  /** The characters of all manifests that are found in folders. Each takes 40 to 80 bytes of memory. */
+  manifestsLength: 20_000_000,
+  /** The files that an editor finds in its folders. */
+  workspaceFiles: 20_000,
+  /** The values of an object that rules run on, as `sizeOf` counts them. An audit policy with 2,000 rules has 43,000. */
+  objectValues: 50_000,
+  /** The problems of one document. Each takes memory, and a generated List can have millions. */
+  documentProblems: 50_000,
+  /** The "expect" comments of a document, and the comments that an editor answers at once. */
+  requestComments: 1_000,
+  /** The objects that one kubectl command names. Each is a request, and types and names multiply. */
+  commandObjects: 500,
+  /** The patterns that the braces of a glob expand to. Each pair of braces can double them. */
+  globAlternatives: 256,
+  /** How often a text is read again to try fixes. Fixes that overlap need a round each. */
+  fixRounds: 100,
 } as const
 
 /** These only shorten what people read. A shortened list says how much is left out. */
 export const DISPLAY_LIMITS = {
   /** The steps of one answer in an editor. */
   steps: 1_000,
+  /** The names in a sentence. */
+  names: 4,
+  /** The items of a list in a hover or a line of output. */
+  items: 12,
+  /** The pairs of different workloads in a list of connections whose denials name their policies. */
+  pairsWithDenials: 100_000,
+  /** The rows of a list that is read as a whole, and the choices of a menu. */
+  rows: 50,
+  /** The entries of a list that an editor scrolls, such as the problems or the outline of a file. */
+  entries: 1_000,
+  /** The columns of a table. A wider one becomes a list. */
+  columns: 16,
+  /** What an editor's page of connections shows. */
+  connectionsPage: { lists: 40, rows: 2_000 },
+  /** What a picture of connections shows. */
+  picture: { nodes: 32, edges: 64 },
+  /** The characters of a quoted value or a name. */
+  valueLength: 60,
+  /** The characters of a text at the end of a line. */
+  hintLength: 120,
+  /** The characters of a message. */
+  messageLength: 1_000,
+  /** The characters of an audit policy whose code lens shows its coverage. A longer one would delay the next keystroke. */
+  coverageLensLength: 15_000,
 } as const

@@ -10,17 +10,14 @@ export function memoize<Question, Answer>(ask: (question: Question) => Answer): 
   }
 }
 
-/** Most requests are about up to three namespaces. */
-const MAX_KEPT = 4
-
-/** The same for any number of different questions: only the last few results are kept. */
-export function memoizeLast<Answer>(ask: (question: string) => Answer): (question: string) => Answer {
+/** The same for any number of different questions: only the last results are kept. Most requests name up to three namespaces. */
+export function memoizeLast<Answer>(ask: (question: string) => Answer, kept = 4): (question: string) => Answer {
   const answers = new Map<string, Answer>()
   return question => {
     const answer = answers.get(question) ?? ask(question)
     answers.delete(question)
     answers.set(question, answer)
-    if (answers.size > MAX_KEPT) answers.delete(answers.keys().next().value as string)
+    if (answers.size > kept) answers.delete(answers.keys().next().value as string)
     return answer
   }
 }

@@ -1,8 +1,5 @@
-/**
- * Work that can pause after each step, so that the language server can answer other requests or cancel it. A step can yield
- * its cost: about a microsecond for each unit, but estimated from sizes, so that limits are the same on every machine.
- */
-export type Task<T> = Generator<number | undefined, T, void>
+/** Work that can pause after each step, so that the language server can answer other requests or cancel it. */
+export type Task<T> = Generator<undefined, T, void>
 
 /** Runs all steps without pausing. */
 export function runSync<T>(steps: Task<T>): T {
@@ -46,14 +43,5 @@ export function onceTask<T>(start: () => Task<T>): () => Task<T> {
       yield
     }
     return last.value
-  }
-}
-
-/** The same work, at a fraction of its cost. */
-export function* withCostShare<T>(steps: Task<T>, share: number): Task<T> {
-  for (;;) {
-    const step = steps.next()
-    if (step.done) return step.value
-    yield (step.value ?? 0) * share
   }
 }

@@ -41,3 +41,6 @@ export function numbersOf(indexes: readonly number[]): string {
 
 /** "1 rule", "2 rules" */
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
+
+/** "50,000". `toLocaleString` would load the data of locales, which slows the start. */
+export const formatCount = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')

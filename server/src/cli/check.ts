@@ -1,14 +1,16 @@
 import { resolve } from 'node:path'
 import type { CheckOptions, Preset, Problem, Severity } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { listOr } from '../base/wording.ts'
-import { check as checkTexts } from '../features/check/diagnostics.ts'
+import { checkSnapshot } from '../features/check/diagnostics.ts'
 import { isCause } from '../features/fix/fix-rounds.ts'
 import { fixTexts } from '../features/fix/fix-texts.ts'
 import { formatMinor, NEWEST } from '../kubernetes/version.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { MAX_FOUND_FILE_SIZE, readFile } from '../node/files/read-file.ts'
+import { readFile } from '../node/files/read-file.ts'
 import { PRESETS } from '../rules/presets.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { hasSupportedObjects } from '../workspace/supported-objects.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { readArguments } from './arguments.ts'
@@ -16,8 +18,9 @@ import { readBaseline } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, isRendered, requireInput, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { type FileGroup, type FilesToCheck, optionsOf, readFilesToCheck } from './files-to-check.ts'
+import { type FileGroup, type FilesToCheck, optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from './formats/index.ts'
+import { reportMissingBases, reportUnknownChanges } from './gaps.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
@@ -114,7 +117,10 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const files = workload.groups.flatMap(group => group.files)
   const baseline = values.baseline === undefined ? undefined : await readBaseline(values.baseline, files, terminal)
   if (values.fix) failIncomplete(workload.groups, terminal)
-  const results = workload.groups.map(group => checkGroup(group, { ...given, baseline }, { ...values, least }))
+  reportMissingBases(workload.groups, terminal)
+  const results = workload.groups.map(group =>
+    checkGroup(group, { ...given, baseline }, { ...values, least }, terminal),
+  )
   const written: GroupResult[] = []
   for (const result of results) written.push(await writeFixed(result, { ...given, baseline }, terminal))
   if (values.fix)
@@ -149,12 +155,26 @@ interface GroupResult {
   rejected: string[]
 }
 
-function checkGroup(group: FileGroup, given: CheckOptions, { fix, unsafe = false, least }: FixOptions): GroupResult {
+/** Nothing is reported about the kustomizations that were only read because they are around the files. */
+const checkIn = (snapshot: Snapshot, { around }: FileGroup, options: CheckOptions): Problem[] =>
+  checkSnapshot(snapshot, options).filter(({ uri }) => !around.some(one => one.uri === uri))
+
+const checkTexts = (files: readonly SourceText[], group: FileGroup, options: CheckOptions): Problem[] =>
+  checkIn(snapshotOf([{ ...group, files }], options), group, options)
+
+function checkGroup(
+  group: FileGroup,
+  given: CheckOptions,
+  { fix, unsafe = false, least }: FixOptions,
+  terminal: Terminal,
+): GroupResult {
   const options = optionsOf(group, given)
   const texts = group.files.map(({ uri, text }) => ({ uri, text }))
-  const checkAmong = (changed: readonly SourceText[]) => checkTexts([...changed, ...group.around], options)
+  const snapshot = snapshotOf([group], options)
+  reportUnknownChanges(snapshot, terminal)
+  const checkAmong = (changed: readonly SourceText[]) => checkTexts(changed, group, options)
   if (!fix || group.config?.isComplete === false)
-    return { group, texts, problems: checkAmong(texts), fixed: new Map(), rejected: [] }
+    return { group, texts, problems: checkIn(snapshot, group, options), fixed: new Map(), rejected: [] }
   const writable = new Set(group.files.filter(file => file.writable).map(({ uri }) => uri))
   return {
     group,
@@ -184,9 +204,7 @@ async function writeFixed(result: GroupResult, given: CheckOptions, terminal: Te
   for (const source of result.texts) texts.push(await write(source))
   for (const uri of rejected) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
   const isWritten = texts.every((source, i) => source === result.texts[i])
-  return isWritten
-    ? result
-    : { ...result, texts, problems: checkTexts([...texts, ...group.around], optionsOf(group, given)) }
+  return isWritten ? result : { ...result, texts, problems: checkTexts(texts, group, optionsOf(group, given)) }
 }
 
 /** A configuration with a mistake may mean to ignore files, so nothing that it applies to is fixed. */
@@ -223,7 +241,7 @@ function toReport(
   const known = new Set(texts.map(({ uri }) => uri))
   const led = [...new Set(found.map(({ uri }) => uri))]
     .filter(uri => !known.has(uri))
-    .map(uri => ({ uri, text: decodeText(readFile(resolve(terminal.cwd, uri), MAX_FOUND_FILE_SIZE)).text }))
+    .map(uri => ({ uri, text: decodeText(readFile(resolve(terminal.cwd, uri), INPUT_LIMITS.foundFileBytes)).text }))
   return {
     kubernetesVersion: [...new Set(versions)].join(', ') || (given.kubernetesVersion ?? formatMinor(NEWEST)),
     problems,

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import type { SourceText } from '../api/text.ts'
 import { acceptedPolicyOf, coverage as coverageOf, policyIn } from '../features/query/coverage.ts'
-import { limitsInWords } from '../features/query/coverage-rows.ts'
+import { GAPS, limitsInWords } from '../features/query/coverage-rows.ts'
 import { auditLogQuery, ENGINES } from '../node/audit-log/sql.ts'
 import { readArguments } from './arguments.ts'
 import { readLogs } from './audit-log.ts'
@@ -81,8 +81,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const log = logs && (await readLogs(logs, accepted, terminal))
   await terminal.out(formatCoverage({ ...found, ...(log && { log }) }, format, terminal), format)
   if (values.baseline === undefined) return 0
-  if (found.changes) return found.changes.length > 0 || found.isPartlyCompared ? 1 : 0
-  if (!found.undecided) {
+  if (found.changes) return found.changes.length > 0 || found.dependsOn.includes(GAPS.notCompared) ? 1 : 0
+  if (!found.dependsOn.includes(GAPS.tooDifferent)) {
     terminal.err(
       'whichrule: nothing was compared, because the baseline has no audit policy that kube-apiserver accepts.',
     )

@@ -12,6 +12,7 @@ import { RenderError } from '../node/deployments/run-tool.ts'
 import { createSourceMap, type SourceMap } from '../node/deployments/source-map.ts'
 import { configurationFinder, withSlashes } from '../node/files/configuration.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
 import { CommandError } from './command.ts'
 import type { Terminal } from './terminal.ts'
 import type { TextFile } from './text-file.ts'
@@ -25,9 +26,11 @@ export const DEPLOYMENT_OPTIONS = {
   release: { type: 'string' },
   context: { type: 'string' },
   deployment: { type: 'string' },
+  external: { type: 'boolean' },
 } as const
 
-export const DEPLOYMENT_HELP = `  --kustomize DIR            Also read what "kubectl kustomize DIR" prints. Can be repeated.
+export const DEPLOYMENT_HELP = `  --kustomize DIR            Build this kustomization, instead of all that PATH contains. Can be repeated.
+  --external                 Let kubectl build it, for example if it has remote resources.
   --helm CHART               Also read what "helm template" prints for this chart. Needs --namespace.
   --values FILE, --set K=V, --release NAME
                              Values and release name for --helm.
@@ -38,14 +41,18 @@ export const DEPLOYMENT_HELP = `  --kustomize DIR            Also read what "kub
 export interface DeploymentValues extends Omit<Deployment, 'kustomize'> {
   kustomize?: readonly string[]
   deployment?: string
+  external?: boolean
 }
 
-export const isRendered = ({ kustomize, helm, context }: DeploymentValues): boolean =>
+const namesDeployment = ({ kustomize, helm, context }: DeploymentValues): boolean =>
   (kustomize ?? helm ?? context) !== undefined
+
+/** Whether another program prints the objects. */
+export const isRendered = (values: DeploymentValues): boolean => deploymentSources(values).length > 0
 
 /** A command needs a PATH, or something to render. */
 export function requireInput(command: string, paths: readonly string[], values: DeploymentValues): void {
-  if (paths.length === 0 && !isRendered(values))
+  if (paths.length === 0 && !namesDeployment(values))
     throw new CommandError(`${command} needs a PATH, or - for standard input.`)
 }
 
@@ -53,7 +60,8 @@ export function requireInput(command: string, paths: readonly string[], values: 
 export function withDeployment<V extends DeploymentValues>(values: V, { cwd, fail }: Terminal): V {
   const { deployment: name } = values
   if (name === undefined) return values
-  if (isRendered(values)) throw new CommandError('--deployment cannot be used with --kustomize, --helm or --context.')
+  if (namesDeployment(values))
+    throw new CommandError('--deployment cannot be used with --kustomize, --helm or --context.')
   const file = configurationFinder(cwd, fail)({ path: undefined })
   const all = file?.config.deployments ?? {}
   if (!file || !Object.hasOwn(all, name)) {
@@ -72,18 +80,28 @@ export interface DeploymentSource {
   deployment: Deployment
 }
 
-export function deploymentSources({ kustomize = [], helm, context, ...values }: DeploymentValues): DeploymentSource[] {
+export function deploymentSources({
+  kustomize = [],
+  helm,
+  context,
+  external,
+  ...values
+}: DeploymentValues): DeploymentSource[] {
   const ofHelm = (['values', 'set', 'release'] as const).find(key => values[key] !== undefined)
   if (helm === undefined && ofHelm) throw new CommandError(`--${ofHelm} needs --helm CHART.`)
   return [
-    ...kustomize.map(path => ({ option: `--kustomize ${path}`, path, deployment: { kustomize: path } })),
+    ...(external ? kustomize : []).map(path => ({
+      option: `--kustomize ${path}`,
+      path,
+      deployment: { kustomize: path },
+    })),
     ...(helm === undefined ? [] : [{ option: `--helm ${helm}`, path: helm, deployment: { ...values, helm } }]),
     ...(context === undefined ? [] : [{ option: `--context ${context}`, path: '.', deployment: { context } }]),
   ]
 }
 
 export interface RenderedFile {
-  file: TextFile
+  file: TextFile & Pick<SourceFile, 'lacks'>
   toSources: SourceMap
 }
 
@@ -103,7 +121,7 @@ export async function renderSource(
     const source = { uri: deploymentTitle(deployment), text: renderedText(rendering) }
     const uriOf = (file: string) => withSlashes(relative(realpathSync(cwd), file))
     return {
-      file: { ...source, path: undefined, byteOrderMark: false, writable: false },
+      file: { ...source, path: undefined, byteOrderMark: false, writable: false, lacks: rendering.lacks },
       toSources: createSourceMap(source, rendering, uriOf),
     }
   } catch (error) {

@@ -1,8 +1,9 @@
 import type { ExplainOptions, Explanation } from '../api/explanation.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
-import { createExplainer } from '../features/query/explain.ts'
+import { runSync } from '../base/task.ts'
+import { explainRequest } from '../features/query/explain.ts'
 import { parseRequest } from '../request/parse-request.ts'
-import { filesOf } from '../workspace/request-files.ts'
+import { requestFilesOf } from '../workspace/request-files.ts'
 import { readArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import {
@@ -13,9 +14,9 @@ import {
   withDeployment,
 } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { allTexts, optionsOf, readFilesToCheck } from './files-to-check.ts'
+import { optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
 import { answersAs, EXPLANATION_FORMATS } from './formats/explanation.ts'
-import { reportMissingBases } from './missing-bases.ts'
+import { reportMissingBases } from './gaps.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
@@ -152,10 +153,11 @@ async function createAnswers(
   const { groups, toSources } = await readFilesToCheck(paths, terminal, deployment, options)
   reportMissingBases(groups, terminal)
   const settings = groups.map(group => optionsOf(group, options))
-  const explainers = groups.map((group, i) => createExplainer(allTexts(group), settings[i]))
+  const snapshots = groups.map((group, i) => snapshotOf([group], settings[i] ?? {}))
   return {
-    answer: request => toSources(explainers.flatMap(explainer => explainer(request))),
-    files: filesOf(groups.flatMap(group => group.files)),
+    answer: request =>
+      toSources(snapshots.flatMap((snapshot, i) => runSync(explainRequest(request, snapshot, settings[i])))),
+    files: requestFilesOf(snapshots.length === 1 && snapshots[0] ? snapshots[0] : snapshotOf(groups, options)),
     namespace: settings[0]?.namespace,
   }
 }

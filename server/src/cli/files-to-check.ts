@@ -1,14 +1,18 @@
-import { posix, resolve } from 'node:path'
+import { posix, relative, resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { limitToNewest } from '../kubernetes/version.ts'
 import type { SourceMap } from '../node/deployments/source-map.ts'
-import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
+import { type ConfigFile, configurationFinder, withSlashes } from '../node/files/configuration.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { MAX_FOUND_FILE_SIZE, readFile } from '../node/files/read-file.ts'
+import { readFile } from '../node/files/read-file.ts'
 import { KUSTOMIZATION_FILES } from '../workspace/kustomize/kustomization.ts'
+import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import { fileOfText } from '../workspace/source-file.ts'
 import { type DeploymentValues, deploymentSources, renderSource } from './deployment.ts'
 import { findFiles } from './files.ts'
+import { kustomizationFiles } from './kustomization-files.ts'
 import { noteNewerVersions } from './options.ts'
 import type { Terminal } from './terminal.ts'
 import { readFiles, type TextFile } from './text-file.ts'
@@ -20,6 +24,8 @@ export interface FileGroup {
   files: TextFile[]
   /** The kustomizations of files that are named one by one. Nothing is reported about them. */
   around: SourceText[]
+  /** The kustomizations that options name. They replace the search. */
+  overlays: readonly string[] | undefined
 }
 
 export interface FilesToCheck {
@@ -42,7 +48,10 @@ export async function readFilesToCheck(
   const sources = deploymentSources(deployment)
   const configOf = configurationFinder(terminal.cwd, terminal.fail)
   const groups = new Map<ConfigFile | undefined, TextFile[]>()
-  const found = findFiles(words, terminal.cwd)
+  const overlays = deployment.external
+    ? undefined
+    : deployment.kustomize?.map(folder => withSlashes(relative(terminal.cwd, resolve(terminal.cwd, folder))))
+  const found = findFiles([...words, ...kustomizationFiles(overlays ?? [], terminal.cwd)], terminal.cwd)
   const wanted = found.filter(file => !configOf(file)?.ignores(file))
   const read = await readFiles(wanted, terminal)
   const add = (config: ConfigFile | undefined, file: TextFile): void => {
@@ -61,10 +70,13 @@ export async function readFilesToCheck(
   const list = Array.from(groups, ([config, files]) => ({
     config,
     files,
-    around: kustomizationsAround(
-      files.flatMap(({ uri, path }) => (path === undefined ? [] : [uri])),
-      terminal.cwd,
-    ),
+    overlays,
+    around: overlays
+      ? []
+      : kustomizationsAround(
+          files.flatMap(({ uri, path }) => (path === undefined ? [] : [uri])),
+          terminal.cwd,
+        ),
   }))
   noteNewerVersions(
     list.map(({ config }) => given.kubernetesVersion ?? config?.config.kubernetesVersion),
@@ -78,8 +90,18 @@ export async function readFilesToCheck(
   }
 }
 
-/** Everything that answers about the files are based on. */
-export const allTexts = ({ files, around }: FileGroup): SourceText[] => [...files, ...around]
+/** The files of one or more groups, with the kustomizations around them. */
+export const snapshotOf = (
+  groups: readonly (Omit<FileGroup, 'files'> & { files: readonly SourceText[] })[],
+  options: CheckOptions,
+): Snapshot =>
+  createSnapshot(
+    groups.flatMap(({ files, around }) => [...files, ...around]).map(file => fileOfText(file, options)),
+    {
+      ...options,
+      overlays: groups[0]?.overlays,
+    },
+  )
 
 /** Command-line options override the configuration; presets and feature gates are merged one by one. */
 export function optionsOf({ config }: Pick<FileGroup, 'config'>, given: CheckOptions): CheckOptions {
@@ -110,7 +132,9 @@ function kustomizationsAround(uris: readonly string[], cwd: string): SourceText[
     .flatMap(uri => {
       try {
         const path = resolve(cwd, uri)
-        return typeAt(path) === 'file' ? [{ uri, text: decodeText(readFile(path, MAX_FOUND_FILE_SIZE)).text }] : []
+        return typeAt(path) === 'file'
+          ? [{ uri, text: decodeText(readFile(path, INPUT_LIMITS.foundFileBytes)).text }]
+          : []
       } catch {
         return []
       }

@@ -1,7 +1,8 @@
 import { relative, resolve } from 'node:path'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { withSlashes } from '../node/files/configuration.ts'
-import { isDamaged, isManifest, MAX_FOUND_FILE_SIZE, MAX_NAMED_FILE_SIZE } from '../node/files/read-file.ts'
+import { isDamaged, isManifest } from '../node/files/read-file.ts'
 import { CommandError } from './command.ts'
 import { type FoundFile, filesBelow, typeAt } from './walk.ts'
 
@@ -46,12 +47,12 @@ function filesOf(word: string, cwd: string): InputFile[] {
   if (word === '') throw new CommandError('PATH cannot be empty.')
   const descriptor = descriptorOf(word)
   if (descriptor !== undefined) {
-    return [{ uri: word === '-' ? STDIN_URI : word, path: undefined, descriptor, limit: MAX_NAMED_FILE_SIZE }]
+    return [{ uri: word === '-' ? STDIN_URI : word, path: undefined, descriptor, limit: INPUT_LIMITS.namedFileBytes }]
   }
   const path = resolve(cwd, word)
   const type = typeOf(path)
   if (type === 'folder') return inFolder(word, path)
-  if (type || isDamaged(path)) return [{ uri: withSlashes(word), path, limit: MAX_NAMED_FILE_SIZE }]
+  if (type || isDamaged(path)) return [{ uri: withSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes }]
   if (isGlob(word)) return ofGlob(word, cwd)
   throw new CommandError(`${word}: no such file or folder.`)
 }
@@ -93,7 +94,7 @@ function ofGlob(word: string, cwd: string): InputFile[] {
 
 const inputOf = (uri: string, { path, problem }: FoundFile): InputFile => ({
   uri,
-  limit: MAX_FOUND_FILE_SIZE,
+  limit: INPUT_LIMITS.foundFileBytes,
   path,
   problem,
 })

@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { findProgram, programFolders } from '../node/files/program.ts'
-import { MAX_NAMED_FILE_SIZE } from '../node/files/read-file.ts'
 import { CommandError } from './command.ts'
 
 /** Git failed; the message is what Git says about it, and can be empty. */
@@ -15,10 +15,10 @@ type GitFailure = NodeJS.ErrnoException & { status: number | null; stderr: Buffe
 const SETTINGS = ['core.fsmonitor=', 'core.hooksPath=/dev/null', 'fetch.bundleURI=']
 
 /** A repository can contain a named pipe where Git expects a file, or a small object that unpacks to any size. */
-const LIMITS = { timeout: 60_000, maxBuffer: MAX_NAMED_FILE_SIZE }
+const LIMITS = { timeout: 60_000, maxBuffer: INPUT_LIMITS.namedFileBytes }
 const BEYOND: Record<string, string> = {
   ETIMEDOUT: 'Git did not answer within a minute',
-  ENOBUFS: `the files of the revision are larger than ${MAX_NAMED_FILE_SIZE / 1_000_000} MB`,
+  ENOBUFS: `the files of the revision are larger than ${INPUT_LIMITS.namedFileBytes / 1_000_000} MB`,
 }
 
 /**

@@ -1,16 +1,17 @@
 import type { ExplainOptions } from '../api/explanation.ts'
 import type { Holder } from '../api/permissions.ts'
-import type { SourceText } from '../api/text.ts'
-import { permissions as permissionsOf, whoMay } from '../features/query/permissions.ts'
+import { runSync } from '../base/task.ts'
+import { listHolders, listPermissions } from '../features/query/permissions.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
-import { filesOf } from '../workspace/request-files.ts'
+import { requestFilesOf } from '../workspace/request-files.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { readArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, requireInput, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { allTexts, optionsOf, readFilesToCheck } from './files-to-check.ts'
+import { optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
 import { holdersText, permissionsText } from './formats/permissions.ts'
-import { reportMissingBases } from './missing-bases.ts'
+import { reportMissingBases } from './gaps.ts'
 import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption } from './options.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -69,11 +70,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const given = { namespace: namespaceOption(values.namespace) }
   const { groups, toSources } = await readFilesToCheck(positionals, terminal, values, given)
   reportMissingBases(groups, terminal)
-  const files = groups.flatMap(allTexts)
   const options = groups[0] ? optionsOf(groups[0], given) : given
-  if (values.request !== undefined) return tellHolders(values.request, files, options, format, terminal)
+  const snapshot = snapshotOf(groups, options)
+  if (values.request !== undefined) return tellHolders(values.request, snapshot, options, format, terminal)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
-  const found = toSources(permissionsOf(files, who, options))
+  const found = toSources(runSync(listPermissions(who, snapshot, options)))
   await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : permissionsText(found, terminal), format)
   // Answers name service accounts like this, but for the API server it is the name of another user.
   if (found.permissions.length === 0 && /^[a-z0-9-]+\/[a-z0-9.-]+$/.test(who.user)) {
@@ -84,22 +85,22 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
 
 async function tellHolders(
   text: string,
-  files: readonly SourceText[],
+  snapshot: Snapshot,
   options: ExplainOptions,
   format: (typeof FORMATS)[number],
   terminal: Terminal,
 ): Promise<ExitStatus> {
-  const parsed = parseRequest(text, filesOf(files), options.namespace)
+  const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace)
   if ('problem' in parsed) throw new CommandError(`--request: ${parsed.problem.message}`)
   const request = mainRequest(parsed)
   if (!request) throw new CommandError('--request: this is not a request to the API server.')
-  const found = whoMay(files, request, options)
+  const found = runSync(listHolders(request, snapshot, options))
   await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : holdersText(found, request, terminal), format)
   // Who asks about "get" usually wants to know who can read the Secret.
   if ('resource' in request && request.resource === 'secrets' && request.verb === 'get') {
     const listed = new Set(found.holders.map(subjectKey))
     const verb = ['list', 'watch'].find(verb =>
-      whoMay(files, { ...request, verb }, options).holders.some(one => !listed.has(subjectKey(one))),
+      runSync(listHolders({ ...request, verb }, snapshot, options)).holders.some(one => !listed.has(subjectKey(one))),
     )
     if (verb) terminal.err(`whichrule: others can read Secrets with "${verb}". Ask about this verb as well.`)
   }

@@ -1,13 +1,15 @@
-import { createReach, READABLE, type ReachedWorkload } from '../features/query/reach.ts'
+import { runSync } from '../base/task.ts'
+import { listConnections, listWorkloads, READABLE } from '../features/query/reach.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { titleIn } from '../objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../output/connections/formats.ts'
 import { readArguments } from './arguments.ts'
+import { paintFor } from './color.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, requireInput, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { allTexts, optionsOf, readFilesToCheck } from './files-to-check.ts'
-import { reportMissingBases } from './missing-bases.ts'
+import { optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
+import { reportMissingBases } from './gaps.ts'
 import {
   CLUSTER_OPTIONS,
   choiceOption,
@@ -74,20 +76,21 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   }
   const { groups, toSources } = await readFilesToCheck(positionals, terminal, values, options)
   reportMissingBases(groups, terminal)
-  const texts = groups.flatMap(allTexts)
-  const { workloads, ask } = createReach(texts, groups[0] ? optionsOf(groups[0], options) : options)
-  rejectUnknown(workloads, workload)
-  const found = toSources(ask({ workload }, format === 'json' ? undefined : READABLE))
+  const settings = groups[0] ? optionsOf(groups[0], options) : options
+  const snapshot = snapshotOf(groups, settings)
+  rejectUnknown(listWorkloads(snapshot, settings), workload)
+  const mostConnections = format === 'json' ? undefined : READABLE
+  const found = toSources(runSync(listConnections(snapshot, { ...settings, workload, mostConnections })))
   if (found.inScope === 0) {
     terminal.err('whichrule: no workloads in these files.')
     return 1
   }
-  await terminal.out(formatReach(found, format), format)
+  await terminal.out(formatReach(found, format, paintFor(terminal.color).dim), format)
   return 0
 }
 
 /** An unknown name is more likely a typo than a request for an empty answer. */
-function rejectUnknown(workloads: readonly ReachedWorkload[], workload: string | undefined): void {
+function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string | undefined): void {
   if (workloads.length === 0 || workload === undefined) return
   if (!/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
     throw new CommandError(`--workload ${workload}: use NAMESPACE/NAME, NAMESPACE/KIND/NAME or 'NAMESPACE/*'.`)

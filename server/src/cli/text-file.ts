@@ -1,10 +1,11 @@
 import { createReadStream } from 'node:fs'
 import { groupBy } from '../base/group-by.ts'
+import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/decode.ts'
-import { MAX_FOUND_FILE_SIZE, readFile, readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
+import { readFile, readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { replaceFile } from '../node/files/replace-file.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
-import { createManifestRoom, MAX_TOTAL_SIZE } from '../workspace/manifest-room.ts'
+import { createManifestRoom } from '../workspace/manifest-room.ts'
 import type { InputFile } from './files.ts'
 import type { Terminal } from './terminal.ts'
 import { OutsideError } from './walk.ts'
@@ -16,7 +17,7 @@ export interface TextFile extends DecodedText {
   path: string | undefined
 }
 
-const TOO_MANY = `the manifests in the folders have more than ${MAX_TOTAL_SIZE / 1_000_000} MB in total`
+const TOO_MANY = `the manifests in the folders have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB in total`
 
 /**
  * Reads all readable files. The others are reported, and the command fails at its end. It does not fail because of files that are
@@ -27,7 +28,7 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   const hasRoom = createManifestRoom()
   const skipped: { uri: string; reason: string }[] = []
   for (const file of files) {
-    const isFound = file.limit === MAX_FOUND_FILE_SIZE
+    const isFound = file.limit === INPUT_LIMITS.foundFileBytes
     try {
       const input = await readInput(file, terminal.stdin)
       if (!isFound || hasRoom(file.uri, input.text)) read.push(input)
@@ -49,11 +50,10 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   return read
 }
 
-const MAX_NAMED = 10
-
 function describeSkipped([first, ...others]: readonly string[], reason: string): string {
-  const rest = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : ''
-  const more = others.length > 0 ? ` The same applies to ${others.slice(0, MAX_NAMED).join(', ')}${rest}.` : ''
+  const rest = others.length > DISPLAY_LIMITS.items ? ` and ${others.length - DISPLAY_LIMITS.items} more` : ''
+  const more =
+    others.length > 0 ? ` The same applies to ${others.slice(0, DISPLAY_LIMITS.items).join(', ')}${rest}.` : ''
   return `${first} was skipped: ${reason}. To read it, pass its path.${more}`
 }
 

@@ -7,6 +7,7 @@ import type { AccessObject } from './access.ts'
 import { type Chart, readChart } from './chart.ts'
 import { workloadAt } from './find-workload.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
+import { hasTemplateLabels } from './pod-labels.ts'
 import { readAccess } from './read-access.ts'
 import { readCaller } from './read-caller.ts'
 import { type Definition, readDefinition } from './read-definition.ts'
@@ -40,7 +41,7 @@ export interface ManifestCluster {
   workloads: readonly Workload[]
   /** All that the files contain, also those that a later one with the same name replaces. */
   writtenWorkloads: readonly Workload[]
-  /** The Pods of a running cluster whose workload is also known, and represents them. */
+  /** The Pods that their workload represents. A Pod with labels of its own is one of `workloads`, also if it has an owner. */
   replicas: readonly Workload[]
   services: readonly Service[]
   routes: readonly Route[]
@@ -104,8 +105,11 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
   const writtenWorkloads = parts.flatMap(part => part.workloads)
   const all = latest(writtenWorkloads)
   const makers = groupByNamespace(all.filter(({ kind }) => kind !== 'Pod'))
-  const isReplica = ({ kind, name, namespace, metadata }: Workload): boolean =>
-    kind === 'Pod' && metadata.ownerReferences.length > 0 && workloadAt(makers.get(namespace) ?? [], name) !== undefined
+  const isReplica = (pod: Workload): boolean => {
+    const isOwned = pod.kind === 'Pod' && pod.metadata.ownerReferences.length > 0
+    const owner = isOwned ? workloadAt(makers.get(pod.namespace) ?? [], pod.name) : undefined
+    return owner !== undefined && hasTemplateLabels(pod, owner.workload)
+  }
   const replicas = all.filter(isReplica)
   const workloads = replicas.length === 0 ? all : all.filter(one => !isReplica(one))
   const services = latest(parts.flatMap(part => part.services.map(service => ({ ...service, kind: 'Service' }))))

@@ -34,7 +34,6 @@ const byLikelihood = (a: Workload, b: Workload): number =>
 /** What controllers append to a workload's name for its pods: an ordinal, or hashes (util/rand). */
 const SUFFIXES: Readonly<Record<string, RegExp>> = {
   StatefulSet: /^-\d{1,6}$/,
-  Deployment: /^-[0-9a-z]{1,10}-[0-9a-z]{5}$/,
   ReplicaSet: /^-[0-9a-z]{5}$/,
   ReplicationController: /^-[0-9a-z]{5}$/,
   DaemonSet: /^-[0-9a-z]{5}$/,
@@ -42,8 +41,13 @@ const SUFFIXES: Readonly<Record<string, RegExp>> = {
   CronJob: /^-\d{8,11}-[0-9a-z]{5}$/,
 }
 
+/** A Deployment, a Rollout and a DeploymentConfig create their pods through an object for each revision. */
+const THROUGH_REVISION = /^-[0-9a-z]{1,10}-[0-9a-z]{5}$/
+
 const isNameFrom = (podName: string, { kind, name }: Workload): boolean =>
-  name !== '' && podName.startsWith(name) && (SUFFIXES[kind]?.test(podName.slice(name.length)) ?? false)
+  name !== '' && podName.startsWith(name) && suffixOf(kind).test(podName.slice(name.length))
+
+const suffixOf = (kind: string): RegExp => (Object.hasOwn(SUFFIXES, kind) && SUFFIXES[kind]) || THROUGH_REVISION
 
 /** Pods with these labels, to find their ports. Pods without other labels come first. */
 export function likeWorkload(workloads: readonly Workload[], labels: Labels): Workload | undefined {

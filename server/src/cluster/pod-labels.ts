@@ -10,16 +10,32 @@ const POD_INDEX = 'apps.kubernetes.io/pod-index'
 const JOB_NAMES = ['job-name', 'batch.kubernetes.io/job-name']
 
 /** The labels that controllers add, with values that differ between the pods of a workload. */
-const VARYING: Readonly<Record<string, readonly string[]>> = { StatefulSet: [POD_NAME, POD_INDEX], CronJob: JOB_NAMES }
+const VARYING = new Map(Object.entries({ StatefulSet: [POD_NAME, POD_INDEX], CronJob: JOB_NAMES }))
 
-export const VARYING_LABELS: readonly string[] = Object.values(VARYING).flat()
+export const VARYING_LABELS: readonly string[] = [...VARYING.values()].flat()
+
+/** The labels with which the built-in controllers tell their pods and revisions apart. */
+const CONTROLLER_LABELS: ReadonlySet<string> = new Set([
+  ...VARYING_LABELS,
+  'pod-template-hash',
+  'pod-template-generation',
+  'controller-revision-hash',
+  'controller-uid',
+  'batch.kubernetes.io/controller-uid',
+  'batch.kubernetes.io/job-completion-index',
+])
+
+/** Whether a Pod has the labels of a workload's template, and otherwise only those that controllers add. */
+export const hasTemplateLabels = (pod: Workload, { labels }: Workload): boolean =>
+  [...labels].every(([key, value]) => pod.labels.get(key) === value) &&
+  [...pod.labels.keys()].every(key => labels.has(key) || CONTROLLER_LABELS.has(key))
 
 /** The labels of a workload's running pods, or of one of them, and the keys that the files do not decide. */
 export function runningLabels(workload: Workload, podName?: string): { labels: Labels; openKeys: readonly string[] } {
   const added = addedLabels(workload, podName)
   const openKeys = conditionalKeys(workload)
   if (added.length > 0) return { labels: new Map([...workload.labels, ...added]), openKeys }
-  return { labels: workload.labels, openKeys: [...openKeys, ...(VARYING[workload.kind] ?? [])] }
+  return { labels: workload.labels, openKeys: [...openKeys, ...(VARYING.get(workload.kind) ?? [])] }
 }
 
 function addedLabels({ kind, name }: Workload, podName: string | undefined): [string, string][] {

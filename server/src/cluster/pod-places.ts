@@ -1,5 +1,8 @@
-/** Kinds with a pod or a pod template: their API groups, and where it is. */
-export const POD_PLACES: Readonly<Record<string, { groups: readonly string[]; path: readonly string[] }>> = {
+import type { KubernetesObject } from '../objects/object.ts'
+import { readerOf } from '../objects/struct-reader.ts'
+
+/** The built-in kinds with a pod or a pod template: their API groups, and where it is. */
+const POD_PLACES: Readonly<Record<string, { groups: readonly string[]; path: readonly string[] }>> = {
   Pod: { groups: [''], path: [] },
   ReplicationController: { groups: [''], path: ['spec', 'template'] },
   Deployment: { groups: ['apps', 'extensions'], path: ['spec', 'template'] },
@@ -10,19 +13,50 @@ export const POD_PLACES: Readonly<Record<string, { groups: readonly string[]; pa
   CronJob: { groups: ['batch'], path: ['spec', 'jobTemplate', 'spec', 'template'] },
 }
 
-const WORDS = [
+/** "" is the core group. */
+export const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
+
+/** The path from the root of a workload to its pod or pod template; undefined for other objects. */
+export function podPlaceOf(object: KubernetesObject): readonly string[] | undefined {
+  const { kind, apiVersion } = object
+  if (kind === undefined || apiVersion === undefined) return undefined
+  const builtIn = Object.hasOwn(POD_PLACES, kind) ? POD_PLACES[kind] : undefined
+  if (builtIn?.groups.includes(groupOf(apiVersion))) return builtIn.path
+  // The group of a custom resource has a dot. Without one, this is a built-in kind in the wrong group.
+  return groupOf(apiVersion).includes('.') && hasPodTemplate(object) ? ['spec', 'template'] : undefined
+}
+
+/** Whether an object is a Pod or has a pod template, like a Deployment, an Argo Rollout or a DeploymentConfig. */
+export const isWorkload = (object: KubernetesObject): boolean => podPlaceOf(object) !== undefined
+
+/** A MachineDeployment also has a selector and a template with labels, but the spec in it is not that of a pod. */
+function hasPodTemplate({ root, path }: KubernetesObject): boolean {
+  const spec = readerOf(root, path).struct('spec')
+  const template = spec?.struct('template')
+  if (!spec || !template) return false
+  const pod = template.struct('spec')
+  if (pod?.given('containers')) return true
+  const hasOtherSpec = pod !== undefined && !pod.empty && !pod.incomplete()
+  return !hasOtherSpec && spec.given('selector') && template.struct('metadata')?.given('labels') === true
+}
+
+/** Parts of the names of kinds. Dashboards and alerts have these words too, so they only count after the key. */
+const KINDS = [
   ...Object.keys(POD_PLACES),
   'Namespace',
   'Service',
+  'Ingress',
   'PersistentVolume',
   'StorageClass',
-  'HTTPRoute',
-  'GRPCRoute',
-  'TLSRoute',
-  'TCPRoute',
+  'Route',
   'WebhookConfiguration',
-  'monitoring.coreos.com',
   'RoleBinding',
+  'CustomResourceDefinition',
+]
+const KIND = new RegExp(`kind[\\\\'"]*[ \\t]*:\\s*[\\\\'"]*[A-Za-z]{0,20}(?:${KINDS.join('|')})`)
+
+const WORDS = [
+  'monitoring.coreos.com',
   'authorization.openshift.io/v1',
   'serviceaccounts/token',
   'kubeVersion',
@@ -31,14 +65,15 @@ const WORDS = [
   'projectcalico.org',
   'crd.antrea.io',
   'policy.networking.k8s.io',
-  'CustomResourceDefinition',
 ]
-/** The word "Ingress" alone appears in most policies. */
-const INGRESS = /kind['"]?[ \t]*:[ \t]*['"]?Ingress/
 
 /** false if no object in the text can be part of a cluster (cluster.ts): a quick search for words. */
-export const mayHoldParts = (text: string): boolean => WORDS.some(word => text.includes(word)) || INGRESS.test(text)
+export const mayHoldParts = (text: string): boolean =>
+  KIND.test(text) || WORDS.some(word => text.includes(word)) || mayHoldPodTemplate(text)
 
 const WORKLOAD = new RegExp(`kind['"]?[ \\t]*:[ \\t]*['"]?(?:${Object.keys(POD_PLACES).join('|')})(?:List)?\\b`)
 
-export const mayHoldWorkloads = (text: string): boolean => WORKLOAD.test(text)
+export const mayHoldWorkloads = (text: string): boolean => WORKLOAD.test(text) || mayHoldPodTemplate(text)
+
+const mayHoldPodTemplate = (text: string): boolean =>
+  /\btemplate['"]?[ \t]*:/.test(text) && /\b(?:containers|selector)['"]?[ \t]*:/.test(text)

@@ -2,8 +2,8 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import { readSelector } from '../objects/selectors.ts'
 import { readerOf, type StructReader } from '../objects/struct-reader.ts'
+import { groupOf } from './pod-places.ts'
 import { structs } from './read-route.ts'
-import { groupOf } from './read-workload.ts'
 import type { Route } from './workload.ts'
 
 type ReadTargets = (own: StructReader, namespace: string) => Pick<Route, 'caller' | 'backends'> | undefined
@@ -52,9 +52,6 @@ const calledByApiServer = (clients: readonly (StructReader | undefined)[]): Retu
     })),
 })
 
-/** Each endpoint is read for at most this many namespaces. */
-const MAX_NAMESPACES = 10
-
 /** The namespace of a backend that is in all of them. */
 export const ANY_NAMESPACE = '*'
 
@@ -64,7 +61,7 @@ function monitor(key: string, selected: 'services' | 'pods'): ReadTargets {
     const written = spec?.struct('selector')
     const scope = spec?.struct('namespaceSelector')
     const named = scope?.bool('any') ? [ANY_NAMESPACE] : (scope?.texts('matchNames') ?? [])
-    const namespaces = named.length > 0 ? named.slice(0, MAX_NAMESPACES) : [home]
+    const namespaces = named.length > 0 ? [...new Set(named)] : [home]
     const selector = written && readSelector(written)
     const backends = structs(spec, key).flatMap(endpoint => {
       const port = endpoint.text('port') || endpoint.int32('portNumber')

@@ -1,6 +1,6 @@
 import { readerOf, type StructReader } from '../objects/struct-reader.ts'
 import type { Path } from '../yaml/path.ts'
-import { POD_PLACES } from './pod-places.ts'
+import { podPlaceOf } from './pod-places.ts'
 import type { PodStorage, PodVolume } from './pod-storage.ts'
 import { readClaimSpec } from './read-storage.ts'
 import type { Workload } from './workload.ts'
@@ -28,8 +28,8 @@ export function podStorage(workload: Workload): PodStorage {
 }
 
 /** The pod spec, in a Pod or a template. */
-export function podSpecOf({ object, kind }: Workload): StructReader {
-  const steps = [...(POD_PLACES[kind]?.path ?? []), 'spec']
+export function podSpecOf({ object }: Workload): StructReader {
+  const steps = [...(podPlaceOf(object) ?? []), 'spec']
   const path: Path = [...object.path, ...steps]
   let reader: StructReader | undefined = readerOf(object.root, object.path)
   for (const step of steps) reader = reader?.struct(step)

@@ -3,21 +3,21 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import { readerOf, type StructReader } from '../objects/struct-reader.ts'
 import { isOutputAt } from '../yaml/template/written.ts'
-import { POD_PLACES } from './pod-places.ts'
+import { podPlaceOf } from './pod-places.ts'
 import type { ContainerPort, Workload } from './workload.ts'
 
-/** undefined if it is not a built-in object with pods. */
+/** undefined if the object is not a workload. */
 export function readWorkload(object: KubernetesObject): Workload | undefined {
-  const { kind = '', apiVersion = '' } = object
-  const place = Object.hasOwn(POD_PLACES, kind) ? POD_PLACES[kind] : undefined
-  if (!place?.groups.includes(groupOf(apiVersion))) return undefined
+  const { kind = '' } = object
+  const place = podPlaceOf(object)
+  if (!place) return undefined
   const own = readerOf(object.root, object.path)
   const metadata = readObjectMeta(own)
-  const pod = inner(own, place.path)
+  const pod = inner(own, place)
   const podMetadata = pod === own ? metadata : pod && readObjectMeta(pod)
   const spec = pod?.struct('spec')
   const containers = spec ? readContainers(spec) : { ports: [], incomplete: false }
-  const addresses = kind === 'Pod' ? readAddresses(own.struct('status')) : { podIPs: [], hostIPs: [] }
+  const addresses = pod === own ? readAddresses(own.struct('status')) : { podIPs: [], hostIPs: [] }
   return {
     object,
     kind,
@@ -28,7 +28,7 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
     podPath: podMetadata?.path ?? object.path,
     ports: containers.ports,
     hostNetwork: spec?.bool('hostNetwork') ?? false,
-    mayUseHostNetwork: isOutputAt(object.root, ...place.path, 'spec', 'hostNetwork'),
+    mayUseHostNetwork: isOutputAt(object.root, ...place, 'spec', 'hostNetwork'),
     ...addresses,
     incomplete:
       [own, pod, spec].some(reader => reader?.incomplete()) ||
@@ -36,9 +36,6 @@ export function readWorkload(object: KubernetesObject): Workload | undefined {
       containers.incomplete,
   }
 }
-
-/** "" is the core group. */
-export const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
 
 function inner(own: StructReader, path: readonly string[]): StructReader | undefined {
   let reader: StructReader | undefined = own

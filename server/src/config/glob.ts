@@ -1,15 +1,20 @@
+import { INPUT_LIMITS } from '../base/limits.ts'
+
 /**
  * Globs for paths with "/" between the segments: `*` and `?` within a segment, `**` for any number of segments,
- * `{a,b}` for either (up to 256 combinations). Every other character matches itself. The time is proportional to the
+ * `{a,b}` for either. Every other character matches itself. The time is proportional to the
  * length of the pattern times that of the path.
  */
 export type Glob = (path: string) => boolean
 
 export const isGlob = (text: string): boolean => /[*?{]/.test(text)
 
+/** The patterns without braces; undefined if there are too many. Such a glob only matches itself. */
+export const alternativesOf = (pattern: string): string[] | undefined =>
+  pattern.split(/[{,]/).length > 2 * INPUT_LIMITS.globAlternatives ? undefined : expandBraces(pattern)
+
 export function compileGlob(pattern: string): Glob {
-  const expanded = pattern.length > MAX_WITH_BRACES_LENGTH ? undefined : expandBraces(pattern)
-  const alternatives = (expanded ?? [pattern]).map(segmentsOf)
+  const alternatives = (alternativesOf(pattern) ?? [pattern]).map(segmentsOf)
   return path => {
     const segments = segmentsOf(path)
     return alternatives.some(wanted => wildcard(wanted, segments, '**', segmentMatches))
@@ -48,9 +53,6 @@ function wildcard(
   return pattern.slice(p).every(rest => rest === star)
 }
 
-const MAX_ALTERNATIVES = 256
-const MAX_WITH_BRACES_LENGTH = 1000
-
 /** "a{b,c}d" to "abd" and "acd"; braces without a comma are literal. undefined: too many. */
 function expandBraces(pattern: string): string[] | undefined {
   const brace = firstBrace(pattern)
@@ -59,7 +61,7 @@ function expandBraces(pattern: string): string[] | undefined {
   const heads = brace.choices.map(expandBraces)
   if (!tails || !heads.every(head => head !== undefined)) return undefined
   const all = heads.flat().flatMap(head => tails.map(tail => brace.before + head + tail))
-  return all.length > MAX_ALTERNATIVES ? undefined : all
+  return all.length > INPUT_LIMITS.globAlternatives ? undefined : all
 }
 
 interface Brace {

@@ -1,5 +1,6 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
 import type { Preset } from '../api/problem.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { suggestGate } from '../kubernetes/feature-gates.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { describeNewerVersion, KNOWN_VERSIONS, parseVersionRange, versionProblem } from '../kubernetes/version.ts'
@@ -8,6 +9,7 @@ import { describeUnknownPreset, isPreset } from '../rules/presets.ts'
 import { deref, type Field, fieldsOf } from '../yaml/fields.ts'
 import { type Config, RULE_SETTINGS, type RuleSetting } from './config.ts'
 import { readDeployment } from './deployments.ts'
+import { alternativesOf } from './glob.ts'
 import { readTexts } from './read-texts.ts'
 import { invalidSetting, type Located, type SettingContext, unknown } from './reading.ts'
 
@@ -180,12 +182,15 @@ function readIgnore(value: Located, { report }: SettingContext): string[] | unde
   }
   return value.node.items.flatMap((item, i) => {
     const node = deref(item.value)
-    if (node?.type === 'scalar' && node.text !== '' && !node.text.startsWith('!')) return [node.text]
+    const isPattern = node?.type === 'scalar' && node.text !== '' && !node.text.startsWith('!')
+    if (isPattern && alternativesOf(node.text)) return [node.text]
     const place = node ? { node, path: [...value.path, i] } : value
     report(
       invalidSetting(
         place,
-        'A pattern must be a string such as "vendor/**". Negated patterns ("!") are not supported.',
+        isPattern
+          ? `The braces of this pattern have more than ${INPUT_LIMITS.globAlternatives} combinations. Split it.`
+          : 'A pattern must be a string such as "vendor/**". Negated patterns ("!") are not supported.',
       ),
     )
     return []

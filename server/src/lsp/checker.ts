@@ -1,21 +1,20 @@
 import type { Diagnostic } from 'vscode-languageserver'
-import type { Analyzer } from '../analyzers/analyzer.ts'
-import type { DeployedObjects } from '../analyzers/deployed-objects.ts'
 import type { CheckOptions, Problem } from '../api/problem.ts'
 import { runSync, type Task } from '../base/task.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { readConfig } from '../config/read-config.ts'
-import { checkTask, supportedObjects } from '../features/check/diagnostics.ts'
+import { checkTask } from '../features/check/diagnostics.ts'
 import { finishedProblems } from '../features/check/unfinished.ts'
+import { hasExpectations } from '../features/query/comments/read.ts'
 import { ruleIds } from '../rules/index.ts'
-import type { FindDeployed } from '../workspace/around.ts'
 import type { FindOld } from '../workspace/baseline.ts'
-import type { FindKustomizeUse } from '../workspace/kustomize/kustomize-use.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { Baselines } from './baselines.ts'
 import type { Converter } from './convert.ts'
+import { placeOf } from './located-object.ts'
 import { perDocument, type Results } from './per-document.ts'
 import { documentsOfProblems, type Locate } from './place-diagnostic.ts'
 import { optionsFor } from './server-version.ts'
@@ -28,9 +27,9 @@ export interface Checked {
   /** The same object as long as the problems are the same. */
   diagnostics: Diagnostic[]
   /** The other documents that they refer to. These can move. */
-  elsewhere: readonly YamlDocument[]
-  /** The state of the related files; undefined if no rule asked for them, so that their changes do not matter. */
-  state: number | undefined
+  elsewhere: readonly { uri: string; document: YamlDocument }[]
+  /** The revision of the related files; undefined if no rule asked for them, so that their changes do not matter. */
+  revision: number | undefined
   /** The line that was being written. */
   writing: number | undefined
 }
@@ -38,17 +37,16 @@ export interface Checked {
 /** The context of a check: the target cluster and the related files. */
 export interface FileContext {
   options: CheckOptions
-  /** undefined while the related files are still being read. */
-  deployed?: FindDeployed | undefined
-  findKustomizeUse?: FindKustomizeUse | undefined
-  /** What kustomize does with the file. Equal texts have the same result. */
-  use?: string | undefined
+  snapshot: Snapshot
+  /** The related files are still being read. */
+  isIncomplete: boolean
+  /** The same as long as the files belong to the same deployments. */
+  layout: unknown
   /** The previous version of the file, if it is known. */
   old?: FindOld | undefined
   locate: Locate
-  /** See TextIndex. */
-  stateOf(document: YamlDocument): number
-  isReplaced(document: YamlDocument): boolean
+  /** The latest change that can affect the problems of a document that depend on others. */
+  revisionOf(document: YamlDocument): number
   /** The line of the document that is being written; absent if all problems are needed. */
   writingIn?(document: YamlDocument): number | undefined
 }
@@ -59,37 +57,34 @@ export const createChecker = (converter: Converter, writer: DiagnosticWriter): C
   perDocument(
     converter,
     function* ({ uri, at, fileContext, toClient, before }) {
-      const { deployed: findDeployed } = fileContext
-      // Related files can change during a pause, and then the result is not that of their new state.
-      let state = findDeployed ? undefined : fileContext.stateOf(at.document)
-      const deployed = (analyzer: Analyzer) => {
-        state ??= fileContext.stateOf(at.document)
-        return findDeployed?.(analyzer) as DeployedObjects
-      }
-      const all = yield* problemsOf(uri, at, { ...fileContext, deployed: findDeployed && deployed })
+      let isDependent = hasExpectations(at.document)
+      const all = yield* problemsOf(uri, at, fileContext, () => {
+        isDependent = true
+      })
+      const revision = isDependent || fileContext.isIncomplete ? fileContext.revisionOf(at.document) : undefined
       const writing = fileContext.writingIn?.(at.document)
       const problems = writing === undefined ? all : yield* finishedIn(uri, at, fileContext, writing, all)
       const found = problems.map(problem => toDiagnostic(problem, toClient, writer))
       const diagnostics = before && isSameDiagnostics(before.diagnostics, found) ? before.diagnostics : found
-      return { problems, diagnostics, elsewhere: documentsOfProblems(problems), state, writing }
+      return { problems, diagnostics, elsewhere: documentsOfProblems(problems), revision, writing }
     },
-    ({ elsewhere, state, writing }, { isReplaced, stateOf, writingIn }, document) =>
+    ({ elsewhere, revision, writing }, { snapshot, revisionOf, writingIn }, document) =>
       writing === writingIn?.(document) &&
-      (state === undefined || state === stateOf(document)) &&
-      !elsewhere.some(isReplaced),
+      (revision === undefined || revision === revisionOf(document)) &&
+      elsewhere.every(one => snapshot.sourceDocument(one.uri, one.document)),
   )
 
 function* finishedIn(
   uri: string,
   at: StreamDocument,
-  { options, old, findKustomizeUse }: FileContext,
+  { options, old, snapshot }: FileContext,
   line: number,
   all: Problem[],
 ): Task<Problem[]> {
   const { text, format } = at.document
   // The related files include the current version of this one, which would look like another object next to the changed
   // one.
-  const fileContext = { options, old, findKustomizeUse }
+  const fileContext = { options, old, snapshot, isIncomplete: true }
   const check = (text: string) =>
     problemsOf(uri, { ...at, document: parseDocument(text, { templates: true, format }) }, fileContext)
   return format === 'json' || isConfiguration(uri) ? all : yield* finishedProblems(text, line, all, check)
@@ -107,18 +102,17 @@ const isConfiguration = (uri: string): boolean => uri.endsWith(`/${CONFIG_FILE}`
 function* problemsOf(
   uri: string,
   at: StreamDocument,
-  { options, old, deployed, findKustomizeUse }: Pick<FileContext, 'options' | 'old' | 'deployed' | 'findKustomizeUse'>,
+  { options, old, snapshot, isIncomplete }: Pick<FileContext, 'options'> & Partial<FileContext>,
+  onLookUp?: () => void,
 ): Task<Problem[]> {
-  const settings = { ...options, ...(findKustomizeUse && { findKustomizeUse }) }
-  // The related files are read without a namespace, and both must be the same.
-  const read = () => supportedObjects(uri, at, { ...settings, namespace: undefined })
-  if (!isConfiguration(uri)) return yield* checkTask(uri, at, settings, old, deployed, read())
+  if (!isConfiguration(uri))
+    return yield* checkTask(uri, at, { ...options, snapshot, isIncomplete, findOld: old, onLookUp })
   return at.index === 0 ? readConfig({ uri, text: at.document.text }, ruleIds).problems : []
 }
 
 export interface LookupSources {
-  workspace: Workspace
-  baselines: Baselines
+  workspace: Pick<Workspace, 'current'>
+  baselines: Pick<Baselines, 'find'>
   converter: Converter
 }
 
@@ -128,20 +122,20 @@ export function fileContextOf(
   uri: string,
   options: CheckOptions,
 ): FileContext {
-  const { index, isRead } = workspace.around(uri)
+  const { snapshot, isRead } = workspace.current(uri)
   return {
-    options: optionsFor(uri, index, options),
-    deployed: isRead ? index.deployed : undefined,
-    findKustomizeUse: index.findKustomizeUse,
-    use: index.findKustomizeUse(uri)?.text,
+    options: optionsFor(uri, snapshot, options),
+    snapshot,
+    isIncomplete: !isRead,
+    layout: runSync(snapshot.deployments()).layout,
     old: baselines.find(uri, options),
-    stateOf(document) {
-      const state = index.stateOf(document)
-      return isRead || state === 0 ? state : UNREAD
+    revisionOf(document) {
+      const source = snapshot.sourceDocument(uri, document)
+      if (!isRead) return UNREAD
+      return source && !hasExpectations(document) ? snapshot.revisionOf(source) : snapshot.revisions.latest
     },
-    isReplaced: index.isReplaced,
     locate(uri, outer) {
-      const at = index.placeOf({ uri, outer })
+      const at = placeOf({ uri, outer }, snapshot)
       return at && { toClient: range => moveRange(converter.toClient(alone(outer), range), at.line) }
     },
   }

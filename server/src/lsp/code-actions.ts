@@ -6,6 +6,7 @@ import {
   type WorkspaceEdit,
 } from 'vscode-languageserver'
 import type { Range, TextEdit } from '../api/text.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
 import { refactoringsAt } from '../features/editor/refactorings.ts'
 import { FIX_ALL } from './capabilities.ts'
@@ -36,9 +37,6 @@ interface ActionData {
   range: Range
   rule?: string
 }
-
-/** A longer menu would not help. */
-const MAX_PROBLEMS = 50
 
 export function* codeActions(text: OpenText, params: CodeActionParams): Task<CodeAction[]> {
   const asked = rangeIn(params)
@@ -121,7 +119,7 @@ const refactorings = ({ uri, stream, features }: OpenText, { start }: Range): Pe
   }))
 
 function* quickFixes(text: OpenText, at: Range): Task<PendingAction[]> {
-  const problems = (yield* problemsAt(text, at)).slice(0, MAX_PROBLEMS)
+  const problems = (yield* problemsAt(text, at)).slice(0, DISPLAY_LIMITS.rows)
   const fixes = problems.flatMap(problem => [...fixesOf(problem), ...explanationOf(text, problem)])
   const first = fixes.findIndex(({ preferred }) => preferred)
   return [...fixes.map((offer, i) => ({ ...offer, preferred: i === first })), ...suppressions(problems)]

@@ -33,7 +33,10 @@ export function resolveLens(
   lens: CodeLens,
 ): CodeLens {
   const { start } = rangeIn(lens)
-  const settings = { bucketPermission: features.bucketPermission, findKustomizeUse: fileContext.findKustomizeUse }
+  const settings = {
+    bucketPermission: features.bucketPermission,
+    findKustomizeUse: fileContext.snapshot.findKustomizeUse,
+  }
   const found = objectAt(uri, stream, session.converter.position(stream, start), settings)
   const title = (found && summaryOf(found, { ...features, operations: scope.settings.operations })) ?? EXPLAIN
   return { ...lens, command: { title, tooltip: EXPLAIN, command: 'whichrule.explain', arguments: [uri, start] } }

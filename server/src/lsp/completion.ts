@@ -7,6 +7,7 @@ import {
   MarkupKind,
 } from 'vscode-languageserver'
 import type { Position } from '../api/text.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Completion } from '../features/editor/completion/completion.ts'
 import { completionsAt } from '../features/editor/completion.ts'
 import type { YamlStream } from '../yaml/document.ts'
@@ -33,9 +34,6 @@ export interface CompletionData {
   hasNext?: true
 }
 
-/** Longer lists are narrowed down by typing. */
-const MAX_ITEMS = 500
-
 /**
  * While the list is incomplete, the client asks again after each character: for the rest, and because a complete value
  * ends the list.
@@ -49,9 +47,11 @@ export function completion(text: OpenText, params: unknown): CompletionList {
   if (!isAsked(params, stream, own)) return { isIncomplete: false, items: [] }
   const all = completionsAt(uri, stream, own, features)
   if (all.length > 0) document.suggestedAt = position.line
-  const isLong = all.length > MAX_ITEMS
+  const isLong = all.length > DISPLAY_LIMITS.entries
   const isShown = isLong ? isTyped(lineText(stream, own.line), own) : () => true
-  const shown = all.flatMap((found, index) => (isShown(found) ? [{ found, index }] : [])).slice(0, MAX_ITEMS)
+  const shown = all
+    .flatMap((found, index) => (isShown(found) ? [{ found, index }] : []))
+    .slice(0, DISPLAY_LIMITS.entries)
   const items = shown.map(({ found, index }) => ({
     label: found.label,
     kind: KINDS[found.kind],

@@ -1,8 +1,9 @@
+import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
 import { formatMinor } from '../kubernetes/version.ts'
-import { MAX_TOTAL_SIZE } from '../workspace/manifest-room.ts'
 import { versionsOf } from '../workspace/options.ts'
-import { openTextIndex } from '../workspace/text-index.ts'
+import { createSnapshot } from '../workspace/snapshot.ts'
+import { editedFile } from '../workspace/source-file.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { objectParam } from './params.ts'
 import {
@@ -53,11 +54,12 @@ async function deploy(
   const rendered = await session.host.deployments?.render(deployment, { uri, kubernetesVersion, signal })
   if (!rendered) return null
   signal.throwIfAborted()
-  if (rendered.text.length > MAX_TOTAL_SIZE)
-    throw new Error(`The objects have more than ${MAX_TOTAL_SIZE / 1_000_000} MB. The command line can read them.`)
-  const index = openTextIndex()
-  index.put(uri, parseStream(rendered.text))
-  session.deployed = { ...rendered, index, namespace: deployment.namespace }
+  if (rendered.text.length > INPUT_LIMITS.manifestsLength)
+    throw new Error(
+      `The objects have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB. The command line can read them.`,
+    )
+  const snapshot = createSnapshot([{ ...editedFile(uri, parseStream(rendered.text)), lacks: rendered.lacks }])
+  session.deployed = { ...rendered, snapshot, namespace: deployment.namespace }
   return { uri, sources: rendered.sources, unread: rendered.unread }
 }
 
@@ -70,8 +72,8 @@ export const aboutDeployment =
     const { session, options } = text
     const { deployed } = session
     if (!deployed) return handler(text, params)
-    const { index, toSources, namespace = options.namespace } = deployed
-    const workspace = { ...session.workspace, whenRead: async () => index }
+    const { snapshot, toSources, namespace = options.namespace } = deployed
+    const workspace = { ...session.workspace, whenRead: async () => snapshot }
     const found = await handler(
       { ...text, session: { ...session, workspace }, options: { ...options, namespace } },
       params,

@@ -1,6 +1,7 @@
 import type { Config } from '../config/config.ts'
 import type { Deployment } from '../config/deployments.ts'
 import type { LogReader } from '../node/audit-log/read-log.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
 import type { FileSource } from './file-source.ts'
 import type { DeploymentChoice } from './protocol.ts'
 
@@ -41,6 +42,7 @@ export interface RenderedDeployment {
   sources: string[]
   /** Why some objects are missing. */
   unread: string[]
+  lacks?: SourceFile['lacks']
 }
 
 export interface ConfigurationFile {

@@ -1,17 +1,19 @@
+import { analyzers } from '../analyzers/index.ts'
 import type { Explanation } from '../api/explanation.ts'
 import type { Request } from '../api/request.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
-import { type SupportedObject, supportedObjects } from '../features/check/diagnostics.ts'
 import { followUpsOf } from '../features/editor/questions/follow-ups.ts'
 import { requestExamplesTask } from '../features/editor/request-examples.ts'
-import { explainerOf, titleOfAnalyzer } from '../features/query/explain.ts'
+import { explainRequest as explainInSnapshot, titleOfAnalyzer } from '../features/query/explain.ts'
 import { overall } from '../features/query/overall.ts'
+import type { KubernetesObject } from '../objects/object.ts'
 import { requestTitle } from '../request/format-request.ts'
 import { parseRequest } from '../request/parse-request.ts'
-import { filesOfIndex } from '../workspace/request-files.ts'
-import type { TextIndex } from '../workspace/text-index.ts'
+import { requestFilesOf } from '../workspace/request-files.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { type SupportedObject, supportedObjects } from '../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../yaml/document.ts'
 import { locatedObject } from './located-object.ts'
 import { isCount, isObject, optionalTextIn, textParam } from './params.ts'
@@ -24,31 +26,29 @@ export async function explainRequest(text: OpenText, params: unknown): Promise<T
 }
 
 function* explainFrom(
-  index: TextIndex,
+  snapshot: Snapshot,
   { session, options, uri, stream }: OpenText,
   params: unknown,
 ): Task<ExplainResult> {
   const shown = session.documents.get(uri)?.stream() ?? stream
   const text = textParam(params, 'request')
-  const parsed = parseRequest(text, filesOfIndex(index), options.namespace)
+  const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace)
   if ('problem' in parsed) return parsed
-  const { kubernetesVersion, featureGates, bucketPermission, namespace } = options
-  const answer = explainerOf(
-    {
-      ...index.contents(),
-      objects: [...loneObjects(uri, shown, params), ...neighbours(index, params)],
-      placed: object => locatedObject(object, index, session.converter),
-      mostSteps: DISPLAY_LIMITS.steps,
-    },
-    { kubernetesVersion, featureGates, namespace, ...(bucketPermission && { bucketPermission }) },
-  )
+  const settings = {
+    ...options,
+    asked: analyzers.filter(analyzer => isAsked(params)({ analyzer })),
+    auditPolicies: loneObjects(uri, shown, params),
+    locate: (object: KubernetesObject) => locatedObject(object, snapshot, session.converter),
+    mostSteps: DISPLAY_LIMITS.steps,
+  }
   const asked = once(
     () => new Set(objectsIn(uri, documentsAsked(shown, params), params).map(({ analyzer }) => analyzer.id)),
   )
   const answers: ({ request: Request } & Parts)[] = []
-  for (const request of parsed.requests) answers.push({ request, ...partsOf(yield* answer(request), asked) })
+  for (const request of parsed.requests)
+    answers.push({ request, ...partsOf(yield* explainInSnapshot(request, snapshot, settings), asked) })
   const main = answers[parsed.main ?? 0]
-  const followUps = main ? followUpsOf(text, main, index, options) : []
+  const followUps = main ? followUpsOf(text, main, snapshot, options) : []
   return {
     ...overall(answers, parsed.main),
     request: parsed.requests,
@@ -86,10 +86,6 @@ const loneObjects = (uri: string, stream: YamlStream, params: unknown): Supporte
     params,
   ).filter(({ analyzer }) => !analyzer.partitionKey)
 
-/** These are evaluated together, whichever of them is asked. */
-const neighbours = (index: TextIndex, params: unknown): SupportedObject[] =>
-  index.objects().filter(found => found.analyzer.completes || isAsked(params)(found))
-
 function documentsAsked({ documents }: YamlStream, params: unknown): readonly StreamDocument[] {
   const { document } = isObject(params) ? params : {}
   return isCount(document) ? documents.slice(document, document + 1) : documents
@@ -98,7 +94,7 @@ function documentsAsked({ documents }: YamlStream, params: unknown): readonly St
 const objectsIn = (uri: string, documents: readonly StreamDocument[], params: unknown): SupportedObject[] =>
   documents.flatMap(at => supportedObjects(uri, at)).filter(isAsked(params))
 
-const isAsked = (params: unknown): ((found: SupportedObject) => boolean) => {
+const isAsked = (params: unknown): ((found: Pick<SupportedObject, 'analyzer'>) => boolean) => {
   const { kind } = isObject(params) ? params : {}
   return found => typeof kind !== 'string' || found.analyzer.id === kind
 }

@@ -1,18 +1,18 @@
 import { type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
-import { createManifestRoom, MAX_TOTAL_SIZE } from '../workspace/manifest-room.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { memoize } from '../base/memoize.ts'
+import { formatCount } from '../base/wording.ts'
+import { createManifestRoom } from '../workspace/manifest-room.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
 import { FileRequest, FilesRequest } from './protocol.ts'
 
 /** The source of the files related to the open ones: a file system, or a client that has one. */
 export interface FileSource {
-  /** The URIs of the manifests in the folders, up to MOST_FILES. */
+  /** The URIs of the manifests in the folders, which can stop as soon as there are more than `INPUT_LIMITS.workspaceFiles`. */
   list(folders: readonly string[]): Promise<readonly string[]>
   /** undefined: there is no such file. Rejects if a file cannot be read, or is too large for a manifest. */
   read(uri: string): Promise<string | undefined>
 }
-
-/** Further files are ignored. */
-export const MAX_FILES = 20_000
 
 /** The files of a client that provides them: in a browser, or if the workspace is not in a local file system. */
 export const clientFiles = (connection: Connection): FileSource => ({
@@ -21,25 +21,30 @@ export const clientFiles = (connection: Connection): FileSource => ({
     return uris
   },
   async read(uri) {
-    const found = await connection.sendRequest(FileRequest, { uri }).catch(() => null)
+    const found = await connection.sendRequest(FileRequest, { uri })
     return found?.text
   },
 })
 
 /**
  * The files of a source that may be manifests, up to a total size. The log names the omitted files. The user gets one
- * message about the limit, without file names, because editors turn some text into links.
+ * message about each limit, without file names, because editors turn some text into links.
  */
 export function manifestFiles(source: FileSource, connection: Connection): FileSource {
   let hasRoom = createManifestRoom()
-  let isReported = false
+  const warn = memoize(
+    (message: string) =>
+      void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message }),
+  )
 
   const logUnread = (uri: string, reason: string): void => connection.console.warn(`${uri} was skipped: ${reason}.`)
 
   return {
-    list(folders) {
+    async list(folders) {
       hasRoom = createManifestRoom()
-      return source.list(folders)
+      const uris = await source.list(folders)
+      if (uris.length > INPUT_LIMITS.workspaceFiles) warn(TOO_MANY)
+      return uris.slice(0, INPUT_LIMITS.workspaceFiles)
     },
     async read(uri) {
       try {
@@ -50,17 +55,13 @@ export function manifestFiles(source: FileSource, connection: Connection): FileS
         logUnread(uri, error instanceof Error ? error.message : String(error))
         return undefined
       }
-      if (!isReported) {
-        isReported = true
-        void connection.sendNotification(ShowMessageNotification.type, {
-          type: MessageType.Warning,
-          message: TOO_LARGE,
-        })
-      }
+      warn(TOO_LARGE)
       logUnread(uri, 'the manifests of the workspace are too large')
       return undefined
     },
   }
 }
 
-const TOO_LARGE = `The Kubernetes manifests of this workspace have more than ${MAX_TOTAL_SIZE / 1_000_000} MB. The others are only read when they are open, so answers can be incomplete. See the log for their names.`
+const TOO_MANY = `This workspace has more than ${formatCount(INPUT_LIMITS.workspaceFiles)} YAML and JSON files. The others are only read when they are open, so answers can be incomplete.`
+
+const TOO_LARGE = `The Kubernetes manifests of this workspace have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB. The others are only read when they are open, so answers can be incomplete. See the log for their names.`

@@ -1,16 +1,26 @@
 import type { KubernetesObject } from '../objects/object.ts'
-import type { TextIndex } from '../workspace/text-index.ts'
-import type { YamlStream } from '../yaml/document.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import type { StreamDocument, YamlStream } from '../yaml/document.ts'
 import type { Converter } from './convert.ts'
 import { moveRange } from './to-diagnostic.ts'
+
+/** The current place of an object's document; undefined if it no longer exists. */
+export const placeOf = (
+  { uri, outer }: Pick<KubernetesObject, 'uri' | 'outer'>,
+  { files }: Snapshot,
+): StreamDocument | undefined =>
+  files
+    .get(uri)
+    ?.stream()
+    .documents.find(({ document }) => document === outer)
 
 /** An object whose document was read as a whole file, at its current place, with ranges in the client's characters. */
 export function locatedObject(
   object: KubernetesObject,
-  index: Pick<TextIndex, 'placeOf'>,
+  snapshot: Snapshot,
   { toClient }: Pick<Converter, 'toClient'>,
 ): KubernetesObject {
-  const at = index.placeOf(object)
+  const at = placeOf(object, snapshot)
   if (!at) return object
   const alone: YamlStream = { documents: [{ document: at.document, index: 0, offset: 0, line: 0 }] }
   const placed = <T extends { toRange: KubernetesObject['toRange'] }>(one: T): T => ({

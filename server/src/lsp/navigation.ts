@@ -39,22 +39,20 @@ export async function highlights(text: OpenText, params: unknown): Promise<Docum
     ...found.definitions.filter(({ object }) => object.uri === text.uri),
     ...(isSelector ? [] : found.references(text.uri)),
   ]
-  return places.length === 0 ? null : places.slice(0, MAX_HIGHLIGHTS).map(place => ({ range: toLocation(place).range }))
+  return places.length === 0 ? null : places.map(place => ({ range: toLocation(place).range }))
 }
 
-const MAX_HIGHLIGHTS = 200
-
 export async function prepareRename(text: OpenText, params: unknown) {
-  const { found, index, toLocation } = await navigate(text, params)
+  const { found, snapshot, toLocation } = await navigate(text, params)
   if (!found?.word) return null
-  return { range: toLocation(found.word).range, placeholder: orReject(prepareRenaming(found, index)).name }
+  return { range: toLocation(found.word).range, placeholder: orReject(prepareRenaming(found, snapshot)).name }
 }
 
 export async function rename(text: OpenText, params: unknown): Promise<WorkspaceEdit | null> {
-  const { found, index, placed } = await navigate(text, params)
+  const { found, snapshot, placed } = await navigate(text, params)
   if (!found) return null
   const { edits } = orReject(
-    renameEdits(orReject(prepareRenaming(found, index)), textParam(params, 'newName'), found, placed),
+    renameEdits(orReject(prepareRenaming(found, snapshot)), textParam(params, 'newName'), found, placed),
   )
   const byFile = Array.from(
     groupBy(edits, ({ uri }) => uri),
@@ -69,18 +67,16 @@ function orReject<T extends object>(result: T | { problem: string }): T {
 }
 
 async function navigate({ session: { workspace, converter }, uri, document, options }: OpenText, params: unknown) {
-  const index = await workspace.whenRead(uri)
+  const snapshot = await workspace.whenRead(uri)
   const { line, character } = converter.position(document.stream(), positionIn(params))
   const at = documentAtLine(document.stream(), line)
-  const placed = (object: KubernetesObject) => locatedObject(object, index, converter)
+  const placed = (object: KubernetesObject) => locatedObject(object, snapshot, converter)
   return {
-    index,
+    snapshot,
     placed,
-    found: at && navigationAt(index, at.document, { line: line - at.line, character }),
+    found: at && navigationAt(snapshot, at.document, { line: line - at.line, character }),
     answering: () =>
-      at
-        ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, line - at.line, { ...options, deployed: index.deployed })
-        : [],
+      at ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, line - at.line, { ...options, snapshot }) : [],
     toLocation: ({ object, at }: ObjectPlace): Location => ({
       uri: object.uri,
       range: rangeOfPlace(placed(object), at),

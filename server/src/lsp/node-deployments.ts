@@ -61,6 +61,7 @@ export const nodeDeployments = (configurationFor: Environment['configurationFor'
       toSources: createSourceMap({ uri, text }, rendering, file => pathToFileURL(file).href),
       sources: rendering.sources.map(path => pathToFileURL(path).href),
       unread: rendering.unread ?? [],
+      lacks: rendering.lacks,
     }
   },
 })

@@ -2,9 +2,10 @@ import { type Dirent, existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { isManifest, MAX_FOUND_FILE_SIZE, readFile } from '../node/files/read-file.ts'
-import { type FileSource, MAX_FILES } from './file-source.ts'
+import { isManifest, readFile } from '../node/files/read-file.ts'
+import type { FileSource } from './file-source.ts'
 
 /** Hidden folders, and those of tools, do not contain the user's manifests. */
 const isSkipped = (name: string): boolean => name.startsWith('.') || name === 'node_modules'
@@ -30,7 +31,11 @@ export const nodeFiles: FileSource = {
       const path = pathOf(uri)
       return path === undefined ? [] : [{ path, uri: uri.replace(/\/$/, '') }]
     })
-    for (let folder = waiting.shift(); folder !== undefined && found.length < MAX_FILES; folder = waiting.shift()) {
+    for (
+      let folder = waiting.shift();
+      folder !== undefined && found.length <= INPUT_LIMITS.workspaceFiles;
+      folder = waiting.shift()
+    ) {
       for (const entry of await entriesOf(folder.path)) {
         const uri = `${folder.uri}/${inUri(entry.name)}`
         if (entry.isDirectory()) {
@@ -38,12 +43,12 @@ export const nodeFiles: FileSource = {
         } else if (isManifest(entry.name)) found.push(uri)
       }
     }
-    return found.slice(0, MAX_FILES)
+    return found
   },
   async read(uri) {
     const path = pathOf(uri)
     if (path === undefined) return undefined
-    return existsSync(path) ? decodeText(readFile(path, MAX_FOUND_FILE_SIZE)).text : undefined
+    return existsSync(path) ? decodeText(readFile(path, INPUT_LIMITS.foundFileBytes)).text : undefined
   },
 }
 

@@ -35,7 +35,7 @@ export interface Results<T, Look> extends PerDocument<T, Look> {
 export interface DependsOn {
   options: CheckOptions
   old?: FindOld | undefined
-  use?: string | undefined
+  layout?: unknown
 }
 
 export function perDocument<T, Look extends DependsOn>(
@@ -47,7 +47,7 @@ export function perDocument<T, Look extends DependsOn>(
   const results = new WeakMap<YamlDocument, DependsOn & { value: T }>()
   const begun = new WeakMap<YamlDocument, { fileContext: Look; steps: () => Task<T> }>()
   const isSame = (a: DependsOn | undefined, b: DependsOn) =>
-    a?.options === b.options && a.old === b.old && a.use === b.use
+    a?.options === b.options && a.old === b.old && a.layout === b.layout
   const lately = (document: YamlDocument, fileContext: Look) => {
     const result = results.get(document)
     return isSame(result, fileContext) ? result?.value : undefined
@@ -75,8 +75,8 @@ export function perDocument<T, Look extends DependsOn>(
       const value = yield* work.steps()
       if (begun.get(document) === work) {
         begun.delete(document)
-        const { options, old, use } = work.fileContext
-        results.set(document, { options, old, use, value })
+        const { options, old, layout } = work.fileContext
+        results.set(document, { options, old, layout, value })
       }
       if (work.fileContext === fileContext) return value
     }

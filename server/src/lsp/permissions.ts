@@ -1,14 +1,14 @@
 import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
-import { holdersIn, permissionsIn } from '../features/query/permissions.ts'
+import { listHolders, listPermissions } from '../features/query/permissions.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { requestTitle } from '../request/format-request.ts'
-import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { requestProblem } from '../request/problem.ts'
-import { filesOfIndex } from '../workspace/request-files.ts'
-import type { Contents } from '../workspace/scenarios/target-namespaces.ts'
+import { requestFilesOf } from '../workspace/request-files.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { locatedObject } from './located-object.ts'
 import { isObject, textParam } from './params.ts'
 import type { Limited } from './protocol.ts'
@@ -16,54 +16,38 @@ import type { OpenText } from './session.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
 export const permissions = async (text: OpenText, params: unknown) =>
-  permissionsFrom(await everything(text), text, params)
+  permissionsFrom(await text.session.workspace.whenRead(text.uri), text, params)
 
-function* permissionsFrom(
-  { contents, placed }: Everything,
-  text: OpenText,
-  params: unknown,
-): Task<Limited<Permissions>> {
+function* permissionsFrom(snapshot: Snapshot, text: OpenText, params: unknown): Task<Limited<Permissions>> {
   const user = textParam(params, 'user')
   const groups = groupsIn(params)
-  const found = yield* permissionsIn(contents, { user, ...(groups && { groups }) }, text.options, placed)
-  return { ...found, permissions: found.permissions.slice(0, MAX_ROWS), ...leftOut(found.permissions) }
+  const found = yield* listPermissions({ user, ...(groups && { groups }) }, snapshot, settingsFor(text, snapshot))
+  return { ...found, permissions: found.permissions.slice(0, DISPLAY_LIMITS.entries), ...leftOut(found.permissions) }
 }
 
-/** More rows are not readable, and their page would be slow. */
-const MAX_ROWS = 1000
-
 const leftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
-  length > MAX_ROWS ? { leftOut: length - MAX_ROWS } : {}
+  length > DISPLAY_LIMITS.entries ? { leftOut: length - DISPLAY_LIMITS.entries } : {}
 
 type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem }
 
 /** Answers whichrule/holders. Of several requests (a kubectl command), the main one is used. */
-export const holders = async (text: OpenText, params: unknown) => holdersFrom(await everything(text), text, params)
+export const holders = async (text: OpenText, params: unknown) =>
+  holdersFrom(await text.session.workspace.whenRead(text.uri), text, params)
 
-function* holdersFrom({ contents, placed, files }: Everything, text: OpenText, params: unknown): Task<HoldersAnswer> {
-  const parsed = parseRequest(textParam(params, 'request'), files, text.options.namespace)
+function* holdersFrom(snapshot: Snapshot, text: OpenText, params: unknown): Task<HoldersAnswer> {
+  const parsed = parseRequest(textParam(params, 'request'), requestFilesOf(snapshot), text.options.namespace)
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
-  const found = yield* holdersIn(contents, request, text.options, placed)
-  const shown = { holders: found.holders.slice(0, MAX_ROWS), ...leftOut(found.holders) }
+  const found = yield* listHolders(request, snapshot, settingsFor(text, snapshot))
+  const shown = { holders: found.holders.slice(0, DISPLAY_LIMITS.entries), ...leftOut(found.holders) }
   return { request, title: requestTitle(request), ...found, ...shown }
 }
 
-interface Everything {
-  contents: Contents
-  files: RequestFiles
-  placed: (object: KubernetesObject) => KubernetesObject
-}
-
-async function everything({ session, uri }: OpenText): Promise<Everything> {
-  const index = await session.workspace.whenRead(uri)
-  return {
-    contents: index.contents(),
-    files: filesOfIndex(index),
-    placed: object => locatedObject(object, index, session.converter),
-  }
-}
+const settingsFor = ({ session, options }: OpenText, snapshot: Snapshot) => ({
+  ...options,
+  locate: (object: KubernetesObject) => locatedObject(object, snapshot, session.converter),
+})
 
 /** Only strings; undefined if there are none. */
 function groupsIn(params: unknown): string[] | undefined {

@@ -42,5 +42,10 @@ function placeInformation(
 }
 
 /** The other documents that problems refer to. Some of their places move when these documents do. */
-export const documentsOfProblems = (problems: readonly Problem[]): YamlDocument[] =>
-  problems.flatMap(({ related = [] }) => related.flatMap(place => documentOf(place) ?? []))
+export const documentsOfProblems = (problems: readonly Problem[]): { uri: string; document: YamlDocument }[] =>
+  problems.flatMap(({ related = [] }) =>
+    related.flatMap(place => {
+      const document = documentOf(place)
+      return document ? [{ uri: place.uri, document }] : []
+    }),
+  )

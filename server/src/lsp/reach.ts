@@ -1,45 +1,38 @@
 import type { Reach } from '../api/reach.ts'
 import type { Range } from '../api/text.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
-import { READABLE, reachOf } from '../features/query/reach.ts'
+import { listConnections, READABLE } from '../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../output/connections/lists.ts'
 import { markdownOf } from '../output/connections/markdown.ts'
 import { listNotesOf, reachTitle } from '../output/connections/picture/notes.ts'
 import { shortListsOf } from '../output/connections/short-lists.ts'
 import { svgOf } from '../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../output/connections/words.ts'
-import type { TextIndex } from '../workspace/text-index.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { locatedObject } from './located-object.ts'
 import { isObject, optionalTextIn } from './params.ts'
 import type { ReachList, ReachPart, ReachResult, ReachRow } from './protocol.ts'
 import type { OpenText } from './session.ts'
-
-/** Limits the answer to a page and some hundred kilobytes. */
-const MAX = { lists: 40, rows: 2000 }
 
 /** Answers whichrule/reach for a file and its related files, as shown in the editor. */
 export async function reachRequest(text: OpenText, params: unknown): Promise<Task<ReachResult>> {
   return reachFrom(await text.session.workspace.whenRead(text.uri), text, params)
 }
 
-function* reachFrom(index: TextIndex, { session, options }: OpenText, params: unknown): Task<ReachResult> {
+function* reachFrom(snapshot: Snapshot, { session, options }: OpenText, params: unknown): Task<ReachResult> {
   const { kubernetesVersion, featureGates, namespace } = options
   const [place, workload] = [optionalTextIn(params, 'namespace'), optionalTextIn(params, 'workload')]
-  const found = yield* reachOf(
-    {
-      ...index.contents(),
-      placed: object => locatedObject(object, index, session.converter),
-    },
-    {
-      kubernetesVersion,
-      featureGates,
-      workload: workload ?? (place === undefined ? undefined : `${place}/*`),
-      namespace,
-    },
-    READABLE,
-  )
+  const found = yield* listConnections(snapshot, {
+    kubernetesVersion,
+    featureGates,
+    workload: workload ?? (place === undefined ? undefined : `${place}/*`),
+    namespace,
+    locate: object => locatedObject(object, snapshot, session.converter),
+    mostConnections: READABLE,
+  })
   const reach = session.deployed?.toSources(found) ?? found
-  const short = yield* shortListsOf(reach, MAX)
+  const short = yield* shortListsOf(reach, DISPLAY_LIMITS.connectionsPage)
   return {
     title: reachTitle(reach),
     svg: pictureOf(reach, params),

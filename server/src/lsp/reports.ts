@@ -9,6 +9,7 @@ import { mostDiagnostics } from './most-diagnostics.ts'
 import { placeDiagnostic } from './place-diagnostic.ts'
 import type { FileSettings } from './scopes.ts'
 import { nextTurn, runCancellable } from './turn.ts'
+import type { Workspace } from './workspace.ts'
 
 /** The problems of a file in one of its states. */
 export interface Report {
@@ -38,7 +39,11 @@ export interface Reports {
 /** A client that cannot be notified of further problems has to wait for all of them. */
 const canBeTold = ({ pullsDiagnostics, refreshes }: Client): boolean => !pullsDiagnostics || refreshes.diagnostics
 
-export function createReports(client: Client, checker: Checker, clusterContext: LookupSources): Reports {
+export function createReports(
+  client: Client,
+  checker: Checker,
+  sources: LookupSources & { workspace: Workspace },
+): Reports {
   const tells = canBeTold(client)
   const atOnce = tells ? AT_ONCE : Number.POSITIVE_INFINITY
   const listeners: ((uri: string) => void)[] = []
@@ -106,10 +111,10 @@ export function createReports(client: Client, checker: Checker, clusterContext: 
   return {
     async make(document, { options, silent }, isStale) {
       for (;;) {
-        if (!(await clusterContext.workspace.whenBuilt(document.uri, isStale))) return undefined
+        if (!(await sources.workspace.whenBuilt(document.uri, isStale))) return undefined
         const { revision, version, uri } = document
         const fileContext = {
-          ...fileContextOf(clusterContext, uri, options),
+          ...fileContextOf(sources, uri, options),
           ...(tells && { writingIn: writingIn(document) }),
         }
         const found = silent

@@ -92,7 +92,7 @@ async function openText(session: Session, uri: string, token: CancellationToken)
   if (isChanged()) throw modified()
   const fileContext = fileContextOf(session, uri, scope.options)
   const { options } = fileContext
-  const features = { ...options, deployed: fileContext.deployed }
+  const features = { ...options, snapshot: fileContext.isIncomplete ? undefined : fileContext.snapshot }
   return { session, document, uri, stream: document.stream(), scope, options, fileContext, features }
 }
 

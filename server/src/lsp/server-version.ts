@@ -2,18 +2,18 @@ import type { CheckOptions } from '../api/problem.ts'
 import { memoize, memoizeByObject } from '../base/memoize.ts'
 import { formatMinor, type Minor } from '../kubernetes/version.ts'
 import { withServerVersion } from '../workspace/server-version.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { supportedObjects } from '../workspace/supported-objects.ts'
-import type { TextIndex } from '../workspace/text-index.ts'
 
 /** The options for a file. If it is the audit policy of a kube-apiserver, all features use the version of that server. */
-export function optionsFor(uri: string, index: TextIndex, options: CheckOptions): CheckOptions {
-  const first = index.get(uri)?.documents[0]
+export function optionsFor(uri: string, snapshot: Snapshot, options: CheckOptions): CheckOptions {
+  const first = snapshot.files.get(uri)?.stream().documents[0]
   const [found] =
     options.kubernetesVersion === undefined && first && /audit\.k8s\.io|\blevel\b/.test(first.document.text)
       ? supportedObjects(uri, first)
       : []
   if (!found || found.object.clusterVersion !== undefined) return options
-  const version = withServerVersion(found, index.objects).object.clusterVersion
+  const version = withServerVersion(found, () => snapshot.written().policies).object.clusterVersion
   return version === undefined ? options : withVersion(options)(version)
 }
 

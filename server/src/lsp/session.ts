@@ -2,7 +2,7 @@ import { ConfigurationRequest, type Connection, type InitializeParams } from 'vs
 import type { CheckOptions } from '../api/problem.ts'
 import { createMemo } from '../base/memoize.ts'
 import type { FeatureOptions } from '../workspace/feature-options.ts'
-import type { TextIndex } from '../workspace/text-index.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import type { YamlStream } from '../yaml/document.ts'
 import { type Baselines, createBaselines } from './baselines.ts'
 import { type Checker, createChecker, type FileContext } from './checker.ts'
@@ -44,7 +44,7 @@ export interface Session {
 
 /** A deployment as kubectl or Helm rendered it. */
 export interface SelectedDeployment extends RenderedDeployment {
-  index: TextIndex
+  snapshot: Snapshot
   namespace: string | undefined
 }
 

@@ -1,5 +1,6 @@
 import { type DocumentSymbol, type SymbolInformation, SymbolKind } from 'vscode-languageserver'
 import type { Range } from '../api/text.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { shorten, type TreeShape } from '../base/shorten.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
 import { type DocumentSymbolData, symbolsOf } from '../features/editor/symbols.ts'
@@ -27,9 +28,6 @@ function toSymbol(symbol: DocumentSymbolData, toClient: (range: Range) => Range)
   }
 }
 
-/** A longer outline does not help, and its client would be slow. */
-const MAX_SYMBOLS = 2000
-
 /** The item for those that are not shown has the place of the first of them. */
 const OUTLINE: TreeShape<DocumentSymbol> = {
   below: ({ children }) => children,
@@ -51,7 +49,7 @@ export function* documentSymbols({
   const all = yield* flatMapTask(stream.documents, at =>
     outliner.of(uri, at, options).map(symbol => moved(symbol, at.line)),
   )
-  const symbols = [...shorten(all, MAX_SYMBOLS, OUTLINE)]
+  const symbols = [...shorten(all, DISPLAY_LIMITS.entries, OUTLINE)]
   return session.client.nestedSymbols ? symbols : symbols.flatMap(flat(uri, undefined))
 }
 

@@ -10,8 +10,8 @@ import type { OpenText } from './session.ts'
 
 /** Answers whichrule/workloads: the possible scopes, and the workload at the cursor. */
 export async function workloads(text: OpenText, params: unknown): Promise<WorkloadsResult> {
-  const index = await text.session.workspace.whenRead(text.uri)
-  const all = index.cluster().appliedTo(text.options.namespace ?? FILES_NAMESPACE).workloads
+  const snapshot = await text.session.workspace.whenRead(text.uri)
+  const all = snapshot.written().manifests.appliedTo(text.options.namespace ?? FILES_NAMESPACE).workloads
   const namespaces = [...new Set(all.map(({ namespace }) => namespace))].sort()
   const { namespace, workload } = here(text, params)
   const titles = all.map(workloadAddress).sort()

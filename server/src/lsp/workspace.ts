@@ -1,5 +1,7 @@
 import type { Task } from '../base/task.ts'
-import { openTextIndex, type TextIndex } from '../workspace/text-index.ts'
+import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import { editedFile, type SourceFile } from '../workspace/source-file.ts'
+import type { YamlStream } from '../yaml/document.ts'
 import { parseStream } from '../yaml/stream.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'
@@ -13,10 +15,10 @@ import { nextTurn, runCancellable } from './turn.ts'
  */
 export interface Workspace {
   /** The current related files; incomplete while files are still being read. */
-  around(uri: string): { index: TextIndex; isRead: boolean }
+  current(uri: string): { snapshot: Snapshot; isRead: boolean }
   /** The same, after all files were read. */
-  whenRead(uri: string): Promise<TextIndex>
-  /** Builds the changed kustomizations with pauses, which `around` cannot make. Returns false if `isStale` stopped it. */
+  whenRead(uri: string): Promise<Snapshot>
+  /** Builds the changed kustomizations with pauses, which its users cannot make. Returns false if `isStale` stopped it. */
   whenBuilt(uri: string, isStale: () => boolean): Promise<boolean>
   /** Files were created, changed or deleted. */
   changed(uris: readonly string[]): Promise<void>
@@ -41,7 +43,7 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
   const tell = () => listeners.map(listener => listener())
   let world = emptyState([])
 
-  const groupOf = (uri: string): string => {
+  const groupNameOf = (uri: string): string => {
     // What is deployed is another state of the same objects.
     if (uri.startsWith(`${RENDERED_SCHEME}:`)) return uri
     const configuration = host.configurationFor(uri)
@@ -50,11 +52,27 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
 
   const isIgnored = (uri: string): boolean => host.configurationFor(uri)?.ignores(uri) === true
 
-  const indexOf = (uri: string): TextIndex => {
+  function groupOf(uri: string): FileGroup {
+    const name = groupNameOf(uri)
+    const group = world.groups.get(name) ?? { snapshot: createSnapshot([]), changed: new Map() }
+    world.groups.set(name, group)
+    return group
+  }
+
+  function fileAt(uri: string): SourceFile | undefined {
+    const { snapshot, changed } = groupOf(uri)
+    return (changed.has(uri) ? changed : snapshot.files).get(uri)
+  }
+
+  function put(uri: string, stream: YamlStream | undefined): void {
+    if (stream !== fileAt(uri)?.stream()) groupOf(uri).changed.set(uri, stream && editedFile(uri, stream))
+  }
+
+  function snapshotOf(uri: string): Snapshot {
     const group = groupOf(uri)
-    const index = world.groups.get(group) ?? openTextIndex()
-    world.groups.set(group, index)
-    return index
+    if (group.changed.size > 0) group.snapshot = group.snapshot.withFiles(group.changed)
+    group.changed.clear()
+    return group.snapshot
   }
 
   /** Includes the edits since the last call. */
@@ -63,8 +81,7 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
       const { uri, revision } = document
       if (world.revisions.get(uri) === revision) continue
       world.revisions.set(uri, revision)
-      const index = indexOf(uri)
-      index.put(uri, isIgnored(uri) ? undefined : document.stream(index.get(uri)))
+      put(uri, isIgnored(uri) ? undefined : document.stream(fileAt(uri)?.stream()))
     }
     for (const uri of world.revisions.keys()) {
       if (documents.get(uri)) continue
@@ -77,9 +94,10 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
   function* build(uri: string): Task<true> {
     for (;;) {
       sync()
-      const index = indexOf(uri)
-      if (!index.buildStep()) return true
-      while (index.buildStep()) yield
+      const snapshot = snapshotOf(uri)
+      yield* snapshot.deployments()
+      sync()
+      if (snapshot === snapshotOf(uri)) return true
     }
   }
 
@@ -90,14 +108,20 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
   async function readFile(uri: string, at: WorkspaceState): Promise<void> {
     const text = isIgnored(uri) ? undefined : await files?.read(uri)
     if (at !== world || documents.get(uri)) return
-    indexOf(uri).put(uri, text === undefined ? undefined : parseStream(text))
+    put(uri, text === undefined ? undefined : parseStream(text))
+    // Reading the objects of all files at once would block the first request.
+    fileAt(uri)?.objects()
   }
 
   async function readAgain(uris: readonly string[]): Promise<void> {
     const at = world
-    const before = await totalOf(at)
-    for (const uri of uris) await readFile(uri, at)
-    if (at === world && at.isRead && (await totalOf(at)) !== before) tell()
+    let isChanged = false
+    for (const uri of uris) {
+      const before = textOf(fileAt(uri))
+      await readFile(uri, at)
+      isChanged ||= textOf(fileAt(uri)) !== before
+    }
+    if (at === world && at.isRead && isChanged) tell()
   }
 
   async function readAll(at: WorkspaceState): Promise<void> {
@@ -114,10 +138,10 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
   }
 
   return {
-    around(uri) {
+    current(uri) {
       sync()
       world.wasAsked ||= !world.isRead
-      return { index: indexOf(uri), isRead: world.isRead }
+      return { snapshot: snapshotOf(uri), isRead: world.isRead }
     },
     async whenRead(uri) {
       for (let at: WorkspaceState | undefined; at !== world; ) {
@@ -125,7 +149,7 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
         await at.reading
         await whenBuilt(uri)
       }
-      return indexOf(uri)
+      return snapshotOf(uri)
     },
     whenBuilt,
     changed: readAgain,
@@ -138,11 +162,23 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
   }
 }
 
+/** Related files. Their changes are collected until someone asks, because each snapshot has its own list of files. */
+interface FileGroup {
+  snapshot: Snapshot
+  changed: Map<string, SourceFile | undefined>
+}
+
+const textOf = (file: SourceFile | undefined): string | undefined =>
+  file
+    ?.stream()
+    .documents.map(({ document }) => document.text)
+    .join('')
+
 /** All cached data, which is discarded as a whole. */
 interface WorkspaceState {
   folders: readonly string[]
-  groups: Map<string, TextIndex>
-  /** The open files, as they are in the indexes. */
+  groups: Map<string, FileGroup>
+  /** The open files, as they are in the groups. */
   revisions: Map<string, number>
   isRead: boolean
   /** A request had to be answered before all files were read. */
@@ -158,17 +194,6 @@ const emptyState = (folders: readonly string[]): WorkspaceState => ({
   wasAsked: false,
   reading: Promise.resolve(),
 })
-
-function* sumStates({ groups }: WorkspaceState): Task<number> {
-  let sum = 0
-  for (const index of groups.values()) {
-    while (index.buildStep()) yield
-    sum += index.state()
-  }
-  return sum
-}
-
-const totalOf = (world: WorkspaceState) => runCancellable(sumStates(world), () => false)
 
 const folderOf = (uri: string, folders: readonly string[]): string | undefined =>
   folders.findLast(folder => uri.startsWith(folder.endsWith('/') ? folder : `${folder}/`))

@@ -12,6 +12,9 @@ import { createObject, type KubernetesObject } from './object.ts'
  */
 export const FILES_NAMESPACE = 'the namespace of these files'
 
+/** The reason in `dependsOn` if that namespace matters. */
+export const FILES_NAMESPACE_REASON = 'the namespace that these files are applied to'
+
 /** "shop/web", or "web" if the namespace is unknown. Template values are {{…}}. */
 export const titleIn = (namespace: string, name: string): string =>
   displayText(namespace === FILES_NAMESPACE ? name : `${namespace}/${name}`)

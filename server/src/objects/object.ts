@@ -28,12 +28,8 @@ export interface KubernetesObject {
   clusterVersion?: Minor | undefined
   apiVersion: string | undefined
   kind: string | undefined
-  /** The labels that any kustomization adds to it. */
+  /** The labels that kustomizations have added; undefined if none has built it. */
   addedLabels?: readonly AddedLabels[] | undefined
-  /** A kustomization patches an object of its file, and `root` does not show that. */
-  isPatched?: boolean | undefined
-  /** Several overlays use its file, and may put it in other namespaces than `root` shows. */
-  isMovable?: boolean
   /** The values in `root` that patches have written, the latest last. */
   patches?: readonly PatchedValue[] | undefined
   /** The folder of a kustomization that changes it in a way that only kustomize knows. */
@@ -43,6 +39,9 @@ export interface KubernetesObject {
   /** Computes a value once for this object. It must not depend on anything else. */
   memo<T>(work: (object: KubernetesObject) => T): T
 }
+
+/** Returns an object at its current place, for callers that keep objects while files are edited. */
+export type Locate = (object: KubernetesObject) => KubernetesObject
 
 /** The value at `path` of an object's root is written in another object, at `at`. */
 export interface PatchedValue {
@@ -81,7 +80,7 @@ export function createObject(given: Omit<KubernetesObject, 'memo'>): KubernetesO
 export const canDiffer = ({ document, root }: Pick<KubernetesObject, 'document' | 'root'>): boolean =>
   document.template || document.problems.length > 0 || root.open
 
-/** Whether a kustomization uses its file. */
+/** Whether a kustomization has built it. */
 export const isKustomized = ({ addedLabels }: KubernetesObject): boolean => addedLabels !== undefined
 
 /** Objects are read again for each question. A document stays the same until it is edited, even if it moves. */

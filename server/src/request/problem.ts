@@ -1,4 +1,6 @@
 import type { RequestProblem } from '../api/request.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
+import { shorten } from '../base/wording.ts'
 
 export interface Rejected {
   problem: RequestProblem
@@ -6,11 +8,8 @@ export interface Rejected {
 
 /** Why a text is not a request; `offset` (UTF-16) is that of the first invalid word. */
 export const requestProblem = (offset: number, message: string): Rejected => ({
-  problem: { message: message.length > MAX_LENGTH ? `${message.slice(0, MAX_LENGTH)}…` : message, offset },
+  problem: { message: shorten(message, DISPLAY_LIMITS.messageLength), offset },
 })
-
-/** Messages can quote words of any length. */
-const MAX_LENGTH = 300
 
 /** One example for each form of request, for messages. */
 export const EXAMPLES = {

@@ -1,3 +1,5 @@
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { formatCount } from '../base/wording.ts'
 import type { RulePage } from './rule-page.ts'
 
 export const yamlRules: readonly RulePage[] = [
@@ -74,11 +76,19 @@ omitStages: [RequestReceived]
     },
   },
   {
-    id: 'yaml/too-many-errors',
+    id: 'yaml/too-large',
+    severity: 'warning',
+    docs: {
+      finds: `An object with more than ${formatCount(INPUT_LIMITS.objectValues)} values, which is only checked for what kube-apiserver rejects.`,
+      why: 'Rules compare the parts of an object with each other, which could take very long for an object of this size. So the object can have problems that are not reported. Each scalar, list and mapping is a value, and so are every 20 characters of a string. Aliases count with all that they refer to.',
+    },
+  },
+  {
+    id: 'yaml/too-many-problems',
     severity: 'error',
     docs: {
-      finds: 'A document with more than 1,000 errors, of which the remaining objects are not checked.',
-      why: 'A generated List can contain hundreds of thousands of invalid objects. They usually have the same cause: fix it, and the others are checked.',
+      finds: `A document with more than ${formatCount(INPUT_LIMITS.documentProblems)} problems, of which the rest is not checked.`,
+      why: 'A generated List can have millions of problems, which would not fit into memory. They usually have the same cause: fix it, and the rest is checked.',
     },
   },
 ]

@@ -2,24 +2,24 @@ import type { Analyzer } from '../analyzers/analyzer.ts'
 import type { CheckContext } from '../analyzers/context.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import type { FindDeployed } from './around.ts'
 import { versionsOf } from './options.ts'
+import type { Snapshot } from './snapshot.ts'
 
 /** The options of editor features. For a version range they use its newest version, as explain does. */
 export interface FeatureOptions
   extends Pick<CheckOptions, 'kubernetesVersion' | 'featureGates' | 'bucketPermission' | 'namespace'> {
-  /** The contents of other files; absent if unknown. */
-  deployed?: FindDeployed | undefined
+  /** All files; absent if they are not known. */
+  snapshot?: Snapshot | undefined
 }
 
 /** The context that a kind gets. Other objects are read when it asks for them. */
 export const contextOf = (
-  { kubernetesVersion, featureGates, bucketPermission, deployed }: FeatureOptions,
+  { kubernetesVersion, featureGates, bucketPermission, snapshot }: FeatureOptions,
   analyzer?: Analyzer,
   object?: KubernetesObject,
 ): CheckContext => ({
   version: versionsOf(kubernetesVersion, object).to,
   gates: featureGates ?? {},
   bucketPermission,
-  ...(deployed && analyzer && { deployed: () => deployed(analyzer) }),
+  ...(snapshot && analyzer && { deployed: () => snapshot.written().deployed(analyzer) }),
 })

@@ -1,7 +1,5 @@
+import { INPUT_LIMITS } from '../base/limits.ts'
 import { mayBeManifest } from './supported-objects.ts'
-
-/** In characters. The data that is kept about a manifest takes 40 to 80 times its size in memory. */
-export const MAX_TOTAL_SIZE = 20_000_000
 
 /** Limits the total size of the manifests that are found in folders. Returns whether there is room for another text. */
 export function createManifestRoom(): (uri: string, text: string) => boolean {
@@ -10,7 +8,7 @@ export function createManifestRoom(): (uri: string, text: string) => boolean {
   return (uri, text) => {
     const size = mayBeManifest({ uri, text }) ? text.length : 0
     const others = sum - (sizes.get(uri) ?? 0)
-    const fits = others + size <= MAX_TOTAL_SIZE
+    const fits = others + size <= INPUT_LIMITS.manifestsLength
     sizes.set(uri, fits ? size : 0)
     sum = others + (fits ? size : 0)
     return fits

@@ -1,8 +1,7 @@
 import { objectsOf } from '../analyzers/objects.ts'
-import type { SourceText } from '../api/text.ts'
 import { once } from '../base/memoize.ts'
 import { readAccess } from '../cluster/read-access.ts'
-import { type Definition, readDefinition } from '../cluster/read-definition.ts'
+import type { Definition } from '../cluster/read-definition.ts'
 import { isBuiltInGroup, resourceIn } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
@@ -10,52 +9,19 @@ import { readerOf } from '../objects/struct-reader.ts'
 import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { parseStream } from '../yaml/stream.ts'
-import type { TextIndex } from './text-index.ts'
+import type { Snapshot } from './snapshot.ts'
+import type { SourceFile } from './source-file.ts'
 
-/** Files that are read when a request names one of them, or a resource that is not built in. */
-export function filesOf(texts: readonly SourceText[]): RequestFiles {
-  const objectsIn = ({ uri, text }: SourceText) =>
-    parseStream(text).documents.flatMap(document => objectsOf(uri, document))
-  const all = once(() => texts.flatMap(objectsIn))
+/** What a request can refer to. The files are only read if it names one of them, or a resource that is not built in. */
+export const requestFilesOf = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
+
+function readRequestFiles({ files, writtenObjects, written }: Snapshot): RequestFiles {
+  const objectsIn = (file: SourceFile) => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))
   return {
-    objectsAt: path => objectsAt(path, texts, objectsIn),
-    resource: resourceFinder(all, () => all().flatMap(object => readDefinition(object) ?? [])),
+    objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
+    resource: resourceFinder(writtenObjects, () => written().manifests.definitions),
   }
 }
-
-/** Files that contain objects, and custom resources that they define. */
-export function filesWith(objects: readonly KubernetesObject[], definitions: readonly Definition[]): RequestFiles {
-  const files = once(() => [...new Set(objects.map(({ uri }) => uri))].map(uri => ({ uri })))
-  return {
-    objectsAt: path => objectsAt(path, files(), ({ uri }) => objects.filter(object => object.uri === uri)),
-    resource: resourceFinder(
-      () => objects,
-      () => definitions,
-    ),
-  }
-}
-
-export const filesOfIndex = (index: TextIndex): RequestFiles =>
-  filesWith(
-    index.objects().map(({ object }) => object),
-    index.cluster().definitions,
-  )
-
-/** What requests can refer to in any of these groups of objects. */
-export const joinFiles = (groups: readonly RequestFiles[]): RequestFiles => ({
-  objectsAt(path) {
-    const found = groups.map(group => group.objectsAt(path)).filter(objects => objects !== undefined)
-    return found.length === 0 ? undefined : found.flat()
-  },
-  resource(word, group) {
-    for (const { resource } of groups) {
-      const found = resource(word, group)
-      if (found) return found
-    }
-    return undefined
-  },
-})
 
 function objectsAt<T extends { uri: string }>(
   path: string,

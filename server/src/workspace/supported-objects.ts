@@ -1,5 +1,5 @@
 import type { Analyzer } from '../analyzers/analyzer.ts'
-import { findAnalyzer, mayContainSupportedObject } from '../analyzers/find-analyzer.ts'
+import { type DetectionSettings, findAnalyzer, mayContainSupportedObject } from '../analyzers/find-analyzer.ts'
 import { analyzers } from '../analyzers/index.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import { wholeObject } from '../analyzers/whole-object.ts'
@@ -8,13 +8,12 @@ import type { SourceText } from '../api/text.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { mayHoldParts } from '../cluster/pod-places.ts'
 import { appliedTo } from '../objects/applied-to.ts'
-import { createObject, type KubernetesObject } from '../objects/object.ts'
+import type { KubernetesObject } from '../objects/object.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { mayHaveDeployer } from './kustomize/deployers.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
-import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
-import { kustomized } from './kustomize/kustomized.ts'
+import { type FindKustomizeUse, kustomized } from './kustomize/kustomize-use.ts'
 
 export interface SupportedObject {
   object: KubernetesObject
@@ -27,7 +26,7 @@ export interface ReadSettings extends Pick<CheckOptions, 'as' | 'bucketPermissio
   findKustomizeUse?: FindKustomizeUse
 }
 
-/** The supported objects of a document, including embedded ones, as they are deployed. */
+/** The supported objects of a document, including embedded ones, with the names that it has for them. */
 export const supportedObjects = (
   uri: string,
   document: StreamDocument,
@@ -40,9 +39,7 @@ export const supportedObjects = (
 
 /** The object after kustomize changes it, and after its file is applied to the namespace. */
 export function asDeployed(object: KubernetesObject, { namespace, findKustomizeUse }: ReadSettings): KubernetesObject {
-  const use = findKustomizeUse?.(object.uri)
-  const isMovable = use?.namespace === '' && use.accounts.length > 1
-  const built = kustomized(isMovable ? createObject({ ...object, isMovable }) : object, use)
+  const built = kustomized(object, findKustomizeUse?.(object.uri))
   return namespace === undefined ? built : appliedTo(built, namespace)
 }
 
@@ -64,8 +61,8 @@ function supportedAsWritten(
 }
 
 /** Whether a file can contain an object that matters to any answer. A quick text search, because most files do not. */
-export const mayBeManifest = ({ uri, text }: SourceText): boolean =>
-  mayContainSupportedObject(text, analyzers) ||
+export const mayBeManifest = ({ uri, text }: SourceText, settings: DetectionSettings = {}): boolean =>
+  mayContainSupportedObject(text, analyzers, settings) ||
   mayHoldParts(text) ||
   isKustomization(uri) ||
   OF_KUSTOMIZE.test(text) ||

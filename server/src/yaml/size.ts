@@ -2,10 +2,10 @@ import { memoizeByObject } from '../base/memoize.ts'
 import { deref } from './fields.ts'
 import { childrenOf, isCollection, type Node } from './tree.ts'
 
-/** Aliases can double the size on each line. No budget is enough for more than this. */
+/** Aliases can double the size on each line. This is far above every limit that a size is compared with. */
 const LARGEST = 2_000_000
 
-/** The number of values after aliases are expanded, up to a limit. Long texts count several times. */
+/** The number of values after aliases are expanded, up to a limit. Every 20 characters of a text count as one more, because a text can contain JSON. */
 export const sizeOf = memoizeByObject((root: Node): number => {
   const waiting = [root]
   let size = 0

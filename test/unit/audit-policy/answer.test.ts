@@ -2,9 +2,10 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
 import { auditRuleCovers } from '../../../server/src/analyzers/audit-policy/cover/covers.ts'
-import { ruleAnswer } from '../../../server/src/analyzers/audit-policy/match/answer.ts'
-import { ruleMatches } from '../../../server/src/analyzers/audit-policy/match/conditions.ts'
+import { ruleAnswer } from '../../../server/src/analyzers/audit-policy/evaluate/answer.ts'
+import { ruleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 import type { AuditRule } from '../../../server/src/analyzers/audit-policy/model.ts'
+import { hasConditions } from '../../../server/src/analyzers/truth.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { anyRequest, anyRule, RUNS } from './arbitraries.ts'
 import { ruleOf } from './policy-of.ts'
@@ -55,8 +56,8 @@ test('the answer for a rule with holes is true for every value that a template f
   const property = fc.property(template, requests, ({ open, filled }, all) => {
     for (const request of all) {
       const answer = ruleAnswer(open, request, 37)
-      said[answer]++
-      if (answer !== 'depends') assert.equal(ruleMatches(filled, request, 37), answer === 'yes')
+      said[hasConditions(answer) ? 'depends' : answer ? 'yes' : 'no']++
+      if (!hasConditions(answer)) assert.equal(ruleMatches(filled, request, 37), answer)
     }
   })
   fc.assert(property, { ...RUNS, numRuns: 400 })
@@ -80,5 +81,5 @@ test('nothing is certain of a rule that may get more conditions', () => {
   const rule = ruleOf({ verbs: ['get'], incomplete: true })
   const [request] = fc.sample(anyRequest, { ...RUNS, numRuns: 1 })
   assert(request)
-  assert.equal(ruleAnswer(rule, request, 37), 'depends')
+  assert(hasConditions(ruleAnswer(rule, request, 37)))
 })

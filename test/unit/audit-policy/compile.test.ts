@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { ruleMatches } from '../../../server/src/analyzers/audit-policy/match/conditions.ts'
-import { compile } from '../../../server/src/analyzers/audit-policy/match/evaluate.ts'
+import { ruleMatches } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
+import { compile } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import { anyPolicy, anyRequest, apiRequestOf, RUNS } from './arbitraries.ts'
 import { policyOf } from './policy-of.ts'
 

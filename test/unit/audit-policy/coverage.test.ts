@@ -2,13 +2,14 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
-import { outcomeChanges } from '../../../server/src/analyzers/audit-policy/compare/changes.ts'
+import { outcomeChanges, withExamples } from '../../../server/src/analyzers/audit-policy/compare/changes.ts'
+import { compile } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import { validateFile } from '../../../server/src/analyzers/audit-policy/loading/validate-file.ts'
-import { compile } from '../../../server/src/analyzers/audit-policy/match/evaluate.ts'
 import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model.ts'
 import { wholeObject } from '../../../server/src/analyzers/whole-object.ts'
 import type { AuditOutcome } from '../../../server/src/api/explanation.ts'
 import { check, coverage, type Problem } from '../../../server/src/index.ts'
+import { toApiRequest } from '../../../server/src/request/normalize.ts'
 import { parseFile } from '../../../server/src/yaml/open-file.ts'
 import { withEdits } from '../ranges.ts'
 
@@ -19,7 +20,7 @@ interface Row {
   id: string
   title: string
   good: boolean
-  rejected?: boolean
+  refused?: boolean
   kubernetesVersion?: string
   policy: object
   blindSpots: { rule: number; or?: number[] }[] | null
@@ -38,7 +39,7 @@ const problemsOf = (row: Row, text = textOf(row), { kubernetesVersion } = row): 
 describe('coverage', () => {
   const wanted: { id: string; requests: { request: string }[] }[] = table('operations').operations
 
-  for (const row of rows.filter(({ rejected }) => !rejected)) {
+  for (const row of rows.filter(({ refused }) => !refused)) {
     it(row.title, () => {
       const text = JSON.stringify(row.policy)
       const found = coverage({ uri: 'policy.json', text }, { kubernetesVersion: row.kubernetesVersion })
@@ -60,16 +61,16 @@ it('rules that depend on template values are left out, because they can match an
   const header = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n'
   const rules = '  - {{ toYaml .Values.first }}\n  - level: {{ .Values.level }}\n  - level: Metadata\n'
   const found = coverage({ uri: 'policy.yaml', text: header + rules })
-  assert.deepEqual(found?.template, { leftOut: [0, 1] })
+  assert.deepEqual(found?.dependsOn, ['template values in rules 1 and 2'])
   assert.equal(
     found?.operations.every(({ level, rule }) => level === 'Metadata' && rule === 2),
     true,
   )
-  assert.equal(coverage({ uri: 'policy.yaml', text: `${header}  - level: Metadata\n` })?.template, undefined)
+  assert.deepEqual(coverage({ uri: 'policy.yaml', text: `${header}  - level: Metadata\n` })?.dependsOn, [])
 })
 
 describe('audit/blind-spot', () => {
-  for (const row of rows.filter(({ rejected }) => !rejected)) {
+  for (const row of rows.filter(({ refused }) => !refused)) {
     it(row.title, () => {
       const found = problemsOf(row).filter(({ rule }) => rule === 'audit/blind-spot')
       const places = found.map(({ path }) => (path === 'rules' ? -1 : Number(/^rules\[(\d+)\]$/.exec(path)?.[1])))
@@ -141,13 +142,18 @@ it('changesBetween finds every pair of rules that record a random request differ
     fc.property(policy, policy, fc.array(request, { minLength: 20, maxLength: 20 }), (old, now, requests) => {
       const policies = [old, now].map(rules => policyOf(audit(rules)))
       const [before, after] = policies as [AuditPolicy, AuditPolicy]
-      const pairs = outcomeChanges(before, after, 37)?.map(one => `${one.before.ruleIndex} ${one.after.ruleIndex}`)
+      const changes = outcomeChanges(before, after, 37) ?? assert.fail()
+      const pairs = changes.map(one => `${one.before.ruleIndex} ${one.after.ruleIndex}`)
       const evaluate = policies.map(one => compile(one, 37))
+      for (const change of [...changes, ...withExamples(changes, [before, after], 37)]) {
+        const outcomes = evaluate.map(evaluated => evaluated(toApiRequest(change.request)))
+        assert.deepEqual(outcomes, [change.before, change.after])
+      }
       for (const one of [...requests, ...requests.flatMap(toUrls)]) {
         const [was, is] = evaluate.map(evaluated => evaluated(one)) as [AuditOutcome, AuditOutcome]
         if (JSON.stringify([was.level, was.events]) === JSON.stringify([is.level, is.events])) continue
         if (was.events?.length === 0 && is.events?.length === 0) continue
-        assert(pairs?.includes(`${was.ruleIndex} ${is.ruleIndex}`), JSON.stringify(one))
+        assert(pairs.includes(`${was.ruleIndex} ${is.ruleIndex}`), JSON.stringify(one))
       }
     }),
     { numRuns: 150, seed: 1 },

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
 import { deadPattern } from '../../../server/src/analyzers/access-lists/dead-pattern.ts'
-import { LIVE_PATTERN } from '../../../server/src/analyzers/audit-policy/match/conditions.ts'
+import { LIVE_PATTERN } from '../../../server/src/analyzers/audit-policy/evaluate/conditions.ts'
 
 for (const pattern of ['*', 'pods', 'pods/log', 'pods/*', '*/status', 'a-b.c', 'Pods', '*/x']) {
   it(`"${pattern}" can match`, () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { eventsOf } from '../../../server/src/analyzers/audit-policy/match/evaluate.ts'
+import { eventsOf } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
 import type { AuditLevel } from '../../../server/src/api/explanation.ts'
 import type { ApiRequest } from '../../../server/src/api/request.ts'
 import { normalizeRequest } from '../../../server/src/request/normalize.ts'

@@ -27,7 +27,7 @@ test.each(['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic'])('
   assert.ok(message.includes(`"${stage}" is a stage, not a level`), message)
   assert.deepEqual(
     fixes,
-    LEVELS.map(level => `Change to "${level}"`),
+    ['Metadata', 'Request', 'RequestResponse', 'None'].map(level => `Change to "${level}"`),
   )
 })
 

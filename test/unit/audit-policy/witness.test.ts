@@ -1,22 +1,20 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { test } from 'vitest'
-import { compile } from '../../../server/src/analyzers/audit-policy/match/evaluate.ts'
-import {
-  exampleFor,
-  type RequestPattern,
-  witnesses,
-} from '../../../server/src/analyzers/audit-policy/sample/example-request.ts'
+import { exampleFor, examplesOfAction } from '../../../server/src/analyzers/audit-policy/compare/examples.ts'
+import { compile } from '../../../server/src/analyzers/audit-policy/evaluate/evaluate.ts'
+import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model.ts'
 import { formatRequest } from '../../../server/src/request/format-request.ts'
+import { toApiRequest } from '../../../server/src/request/normalize.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
 import { anyPolicy, RUNS } from './arbitraries.ts'
-import { type PolicyLiteral, policyOf, type RuleLiteral } from './policy-of.ts'
+import { policyOf, type RuleLiteral } from './policy-of.ts'
 
 const core = (...resources: string[]) => ({ resources: [{ resources }] })
 
 /** The example for the last of the rules. */
 function example(...rules: RuleLiteral[]): string | undefined {
-  const request = exampleFor(policyOf({ rules }), rules.length - 1, 37)
+  const { request } = exampleFor(policyOf({ rules }), rules.length - 1, 37)
   return request && formatRequest(request)
 }
 
@@ -82,8 +80,8 @@ for (const [what, ...rules] of lost)
 
 test('a policy that a template may add rules to has no examples', () => {
   const policy = policyOf({ incomplete: true, rules: [{}] })
-  assert.equal(exampleFor(policy, 0, 37), undefined)
-  assert.deepEqual(witnesses(policy, { apiGroup: '', resource: 'pods', verbs: ['get'] }, 37), [])
+  assert.equal(exampleFor(policy, 0, 37).request, undefined)
+  assert.deepEqual(seen(policy), [])
 })
 
 test('an example always reaches its rule', () => {
@@ -91,7 +89,7 @@ test('an example always reaches its rule', () => {
   const property = fc.property(anyPolicy({ maxLength: 12 }), fc.constantFrom(35, 37), (policy, version) => {
     const evaluate = compile(policy, version)
     for (const { index } of policy.rules) {
-      const request = exampleFor(policy, index, version)
+      const { request } = exampleFor(policy, index, version)
       if (!request) continue
       examples++
       assert.equal(evaluate(request).ruleIndex, index)
@@ -101,12 +99,15 @@ test('an example always reaches its rule', () => {
   assert(examples > 100, `${examples} examples`)
 })
 
-const SECRETS: RequestPattern = { apiGroup: '', resource: 'secrets', verbs: ['create', 'get', 'list'] }
-
-const seen = (literal: PolicyLiteral, shape: RequestPattern): string[] =>
-  witnesses(policyOf(literal), shape, 37).map(
-    ({ rule, request, outcome }) => `${rule.index + 1} ${outcome.level}: ${formatRequest(request)}`,
-  )
+/** The requests for secrets that reach the rules. */
+const seen = (policy: AuditPolicy, asked = policy.rules): string[] =>
+  ['create', 'get', 'list']
+    .flatMap(verb => {
+      const action = { apiGroup: '', resource: 'secrets', subresource: '', verb }
+      return [...examplesOfAction(policy, action, 37, new Set(asked)).requests]
+    })
+    .map(([rule, request]) => `${rule.index + 1} ${rule.level}: ${formatRequest(toApiRequest(request))}`)
+    .sort()
 
 test('requests of a shape are found for each rule and verb that they reach', () => {
   const rules: RuleLiteral[] = [
@@ -116,7 +117,7 @@ test('requests of a shape are found for each rule and verb that they reach', () 
     { level: 'Request', ...core('pods') },
     { level: 'RequestResponse', resources: [{}] },
   ]
-  assert.deepEqual(seen({ rules }, SECRETS), [
+  assert.deepEqual(seen(policyOf({ rules })), [
     '1 Metadata: get secrets db in shop by alice',
     '2 Request: create secrets in shop by alice',
     '2 Request: list secrets in shop by alice',
@@ -130,14 +131,34 @@ test('requests without a user do not represent those that send credentials', () 
     { level: 'Metadata', userGroups: ['system:authenticated'] },
     { level: 'RequestResponse' },
   ]
-  assert.equal(seen({ rules }, SECRETS).length, 3)
+  assert.equal(seen(policyOf({ rules })).length, 3)
 })
 
 test('only the rules asked about are answered for', () => {
   const policy = policyOf({ rules: [{ verbs: ['get'] }, { level: 'Request' }] })
-  const answers = witnesses(policy, SECRETS, 37, rule => rule.level === 'Request')
-  assert.deepEqual(
-    answers.map(({ request }) => request.verb),
-    ['create', 'list'],
+  assert.deepEqual(seen(policy, policy.rules.slice(1)), [
+    '2 Request: create secrets in shop by alice',
+    '2 Request: list secrets in shop by alice',
+  ])
+})
+
+test('a rule has an example if a common request reaches it', () => {
+  const common = fc.record({
+    user: fc.constantFrom('alice', 'bob', 'carol'),
+    groups: fc.subarray(['dev', 'ops']).map(groups => [...groups, 'system:authenticated']),
+    verb: fc.constantFrom('get', 'update', 'delete'),
+    resource: fc.constantFrom('pods', 'services'),
+    namespace: fc.constantFrom('shop', 'kube-system', 'x'),
+    name: fc.constantFrom('web-0', 'web-1', 'x'),
+  })
+  const property = fc.property(
+    anyPolicy({ maxLength: 12 }),
+    fc.array(common, { minLength: 30 }),
+    (policy, requests) => {
+      const evaluate = compile(policy, 37)
+      for (const index of new Set(requests.map(request => evaluate(request).ruleIndex)))
+        assert(index < 0 || exampleFor(policy, index, 37).request, `rule ${index + 1}`)
+    },
   )
+  fc.assert(property, RUNS)
 })

@@ -83,7 +83,7 @@ test('SARIF fingerprints stay the same when lines come above, and differ between
         text,
         lines.map(line => ({ range: range(line, 0, 1) })),
       ),
-    ).results.map((result: { incompleteFingerprints: object }) => JSON.stringify(result.incompleteFingerprints))
+    ).results.map((result: { partialFingerprints: object }) => JSON.stringify(result.partialFingerprints))
   const before = prints('a\nb\na\n', [0, 1, 2])
   assert.deepEqual(prints('# new\na\n  b\na\n', [1, 2, 3]), before)
   assert.equal(new Set(before).size, 3)

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { type FileAccess, MAX_FILE_SIZE, MAX_FILES, openFiles } from '../../../client/src/files.ts'
+import { type FileAccess, openFiles } from '../../../client/src/files.ts'
+import { INPUT_LIMITS } from '../../../server/src/base/limits.ts'
 
 /** Files by their path in the only folder of the workspace, "a:/". */
 function access(files: { [path: string]: string }, found: readonly string[] = []): FileAccess {
@@ -51,9 +52,14 @@ for (const [what, find] of searches) {
     assert.deepEqual(await openFiles({ ...access({ 'web.yaml': '' }), find }, 1).list(), ['a:/web.yaml']))
 }
 
-test('the list has a limit', async () => {
-  const many = Object.fromEntries(Array.from({ length: MAX_FILES + 5 }, (_, n) => [`${n}.yaml`, '']))
-  assert.equal((await openFiles(access(many)).list()).length, MAX_FILES)
+test('the list has more files than the limit, so that the server can tell that some are left out', async () => {
+  const many = Array.from({ length: INPUT_LIMITS.workspaceFiles + 5 }, (_, n) => `a:/${n}.yaml`)
+  assert.equal((await openFiles(access({}, many)).list()).length, INPUT_LIMITS.workspaceFiles + 1)
+})
+
+test('a file that is too large for a manifest is an error', async () => {
+  const files = openFiles(access({ 'big.json': ' '.repeat(INPUT_LIMITS.foundFileBytes + 1) }))
+  await assert.rejects(files.read('a:/big.json'), /larger than 1 MB/)
 })
 
 test('a folder that cannot be read does not hide the others', async () => {
@@ -67,9 +73,8 @@ test('a folder that cannot be read does not hide the others', async () => {
 const texts: [what: string, uri: string, text: string | undefined][] = [
   ['a manifest', 'a:/web.yaml', 'kind: Deployment'],
   ['a file that is gone', 'a:/gone.yaml', undefined],
-  ['a file that is too big for one', 'a:/big.json', undefined],
 ]
 for (const [what, uri, text] of texts) {
   test(`${what} is read as ${text === undefined ? 'nothing' : 'its text'}`, async () =>
-    assert.equal(await openFiles(access({ ...manifests, 'big.json': ' '.repeat(MAX_FILE_SIZE) })).read(uri), text))
+    assert.equal(await openFiles(access(manifests)).read(uri), text))
 }

@@ -56,7 +56,7 @@ test('a page of permissions links each rule to its line, and lists roles that ar
   assert.deepEqual(rowsOf(html), [
     '[get on pods (core)](4) | in shop | Role shop/reader rule 1 | RoleBinding shop/b | User &lt;alice&gt;',
   ])
-  assert.match(html, /RoleBinding shop\/c<\/a> grants User &lt;alice&gt; ClusterRole elsewhere/)
+  assert.match(html, /Depends on what RoleBinding shop\/c grants to User &lt;alice&gt; with ClusterRole elsewhere/)
   assert.ok(!html.includes('<alice>'))
 })
 
@@ -70,8 +70,8 @@ test('pages without rows say so', () => {
   assert.match(holdersPage('', whoMay([], 'get pods'), 'n'), /No one, according to these files/)
 })
 
-test('pages start with the namespace that their answer is for', () => {
-  const condition = /<p>If these files are applied to shop:<\/p>/
+test('pages say that their answer depends on the namespace', () => {
+  const condition = /<li>Depends on the namespace that these files are applied to\.<\/li>/
   const open = { uri: ROLES.uri, text: ROLES.text.replaceAll(', namespace: shop', '') }
   assert.match(holdersPage('', whoMay([open], 'get pods web-0 -n shop'), 'n'), condition)
   assert.doesNotMatch(holdersPage('', whoMay([ROLES], 'get pods web-0 -n shop'), 'n'), condition)

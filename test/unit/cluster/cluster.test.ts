@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { clusterOf } from '../../../server/src/cluster/cluster.ts'
-import { clusterPartIn } from '../../../server/src/workspace/document-contents.ts'
+import { objectsOf } from '../../../server/src/analyzers/objects.ts'
+import { clusterOf, clusterPart } from '../../../server/src/cluster/cluster.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
-const read = (text: string) => clusterOf(parseStream(text).documents.map(at => clusterPartIn('a.yaml', at)))
+const read = (text: string) => clusterOf(parseStream(text).documents.map(at => clusterPart(objectsOf('a.yaml', at))))
 
 const POD =
   'metadata: { labels: { app: web } }, spec: { hostNetwork: true, containers: [{ ports: [{ containerPort: 80 }] }] }'

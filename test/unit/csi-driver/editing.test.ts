@@ -7,10 +7,10 @@ import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts
 import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
 import { symbolsOf } from '../../../server/src/features/editor/symbols.ts'
 import { explain } from '../../../server/src/index.ts'
-import { openAround } from '../../../server/src/workspace/around.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { snapshotOf } from '../../snapshot.ts'
 import { cursorIn } from '../editing/cursor.ts'
 
 const URI = 'file:///driver.yaml'
@@ -53,7 +53,7 @@ function workspace(driver: string): FeatureOptions {
     { uri: 'file:///pods.yaml', text: PODS },
   ]
   const documents = texts.flatMap(({ uri, text }) => parseStream(text).documents.map(document => ({ uri, document })))
-  return { deployed: openAround(documents) }
+  return { snapshot: snapshotOf(documents) }
 }
 
 describe('the hover of a CSIDriver', () => {

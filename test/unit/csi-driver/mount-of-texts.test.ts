@@ -160,6 +160,27 @@ for (const [line, verdict] of verdicts) {
   test(`${line}: ${verdict}`, () => assert.equal(mounted(line).verdict, verdict))
 }
 
+const driverHas = (capability: string) => `whether the driver has ${capability}`
+
+const unknowns: [volume: string, published: boolean | 'depends', ...dependsOn: string[]][] = [
+  ['data', true, driverHas('STAGE_UNSTAGE_VOLUME'), driverHas('VOLUME_MOUNT_GROUP')],
+  ['cred', 'depends', 'volume cred of shop/web, which is not in these files'],
+  ['lost', 'depends', 'PersistentVolumeClaim shop/dat, which is not in these files'],
+  ['settings', false],
+]
+for (const [volume, published, ...dependsOn] of unknowns) {
+  test(`the mount of the volume ${volume} says what it depends on`, () => {
+    const { outcome } = mounted(`mount shop/web volume ${volume}`)
+    assert.deepEqual([outcome.published, outcome.dependsOn], [published, dependsOn])
+  })
+}
+
+test('a mount is definite if the request names the capabilities of the driver', () => {
+  const mount = { pod: { namespace: 'shop', name: 'web' }, volume: { name: 'data' }, driverCapabilities: [] }
+  const [explanation] = explain(texts, mount)
+  assert.deepEqual(explanation?.kind === 'csi-driver' && explanation.outcome.dependsOn, [])
+})
+
 test('pod, volume and PersistentVolume of the files give what the driver gets', () => {
   const { outcome } = mounted('mount shop/web volume data')
   assert.deepEqual(
@@ -167,9 +188,9 @@ test('pod, volume and PersistentVolume of the files give what the driver gets', 
       id: outcome.volumeId,
       flags: outcome.mountFlags,
       stage: outcome.nodeStage,
-      bucket: (outcome.volumeContext as Record<string, string>).bucket,
-      account: (outcome.volumeContext as Record<string, string>)['csi.storage.k8s.io/serviceAccount.name'],
-      fsGroup: (outcome.fsGroup as { by: string }).by,
+      bucket: outcome.volumeContext?.bucket,
+      account: outcome.volumeContext?.['csi.storage.k8s.io/serviceAccount.name'],
+      fsGroup: outcome.fsGroup?.by,
     },
     { id: 'bucket-7', flags: ['ro'], stage: 'depends', bucket: 'b', account: 'shopkeeper', fsGroup: 'depends' },
   )
@@ -183,7 +204,7 @@ const fsGroupOf = (name: string): unknown => {
     driverCapabilities: [],
   })
   assert.ok(explanation?.kind === 'csi-driver')
-  return (explanation.outcome.fsGroup as { by: string }).by
+  return explanation.outcome.fsGroup?.by
 }
 
 test('what makes a volume may set an fsType of its own where the class says none', () =>
@@ -196,8 +217,7 @@ test('the old names of the parameters of a class count too', () => {
 })
 
 test('a workload means its pods: for a StatefulSet the first one, for others none has a name yet', () => {
-  const podOf = (line: string) =>
-    (mounted(line).outcome.volumeContext as Record<string, string>)['csi.storage.k8s.io/pod.name']
+  const podOf = (line: string) => mounted(line).outcome.volumeContext?.['csi.storage.k8s.io/pod.name']
   assert.equal(podOf('mount shop/web volume creds'), '<pod name>')
   assert.equal(podOf('mount shop/web-5d9f7c-abcde volume creds'), 'web-5d9f7c-abcde')
   const bound = PODS.replace('claimRef: { name: data,', 'claimRef: { name: files-db-0,')
@@ -207,7 +227,7 @@ test('a workload means its pods: for a StatefulSet the first one, for others non
   )
   assert.ok(explanation?.kind === 'csi-driver')
   assert.equal(explanation.outcome.volumeId, 'bucket-7')
-  assert.equal((explanation.outcome.volumeContext as Record<string, string>)['csi.storage.k8s.io/pod.name'], 'db-0')
+  assert.equal(explanation.outcome.volumeContext?.['csi.storage.k8s.io/pod.name'], 'db-0')
 })
 
 test('a volume is labelled for the container that mounts it', () => {
@@ -233,7 +253,7 @@ spec:
     const pod = { namespace: 'shop', name: 'two' }
     const [explanation] = explain(all, { pod, volume: { name }, node: { selinux: true } })
     assert.ok(explanation?.kind === 'csi-driver')
-    return /s0:c\d/.exec((explanation.outcome.mountFlags as string[]).join())?.[0]
+    return /s0:c\d/.exec(explanation.outcome.mountFlags?.join() ?? '')?.[0]
   })
   assert.deepEqual(levels, ['s0:c1', 's0:c2', 's0:c1'])
 })
@@ -273,7 +293,7 @@ test('a table says which versions of API server and kubelet give another answer'
     table?.steps?.map(({ result }) => result),
     ['not-reached', 'not-reached', 'match'],
   )
-  assert.equal((outcome.versions as unknown[]).length, 3)
+  assert.equal(outcome.versions?.length, 3)
 })
 
 test('without pods and drivers nothing answers a line', () => {

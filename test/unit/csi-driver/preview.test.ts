@@ -13,7 +13,7 @@ interface Case {
 const cases = table.cases as unknown as Case[]
 
 /** Left to us are the words of reasons; of block volumes nothing is said about republishing. */
-function comparable(outcome: Record<string, unknown>, expect: Record<string, unknown>): Record<string, unknown> {
+function comparable(outcome: object, expect: Record<string, unknown>): Record<string, unknown> {
   const kept = Object.entries(outcome).filter(([key]) => key in expect && expect[key] !== null)
   return Object.fromEntries(kept.map(([key, value]) => [key, withoutReason(value)]))
 }

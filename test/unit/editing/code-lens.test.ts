@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { supportedObjects } from '../../../server/src/features/check/diagnostics.ts'
 import { lensRangesOf } from '../../../server/src/features/editor/code-lens.ts'
 import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
+import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { policy } from './cursor.ts'
 

@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
 import { check, type TextEdit } from '../../../server/src/index.ts'
-import { openAround } from '../../../server/src/workspace/around.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { withoutDrawings } from '../../fixture.ts'
+import { snapshotOf } from '../../snapshot.ts'
 import { withEdits } from '../ranges.ts'
 
 const URI = 'file:///policy.yaml'
@@ -17,11 +17,11 @@ const texts = readdirSync(folder)
 /** Every rewriting of a text: by the line that it is offered at first. */
 function rewritings(text: string): Map<string, TextEdit[]> {
   const stream = parseStream(text)
-  const deployed = openAround(stream.documents.map(document => ({ uri: URI, document })))
+  const snapshot = snapshotOf(stream.documents.map(document => ({ uri: URI, document })))
   const found = new Map<string, TextEdit[]>()
   for (const [line, content] of text.split('\n').entries()) {
     const position = { line, character: content.search(/\S|$/) + 1 }
-    for (const { title, edits } of refactoringsAt(URI, stream, position, { deployed })) {
+    for (const { title, edits } of refactoringsAt(URI, stream, position, { snapshot })) {
       const key = `${title} ${JSON.stringify(edits)}`
       if (!found.has(key)) found.set(key, edits)
     }

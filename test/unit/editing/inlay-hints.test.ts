@@ -101,7 +101,7 @@ describe('inlay hints', () => {
     const asked = ask(...Array<string>(600).fill('get pods'))
     const hints = answered(`${asked}\n---\n${asked}\n---\n${asked}`, 0, 10_000)
     assert.equal(hints.length, 1001)
-    assert.match(hints.at(-1) ?? '', / → not answered, because the lines above have too many requests$/)
+    assert.match(hints.at(-1) ?? '', / → not answered, because the lines above have 1,000 requests$/)
   })
 
   it('empty parts have no meaning while the end of a policy is being written, and elsewhere not on the same line', () => {

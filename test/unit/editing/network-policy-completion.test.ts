@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import type { Completion } from '../../../server/src/features/editor/completion/completion.ts'
 import { completionsAt } from '../../../server/src/features/editor/completion.ts'
-import { openAround } from '../../../server/src/workspace/around.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { snapshotOf } from '../../snapshot.ts'
 import { withEdits } from '../ranges.ts'
 import { cursorIn } from './cursor.ts'
 
@@ -48,8 +48,8 @@ function completions(marked: string, workspace: string): { text: string; found: 
     { uri: URI, text },
   ]
   const documents = texts.flatMap(one => parseStream(one.text).documents.map(document => ({ uri: one.uri, document })))
-  const deployed = openAround(documents)
-  return { text, found: completionsAt(URI, parseStream(text), position, { deployed }) }
+  const snapshot = snapshotOf(documents)
+  return { text, found: completionsAt(URI, parseStream(text), position, { snapshot }) }
 }
 
 const policy = (spec: string, namespace = 'shop'): string =>

@@ -5,10 +5,10 @@ import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts
 import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
 import { type DocumentSymbolData, symbolsOf } from '../../../server/src/features/editor/symbols.ts'
 import { explain } from '../../../server/src/index.ts'
-import { openAround } from '../../../server/src/workspace/around.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { snapshotOf } from '../../snapshot.ts'
 import { textIn } from '../ranges.ts'
 
 const URI = 'file:///policy.yaml'
@@ -24,7 +24,7 @@ function workspace(...texts: string[]): FeatureOptions {
   const documents = texts.flatMap((text, i) =>
     parseStream(text).documents.map(document => ({ uri: i === 0 ? URI : `file:///${i}.yaml`, document })),
   )
-  return { deployed: openAround(documents) }
+  return { snapshot: snapshotOf(documents) }
 }
 
 describe('the outline of a network policy', () => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { refactoringsAt } from '../../../server/src/features/editor/refactorings.ts'
-import { openAround } from '../../../server/src/workspace/around.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { snapshotOf } from '../../snapshot.ts'
 import { withEdits } from '../ranges.ts'
 import { cursorIn } from './cursor.ts'
 
@@ -12,8 +12,8 @@ const URI = 'file:///policies.yaml'
 function offered(marked: string): Map<string, string> {
   const { text, position } = cursorIn(marked)
   const stream = parseStream(text)
-  const deployed = openAround(stream.documents.map(document => ({ uri: URI, document })))
-  const found = refactoringsAt(URI, stream, position, { deployed })
+  const snapshot = snapshotOf(stream.documents.map(document => ({ uri: URI, document })))
+  const found = refactoringsAt(URI, stream, position, { snapshot })
   return new Map(found.map(({ title, edits }) => [title, withEdits(text, edits)]))
 }
 
@@ -214,8 +214,8 @@ describe('refactorings', () => {
     for (const { text, choose, after } of cases) {
       const { position } = cursorIn(text)
       const stream = parseStream(after)
-      const deployed = openAround(stream.documents.map(document => ({ uri: URI, document })))
-      const again = refactoringsAt(URI, stream, position, { deployed }).map(({ title }) => title)
+      const snapshot = snapshotOf(stream.documents.map(document => ({ uri: URI, document })))
+      const again = refactoringsAt(URI, stream, position, { snapshot }).map(({ title }) => title)
       assert.ok(!again.includes(choose), `${choose}\n${after}`)
     }
   })

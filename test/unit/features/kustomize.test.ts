@@ -220,9 +220,9 @@ spec: { podSelector: { matchLabels: { app: web } } }
     assert.equal(answers(files, connection)[0]?.[0], false)
     assert.deepEqual(answers(files, connection.replace(',env=prod', '')), [['depends', 'Denied if test is applied']])
     const all = textsOf({ ...base, ...files })
-    assert.equal(permissions(all, { user: 'system:serviceaccount:storage:operator' }).onlyIf, undefined)
-    assert.equal(whoMay(all, 'list pods -n web').onlyIf, 'prod is applied')
-    assert.equal(reach(all).onlyIf, 'test is applied')
+    assert.deepEqual(permissions(all, { user: 'system:serviceaccount:storage:operator' }).dependsOn, [])
+    assert.deepEqual(whoMay(all, 'list pods -n web').dependsOn, ['whether prod is applied'])
+    assert.deepEqual(reach(all).dependsOn, ['whether test is applied'])
   })
   it('are written as in the file in problems and suggestions', () => {
     const typo = OPERATOR.replace('name: reader }\nsubjects', 'name: raeder }\nsubjects')

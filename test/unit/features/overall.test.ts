@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { createExplainer } from '../../../server/src/features/query/explain.ts'
 import { overall } from '../../../server/src/features/query/overall.ts'
+import { openWorkspace } from '../../../server/src/index.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const role = (...rules: string[]) => `apiVersion: rbac.authorization.k8s.io/v1
@@ -39,7 +39,7 @@ for (const [title, text, deciding, answer, command = COMMAND] of rows) {
   test(`a command with several requests ${title}`, () => {
     const parsed = parseRequest(command)
     assert('requests' in parsed)
-    const explain = createExplainer([{ uri: 'a.yaml', text }])
+    const explain = openWorkspace([{ uri: 'a.yaml', text }]).explain
     const answers = parsed.requests.map(request => ({ request, explanations: explain(request) }))
     assert.deepEqual(overall(answers, parsed.main), { deciding, ...(answer !== undefined && { text: answer }) })
   })

@@ -1,7 +1,8 @@
 /** Answers about files that kustomizations take in are those about what the real kustomize builds from them. */
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { explain, type SourceText } from '../../../server/src/index.ts'
+import { check, explain, openWorkspace, type Problem, type SourceText } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
 import { readRecording } from '../../recordings.ts'
 import {
   OPEN,
@@ -44,6 +45,18 @@ function assertSameAnswers(project: OverlayProject, requests: readonly string[])
 
 describe('Answers about the files are those about what kustomize builds with', () => {
   for (const project of SUPPORTED) it(project.title, () => assertSameAnswers(project, REQUESTS))
+})
+
+describe('The files have the problems of what kustomize builds with', () => {
+  const rulesOf = (problems: Problem[]) => problems.map(({ rule, severity }) => `${severity} ${rule}`).sort()
+  for (const project of [...SUPPORTED, SAME_NAMES, SHARED_WITH_ANOTHER, TWO_NAMESPACES]) {
+    for (const overlay of project.overlays) {
+      it(`${project.title}, overlay ${overlay}`, () => {
+        const found = openWorkspace(project.texts, { overlays: [overlay], presets: PRESETS }).check()
+        assert.deepEqual(rulesOf(found), rulesOf(check(readBuilt(project, overlay), { presets: PRESETS })))
+      })
+    }
+  }
 })
 
 it('Objects of the same name in different folders keep their own references', () => {

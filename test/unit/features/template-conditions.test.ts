@@ -70,10 +70,13 @@ subjects: [{ kind: User, name: alice, apiGroup: rbac.authorization.k8s.io }]
     assert.deepEqual(answerTo('shop/(app=db) -> shop/(app=web) 80')[0]?.[0], true)
   })
   it('is a condition of permissions and of allowed connections', () => {
-    assert.equal(permissions(texts, { user: 'alice' }).onlyIf, holds)
-    assert.equal(permissions(texts, { user: 'bob' }).onlyIf, undefined)
-    assert.equal(whoMay(texts, 'get secrets db -n shop').onlyIf, holds)
-    assert.equal(whoMay(texts, 'list pods -n shop').onlyIf, undefined)
-    assert.equal(reach(texts).onlyIf, holds)
+    assert.deepEqual(permissions(texts, { user: 'alice' }).dependsOn, [
+      "the template's conditions",
+      'what ClusterRoleBinding dev grants to User alice with ClusterRole dev, which is partly filled in by a template or could not be read',
+    ])
+    assert.deepEqual(permissions(texts, { user: 'bob' }).dependsOn, [])
+    assert.deepEqual(whoMay(texts, 'get secrets db -n shop').dependsOn, ["the template's conditions"])
+    assert.deepEqual(whoMay(texts, 'list pods -n shop').dependsOn, [])
+    assert.deepEqual(reach(texts).dependsOn, ["the template's conditions"])
   })
 })

@@ -38,7 +38,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
   [
     'Folders for different clusters are alternatives as a whole',
     { 'dev/apps/db.yaml': POD, 'prod/apps/db.yaml': POD, 'prod/policies/deny.yaml': DENY },
-    'Denied if prod/policies is applied',
+    'Denied if prod/policies/deny.yaml is applied',
   ],
   [
     'A file that its kustomization does not name is optional',
@@ -76,7 +76,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
   ],
   [
     'The last of too many optional files can deny',
-    { 'kustomization.yaml': 'resources: [db.yaml]', 'db.yaml': POD, ...allowing(40, text => text), 'deny.yaml': DENY },
+    { 'kustomization.yaml': 'resources: [db.yaml]', 'db.yaml': POD, ...allowing(70, text => text), 'deny.yaml': DENY },
     'Allowed if the objects from files that no kustomization names do not matter',
   ],
   [
@@ -211,15 +211,6 @@ it('The name in a patch can be a placeholder', () => {
   )
 })
 
-it('A patch that would take too long counts as an unknown change', () => {
-  const texts = textsOf({
-    'kustomization.yaml': 'resources: [deny.yaml]\npatches: [{ path: all.yaml, target: { kind: NetworkPolicy } }]',
-    'deny.yaml': DENY,
-    'all.yaml': Array.from({ length: 3000 }, (_, i) => `- { op: add, path: /a${i}, value: 1 }`).join('\n'),
-  })
-  assert.match(explain(texts, REQUEST)[0]?.verdict ?? '', /^Denied if the changes/)
-})
-
 it('A placeholder in a base is only an error if an overlay keeps it', () => {
   const files = {
     'base/kustomization.yaml': 'resources: [a.yaml]',
@@ -232,7 +223,7 @@ it('A placeholder in a base is only an error if an overlay keeps it', () => {
     { ...files, 'prod/a.yaml': DENY },
     { ...files, 'dev/kustomization.yaml': 'resources: [../base]' },
   ].map(one => check(textsOf(one)).find(({ rule }) => rule === 'apiserver/invalid')?.severity)
-  assert.deepEqual(severities, ['warning', 'error', 'error'])
+  assert.deepEqual(severities, [undefined, 'error', 'error'])
 })
 
 const PATHS: Record<string, (path: string) => string> = {

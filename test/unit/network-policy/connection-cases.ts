@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { createExplainer } from '../../../server/src/features/query/explain.ts'
 import type { Connection, ConnectionOutcome, Explanation } from '../../../server/src/index.ts'
+import { openWorkspace } from '../../../server/src/index.ts'
 
 /** Manifests, and what is known of connections between their pods. */
+/** The tables were computed with kubectl's default namespace. Some have host bits in a CIDR, which later versions reject. */
+export const TABLE_OPTIONS = { namespace: 'default', kubernetesVersion: '1.32' }
+
 export interface CaseSet {
   id: string
   title?: string
@@ -24,8 +27,7 @@ export type Answer = Extract<Explanation, { kind: 'network-policy' }>
 /** Reads the manifests of a set once. */
 export function answererOf({ manifestFiles }: CaseSet, folder: URL): (connection: Connection) => Answer {
   const texts = manifestFiles.map(uri => ({ uri, text: readFileSync(new URL(uri, folder), 'utf8') }))
-  // The tables were computed with kubectl's default namespace.
-  const explain = createExplainer(texts, { namespace: 'default' })
+  const { explain } = openWorkspace(texts, TABLE_OPTIONS)
   return ({ from, to, protocol, port }) => {
     const answers = explain({ from, to, protocol, port })
     const [answer] = answers

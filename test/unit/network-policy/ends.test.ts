@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { endpointsOf } from '../../../server/src/analyzers/network-policy/explain/endpoint.ts'
+import { endpointsOf } from '../../../server/src/analyzers/network-policy/explain/resolve-ends.ts'
 import { suggestConnections } from '../../../server/src/analyzers/network-policy/explain/suggested-ends.ts'
-import { clusterOf } from '../../../server/src/cluster/cluster.ts'
+import { objectsOf } from '../../../server/src/analyzers/objects.ts'
+import { clusterOf, clusterPart } from '../../../server/src/cluster/cluster.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
-import { clusterPartIn } from '../../../server/src/workspace/document-contents.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
 const maker = (kind: string, name: string, apiVersion = 'apps/v1') =>
@@ -22,7 +22,7 @@ const TEXT = [
   '{ apiVersion: v1, kind: Pod, metadata: { name: tools, namespace: shop, labels: { of: tools, tier: ops } } }',
   '{ apiVersion: v1, kind: Service, metadata: { name: data, namespace: shop }, spec: { clusterIP: 10.96.0.9, selector: { of: db }, ports: [{ port: 80 }] } }',
 ].join('\n---\n')
-const cluster = clusterOf(parseStream(TEXT).documents.map(at => clusterPartIn('a.yaml', at)))
+const cluster = clusterOf(parseStream(TEXT).documents.map(at => clusterPart(objectsOf('a.yaml', at))))
 
 function anyEnd(text: string) {
   const parsed = parseRequest(`${text} -> 192.0.2.1 TCP 1`)

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { createExplainer } from '../../../server/src/features/query/explain.ts'
-import { check, parseRequest } from '../../../server/src/index.ts'
+import { check, openWorkspace, parseRequest } from '../../../server/src/index.ts'
 
 const folder = new URL('../../../examples/network-policies/', import.meta.url)
 const texts = readdirSync(folder)
@@ -17,12 +16,12 @@ const asked = lines.flatMap((line, i) =>
   line === '' || line.startsWith('#') ? [] : [{ line, expected: (lines[i - 1] ?? '').replace(/^# /, '') }],
 )
 
-const explain = createExplainer(texts)
+const explain = openWorkspace(texts).explain
 
 function answerTo(line: string): string {
   const parsed = parseRequest(line)
   assert('requests' in parsed, `${line} is a connection`)
-  const [answer, ...others] = parsed.requests.flatMap(explain)
+  const [answer, ...others] = parsed.requests.flatMap(one => explain(one))
   assert(answer?.kind === 'network-policy' && others.length === 0)
   const { allowed, byPolicies } = answer.outcome
   const effect = allowed === true ? 'allow' : 'isolate'

@@ -363,7 +363,7 @@ describe('an answer about a connection', () => {
   })
 })
 
-it('the likely answer follows from the policy that has the name of an unknown pod', () => {
+it('the answer for an unknown pod names the labels with which a policy allows the connection', () => {
   const policyFor = (name: string, port: number) =>
     `${HEAD}metadata: { name: ${name}, namespace: db }\nspec: { podSelector: { matchLabels: { app: ${name} } }, ingress: [{ ports: [{ port: ${port} }] }] }\n`
   const { verdict } = ask('10.0.0.1 -> db/main-0 TCP 80', `${policyFor('other', 81)}---\n${policyFor('main', 80)}`)

@@ -255,11 +255,7 @@ const filesOf = (texts: string[]) =>
 const problemsIn = (...texts: string[]) =>
   checkAll(filesOf(texts)).map(({ severity, rule }) => `${severity} ${rule.replace('netpol/', '')}`)
 
-const PATCH = `resources: [0.yaml]
-patches:
-  - target: {kind: NetworkPolicy}
-    patch: '[{op: replace, path: /spec/podSelector, value: {}}]'
-`
+const UNKNOWN_CHANGE = 'resources: [0.yaml]\ntransformers: [plugin.yaml]'
 
 describe('connections that should be open or closed', () => {
   for (const [name, rule, first = '', ...others] of WARNINGS) {
@@ -272,8 +268,8 @@ describe('connections that should be open or closed', () => {
         [],
       )
     })
-    it(`${name} is unknown with another engine or a patch`, () => {
-      for (const more of [object('cilium.io/v2', 'CiliumNetworkPolicy', 'endpointSelector: {}'), PATCH]) {
+    it(`${name} is unknown with another engine or a plugin of kustomize`, () => {
+      for (const more of [object('cilium.io/v2', 'CiliumNetworkPolicy', 'endpointSelector: {}'), UNKNOWN_CHANGE]) {
         assert.ok(!problemsIn(first, ...others, more).includes(warning), more)
       }
     })

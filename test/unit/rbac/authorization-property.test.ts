@@ -135,6 +135,13 @@ const documents = (roles: Role[], bindings: Binding[]): string =>
     .map(one => JSON.stringify(one))
     .join('\n---\n')
 
+/** kube-apiserver rejects the others, so they grant nothing. */
+const isValidRole = ({ namespace, rules }: Role): boolean =>
+  namespace === '' || rules.every(({ nonResourceURLs }) => nonResourceURLs.length === 0)
+const isValidBinding = ({ namespace, roleKind, subjects }: Binding): boolean =>
+  namespace !== '' ||
+  (roleKind === 'ClusterRole' && subjects.every(one => one.kind !== 'ServiceAccount' || one.namespace !== undefined))
+
 const different = <T extends { namespace: string; name: string }>(one: fc.Arbitrary<T>) =>
   fc.uniqueArray(one, { selector: ({ namespace, name }) => `${namespace}/${name}`, minLength: 1, maxLength: 5 })
 
@@ -145,8 +152,8 @@ test('RBAC answers as its rules say, whatever roles, bindings and requests there
       assert.ok(found?.kind === 'rbac')
       // It depends if a binding names a role that no file has. The model takes it for a role without rules.
       const { allowed, dependsOn } = found.outcome
-      assert.equal(allowed === true, isAllowed(roles, bindings, asked))
-      assert.equal(allowed === 'depends', dependsOn !== undefined)
+      assert.equal(allowed === true, isAllowed(roles.filter(isValidRole), bindings.filter(isValidBinding), asked))
+      assert.equal(allowed === 'depends', dependsOn.length > 0)
       assert.equal(found.outcome.by !== undefined, allowed === true)
       if (allowed === true) assert.equal(found.trace[0]?.result, 'match')
     }),

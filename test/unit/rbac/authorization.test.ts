@@ -30,7 +30,7 @@ const ROLE_UNKNOWN = new Set(['authz-A-056', 'authz-A-058'])
 /** The cluster of the table has no default bindings, which grant a role without a binding in the files. */
 function withoutDefaults({ outcome }: { outcome: RbacOutcome }): RbacOutcome {
   const isByDefault = outcome.by?.startsWith('ClusterRole system:') && outcome.via === undefined
-  return isByDefault ? { allowed: false } : outcome
+  return isByDefault ? { allowed: false, dependsOn: [] } : outcome
 }
 
 const grants = ({ by, via, alsoBy = [] }: Case['expect'] | RbacOutcome): string[] =>

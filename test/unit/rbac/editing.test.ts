@@ -4,10 +4,10 @@ import { completionsAt } from '../../../server/src/features/editor/completion.ts
 import { hoverAt } from '../../../server/src/features/editor/hover.ts'
 import { symbolsOf } from '../../../server/src/features/editor/symbols.ts'
 import { requestLine } from '../../../server/src/request/request-line.ts'
-import { openAround } from '../../../server/src/workspace/around.ts'
 import type { FeatureOptions } from '../../../server/src/workspace/feature-options.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { snapshotOf } from '../../snapshot.ts'
 import { cursorIn } from '../editing/cursor.ts'
 
 const URI = 'file:///roles.yaml'
@@ -36,7 +36,7 @@ function around(text: string): FeatureOptions {
   const documents = Object.entries(files).flatMap(([uri, one]) =>
     parseStream(one).documents.map(document => ({ uri, document })),
   )
-  return { deployed: openAround(documents) }
+  return { snapshot: snapshotOf(documents) }
 }
 
 function hovered(marked: string): string {
@@ -172,9 +172,9 @@ describe('In roles and bindings', () => {
   })
 
   it('examples are requests that the role allows', () => {
-    const context = { version: 37, gates: {}, deployed: () => findDeployed(analyzer) }
+    const context = { version: 37, gates: {}, deployed: () => findDeployed.written().deployed(analyzer) }
     const documents = parseStream(OTHERS).documents.map(document => ({ uri: URI, document }))
-    const findDeployed = openAround(documents)
+    const findDeployed = snapshotOf(documents)
     const [first] = documents.flatMap(({ document }) => supportedObjects(URI, document))
     assert.ok(first)
     const { object, analyzer } = first

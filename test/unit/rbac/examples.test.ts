@@ -2,8 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
 import { fixTexts } from '../../../server/src/features/fix/fix-texts.ts'
-import { createExplainer } from '../../../server/src/features/query/explain.ts'
-import { check, parseRequest, type RbacOutcome } from '../../../server/src/index.ts'
+import { check, openWorkspace, parseRequest, type RbacOutcome } from '../../../server/src/index.ts'
 
 const folder = new URL('../../../examples/rbac/', import.meta.url)
 const texts = readdirSync(folder)
@@ -18,12 +17,12 @@ const asked = lines.flatMap((line, i) =>
   line === '' || line.startsWith('#') ? [] : [{ line, expected: (lines[i - 1] ?? '').replace(/^# /, '') }],
 )
 
-const explain = createExplainer(texts)
+const explain = openWorkspace(texts).explain
 
 function answerTo(line: string, explainer = explain): string {
   const parsed = parseRequest(line)
   assert('requests' in parsed, `${line} is a request`)
-  const [answer, ...others] = parsed.requests.flatMap(explainer)
+  const [answer, ...others] = parsed.requests.flatMap(request => explainer(request))
   assert(answer?.kind === 'rbac' && others.length === 0)
   return inWords(answer.outcome)
 }
@@ -74,7 +73,7 @@ describe('the examples of RBAC', () => {
       corrected.problems.map(({ rule }) => rule),
       ['sdewan/binding-ignored'],
     )
-    const explainer = createExplainer(corrected.texts)
+    const explainer = openWorkspace(corrected.texts).explain
     const uplink = asked.flatMap(({ line }) => (line.includes(' uplink ') ? [answerTo(line, explainer)] : []))
     assert.deepEqual(
       uplink.map(answer => answer.split(',')[1] ?? answer),

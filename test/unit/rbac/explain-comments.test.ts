@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { runSync } from '../../../server/src/base/task.ts'
 import { inlayHintsOf } from '../../../server/src/features/editor/inlay-hints.ts'
-import { openAround } from '../../../server/src/workspace/around.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { snapshotOf } from '../../snapshot.ts'
 
 const WORKSPACE = `apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -62,7 +62,7 @@ function answers(text: string): string[] {
     parseStream(one).documents.map(document => ({ uri, document })),
   )
   const range = { start: { line: 0, character: 0 }, end: { line: 100, character: 0 } }
-  const hints = runSync(inlayHintsOf('file:///own.yaml', parseStream(text), range, { deployed: openAround(documents) }))
+  const hints = runSync(inlayHintsOf('file:///own.yaml', parseStream(text), range, { snapshot: snapshotOf(documents) }))
   return hints.map(({ label }) => label)
 }
 

@@ -239,3 +239,20 @@ describe('The steps of RBAC', () => {
     assert.equal(trace.at(-1)?.label, 'note')
   })
 })
+
+describe('Files without roles and bindings', () => {
+  const allowedIn = (text: string, request: string) =>
+    explain([{ uri: 'a.yaml', text }], request).flatMap(({ kind, outcome }) =>
+      kind === 'rbac' ? [outcome.allowed] : [],
+    )
+
+  for (const kind of ['ServiceAccount', 'Pod', 'Namespace', 'Service'])
+    it(`allow only what every cluster allows, if they have a ${kind}`, () => {
+      const text = `apiVersion: v1\nkind: ${kind}\nmetadata: {name: web, namespace: shop}\nspec: {}\n`
+      assert.deepEqual(allowedIn(text, 'get secrets -n shop --as system:serviceaccount:shop:web'), [false])
+      assert.deepEqual(allowedIn(text, 'GET /version --as alice'), [true])
+    })
+
+  it('have no answer if they describe no cluster', () =>
+    assert.deepEqual(allowedIn('apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None}]', 'get pods'), []))
+})

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { questionsAt } from '../../../server/src/features/editor/questions/at-position.ts'
-import { permissions, whoMay } from '../../../server/src/index.ts'
+import { explain, permissions, whoMay } from '../../../server/src/index.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
 
-const APPLIED = 'these files are applied to cd'
+const APPLIED = ['the namespace that these files are applied to']
+const GHOST = 'what ClusterRoleBinding unknown grants to Group dev with ClusterRole ghost, which is not in these files'
 
 const URI = 'file:///roles.yaml'
 const text = `apiVersion: rbac.authorization.k8s.io/v1
@@ -70,11 +71,7 @@ describe('The permissions of a user', () => {
   })
 
   it('is not known where a role is not in the files', () => {
-    const { unknown } = permissions(texts, { user: 'bob', groups: ['dev'] })
-    assert.deepEqual(
-      unknown.map(({ role, via, reason }) => [role, via, reason]),
-      [['ClusterRole ghost', 'ClusterRoleBinding unknown', 'which is not in these files']],
-    )
+    assert.deepEqual(permissions(texts, { user: 'bob', groups: ['dev'] }).dependsOn, [GHOST])
   })
 
   it('depend on the base of a patch, if it is not in the files', () => {
@@ -87,7 +84,7 @@ subjects: [{kind: User, name: bob}]
       { uri: 'patch.yaml', text: patch },
       { uri: 'kustomization.yaml', text: 'resources: [../base]\npatches: [{ path: patch.yaml }]\n' },
     ]
-    assert.equal(permissions(files, { user: 'bob' }).onlyIf, 'the objects from ../base do not matter')
+    assert.deepEqual(permissions(files, { user: 'bob' }).dependsOn, ['the objects from ../base'])
   })
 
   it('tells the groups that a name implies', () => {
@@ -118,12 +115,14 @@ describe('Who may do something', () => {
   })
 
   it('is unknown if a role is not in the files, and empty for other requests', () => {
-    const { unknown } = whoMay(texts, 'get pods web-0 -n shop')
-    assert.deepEqual(
-      unknown.map(({ subject, role }) => [subject, role]),
-      [['Group dev', 'ClusterRole ghost']],
-    )
-    assert.deepEqual(whoMay(texts, 'shop/web -> shop/db 80'), { holders: [], unknown: [], byDefault: [] })
+    assert.deepEqual(whoMay(texts, 'get pods web-0 -n shop').dependsOn, [GHOST])
+    assert.deepEqual(whoMay(texts, 'shop/web -> shop/db 80'), {
+      holders: [],
+      byDefault: [],
+      dependsOn: [],
+      deployments: [],
+      problem: { message: 'This is not a request to the API server.', offset: 0 },
+    })
   })
 })
 
@@ -145,9 +144,9 @@ subjects: [{kind: ServiceAccount, name: server}]
 
   it('allow what follows if they are applied to the namespace in the question', () => {
     const can = permissions(files, { user: server })
-    assert.deepEqual([can.onlyIf, can.permissions.map(({ via }) => via)], [APPLIED, ['RoleBinding cd/server']])
+    assert.deepEqual([can.dependsOn, can.permissions.map(({ via }) => via)], [APPLIED, ['RoleBinding cd/server']])
     const who = whoMay(files, request)
-    assert.deepEqual([who.onlyIf, who.holders.map(({ namespace }) => namespace)], [APPLIED, ['cd']])
+    assert.deepEqual([who.dependsOn, who.holders.map(({ namespace }) => namespace)], [APPLIED, ['cd']])
   })
 
   it('have definite answers if their namespace is known or does not matter', () => {
@@ -156,13 +155,19 @@ subjects: [{kind: ServiceAccount, name: server}]
       ['shop', 0],
     ] as const) {
       const can = permissions(files, { user: server }, { namespace })
-      assert.deepEqual([can.onlyIf, can.permissions.length], [undefined, count])
+      assert.deepEqual([can.dependsOn, can.permissions.length], [[], count])
       const who = whoMay(files, request, { namespace })
-      assert.deepEqual([who.onlyIf, who.holders.length], [undefined, count])
+      assert.deepEqual([who.dependsOn, who.holders.length], [[], count])
     }
     const other = permissions(files, { user: 'system:serviceaccount:cd:web' })
-    assert.deepEqual([other.onlyIf, other.permissions], [undefined, []])
-    assert.equal(whoMay(files, 'get nodes a').onlyIf, undefined)
+    assert.deepEqual([other.dependsOn, other.permissions], [[], []])
+    assert.deepEqual(whoMay(files, 'get nodes a').dependsOn, [])
+  })
+
+  it('grant permissions in a namespace without a name', () => {
+    const forUser = [{ uri: URI, text: manifest.replace('kind: ServiceAccount', 'kind: User') }]
+    const can = permissions(forUser, { user: 'server' })
+    assert.deepEqual([can.dependsOn, can.permissions.map(({ namespace }) => namespace)], [APPLIED, [null]])
   })
 
   it('are asked about with their configured namespace', () => {
@@ -185,15 +190,31 @@ subjects: [{kind: ServiceAccount, name: "{{ .Release.Name }}-server", namespace:
 ${text}`,
     },
   ]
-  const unknownFor = (name: string) =>
-    permissions(files, { user: `system:serviceaccount:cd:${name}` }).unknown.map(({ via, reason }) => [via, reason])
+  const unknownFor = (name: string) => permissions(files, { user: `system:serviceaccount:cd:${name}` }).dependsOn
 
   it('are listed as possible, if the template can fill in the name', () => {
-    assert.deepEqual(unknownFor('main-server'), [['ClusterRoleBinding readers', 'if the template fills in this user']])
+    assert.deepEqual(unknownFor('main-server'), [
+      'what a template fills in where ClusterRoleBinding readers grants ClusterRole probe to ServiceAccount cd/{{…}}-server',
+    ])
     assert.deepEqual(unknownFor('server'), [])
   })
   it('belong to the name as it is written', () => {
     const names = whoMay(files, 'get pods a -n cd').holders.map(({ name }) => name)
     assert(names.includes('{{…}}-server'), String(names))
   })
+})
+
+describe('Who may do something, if a template fills in a part of the grant', () => {
+  for (const [written, filledIn] of [
+    ['resources: [pods]', 'resources: ["{{ .Values.resource }}"]'],
+    ['name: here, namespace: shop', 'name: here, namespace: "{{ .Values.namespace }}"'],
+  ] as const)
+    it(`depends on ${filledIn}, as the explanation does`, () => {
+      assert(text.includes(written))
+      const files = [{ uri: URI, text: text.replace(written, filledIn) }]
+      const request = 'get pods a -n shop --as system:serviceaccount:shop:web'
+      const [answer] = explain(files, request)
+      assert.equal(answer?.kind === 'rbac' && answer.outcome.allowed, 'depends')
+      assert.match(whoMay(files, request).dependsOn.join(), /RoleBinding \S+\/here/)
+    })
 })

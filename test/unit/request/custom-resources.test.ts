@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { filesOf } from '../../../server/src/workspace/request-files.ts'
+import { filesOf } from '../../snapshot.ts'
 import { brief } from './brief.ts'
 
 const files = filesOf([

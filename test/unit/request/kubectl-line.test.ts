@@ -145,7 +145,7 @@ const odd: [line: string, start: string][] = [
   ['proxy', '13: kubectl proxy sends no requests: it only forwards requests.'],
   ['cp a b', '11: One side of kubectl cp must be a pod.'],
   ['get --raw healthz', '18: kube-apiserver answers "healthz" with an error (invalid URI for request).'],
-  [`get ${'pods,'.repeat(100)} ${'x '.repeat(100)}`, '12: Too many types and names for one request.'],
+  [`get ${'pods,'.repeat(100)} ${'x '.repeat(100)}`, '12: The command is about more than 500 objects.'],
 ]
 for (const [line, start] of odd) {
   test(`kubectl ${line.slice(0, 40)} is rejected: ${start}`, () => {

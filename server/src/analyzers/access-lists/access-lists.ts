@@ -1,3 +1,8 @@
+/**
+ * What audit policies and roles have in common: lists of API groups, resources, verbs, URLs and users. The `lists.ts` of
+ * both analyzers returns them in this one form, with the differences as values, so that each check (`checks/`) and each
+ * hover (`editor/`) exists once.
+ */
 import type { GroupResource } from '../../kubernetes/resource-table.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'

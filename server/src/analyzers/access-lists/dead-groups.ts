@@ -37,13 +37,9 @@ export const servedGroups = (
 export const intendedGroups = ({ groups, resources }: Pick<ResourceList, 'groups' | 'resources'>): string[] =>
   groups.flatMap(group => faultOf(group, resources)?.suggestion ?? [])
 
-/** The number of resources that are compared to find the intended group. */
-const TELLING = 50
-
-function faultOf(group: string, ofList: readonly string[]): Pick<DeadGroup, 'why' | 'suggestion'> | undefined {
+function faultOf(group: string, resources: readonly string[]): Pick<DeadGroup, 'why' | 'suggestion'> | undefined {
   if (group === '' || group === '*') return undefined
   if (groupWithoutResources(group) !== undefined) return { why: 'without-resources', suggestion: undefined }
-  const resources = ofList.slice(0, TELLING)
   if (isDns1123Subdomain(group)) {
     const found = groupFault(group, resources)
     return found && { why: found.fault, suggestion: likely(group, found.suggestion) }

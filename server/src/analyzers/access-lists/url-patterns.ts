@@ -1,9 +1,6 @@
 import { memoize } from '../../base/memoize.ts'
 import { type RequestInfo, requestInfo } from '../../kubernetes/request-info.ts'
 
-/** Whether a list or a rule matches a request. 'depends': a template fills in the deciding part. */
-export type MatchResult = 'yes' | 'no' | 'depends'
-
 /** A star at the end makes the entry a prefix, which does not have to end at a slash. */
 export function pathMatches(url: string, path: string): boolean {
   if (url === path) return true

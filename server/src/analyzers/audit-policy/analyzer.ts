@@ -1,15 +1,20 @@
+/**
+ * Audit policies. `loading/` has everything that kube-apiserver rejects, and `evaluate/` is the only code that decides
+ * which rule matches a request; `trace/` puts that into words. `compare/` finds the requests that reach a rule, and
+ * `coverage/` asks about a fixed list of operations. A policy is not applied to a cluster, so each answers on its own.
+ */
 import { flatMapTask } from '../../base/task.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
-import { sizeOf } from '../../yaml/size.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
-import { policyRisks } from './cover/risks.ts'
 import { editing } from './editor/editing.ts'
 import { explainPolicy } from './explain.ts'
 import { findingsOf } from './loading/findings.ts'
+import { rejectionOf } from './loading/load.ts'
 import { rejectedBefore } from './loading/rejections.ts'
 import { validateFile } from './loading/validate-file.ts'
 import type { AuditPolicy } from './model.ts'
+import { policyRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
 
 /** The file that --audit-policy-file names: which requests are logged, and in how much detail. */
@@ -30,12 +35,15 @@ export default defineAnalyzer<AuditPolicy>({
   },
   risks: (before, after, { version }) => policyRisks(before, after, version),
   explain(objects, { version }) {
-    const policies = objects.map(object => ({ object, policy: validateFile(object, version).policy }))
-    const cost = objects.reduce((sum, { root }) => sum + 3 + sizeOf(root) / 100, 0)
+    const policies = objects.map(object => {
+      const analysis = validateFile(object, version)
+      return { object, policy: analysis.policy, rejection: rejectionOf(object, analysis) }
+    })
     return function* (request) {
       if (!('verb' in request)) return []
-      yield cost
-      return yield* flatMapTask(policies, ({ object, policy }) => [explainPolicy(policy, object, request, version)])
+      return yield* flatMapTask(policies, ({ object, policy, rejection }) => [
+        explainPolicy(policy, object, request, version, rejection),
+      ])
     }
   },
 })

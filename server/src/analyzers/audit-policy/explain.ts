@@ -1,17 +1,19 @@
 import type { AuditOutcome } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import { capital } from '../../base/wording.ts'
+import { capital, numbersOf } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { normalizeRequest } from '../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../request/user.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { CAVEATS } from '../audit-caveats.ts'
 import type { ExplanationDraft } from '../explanation.ts'
 import { formatShortList, quoteIfNeeded } from '../quoting.ts'
-import { isUncertain, ruleAnswer } from './match/answer.ts'
-import { ruleMatches } from './match/conditions.ts'
-import { levelOf, outcomeFor, ruleOutcome } from './match/evaluate.ts'
+import { hasConditions } from '../truth.ts'
+import { isUncertain, ruleAnswer } from './evaluate/answer.ts'
+import { ruleMatches } from './evaluate/conditions.ts'
+import { levelOf, outcomeFor, ruleOutcome } from './evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from './model.ts'
 import { matchStep, otherStep, unreachedSteps } from './trace/steps.ts'
 import { eventsInWords } from './trace/writes.ts'
@@ -19,27 +21,28 @@ import { eventsInWords } from './trace/writes.ts'
 /**
  * Which rule decides for a request, and why the rules before it do not: a step for each of them, and one for all rules
  * after it. A rule that fails only one condition, a near miss, has a step for each of its conditions. If the result
- * depends on a template, the outcome is that of the first rule that certainly matches.
+ * depends on a template, the outcome is that of the first rule that certainly matches. `rejection` is why
+ * kube-apiserver does not start with the policy, if it does not.
  */
 export function explainPolicy(
   policy: AuditPolicy,
   object: KubernetesObject,
   request: ApiRequest,
   version: Minor,
+  rejection?: string,
 ): ExplanationDraft {
   const attributes = normalizeRequest(request)
   const rule = policy.rules.find(one => !one.incomplete && ruleMatches(one, attributes, version))
   const open = uncertainRules(policy).filter(
-    one => one.index < (rule?.index ?? policy.rules.length) && ruleAnswer(one, attributes, version) === 'depends',
+    one => one.index < (rule?.index ?? policy.rules.length) && hasConditions(ruleAnswer(one, attributes, version)),
   )
   const outcome = outcomeFor(ruleOutcome(policy, rule), attributes)
+  const decision = { policy, open, rule, outcome, template: object.document.template, rejection }
   return {
     kind: 'audit-policy',
     object,
-    verdict: () =>
-      [verdictOf({ policy, open, rule, outcome, template: object.document.template }), ...userNote(request)].join('. '),
-    outcome,
-    isOpen: open.length > 0,
+    verdict: () => [verdictOf(decision), ...userNote(request)].join('. '),
+    outcome: { ...outcome, dependsOn: dependenciesOf(decision) },
     trace: () => [
       ...policy.rules.slice(0, rule?.index).map(other => otherStep(other, attributes, version)),
       ...(rule
@@ -72,10 +75,30 @@ interface PolicyDecision {
   outcome: AuditOutcome
   /** Whether the file is a template. */
   template: boolean
+  rejection: string | undefined
+}
+
+function dependenciesOf({ policy, open, rule, template, rejection }: PolicyDecision): string[] {
+  const rules = [...open, ...(rule && hasPlaceholder(rule.level) ? [rule] : [])].map(({ index }) => index)
+  const cause = template ? 'template values' : 'unreadable text'
+  return [
+    rules.length > 0 && `${cause} in ${rules.length > 1 ? 'rules' : 'rule'} ${numbersOf(rules)}`,
+    rules.length === 0 && policy.incomplete && (template ? CAVEATS.added : CAVEATS.unreadable),
+    rejection !== undefined && CAVEATS.rejected,
+  ].filter(gap => gap !== false)
 }
 
 /** "Metadata by rule 6 of 9: RequestReceived, ResponseComplete; no bodies" */
 function verdictOf(decision: PolicyDecision): string {
+  const { policy, rule, rejection } = decision
+  const answer = withGaps(decision)
+  // These two answers already say why the policy is rejected.
+  const isSaid = policy.rules.length === 0 || (rule !== undefined && !levelOf(rule) && !hasPlaceholder(rule.level))
+  if (rejection === undefined || isSaid) return answer
+  return `kube-apiserver rejects the policy (${rejection}). As written: ${answer}`
+}
+
+function withGaps(decision: PolicyDecision): string {
   const { policy, open } = decision
   const answer = decided(decision)
   if (open.length === 0 && !policy.incomplete) return capital(answer)

@@ -6,7 +6,7 @@ export const LEVELS: readonly AuditLevel[] = ['None', 'Metadata', 'Request', 'Re
 /** In the order of a request. */
 export const STAGES: readonly AuditStage[] = ['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic']
 
-/** The content of an event at each level; match/evaluate.ts decides which requests have bodies. */
+/** The content of an event at each level; evaluate/evaluate.ts decides which requests have bodies. */
 export const LEVEL_WORDS: Readonly<Record<AuditLevel, string>> = {
   None: 'Nothing is logged.',
   Metadata: 'Who requested what, when and from where, and the response code, but no bodies.',

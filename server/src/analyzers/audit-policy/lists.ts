@@ -10,10 +10,10 @@ import {
   type ResourceList,
 } from '../access-lists/access-lists.ts'
 import type { Suggestion } from '../access-lists/identities.ts'
+import { ANY_GROUP_SINCE, LIVE_PATTERN } from './evaluate/conditions.ts'
 import { correctIdentityFix } from './lint/identities/identity-fixes.ts'
 import { moveToGroups } from './lint/resources/regroup.ts'
 import { ruleGroups } from './lint/resources/rule-groups.ts'
-import { ANY_GROUP_SINCE, LIVE_PATTERN } from './match/conditions.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from './model.ts'
 
 /** An entry in the `resources` of a rule. */

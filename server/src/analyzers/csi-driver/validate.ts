@@ -30,13 +30,10 @@ export function validateDriver(written: CsiDriver, serving: Serving): DriverErro
   ]
 }
 
-/** The maximum number of list items that are checked. */
-const MAX = 1000
-
 /** The server's path is that of the list, not of the item. */
 function modeErrors(driver: CsiDriver): ErrorOf<'mode-unknown'>[] {
   const at = fieldPath(driver, 'volumeLifecycleModes')
-  return driver.volumeLifecycleModes.slice(0, MAX).flatMap((mode, i) =>
+  return driver.volumeLifecycleModes.flatMap((mode, i) =>
     LIFECYCLE_MODES.includes(mode) || hasPlaceholder(mode)
       ? []
       : [
@@ -59,7 +56,7 @@ function fsGroupErrors(driver: CsiDriver): ErrorOf<'fs-group-unknown'>[] {
 /** The server does not check the lifetime of a repeated audience. */
 function tokenErrors({ tokenRequests }: CsiDriver): DriverError[] {
   const firsts = new Map<string, TokenRequest>()
-  return tokenRequests.slice(0, MAX).flatMap((request): DriverError[] => {
+  return tokenRequests.flatMap((request): DriverError[] => {
     const { audience, index } = request
     if ((audience === undefined && request.incomplete) || hasPlaceholder(audience ?? '')) return []
     const first = firsts.get(audience ?? '')

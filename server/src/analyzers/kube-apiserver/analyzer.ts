@@ -1,3 +1,8 @@
+/**
+ * Checks how kube-apiserver is started. One model (`ApiServer`: arguments and mounts) has a reader for each place where
+ * they are written, which can also add new ones. It answers no requests, but `completes` adds to the answers of audit
+ * policies where the events end up. `named-files.ts` finds the servers that use a policy or kubeconfig.
+ */
 import { flatMapTask } from '../../base/task.ts'
 import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'

@@ -19,13 +19,13 @@ export function reviewOf(object: KubernetesObject): ServerContext | undefined {
 export function serversUsing(uri: string, flag: FileFlag, objects: readonly KubernetesObject[]): KubernetesObject[] {
   return nearestTo(
     uri,
-    objects.slice(0, MAX_SERVERS).filter(server => namesFile(server, flag, uri)),
+    objects.filter(server => namesFile(server, flag, uri)),
   )
 }
 
 /** The kubeconfigs that a server can mean. Others with the same name may be for another webhook. */
 export function kubeconfigsOf(server: KubernetesObject, objects: readonly KubernetesObject[]): KubernetesObject[] {
-  const all = objects.slice(0, MAX_SERVERS).filter(isKubeconfig)
+  const all = objects.filter(isKubeconfig)
   return nearestTo(
     server.uri,
     all.filter(({ uri }) => namesFile(server, 'audit-webhook-config-file', uri)),
@@ -38,12 +38,9 @@ function namesFile(server: KubernetesObject, flag: FileFlag, uri: string): boole
 }
 
 function nearestTo(uri: string, objects: readonly KubernetesObject[]): KubernetesObject[] {
-  const nearest = Math.max(...objects.map(object => commonSteps(object.uri, uri)))
+  const nearest = objects.reduce((most, object) => Math.max(most, commonSteps(object.uri, uri)), 0)
   return objects.filter(object => commonSteps(object.uri, uri) === nearest)
 }
-
-/** Each policy is compared with each server. */
-const MAX_SERVERS = 200
 
 /** The version of the servers that use an audit policy, if they agree. */
 export function serverVersionOf(uri: string, objects: readonly KubernetesObject[]): Minor | undefined {

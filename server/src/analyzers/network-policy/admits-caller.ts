@@ -2,10 +2,10 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import type { Caller, Route, Workload } from '../../cluster/workload.ts'
 import { type LabelSelector, selectsAll } from '../../objects/selectors.ts'
-import { opensPort } from './covers.ts'
-import { protocolOf } from './defaults.ts'
+import { podOf } from './evaluate/endpoint.ts'
+import { opensPort } from './evaluate/ports.ts'
 import type { PodLookup } from './lookup.ts'
-import type { NetworkPolicyRule, Peer } from './model.ts'
+import type { NetworkPolicyRule, Peer, PolicyPort } from './model.ts'
 
 /** A port of a pod that requests are sent to. */
 export interface CalledPort {
@@ -32,14 +32,15 @@ export function admitsCaller(rule: NetworkPolicyRule, context: CallerContext): b
 }
 
 /** Other rules report the port of a Service, and names that no container has. */
-const opensTo = (rule: NetworkPolicyRule, { pod, port: { protocol, number }, servicePort }: CallerContext): boolean =>
-  opensPort(rule, protocol, number) ||
-  rule.ports.some(one => {
-    if (one.incomplete || one.port === servicePort) return true
-    if (typeof one.port !== 'string') return false
-    const named = pod.ports.filter(({ name }) => name === one.port)
-    return named.length === 0 || (protocolOf(one) === protocol && named.some(own => own.port === number))
-  })
+function opensTo(rule: NetworkPolicyRule, { pod, port: { protocol, number }, servicePort }: CallerContext): boolean {
+  const isUnknownName = (port: PolicyPort['port']) =>
+    typeof port === 'string' && !pod.ports.some(({ name }) => name === port)
+  const { namespace, labels, ports } = pod
+  return (
+    opensPort(rule, protocol, number, podOf({ namespace, namespaceLabels: new Map(), labels, ports })) ||
+    rule.ports.some(({ port }) => port === servicePort || isUnknownName(port))
+  )
+}
 
 function mayMeanCaller(peer: Peer, { caller, pod, inOwnNamespace, lookup }: CallerContext): boolean {
   const { ipBlock, namespaceSelector, podSelector, incomplete } = peer

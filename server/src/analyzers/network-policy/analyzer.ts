@@ -7,8 +7,9 @@ import { schemaOf } from '../schemas.ts'
 import { labelsWithoutValue } from '../validation/label-without-value.ts'
 import { analyze } from './analyze.ts'
 import { editing } from './editor/editing.ts'
+import { createEvaluator } from './evaluate/evaluator.ts'
+import { indexPolicies, namespaceIn, neighborKey, policiesByNamespace } from './evaluate/policies.ts'
 import { connectionExplainer } from './explain/explain.ts'
-import { indexPolicies, namespaceIn, neighborKey, policiesByNamespace } from './explain/policies.ts'
 import type { NetworkPolicy } from './model.ts'
 import { allRules } from './parts.ts'
 import { clusterContextOf, type PolicyContext, policyContextOf } from './policy-context.ts'
@@ -48,7 +49,7 @@ export default defineAnalyzer<PolicyContext>({
   explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
   reach: (objects, context, scope) => {
     const index = indexPolicies(policiesByNamespace(objects), object => policyOf(object, context), context.cluster)
-    return reachIn(context.cluster, index, scope)
+    return reachIn(context.cluster, createEvaluator(index), scope)
   },
 })
 

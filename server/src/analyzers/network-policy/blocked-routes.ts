@@ -3,7 +3,7 @@ import { memoize } from '../../base/memoize.ts'
 import type { Route, Workload } from '../../cluster/workload.ts'
 import { isSameObject } from '../../objects/object.ts'
 import { admitsCaller, isCallerInNamespace } from './admits-caller.ts'
-import type { IndexedPolicy } from './explain/policies.ts'
+import type { IndexedPolicy } from './evaluate/policies.ts'
 import { type ClusterContext, isWrittenFor, policiesOfWorkload } from './pod-policies.ts'
 import { type RouteTarget, targetsIn } from './route-targets.ts'
 

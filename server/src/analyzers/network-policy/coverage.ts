@@ -2,13 +2,13 @@ import { groupBy } from '../../base/group-by.ts'
 import { folderOf } from '../../cluster/release.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
-import { isKustomized, type KubernetesObject } from '../../objects/object.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
 import { isExclusion } from './covers.ts'
 import { isolates } from './defaults.ts'
-import { type IndexedPolicy, namespaceIn } from './explain/policies.ts'
+import type { IndexedPolicy } from './evaluate/policies.ts'
 import type { Direction, NetworkPolicy } from './model.ts'
 import { type ClusterContext, isFinal, policiesOfWorkload } from './pod-policies.ts'
 import { serversOf } from './sensitive-ports.ts'
@@ -26,9 +26,6 @@ const isNamed = (namespace: string): boolean => namespace !== 'default' && !hasP
 
 const usesPolicies = (deployed: DeployedObjects): boolean => deployed.keys().some(isNamed)
 
-const hasMovablePolicy = ({ objects }: DeployedObjects): boolean =>
-  objects.some(one => one.isMovable && isNamed(namespaceIn(one)))
-
 export interface NamespaceWithoutPolicies {
   coverage: NamespaceCoverage
   /** The workload at which it is reported: a server, or else the first one with a port. */
@@ -44,9 +41,6 @@ export function namespaceWithoutPolicies(
   // Files without a namespace can be applied to any.
   if (!isNamed(name) || !isDns1123Label(name)) return undefined
   if (deployed.partition(name).length > 0 || !deployed.memo(usesPolicies)) return undefined
-  const isUncertain = ({ object }: Workload) =>
-    object.isMovable || (isKustomized(object) && deployed.memo(hasMovablePolicy))
-  if (known.cluster.workloadsIn(name).some(isUncertain)) return undefined
   const coverage = namespaceCoverage({ namespace: name }, known)
   const leading = firstBy(
     coverage.Ingress.filter(one => needsPolicy(one, 'Ingress')),

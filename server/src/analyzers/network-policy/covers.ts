@@ -17,7 +17,7 @@ export const coversRule = (wide: NetworkPolicyRule, narrow: NetworkPolicyRule, n
   coversPeers(wide.peers, narrow.peers, namespace) && coversPorts(wide.ports, narrow.ports)
 
 /** An empty list matches every peer. Long lists are indexed, instead of comparing each pair of peers. */
-function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], namespace: string): boolean {
+export function coversPeers(wide: readonly Peer[], narrow: readonly Peer[], namespace: string): boolean {
   if (wide.length === 0) return true
   const [first] = narrow
   if (!first || !wide.some(one => coversPeer(one, first, namespace))) return false
@@ -76,17 +76,17 @@ function coversBlock(wide: IPBlock, narrow: IPBlock): boolean {
   const network = cidrSet([inner])
   const excepted = cidrSet(narrow.except.flatMap(text => parseCidr(text) ?? []))
   return wide.except.every(text => {
-    const placeholder = parseCidr(text)
-    return placeholder !== undefined && (!network.overlaps(placeholder) || excepted.containsCidr(placeholder))
+    const exception = parseCidr(text)
+    return exception !== undefined && (!network.overlaps(exception) || excepted.containsCidr(exception))
   })
 }
 
 /** Tells whether an ipBlock includes a whole range. The block is read once, for as many ranges as are asked about. */
 export function includesRange({ cidr, except, incomplete }: IPBlock): (range: Cidr) => boolean {
   const outer = parseCidr(cidr)
-  const placeholders = except.flatMap(text => parseCidr(text) ?? [])
-  if (incomplete || !outer || placeholders.length < except.length) return () => false
-  const excepted = cidrSet(placeholders)
+  const exceptions = except.flatMap(text => parseCidr(text) ?? [])
+  if (incomplete || !outer || exceptions.length < except.length) return () => false
+  const excepted = cidrSet(exceptions)
   return range => contains(outer, range) && !excepted.overlaps(range)
 }
 
@@ -101,14 +101,6 @@ function coversPort(wide: PolicyPort, narrow: PolicyPort): boolean {
   if (narrow.port === undefined) return false
   return wide.port <= narrow.port && (narrow.endPort ?? narrow.port) <= (wide.endPort ?? wide.port)
 }
-
-/** Whether a rule allows a port number, whatever its peers are. */
-export const opensPort = ({ ports }: NetworkPolicyRule, protocol: string, number: number): boolean =>
-  ports.length === 0 ||
-  ports.some(one => {
-    if (protocolOf(one) !== protocol || typeof one.port === 'string') return false
-    return one.port === undefined || (one.port <= number && number <= (one.endPort ?? one.port))
-  })
 
 export const isExclusion = ({ operator }: SelectorRequirement): boolean =>
   operator === 'NotIn' || operator === 'DoesNotExist'

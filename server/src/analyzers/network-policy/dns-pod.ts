@@ -1,7 +1,7 @@
 import { withNameLabel } from '../../cluster/read-namespace.ts'
 import type { ContainerPort } from '../../cluster/workload.ts'
 import type { Labels } from '../../objects/selectors.ts'
-import type { PodEndpoint } from './explain/ends.ts'
+import { type PodEndpoint, podOf } from './evaluate/endpoint.ts'
 
 /** Labels of the cluster DNS pods in kubeadm, k3s, managed clusters and the CoreDNS chart. */
 export const DNS_LABELS: Labels = new Map([
@@ -13,22 +13,6 @@ export const dnsPorts = (number: number): ContainerPort[] => [
   { path: [], name: 'dns', port: number, protocol: 'UDP' },
   { path: [], name: 'dns-tcp', port: number, protocol: 'TCP' },
 ]
-
-/** A pod that no file shows, and that is known anyway. */
-export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>): PodEndpoint => ({
-  type: 'pod',
-  title: known.namespace,
-  portsKnown: true,
-  podIPs: [],
-  serviceIPs: [],
-  hostIPs: [],
-  hostNetwork: false,
-  podName: undefined,
-  workload: undefined,
-  unknown: false,
-  incomplete: false,
-  ...known,
-})
 
 /** The cluster DNS if it is not in the files, with the labels of common installations. */
 export const DNS_POD: PodEndpoint = {

@@ -1,5 +1,5 @@
 import { isolates } from './defaults.ts'
-import { type DnsProtocol, isForDns } from './dns.ts'
+import { type DnsProtocol, isForDns, mayReachDns } from './dns.ts'
 import { isElsewhereDecided } from './pod-policies.ts'
 import type { PolicyContext } from './policy-context.ts'
 import { selectedPods } from './selected-pods.ts'
@@ -8,4 +8,6 @@ import { selectedPods } from './selected-pods.ts'
 export const canReachDns = (target: PolicyContext, protocol: DnsProtocol): boolean =>
   // If the policy has a rule for DNS itself, no other policy can take that away.
   (isolates(target.policy, 'Egress') && target.policy.egress.some(rule => isForDns(rule, protocol))) ||
-  selectedPods(target).every(pod => target.asksDns(pod, protocol) || isElsewhereDecided(pod, 'Egress', target.cluster))
+  selectedPods(target).every(
+    pod => mayReachDns(pod, protocol, target) || isElsewhereDecided(pod, 'Egress', target.cluster),
+  )

@@ -1,4 +1,4 @@
-import type { Connection } from '../../api/request.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { parseIp } from '../../kubernetes/ip.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -6,10 +6,11 @@ import type { LabelSelector, Labels } from '../../objects/selectors.ts'
 import { selects } from '../../objects/selectors.ts'
 import type { FixPlan, Json } from '../../yaml/change.ts'
 import { protocolOf } from './defaults.ts'
-import { DNS_LABELS, dnsPorts, podOf } from './dns-pod.ts'
-import type { Endpoint, PodEndpoint } from './explain/endpoint.ts'
-import { evaluateSide } from './explain/evaluate-side.ts'
-import type { PolicyIndex } from './explain/policies.ts'
+import { DNS_LABELS, dnsPorts } from './dns-pod.ts'
+import { type Endpoint, type PodEndpoint, podOf } from './evaluate/endpoint.ts'
+import type { Evaluator } from './evaluate/evaluator.ts'
+import type { SelectedPolicy } from './evaluate/selection.ts'
+import { verdictAt } from './evaluate/tiers.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
 import { sectionPath } from './parts.ts'
 
@@ -48,33 +49,25 @@ export const isDnsWorkload = ({ namespace, labels }: Pick<PodEndpoint, 'namespac
 
 export type DnsProtocol = 'UDP' | 'TCP'
 
-/** Whether all known policies together allow a pod to reach the cluster DNS. */
-export type CanReachDns = (pod: PodEndpoint, protocol: DnsProtocol) => boolean
-
-/** Evaluates pods with equal labels only once. */
-export function createDnsChecker(cluster: ManifestCluster, index: PolicyIndex): CanReachDns {
-  const to = cluster.memo(targetsIn)
-  const known = new Map<string, boolean>()
-  return (pod, protocol) => {
-    const key = JSON.stringify([pod.namespace, pod.hostNetwork, protocol, ...pod.labels])
-    const answer = known.get(key) ?? isAllowed(pod, protocol, to, index)
-    known.set(key, answer)
-    return answer
-  }
+/** Whether all known policies together may allow a pod to reach the cluster DNS. */
+export function mayReachDns(
+  pod: PodEndpoint,
+  protocol: DnsProtocol,
+  { cluster, evaluator }: { cluster: ManifestCluster; evaluator: Evaluator },
+): boolean {
+  return (
+    cluster
+      .memo(targetsIn)
+      .some(({ end, port }) => verdictAt(evaluator.side('egress', pod, end), { protocol, port }) !== 'denied') ||
+    protocolsWithRule(evaluator.policies('egress', pod)).includes(protocol)
+  )
 }
 
-function isAllowed(from: PodEndpoint, protocol: DnsProtocol, to: readonly DnsEndpoint[], index: PolicyIndex): boolean {
-  return to.some(({ end, port: number }) => {
-    const { namespace } = from
-    const ends = { from: { namespace, podLabels: {} }, to: { namespace, podLabels: {} } }
-    const connection: Connection = { protocol, port: number, ...ends }
-    const evaluated = evaluateSide('egress', { connection, from, to: end }, index)
-    return (
-      evaluated.verdict !== 'denied' ||
-      evaluated.policies.some(({ rules }) => rules.some(({ rule }) => isForDns(rule, protocol)))
-    )
-  })
-}
+const protocolsWithRule = memoizeByObject((policies: readonly SelectedPolicy[]) =>
+  (['UDP', 'TCP'] as const).filter(protocol =>
+    policies.some(({ indexed }) => indexed.policy.egress.some(rule => isForDns(rule, protocol))),
+  ),
+)
 
 /** A rule for the DNS port was written for a DNS server. Whether its peers are right, other rules check. */
 export const isForDns = (rule: NetworkPolicyRule, protocol: DnsProtocol): boolean =>

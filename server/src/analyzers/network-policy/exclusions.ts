@@ -4,8 +4,7 @@ import { atValue, type Place } from '../../yaml/path.ts'
 import { joined } from '../quoting.ts'
 import { coversPeer, coversSelector, includesRange, isExclusion } from './covers.ts'
 import { isolates, namespaceOf } from './defaults.ts'
-import type { IndexedPolicy } from './explain/policies.ts'
-import { MAX_COMPARED } from './lookup.ts'
+import type { IndexedPolicy } from './evaluate/policies.ts'
 import type { Direction, NetworkPolicyRule, Peer } from './model.ts'
 import { rulesForDirection } from './model.ts'
 import { exceptFrom } from './peer-values.ts'
@@ -69,7 +68,7 @@ interface Rival {
 export function rivals(direction: Direction, target: PolicyContext): Rival[] {
   const { policy, lookup } = target
   const others = lookup
-    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MAX_COMPARED)
+    .policies(namespaceOf(policy), policy.podSelector.matchLabels)
     .filter(
       indexed =>
         isOtherPolicy(target, indexed) &&
@@ -78,7 +77,7 @@ export function rivals(direction: Direction, target: PolicyContext): Rival[] {
         coversSelector(indexed.policy.podSelector, policy.podSelector),
     )
     .flatMap(indexed => peersIn(rulesForDirection(indexed.policy, direction), indexed))
-  return [...peersIn(rulesForDirection(policy, direction), undefined), ...others].slice(0, MAX_COMPARED)
+  return [...peersIn(rulesForDirection(policy, direction), undefined), ...others].slice(0)
 }
 
 const peersIn = (rules: readonly NetworkPolicyRule[], policy: IndexedPolicy | undefined): Rival[] =>

@@ -3,16 +3,13 @@ import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import type { Service, Workload } from '../../cluster/workload.ts'
 import { type LabelSelector, type Labels, selects } from '../../objects/selectors.ts'
-import { type IndexedPolicy, isFilledIn, type PolicyIndex } from './explain/policies.ts'
+import { type IndexedPolicy, isFilledIn, type PolicyIndex } from './evaluate/policies.ts'
 import { bucketsBySelector, selectedBy } from './selector-index.ts'
-
-/** Advice compares a policy with no more others: a namespace can have thousands for the same pods. */
-export const MAX_COMPARED = 100
 
 /** Finds objects by label fast, even in large files. Results for labels are complete, but may contain more than requested. */
 export interface PodLookup extends ClusterLookup {
-  /** Policies that may select pods with these labels: all, or at least `most` of them. */
-  policies(namespace: string, labels: Labels, most?: number): readonly IndexedPolicy[]
+  /** Policies whose selector may ask for no other labels than these, to compare selectors with each other. */
+  policies(namespace: string, labels: Labels): readonly IndexedPolicy[]
   policiesIn(namespace: string): readonly IndexedPolicy[]
   /** Whether a template or a patch decides which pods a policy of the namespace selects. */
   hasOpenSelectors(namespace: string): boolean
@@ -53,9 +50,9 @@ function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
 }
 
 /** Builds the index of a namespace on first use. */
-function perNamespace<Asked extends unknown[], Truth>(open: (namespace: string) => (...asked: Asked) => Truth) {
+function perNamespace<Asked extends unknown[], Result>(open: (namespace: string) => (...asked: Asked) => Result) {
   const indexOf = memoize(open)
-  return (namespace: string, ...asked: Asked): Truth => indexOf(namespace)(...asked)
+  return (namespace: string, ...asked: Asked): Result => indexOf(namespace)(...asked)
 }
 
 /** Namespaces with workloads that a namespaceSelector selects. */

@@ -52,7 +52,9 @@ export function evidenceIn(
   if (!namespaceSelector || !podSelector) return undefined
   if (selectsAllNamespaces(namespaceSelector)) return 'all'
   const own = namespaceOf(policy)
-  if (isDnsSelector(podSelector) && own !== 'kube-system') return 'elsewhere'
+  // An overlay can add further labels to the selector.
+  const isForDns = isDnsSelector(podSelector) || podSelector.matchLabels.get('k8s-app') === 'kube-dns'
+  if (isForDns && own !== 'kube-system') return 'elsewhere'
   if (lookup.hasIncomplete(own)) return undefined
   const hasPods = (name: string) => lookup.workloads(name, podSelector).length > 0
   if (hasPods(own)) return undefined

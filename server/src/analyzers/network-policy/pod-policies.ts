@@ -3,58 +3,60 @@ import { runningLabels } from '../../cluster/pod-labels.ts'
 import { codeAt, folderOf } from '../../cluster/release.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { canDiffer, isKustomized, type KubernetesObject } from '../../objects/object.ts'
-import { selects, selectsAll } from '../../objects/selectors.ts'
+import { selectsAll } from '../../objects/selectors.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { holdsAsWritten } from '../truth.ts'
 import { isolates } from './defaults.ts'
-import { podOf } from './dns-pod.ts'
-import { isAbout } from './explain/evaluate-side.ts'
-import type { IndexedPolicy } from './explain/policies.ts'
-import { MAX_COMPARED, type PodLookup } from './lookup.ts'
+import { type PodEndpoint, podOf } from './evaluate/endpoint.ts'
+import type { IndexedPolicy, PolicyIndex } from './evaluate/policies.ts'
+import { findOtherEngine, selectPolicies, sideOf } from './evaluate/selection.ts'
+import type { PodLookup } from './lookup.ts'
 import type { Direction } from './model.ts'
 
 export interface ClusterContext {
   cluster: ManifestCluster
+  index: PolicyIndex
   lookup: PodLookup
 }
 
 type LabeledPod = Pick<Workload, 'namespace' | 'labels'>
 
 /** Whether the cluster gets the object as it is written. */
-export const isFinal = (object: KubernetesObject): boolean => !canDiffer(object) && !object.isPatched
+export const isFinal = (object: KubernetesObject): boolean => !canDiffer(object) && object.changedBy === undefined
+
+const toEndpoint = ({ namespace, labels }: LabeledPod, cluster: ManifestCluster): PodEndpoint =>
+  podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] })
 
 /** Policies of other engines can allow or deny whatever NetworkPolicies say. */
-export function isElsewhereDecided(
-  { namespace, labels }: LabeledPod,
-  direction: Direction,
-  { otherPolicies, namespaceLabels }: ManifestCluster,
-): boolean {
-  if (otherPolicies.length === 0) return false
-  const pod = podOf({ namespace, namespaceLabels: namespaceLabels(namespace), labels, ports: [] })
-  const side = direction === 'Ingress' ? 'ingress' : 'egress'
-  return otherPolicies.some(one => one.sides.includes(side) && isAbout(one, pod) !== false)
-}
+export const isElsewhereDecided = (pod: LabeledPod, direction: Direction, cluster: ManifestCluster): boolean =>
+  cluster.otherPolicies.length > 0 &&
+  findOtherEngine(toEndpoint(pod, cluster), cluster.otherPolicies, sideOf(direction)) !== undefined
+
+/** The policies that select a pod as written, in either direction. */
+export const policiesAsWritten = (pod: LabeledPod, { cluster, index }: ClusterContext): IndexedPolicy[] =>
+  selectPolicies(toEndpoint(pod, cluster), index).flatMap(({ indexed, selects }) =>
+    holdsAsWritten(selects) ? [indexed] : [],
+  )
 
 /**
  * The policies that isolate a pod, including those without a namespace, which may be applied to the pod's.
- * undefined if templates, patches or other engines have a say, or if there are too many policies.
+ * undefined if templates, patches or other engines have a say.
  */
 export function isolatingPolicies(
   pod: LabeledPod,
   direction: Direction,
-  { cluster, lookup }: ClusterContext,
+  context: ClusterContext,
 ): IndexedPolicy[] | undefined {
   const { namespace, labels } = pod
-  const policiesIn = (name: string) => lookup.policies(name, labels, MAX_COMPARED)
-  const own = policiesIn(namespace)
-  if (own.length >= MAX_COMPARED || lookup.hasOpenSelectors(namespace)) return undefined
+  if (context.lookup.hasOpenSelectors(namespace) || isElsewhereDecided(pod, direction, context.cluster))
+    return undefined
+  const policiesIn = (name: string) => policiesAsWritten({ namespace: name, labels }, context)
   const unplaced = namespace === 'default' ? [] : policiesIn('default').filter(one => !one.policy.metadata.namespace)
-  const all = [...own, ...unplaced, ...policiesIn(PLACEHOLDER)].filter(
-    ({ policy: { podSelector } }) => !podSelector.incomplete && selects(podSelector, labels),
+  const all = [...policiesIn(namespace), ...unplaced, ...policiesIn(PLACEHOLDER)].filter(
+    ({ policy }) => !policy.podSelector.incomplete,
   )
   if (all.some(({ policy, object }) => policy.incomplete || !isFinal(object))) return undefined
-  return isElsewhereDecided(pod, direction, cluster)
-    ? undefined
-    : all.filter(({ policy }) => isolates(policy, direction))
+  return all.filter(({ policy }) => isolates(policy, direction))
 }
 
 /** The same for the pods of a workload, which have the labels that their controller adds. */

@@ -1,5 +1,5 @@
 import { memoize } from '../../base/memoize.ts'
-import { clusterOf, type ManifestCluster } from '../../cluster/cluster.ts'
+import { EMPTY_CLUSTER, type ManifestCluster } from '../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isSameObject } from '../../objects/object.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
@@ -7,14 +7,14 @@ import type { CheckContext } from '../context.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
 import { type BlockedRoutes, createBlockedRoutes } from './blocked-routes.ts'
 import { leadingPolicy, type NamespaceWithoutPolicies, namespaceWithoutPolicies } from './coverage.ts'
-import { type CanReachDns, createDnsChecker } from './dns.ts'
+import { createEvaluator, type Evaluator } from './evaluate/evaluator.ts'
 import {
   type IndexedPolicy,
   indexPolicies,
   namespaceIn,
   type PolicyIndex,
   policiesByNamespace,
-} from './explain/policies.ts'
+} from './evaluate/policies.ts'
 import { lookupIn, type PodLookup } from './lookup.ts'
 import type { NetworkPolicy } from './model.ts'
 import { readWhole } from './read.ts'
@@ -24,7 +24,7 @@ export interface PolicyContext extends ClusterContext {
   policy: NetworkPolicy
   object: KubernetesObject
   /** Whether other files are known, not only this policy. */
-  hasAround: boolean
+  hasDeployed: boolean
 }
 
 export interface ClusterContext {
@@ -32,7 +32,7 @@ export interface ClusterContext {
   index: PolicyIndex
   /** Its results include the policy itself. */
   lookup: PodLookup
-  asksDns: CanReachDns
+  evaluator: Evaluator
   blockedRoutes: BlockedRoutes
   leadingPolicyIn(namespace: string): IndexedPolicy | undefined
   withoutPolicies(namespace: string): NamespaceWithoutPolicies | undefined
@@ -44,11 +44,11 @@ export function policyContextOf(
   { deployed }: CheckContext,
 ): PolicyContext {
   const index = () => indexPolicies(policiesByNamespace([object]), () => policy)
-  const clusterContext = deployed ? deployed().memo(clusterContextOf) : clusterContextFrom(clusterOf([]), index())
-  return { policy, object, hasAround: deployed !== undefined, ...clusterContext }
+  const clusterContext = deployed ? deployed().memo(clusterContextOf) : clusterContextFrom(EMPTY_CLUSTER, index())
+  return { policy, object, hasDeployed: deployed !== undefined, ...clusterContext }
 }
 
-/** All policies whose namespace a template fills in are neighbors, so that HOLE finds them. */
+/** All policies whose namespace a template fills in are neighbors, so that PLACEHOLDER finds them. */
 export function clusterContextOf(deployed: DeployedObjects): ClusterContext {
   const { partition, cluster } = deployed
   const objectsIn = (name: string) =>
@@ -68,11 +68,11 @@ function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deploy
     cluster,
     index,
     lookup,
-    asksDns: createDnsChecker(cluster, index),
-    blockedRoutes: createBlockedRoutes({ cluster, lookup }),
+    evaluator: createEvaluator(index),
+    blockedRoutes: createBlockedRoutes({ cluster, index, lookup }),
     leadingPolicyIn: memoize(namespace => leadingPolicy(index.inNamespace(namespace))),
     withoutPolicies: memoize(
-      namespace => deployed && namespaceWithoutPolicies(namespace, deployed, { cluster, lookup }),
+      namespace => deployed && namespaceWithoutPolicies(namespace, deployed, { cluster, index, lookup }),
     ),
   }
 }

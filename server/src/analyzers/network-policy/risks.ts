@@ -1,10 +1,10 @@
 import type { FixRisk } from '../../api/problem.ts'
 import type { Path } from '../../yaml/path.ts'
-import { comparedWith, compareLists, isEqual } from '../compare-lists.ts'
+import { compareLists, isEqual } from '../compare-lists.ts'
 import type { Risk } from '../risk.ts'
-import { coversRule } from './covers.ts'
+import { coversPeers, coversPorts, coversRule } from './covers.ts'
 import { isolates, namespaceOf } from './defaults.ts'
-import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDirection } from './model.ts'
+import { type Direction, type NetworkPolicy, type NetworkPolicyRule, type Peer, rulesForDirection } from './model.ts'
 
 /** The connections that would be allowed after the change, and are not before it. */
 export function networkRisks(before: NetworkPolicy, after: NetworkPolicy): Risk[] {
@@ -20,7 +20,7 @@ export function networkRisks(before: NetworkPolicy, after: NetworkPolicy): Risk[
     if (!isolates(before, direction)) return now.length > 0 ? [riskAt(before.path)] : []
     const list = [...before.path, 'spec', direction.toLowerCase()]
     const { changed, moved } = compareLists(list, old, now, serializeRule)
-    const wider = changed.filter(one => !allowsAll(comparedWith(old, one.before), one.after, namespaceOf(before)))
+    const wider = changed.filter(one => !allowsAll(old, one.after, namespaceOf(before)))
     return [...moved, ...wider.map(({ before: rule }) => riskAt(rule.path))]
   })
 }
@@ -32,15 +32,16 @@ const withoutPlaces = (key: string, value: unknown): unknown =>
 
 const serializeRule = (rule: NetworkPolicyRule): string => JSON.stringify(rule, withoutPlaces)
 
-/** More pairs of a peer and a port in one rule are not compared one by one: it would take too long to tell. */
-const MAX_PAIRS = 2_000
-
 /** Whether some rule allows each peer of `rule` on each of its ports. */
 function allowsAll(rules: readonly NetworkPolicyRule[], rule: NetworkPolicyRule, namespace: string): boolean {
-  const allows = (part: NetworkPolicyRule) => rules.some(other => coversRule(other, part, namespace))
-  if (allows(rule)) return true
-  if (rule.peers.length * rule.ports.length > MAX_PAIRS) return false
-  const peers = rule.peers.length > 0 ? rule.peers.map(peer => [peer]) : [[]]
+  if (rules.some(other => coversRule(other, rule, namespace))) return true
+  const numbers = (peers: Peer[]) =>
+    rules.flatMap((other, i) => (coversPeers(other.peers, peers, namespace) ? [i] : []))
+  // Many peers are in the same rules, whose ports are then compared only once.
+  const groups = (rule.peers.length > 0 ? rule.peers.map(peer => [peer]) : [[]]).map(numbers)
   const ports = rule.ports.length > 0 ? rule.ports.map(port => [port]) : [[]]
-  return peers.every(peer => ports.every(port => allows({ ...rule, peers: peer, ports: port })))
+  return [...new Map(groups.map(group => [group.join(), group])).values()].every(group => {
+    const covering = group.flatMap(i => rules[i] ?? [])
+    return ports.every(port => covering.some(other => coversPorts(other.ports, port)))
+  })
 }

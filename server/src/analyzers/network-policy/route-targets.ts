@@ -16,13 +16,10 @@ export interface RouteTarget {
   servicePort?: number
 }
 
-/** At most this many monitors for all namespaces, Services of a monitor, and pods of a Service, are checked. */
-const ENOUGH = 20
-
 /** Empty if a template may add pods. */
 export function targetsIn(namespace: string, { cluster, lookup }: ClusterContext): RouteTarget[] {
   const sentTo = (name: string) => cluster.memo(sentByNamespace).get(name) ?? []
-  const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE).slice(0, ENOUGH)]
+  const sent = [...sentTo(namespace), ...sentTo(ANY_NAMESPACE)]
   if (sent.length === 0 || lookup.hasIncomplete(namespace)) return []
   const services = cluster
     .servicesIn(namespace)
@@ -31,7 +28,7 @@ export function targetsIn(namespace: string, { cluster, lookup }: ClusterContext
   const labeled = selectedBy(services, ({ metadata }) => metadata.labels)
   return sent.flatMap(({ route, backend }) => {
     const targetsOf = (pods: readonly Workload[], entry: Forwarding): RouteTarget[] =>
-      pods.slice(0, ENOUGH).flatMap(pod => {
+      pods.flatMap(pod => {
         const number = targetPortNumber(entry, pod)
         return number
           ? [{ route, backend, pod, port: { protocol: entry.protocol, number }, servicePort: entry.port }]
@@ -44,7 +41,7 @@ export function targetsIn(namespace: string, { cluster, lookup }: ClusterContext
         protocol: 'TCP',
       })
     const found = backend.services ? labeled(backend.services) : (named.get(backend.service) ?? [])
-    return found.slice(0, ENOUGH).flatMap(service => {
+    return found.flatMap(service => {
       const selector = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
       const pods = lookup.workloads(namespace, selector)
       return (route.caller === 'outside' ? service.ports : portsOf(service, backend)).flatMap(one =>

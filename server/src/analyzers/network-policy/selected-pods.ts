@@ -1,40 +1,38 @@
+import { memoize } from '../../base/memoize.ts'
+import type { ManifestCluster } from '../../cluster/cluster.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { type LabelSelector, type Labels, selectsAll } from '../../objects/selectors.ts'
 import { namespaceOf } from './defaults.ts'
-import type { PodEndpoint } from './explain/endpoint.ts'
+import { type PodEndpoint, podOf } from './evaluate/endpoint.ts'
 import { namespacesOf } from './lookup.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
 import type { PolicyContext } from './policy-context.ts'
 
-/** At most this many workloads are checked. */
-const ENOUGH = 20
-
 /** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
 export function selectedPods(target: PolicyContext): PodEndpoint[] {
   const { policy, cluster } = target
+  const known = selectedWorkloads(target).filter(({ incomplete }) => !incomplete)
+  if (known.length > 0) return known.map(cluster.memo(createEndpoints))
   const namespace = namespaceOf(policy)
-  const known = selectedWorkloads(target)
-    .filter(({ incomplete }) => !incomplete)
-    .slice(0, ENOUGH)
-  const labels = known.length > 0 ? known.map(one => one.labels) : [labelsFor(policy.podSelector)]
-  return labels.map((own, i) => ({
-    type: 'pod',
-    title: namespace,
-    namespace,
-    namespaceLabels: cluster.namespaceLabels(namespace),
-    labels: own,
-    ports: known[i]?.ports ?? [],
-    portsKnown: known[i] !== undefined,
-    podIPs: [],
-    serviceIPs: [],
-    hostIPs: [],
-    hostNetwork: known[i]?.hostNetwork ?? false,
-    podName: undefined,
-    workload: known[i],
-    unknown: false,
-    incomplete: false,
-  }))
+  const labels = labelsFor(policy.podSelector)
+  return [
+    {
+      ...podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] }),
+      portsKnown: false,
+    },
+  ]
 }
+
+/** The evaluator keeps its results for an endpoint, so all policies share them. */
+const createEndpoints = (cluster: ManifestCluster) =>
+  memoize((workload: Workload): PodEndpoint => {
+    const { namespace, labels, ports, hostNetwork } = workload
+    return {
+      ...podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports }),
+      hostNetwork,
+      workload,
+    }
+  })
 
 export const selectedWorkloads = ({ policy, lookup }: PolicyContext): readonly Workload[] =>
   lookup.workloads(namespaceOf(policy), policy.podSelector)

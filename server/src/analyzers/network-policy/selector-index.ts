@@ -29,7 +29,7 @@ export function selectedBy<T>(
 export function bucketsBySelector<T>(
   all: readonly T[],
   wishesOf: (one: T) => Labels,
-): (labels: Labels, most?: number) => readonly T[] {
+): (labels: Labels) => readonly T[] {
   const buckets = new Map<string, T[]>()
   const others: T[] = []
   for (const one of all) {
@@ -37,9 +37,9 @@ export function bucketsBySelector<T>(
     if (first) add(buckets, word(...first), one)
     else others.push(one)
   }
-  return (labels, most) => {
-    let found = others.slice(0, most)
-    for (const [key, value] of labels) found = found.concat(buckets.get(word(key, value))?.slice(0, most) ?? [])
+  return labels => {
+    let found = others
+    for (const [key, value] of labels) found = found.concat(buckets.get(word(key, value)) ?? [])
     return found
   }
 }

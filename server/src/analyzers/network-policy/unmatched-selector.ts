@@ -42,14 +42,9 @@ interface NearLabel {
   change: Change
 }
 
-/** At most this many sets of labels are compared. */
-const ENOUGH = 200
-
 /** A typo in one key or value, while one of the sets meets all other conditions. */
 export function nearLabel(selector: LabelSelector, candidates: Iterable<Labels>): NearLabel | undefined {
-  let looked = 0
   for (const labels of candidates) {
-    if (looked++ === ENOUGH) return undefined
     for (const [key, value] of selector.matchLabels) {
       if (labels.get(key) === value || !othersHold(selector, key, labels)) continue
       const found = slipIn(selector.path, key, value, labels)

@@ -1,4 +1,5 @@
-import { memoize } from '../../base/memoize.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoize, once } from '../../base/memoize.ts'
 import { type LabelSelector, selects } from '../../objects/selectors.ts'
 import type { AnyRole, ClusterRole, IndexedRole, PolicyRule } from './model.ts'
 
@@ -11,53 +12,55 @@ export interface EffectiveRule {
   from: IndexedRole | undefined
 }
 
-/** The depth of aggregated roles that select aggregated roles; real clusters have at most three. */
-const MAX_DEPTH = 30
-/** The number of roles and rules that are read in total: thousands of roles may each select all the others. */
-const MAX = 2_000_000
-
-type RulesOf = (role: AnyRole) => readonly EffectiveRule[]
+/** The rules of a role after aggregation. */
+export interface AggregatedRules {
+  rules: readonly EffectiveRule[]
+  /** INPUT_LIMITS.aggregation applies, so the role can have other rules. */
+  isCut: boolean
+}
 
 /**
  * The rules that the aggregation controller writes (pkg/controller/clusterroleaggregation): for one selector after
  * the other, the rules of the ClusterRoles that it selects, in the order of their names, each rule once. A role's own rules
  * are overwritten. Each role is computed once, on demand; roles that select each other get the rules in the file.
  */
-export function createAggregation(roles: readonly IndexedRole[], defaults: () => readonly AnyRole[]): RulesOf {
+export function createAggregation(
+  roles: readonly IndexedRole[],
+  defaults: () => readonly AnyRole[],
+): (role: AnyRole) => AggregatedRules {
   const keyOf = memoize(serializeRoleRule)
-  const known = new Map<AnyRole, readonly EffectiveRule[]>()
-  let clusterRoles: readonly AggregatedRole[] | undefined
-  let left = MAX
-  const selected = (selector: LabelSelector, self: ClusterRole): AggregatedRole[] => {
-    clusterRoles ??= byName([
-      ...roles.map(role => ({ model: role.model, role })),
-      ...defaults().map(model => ({ model })),
-    ])
-    left -= clusterRoles.length
-    return clusterRoles.filter(({ model }) => model !== self && selects(selector, model.metadata.labels))
-  }
-  const gather = (role: ClusterRole, selectors: readonly LabelSelector[], depth: number): EffectiveRule[] => {
+  const known = new Map<AnyRole, AggregatedRules>()
+  const clusterRoles = once(() =>
+    byName([...roles.map(role => ({ model: role.model, role })), ...defaults().map(model => ({ model }))]),
+  )
+  let left: number = INPUT_LIMITS.aggregation.rules
+  const gather = (role: ClusterRole, selectors: readonly LabelSelector[], depth: number): AggregatedRules => {
     const rules = new Map<string, EffectiveRule>()
-    for (const from of selectors.flatMap(selector => selected(selector, role))) {
-      for (const { rule, from: first } of rulesOf(from.model, depth + 1)) {
-        if (left-- <= 0) break
-        const key = keyOf(rule)
-        if (!rules.has(key)) rules.set(key, { rule, index: rules.size, from: first ?? from.role })
+    let isCut = depth === INPUT_LIMITS.aggregation.depth
+    for (const selector of isCut ? [] : selectors) {
+      for (const from of clusterRoles()) {
+        if (from.model === role || !selects(selector, from.model.metadata.labels)) continue
+        if (left <= 0) return { rules: [...rules.values()], isCut: true }
+        const source = aggregate(from.model, depth + 1)
+        isCut ||= source.isCut
+        left -= 1 + source.rules.length
+        for (const { rule, from: first } of source.rules)
+          if (!rules.has(keyOf(rule))) rules.set(keyOf(rule), { rule, index: rules.size, from: first ?? from.role })
       }
     }
-    return [...rules.values()]
+    return { rules: [...rules.values()], isCut }
   }
-  const rulesOf = (role: AnyRole, depth: number): readonly EffectiveRule[] => {
+  const aggregate = (role: AnyRole, depth: number): AggregatedRules => {
     const found = known.get(role)
     if (found) return found
-    const own = role.rules.map((rule, index): EffectiveRule => ({ rule, index, from: undefined }))
+    const own = { rules: role.rules.map((rule, index) => ({ rule, index, from: undefined })), isCut: false }
     known.set(role, own)
-    if (role.kind === 'Role' || !role.aggregationRule || depth === MAX_DEPTH || left <= 0) return own
+    if (role.kind === 'Role' || !role.aggregationRule) return own
     const gathered = gather(role, role.aggregationRule.clusterRoleSelectors, depth)
     known.set(role, gathered)
     return gathered
   }
-  return role => rulesOf(role, 0)
+  return role => aggregate(role, 0)
 }
 
 /** A ClusterRole whose rules others get; `role` if it is in the files. */

@@ -9,6 +9,7 @@ import {
   subresourceOf,
 } from '../access-lists/access-lists.ts'
 import type { Suggestion } from '../access-lists/identities.ts'
+import { LIVE_PATTERN } from './evaluate/match.ts'
 import { faultyRules } from './lint/faulty-rules.ts'
 import { holderRules } from './lint/other-rules.ts'
 import { certainRules, type RuleResources, resourceRules } from './lint/resource-rules.ts'
@@ -22,7 +23,6 @@ import {
   setSubject,
 } from './lint/set-subject.ts'
 import { isReadVerb } from './lint/verbs.ts'
-import { LIVE_PATTERN } from './match.ts'
 import { isBinding, isRole, itemPath, type PolicyRule } from './model.ts'
 import type { RbacContext } from './rbac-context.ts'
 import { annotationOf } from './sdewan/annotation.ts'
@@ -47,9 +47,7 @@ export function listsOf(target: RbacContext, minor: Minor): AccessLists<RuleReso
       verbs: rule.verbs,
       ...(rule.apiGroups.includes('') && { reported: inCore }),
       isCovered: (group, resource, share = 1) =>
-        [() => role.rules.slice(0, MAX_COMPARED), others].some(rules =>
-          rules().some(one => grants(one, group, resource, rule, share)),
-        ),
+        [() => role.rules, others].some(rules => rules().some(one => grants(one, group, resource, rule, share))),
       moveTo: moves => moveToGroups({ role, rule }, moves, minor),
     }),
   )
@@ -64,8 +62,6 @@ export function listsOf(target: RbacContext, minor: Minor): AccessLists<RuleReso
   )
   return lists
 }
-
-const MAX_COMPARED = 50
 
 const grants = (rule: PolicyRule, group: string, resource: string, { verbs }: PolicyRule, share: number): boolean =>
   rule.resourceNames.length === 0 &&

@@ -11,7 +11,7 @@ export interface RbacContext {
   /** Errors of kube-apiserver that a rule reports instead, by their place. */
   verdicts: SupersededErrors
   /** Whether other objects in the files are known; false if only this object is checked. */
-  hasAround: boolean
+  hasDeployed: boolean
 }
 
 export const rbacContextOf = (
@@ -24,5 +24,5 @@ export const rbacContextOf = (
   object,
   context,
   verdicts,
-  hasAround: context.deployed !== undefined,
+  hasDeployed: context.deployed !== undefined,
 })

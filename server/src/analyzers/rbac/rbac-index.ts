@@ -5,7 +5,7 @@ import { titleIn } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isSameObject } from '../../objects/object.ts'
 import { canBecome, displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
-import { createAggregation, type EffectiveRule } from './aggregate.ts'
+import { type AggregatedRules, createAggregation, type EffectiveRule } from './aggregate.ts'
 import { type DefaultRole, defaultRolesAt } from './default-roles.ts'
 import { accountOf, namespaceOf } from './defaults.ts'
 import {
@@ -31,7 +31,7 @@ export interface MatchedSubject {
 
 /** The role that a binding grants. */
 export interface GrantedRole {
-  /** Like `Placed.title`, also for a role that is not in the files. */
+  /** Like `LocatedObject.title`, also for a role that is not in the files. */
   title: string
   /** undefined if it is not in the files. */
   role: IndexedRole | undefined
@@ -42,6 +42,8 @@ export interface GrantedRole {
   rules: readonly EffectiveRule[]
   /** false if it may have other rules than these. */
   complete: boolean
+  /** It is incomplete because it aggregates too much. */
+  isCut?: boolean
 }
 
 /** An index of all RBAC objects in the files. */
@@ -56,6 +58,7 @@ export interface RbacIndex {
   serviceAccounts: readonly LocatedObject<ServiceAccount>[]
   /** A ClusterRole if namespace is "". */
   role(namespace: string, name: string): IndexedRole | undefined
+  /** The one place that resolves a roleRef, for answers and for rules. */
   roleOf(binding: IndexedBinding): GrantedRole
   /** The rules that a binding is known to grant: none if a template can choose any role. */
   grantedRules(binding: IndexedBinding): readonly EffectiveRule[]
@@ -99,7 +102,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   // If several have the same name, the last one counts, as with kubectl apply.
   const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
   const defaults = defaultRolesAt(version)
-  const rulesOf = createAggregation(roles, () =>
+  const aggregate = createAggregation(roles, () =>
     [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
   )
   const serviceAccounts = placed.filter(isIndexedAccount)
@@ -113,7 +116,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     const { model, namespace } = binding
     const key = roleKey(model, namespace)
     const named = rolesNamedLike(binding).findLast(role => keyOfRole(role) === key)
-    const found = given(model, named ?? byKey.get(key) ?? defaults.get(key), namespace, rulesOf)
+    const found = given(model, named ?? byKey.get(key) ?? defaults.get(key), namespace, aggregate)
     return found.role ? found : { ...found, sameName: byName.get(model.roleRef.name) }
   }
   return {
@@ -124,7 +127,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     placeOf: object => byDocument.get(object.outer)?.find(one => isSameObject(one.object, object)),
     serviceAccounts,
     role: (namespace, name) => byKey.get(objectKey(namespace === '' ? 'ClusterRole' : 'Role', namespace, name)),
-    rulesOf: role => rulesOf(role.model),
+    rulesOf: role => aggregate(role.model).rules,
     defaults,
     bindingsOf: role => byRole.get(keyOfRole(role)) ?? [],
     roleOf,
@@ -156,22 +159,23 @@ function given(
   { roleRef }: AnyBinding,
   role: IndexedRole | DefaultRole | undefined,
   namespace: string,
-  rulesOf: (role: AnyRole) => readonly EffectiveRule[],
+  aggregate: (role: AnyRole) => AggregatedRules,
 ): GrantedRole {
   const isNamed = roleRef.name !== '' && !hasPlaceholder(roleRef.kind)
   const title = isNamed
     ? rbacObjectTitle(roleRef.kind, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
     : UNNAMED_ROLE
   if (!role) return { title, role: undefined, isDefault: false, rules: [], complete: false }
-  const rules = rulesOf(role.model)
-  if (!('object' in role)) return { title, role: undefined, isDefault: true, rules, complete: true }
+  const { rules, isCut } = aggregate(role.model)
+  if (!('object' in role)) return { title, role: undefined, isDefault: true, rules, complete: !isCut, isCut }
   // If a template fills in the name, the role is unknown.
   return {
     title: role.title,
     role,
     isDefault: false,
     rules,
-    complete: !role.model.incomplete && !hasPlaceholder(roleRef.name),
+    isCut,
+    complete: !isCut && !role.model.incomplete && !hasPlaceholder(roleRef.name),
   }
 }
 

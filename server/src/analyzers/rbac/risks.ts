@@ -1,5 +1,6 @@
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Path } from '../../yaml/path.ts'
-import { comparedWith, compareLists, isEqual } from '../compare-lists.ts'
+import { compareLists, isEqual } from '../compare-lists.ts'
 import { beyondCorrection } from '../corrections.ts'
 import type { Risk } from '../risk.ts'
 import { isOnlyForAccounts, KNOWN_ANNOTATIONS } from './annotations/table.ts'
@@ -79,10 +80,10 @@ function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
   return [
     ...moved,
     ...changed.flatMap(({ before: old, after: now }): Risk[] => {
-      if (!grantsAll(comparedWith(before.rules, old), now)) return [grantAt(old.path)]
+      if (!grantsAll(before.rules, now)) return [grantAt(old.path)]
       // Even an entry that matches no request counts: anyone who creates a role or a binding with it must have it. The
       // permission to create them can come from another role, so this applies to all roles.
-      return grantsAll(comparedWith(after.rules, now), old) ? [] : [{ would: 'grant less', at: old.path }]
+      return grantsAll(after.rules, old) ? [] : [{ would: 'grant less', at: old.path }]
     }),
     ...(isEqual(selectors(before), selectors(after)) ? [] : [grantAt(before.path)]),
   ]
@@ -90,14 +91,12 @@ function roleRisks(before: AnyRole, after: AnyRole): Risk[] {
 
 const NO_PLACE = { path: undefined, index: undefined }
 
-/** More single rights in one rule are not compared one by one: it would take too long to tell. */
-const MAX_RIGHTS = 2_000
-
 /** Covers of k8s.io/component-helpers (auth/rbac/validation): each right of the rule is one that some rule grants. */
 function grantsAll(rules: readonly PolicyRule[], rule: PolicyRule): boolean {
   if (rules.some(other => roleRuleCovers(other, rule))) return true
   const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = rule
-  if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > MAX_RIGHTS) return false
+  if (verbs.length * (apiGroups.length * resources.length + nonResourceURLs.length) > INPUT_LIMITS.comparedPermissions)
+    return false
   const targets = [
     ...nonResourceURLs.map(url => ({ apiGroups: [], resources: [], resourceNames: [], nonResourceURLs: [url] })),
     ...apiGroups.flatMap(group =>

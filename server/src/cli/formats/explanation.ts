@@ -1,3 +1,4 @@
+import { deploymentLines } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { titleOfAnalyzer } from '../../features/query/explain.ts'
@@ -48,7 +49,10 @@ function text({ request, explanations }: AnsweredRequest, { color }: View): stri
   const paint = paintFor(color)
   const branches = explanations.map(explanation => ({
     line: `${titleOfAnalyzer(explanation.kind)}  ${paint.bold(printable(explanation.verdict))}  ${paint.dim(documentTitle(explanation))}`,
-    below: stepsTree(explanation.trace, paint),
+    below: [
+      ...stepsTree(explanation.trace, paint),
+      ...deploymentLines(explanation.deployments).map(line => ({ line: paint.dim(printable(line)), below: [] })),
+    ],
   }))
   const tree = branches.length === 0 ? ['└ no policy in these files applies to this request'] : drawn(branches)
   return [paint.bold(printable(requestTitle(request))), ...tree, ''].join('\n')

@@ -1,4 +1,5 @@
-import type { Holders, Permissions, UnknownRole } from '../../api/permissions.ts'
+import { dependsOnLines, deploymentLines, namespaceInWords } from '../../api/answer-notes.ts'
+import type { Holders, Permissions } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
@@ -8,33 +9,20 @@ import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 
 /** What a user can do: one line for each rule, with the namespace, the grant and its place. */
-export function permissionsText(
-  { user, groups, permissions, unknown, byDefault, onlyIf }: Permissions,
-  { color }: View,
-): string {
+export function permissionsText({ user, groups, permissions, ...notes }: Permissions, { color }: View): string {
   const paint = paintFor(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
   const rows = permissions.map(({ namespace, words, via, by, ...place }) => ({
-    cells: [namespace === '' ? 'everywhere' : `in ${namespace}`, words, via],
+    cells: [namespaceInWords(namespace), words, via],
     where: `${countRuleFromOne(by)}  ${formatLocation(place)}`,
   }))
-  const certain = unknown.length > 0 ? 'certain ' : ''
+  const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
   const none = rows.length === 0 ? [`no ${certain}permissions in these files`] : table(rows, paint)
-  return lines([
-    paint.bold(printable(who)),
-    ...conditionLines(onlyIf),
-    ...none,
-    ...unknownLines(unknown, paint),
-    ...defaultLines(byDefault),
-  ])
+  return lines([paint.bold(printable(who)), ...none, ...noteLines(notes, paint)])
 }
 
 /** Who can send a request: one line for each subject. */
-export function holdersText(
-  { holders, unknown, byDefault, onlyIf }: Holders,
-  request: ApiRequest,
-  { color }: View,
-): string {
+export function holdersText({ holders, ...notes }: Holders, request: ApiRequest, { color }: View): string {
   const paint = paintFor(color)
   const { user, groups, ...asked } = request
   const rows = holders.map(({ kind, name, namespace, by, via, ...place }) => ({
@@ -42,20 +30,14 @@ export function holdersText(
     where: formatLocation(place),
   }))
   const none = rows.length === 0 ? ['no one, according to these files'] : table(rows, paint)
-  return lines([
-    paint.bold(printable(grantTitle(asked))),
-    ...conditionLines(onlyIf),
-    ...none,
-    ...unknownLines(unknown, paint),
-    ...defaultLines(byDefault),
-  ])
+  return lines([paint.bold(printable(grantTitle(asked))), ...none, ...noteLines(notes, paint)])
 }
 
-const defaultLines = (grants: readonly string[]): string[] =>
-  grants.length === 0 ? [] : [printable(`In every cluster: ${grants.join('; ')}`)]
-
-const conditionLines = (condition: string | undefined): string[] =>
-  condition === undefined ? [] : [printable(`If ${condition}:`)]
+const noteLines = ({ dependsOn, byDefault, deployments }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
+  ...dependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${printable(line)}`),
+  ...(byDefault.length === 0 ? [] : [printable(`In every cluster: ${byDefault.join('; ')}`)]),
+  ...deploymentLines(deployments).map(line => paint.dim(printable(line))),
+]
 
 /** Without the user, who is ignored. */
 const grantTitle = (asked: Omit<ApiRequest, 'user' | 'groups'>): string =>
@@ -73,12 +55,6 @@ function table(rows: readonly TableRow[], paint: Paint): string[] {
     return `${padded.join('  ')}  ${paint.dim(printable(where))}`
   })
 }
-
-const unknownLines = (unknown: readonly UnknownRole[], paint: Paint): string[] =>
-  unknown.map(({ role, via, subject, reason, ...place }) => {
-    const words = `${via} grants ${subject} ${role}, ${reason}`
-    return `${paint.result('depends', '?')} ${printable(words)}  ${paint.dim(printable(formatLocation(place)))}`
-  })
 
 const formatLocation = ({ uri, range }: { uri: string; range: Range }): string => `${uri}:${range.start.line + 1}`
 

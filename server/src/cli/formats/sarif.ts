@@ -37,7 +37,7 @@ export function sarif(report: CheckReport): string {
       ruleId: problem.rule,
       ruleIndex: index.get(problem.rule) ?? -1,
       ...sarifResult(problem),
-      incompleteFingerprints: { 'whichrule/v1': fingerprints[i] ?? '' },
+      partialFingerprints: { 'whichrule/v1': fingerprints[i] ?? '' },
     })),
     properties: { kubernetesVersion: report.kubernetesVersion },
   }

@@ -10,9 +10,12 @@ import type { Entry } from '../../yaml/tree.ts'
 export function missingSeparatorFindings(document: YamlDocument): Finding[] {
   const root = deref(document.root)
   if (root?.type !== 'mapping' || root.flow) return []
-  const objects = splitAtRepeatedKey(root.entries).filter(keys => keys.has('apiVersion') && keys.has('kind'))
+  const objects = splitAtRepeatedKey(root.entries).filter(
+    keys => hasText(keys.get('apiVersion')) && hasText(keys.get('kind')),
+  )
   if (objects.length < 2) return []
-  const branchAt = branchesIn(document.template ? document.text : '', [])
+  // The document can start within a condition, so that it only has the "else".
+  const branchAt = branchesIn(document.template ? document.text : '', ['if'])
   const branchOf = (keys: ReadonlyMap<string, Entry> | undefined) => branchAt(keys?.get('kind')?.start ?? 0)
   // Objects under different conditions of a template can be alternatives.
   const areTogether = (a: Branch, b: Branch) => a.every((condition, i) => condition === (b[i] ?? condition))
@@ -23,6 +26,8 @@ export function missingSeparatorFindings(document: YamlDocument): Finding[] {
       : []
   })
 }
+
+const hasText = (entry: Entry | undefined): boolean => entry?.value.type === 'scalar' && entry.value.text !== ''
 
 function splitAtRepeatedKey(entries: readonly Entry[]): Map<string, Entry>[] {
   const groups: Map<string, Entry>[] = []

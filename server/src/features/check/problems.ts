@@ -1,6 +1,7 @@
 import type { Finding, RelatedPath } from '../../analyzers/finding.ts'
 import type { Fix, Problem, ProposedFix } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type FindRange, rangeOfPlace } from '../../objects/ranges.ts'
 import { docsPage } from '../../rules/rule-page.ts'
@@ -55,13 +56,11 @@ export function toProblem(
   )
 }
 
-/** A name in a file can have a megabyte, and a text that quotes it. */
-const MAX_LENGTH = 1000
-
 /** For people. What happens is at the start of a message, and what to do at its end. */
 function worded(text: string): string {
   const all = displayText(text)
-  return all.length > MAX_LENGTH ? `${all.slice(0, MAX_LENGTH / 2)} … ${all.slice(3 - MAX_LENGTH / 2)}` : all
+  const half = DISPLAY_LIMITS.messageLength / 2
+  return all.length > 2 * half ? `${all.slice(0, half)} … ${all.slice(3 - half)}` : all
 }
 
 function toRelated(

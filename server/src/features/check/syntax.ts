@@ -24,9 +24,7 @@ export function syntaxFindings(document: YamlDocument): Finding[] {
 
 /** A whole key or value that begins with a wildcard, which YAML reads as an alias with an invalid name. */
 const starAt = ({ text }: YamlDocument, at: number): string | undefined =>
-  /^\*(?!\w+(?:[\s,\]}:]|$))[^\s,\]}]*?(?=:?(?:[\s,\]}]|$))/.exec(text.slice(at, at + MAX_LENGTH))?.[0]
-
-const MAX_LENGTH = 300
+  /^\*(?!\w+(?:[\s,\]}:]|$))[^\s,\]}]*?(?=:?(?:[\s,\]}]|$))/.exec(text.slice(at))?.[0]
 
 /** "verbs: *" needs a list. */
 const listed = (word: string, before: string): string =>
@@ -38,7 +36,7 @@ function quoteStars(document: YamlDocument, write: (word: string, before: string
   const edits = [...starts].flatMap(start => {
     const word = starAt(document, start)
     if (word === undefined) return []
-    const before = document.text.slice(Math.max(0, start - MAX_LENGTH), start)
+    const before = document.text.slice(0, start)
     return { span: { start, end: start + word.length }, newText: write(word, before) }
   })
   const places = edits.length > 1 ? ` (${edits.length} places)` : ''

@@ -1,37 +1,27 @@
 import type { Finding } from '../../analyzers/finding.ts'
 import { mayBeForeign } from '../../analyzers/objects.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { MAX_CASES, regionsIn, takenPart } from '../../workspace/scenarios/template-cases.ts'
+import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
+import { regionsIn, takenPart } from '../../workspace/scenarios/template-cases.ts'
 import { nodeAt, spanOf } from '../../yaml/locate.ts'
 import { formatPlace, type Path } from '../../yaml/path.ts'
 import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
 import { createExclusionTest } from '../../yaml/template/exclusion.ts'
-import { hasScriptPlaceholder } from '../../yaml/template/script-placeholder.ts'
 
 /** The findings of an object without the other objects. */
 type CheckAlone = (object: KubernetesObject) => Finding[]
 
 /** Leaves out what is only wrong with the text, but not with an object that a script or a template makes of it. */
 export function withoutTemplateArtifacts(findings: Finding[], object: KubernetesObject, check: CheckAlone): Finding[] {
-  const rest = findings.filter(finding => !isAtPlaceholder(finding, object))
+  const rest = findings.filter(finding => !isAtScriptPlaceholder(object, finding.at))
   if (!object.document.template || rest.length === 0) return rest
   const canBeRendered = createRenderingTest(object, check)
   return rest.filter(finding => !isOfForeignKind(finding, object) && canBeRendered(finding))
 }
 
 const relative = ({ at }: Finding, object: KubernetesObject): Path => at.path.slice(object.path.length)
-
-/** A place inside a string is in another language, such as JSON, whose brackets are not placeholders. */
-function isAtPlaceholder(finding: Finding, object: KubernetesObject): boolean {
-  const { at } = finding
-  if (at.inside || at.span) return false
-  if (at.part === 'key') return hasScriptPlaceholder(String(at.path.at(-1)))
-  const value = nodeAt(object.root, relative(finding, object))
-  // YAML reads {name} as a mapping with one key and no value.
-  const isWord = value?.type === 'mapping' && /^\{[\w.-]+\}$/.test(object.document.text.slice(value.start, value.end))
-  return isWord || (value?.type === 'scalar' && hasScriptPlaceholder(value.text))
-}
 
 /** A condition can make the object one of another project, and add the fields of that kind. */
 function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
@@ -47,7 +37,8 @@ function isOfForeignKind(finding: Finding, object: KubernetesObject): boolean {
 function createRenderingTest(object: KubernetesObject, check: CheckAlone): (finding: Finding) => boolean {
   const excludes = createExclusionTest()
   const branches = listBranches(object)
-  if (branches.length > MAX_CASES || !branches.some(a => branches.some(b => excludes(a, b)))) return () => true
+  if (branches.length > INPUT_LIMITS.alternatives || !branches.some(a => branches.some(b => excludes(a, b))))
+    return () => true
   const branchAt = branchesIn(object.document.text, [])
   const findingKeys = (one: KubernetesObject | undefined) => new Set(one && check(one).map(found => keyOf(found, one)))
   const withAll = once(() => findingKeys(object))

@@ -1,13 +1,15 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
+import type { CoverageOptions } from '../../api/coverage.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import type { Range } from '../../api/text.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import { displayText } from '../../yaml/placeholder.ts'
-import { type SupportedObject, supportedObjects } from '../check/diagnostics.ts'
-import { type CoverageOptions, coverageOf } from '../query/coverage.ts'
+import { coverageOf } from '../query/coverage.ts'
 import { coverageInWords } from '../query/coverage-rows.ts'
 
 /** One lens for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
@@ -18,15 +20,13 @@ export const lensRangesOf = (uri: string, stream: YamlStream, options: CheckOpti
     ),
   )
 
-/** The coverage of a policy with more characters would delay the next keystroke. */
-const MAX_POLICY_LENGTH = 15_000
-
 /** What an object does, in a few words; undefined if nothing is certain. */
 export function summaryOf(
   { object, analyzer }: SupportedObject,
   options: FeatureOptions & CoverageOptions,
 ): string | undefined {
-  const hasCoverage = analyzer.id === 'audit-policy' && object.root.end - object.root.start <= MAX_POLICY_LENGTH
+  const hasCoverage =
+    analyzer.id === 'audit-policy' && object.root.end - object.root.start <= DISPLAY_LIMITS.coverageLensLength
   const coverage = hasCoverage ? coverageOf([object], options) : undefined
   const summary = coverage
     ? coverageInWords(coverage)

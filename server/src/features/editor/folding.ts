@@ -1,8 +1,8 @@
 import type { KubernetesObject } from '../../objects/object.ts'
+import { supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
 import { lineAt } from '../../yaml/lines.ts'
 import type { Node, Span } from '../../yaml/tree.ts'
-import { supportedObjects } from '../check/diagnostics.ts'
 import { isOwnLine } from '../check/suppression/comment.ts'
 
 /** Whole lines, counted from 0 in the file. The first one stays visible. */

@@ -1,5 +1,5 @@
 import type { Position, Range } from '../../api/text.ts'
-import { memoize } from '../../base/memoize.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
@@ -9,7 +9,6 @@ import { locatorOf } from '../../yaml/locate.ts'
 import type { Place } from '../../yaml/path.ts'
 import { documentAt, documentsIn } from '../../yaml/position.ts'
 import { isUnfinished } from '../check/unfinished.ts'
-import { fileAllowance } from '../query/comments/allowance.ts'
 import { type AnsweredComment, answeredComments } from '../query/comments/hints.ts'
 
 /** Shown after the text at a position. */
@@ -29,15 +28,15 @@ export function* inlayHintsOf(
   const isAsked = ({ line }: Position): boolean => range.start.line <= line && line <= range.end.line
   const written = writing === undefined ? undefined : documentAt(stream, { line: writing, character: 0 })
   const hints: InlayHintData[] = []
-  const allowanceFor = memoize(fileAllowance)
-  let left = MAX_ANSWERED
+  // Some editors ask for the hints of the whole file after each change.
+  let left: number = INPUT_LIMITS.requestComments
   for (const document of documentsIn(stream, range)) {
     const { text } = document.document
     const isOpen =
       writing !== undefined && written?.document === document.document
         ? isUnfinished(text, writing - document.line)
         : () => false
-    const answered = left < 0 ? [] : yield* answeredComments(uri, document, options, isAsked, left, allowanceFor)
+    const answered = left < 0 ? [] : yield* answeredComments(uri, document, options, isAsked, left)
     left -= answered.length
     const ofObjects = objectHints(uri, document, options).filter(
       ({ position }) => isAsked(position) && !isOpen(position.line - document.line),
@@ -47,9 +46,6 @@ export function* inlayHintsOf(
   }
   return hints
 }
-
-/** Some editors ask for the hints of the whole file after each change, and each answer can take some milliseconds. */
-const MAX_ANSWERED = 1_000
 
 function objectHints(uri: string, document: StreamDocument, options: FeatureOptions): InlayHintData[] {
   const context = contextOf(options)

@@ -1,11 +1,9 @@
 import type { ObjectPlace, Reference } from '../../analyzers/reference.ts'
 import type { Position, Range } from '../../api/text.ts'
-import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
-import { deployedObjects } from '../../workspace/document-contents.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { objectsByAnalyzer } from '../../workspace/supported-objects.ts'
-import type { TextIndex } from '../../workspace/text-index.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -25,23 +23,10 @@ export interface Navigation {
   all: readonly KubernetesObject[]
 }
 
-/** Editors ask for highlights at each move of the cursor, so the objects are kept until kustomize treats their file differently. */
-const keptObjects = memoizeByObject(
-  (_: YamlDocument): { use?: string | undefined; objects?: KubernetesObject[] } => ({}),
-)
-
-/** References to more objects at once are not searched: a selector can select thousands. */
-const MAX_TARGETS = 100
-
 /** `position` counts from the first line of the document. */
-export function navigationAt(index: TextIndex, outer: YamlDocument, position: Position): Navigation {
-  const { documents = [], objects, cluster } = index.contents()
-  const all = documents.flatMap(({ uri, document }) => {
-    const [kept, use] = [keptObjects(document.document), index.findKustomizeUse(uri)?.text]
-    if (!kept.objects || kept.use !== use) kept.objects = deployedObjects(uri, document, index)
-    kept.use = use
-    return kept.objects
-  })
+export function navigationAt(snapshot: Snapshot, outer: YamlDocument, position: Position): Navigation {
+  const { policies: objects, manifests: cluster } = snapshot.written()
+  const all = snapshot.writtenObjects()
   const referencesOf = (object: KubernetesObject) =>
     objectsByAnalyzer(objects).flatMap(({ analyzer, own }) => analyzer.references?.(object, own, cluster) ?? [])
   const isAtCursor = ({ object, at }: ObjectPlace) =>
@@ -49,7 +34,6 @@ export function navigationAt(index: TextIndex, outer: YamlDocument, position: Po
   const own = all.filter(one => one.outer === outer && contains(one.toRange(one.root), position))
   const origin = own.flatMap(referencesOf).find(isAtCursor)
   const targets = origin ? all.filter(origin.leadsTo) : own.slice(-1)
-  const searched = targets.slice(0, MAX_TARGETS)
   const definitions = targets.map(object => ({
     object,
     at: atValue([...object.path, ...(fieldOf(object.root, 'metadata') ? ['metadata', 'name'] : ['kind'])]),
@@ -62,7 +46,7 @@ export function navigationAt(index: TextIndex, outer: YamlDocument, position: Po
       all
         .filter(one => one.uri === (uri ?? one.uri))
         .flatMap(referencesOf)
-        .filter(({ leadsTo }) => searched.some(leadsTo)),
+        .filter(({ leadsTo }) => targets.some(leadsTo)),
     all,
   }
 }

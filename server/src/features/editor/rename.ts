@@ -4,7 +4,7 @@ import { isDns1123Subdomain } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
-import type { TextIndex } from '../../workspace/text-index.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { toFix } from '../check/problems.ts'
@@ -22,7 +22,7 @@ const KINDS = ['Role', 'ClusterRole', 'ServiceAccount']
 /** A binding that is left behind silently grants nothing, so there is only a renaming if all places are certain. */
 export function prepareRenaming(
   { word, definitions, references, all }: Navigation,
-  index: TextIndex,
+  snapshot: Snapshot,
 ): Renaming | { problem: string } {
   const object = definitions[0]?.object
   if (!word || !object || !KINDS.includes(object.kind ?? ''))
@@ -37,15 +37,19 @@ export function prepareRenaming(
   const places = [...definitions, ...found]
   const unclear =
     places.find(isShared)?.object ??
-    index.contents().documents?.find(({ uri, document: { document } }) => {
-      const isUnread =
-        document.template ||
-        document.problems.length > 0 ||
-        isKustomization(uri) ||
-        index.findKustomizeUse(uri)?.isPatch
-      const words = document.text.includes(name) ? document.text.split(/[^\w.:-]+/) : []
-      return words.some(one => (isUnread && one === name) || (object.kind === 'ServiceAccount' && isUserOf(one, name)))
-    })
+    [...snapshot.files.values()]
+      .flatMap(file => file.documents())
+      .find(({ uri, document: { document } }) => {
+        const isUnread =
+          document.template ||
+          document.problems.length > 0 ||
+          isKustomization(uri) ||
+          snapshot.findKustomizeUse(uri)?.isPatch
+        const words = document.text.includes(name) ? document.text.split(/[^\w.:-]+/) : []
+        return words.some(
+          one => (isUnread && one === name) || (object.kind === 'ServiceAccount' && isUserOf(one, name)),
+        )
+      })
   if (unclear || hasPlaceholder(name))
     return { problem: `${fileName((unclear ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
   return { object, name, places }

@@ -1,14 +1,12 @@
 import { SCHEMA_ONLY } from '../../analyzers/editing.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { EXAMPLES } from '../../request/problem.ts'
 import { requestLine } from '../../request/request-line.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
-import type { SupportedObject } from '../check/diagnostics.ts'
-
-/** The number of objects that are asked for examples. A file can contain thousands. */
-const MAX_OBJECTS = 5
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
 
 /** Example requests: first those that these objects decide about, then one of each supported form. */
 export const requestExamplesOf = (objects: readonly SupportedObject[], options?: FeatureOptions): string[] =>
@@ -18,7 +16,7 @@ export function* requestExamplesTask(
   objects: readonly SupportedObject[],
   options: FeatureOptions = {},
 ): Task<string[]> {
-  const own = yield* flatMapTask(objects.slice(0, MAX_OBJECTS), ({ object, analyzer }) =>
+  const own = yield* flatMapTask(objects.slice(0, DISPLAY_LIMITS.names), ({ object, analyzer }) =>
     analyzer.editing.examples(object, contextOf(options, analyzer, object)),
   )
   const forms = objects.length > 0 ? objects.flatMap(({ analyzer }) => analyzer.editing.forms) : SCHEMA_ONLY.forms

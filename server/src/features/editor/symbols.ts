@@ -4,6 +4,7 @@ import type { Range } from '../../api/text.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { rangeOf } from '../../yaml/lines.ts'
@@ -11,7 +12,6 @@ import { nodeAt, spanOf } from '../../yaml/locate.ts'
 import { atEntry, atKey, formatPath, type Path } from '../../yaml/path.ts'
 import { displayText } from '../../yaml/placeholder.ts'
 import type { MappingNode, Node } from '../../yaml/tree.ts'
-import { type SupportedObject, supportedObjects } from '../check/diagnostics.ts'
 
 /** An entry of the outline, with the names of LSP's DocumentSymbol. */
 export interface DocumentSymbolData {

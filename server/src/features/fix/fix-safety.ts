@@ -1,4 +1,5 @@
 import type { CheckOptions, Fix, FixRisk, Problem, ProposedFix } from '../../api/problem.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { once } from '../../base/memoize.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { editText, inDocument } from './apply-fixes.ts'
@@ -35,10 +36,7 @@ export function withSafety({ title, preferred, edits }: ProposedFix, findRisks: 
   }
 }
 
-/** The number of characters that are read to evaluate the fixes of one document: about as many as in half a second. */
-const MAX_READ = 500_000
-
-/** Fixes with the same edits, such as those of a key that many rules merge, are judged together. */
+/** Fixes with the same edits, such as those of a key that many rules merge, are evaluated together. */
 function findRisksOnce(document: StreamDocument, fixes: readonly Fix[], options: CheckOptions): FixRisks {
   const byEdits = new Map<string, Fix>()
   const firsts = fixes.map(fix => {
@@ -65,7 +63,7 @@ function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: 
   if (fixes.length === 0) return verdicts
   const risksOf = createComparison(document, options)
   let safe: Fix[] = []
-  let left = MAX_READ
+  let rounds = 0
   for (let open = [...fixes]; open.length > 0; open = open.filter(fix => !verdicts.has(fix))) {
     let { text, applied } = applyTo(document, safe, open)
     // A fix that overlaps a safe one is evaluated without it.
@@ -74,8 +72,7 @@ function findFixRisks(document: StreamDocument, fixes: readonly Fix[], options: 
       ;({ text, applied } = applyTo(document, safe, open))
     }
     for (;;) {
-      left -= text.length
-      if (left < 0) {
+      if (++rounds > INPUT_LIMITS.fixRounds) {
         for (const fix of open) verdicts.set(fix, 'take too long to check')
         return verdicts
       }

@@ -1,5 +1,6 @@
 import type { Fix, Problem } from '../../api/problem.ts'
 import type { SourceText } from '../../api/text.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { applyFixes, type MapOffset } from './apply-fixes.ts'
 import { isCause, nextFixes } from './fix-rounds.ts'
@@ -24,9 +25,6 @@ export interface FixSettings {
   unsafe?: boolean
 }
 
-/** One round for each rule is enough for all of them. */
-const MAX_PASSES = 40
-
 type Check = (texts: SourceText[]) => Problem[]
 
 /** `fixTask` without pauses. */
@@ -43,13 +41,13 @@ export function* fixTask(
   { isWritable = () => true, isShown = () => true, unsafe = false }: FixSettings = {},
 ): Task<FixedTexts> {
   const state: FixedTexts = { texts: [...texts], problems: check([...texts]), fixed: new Map(), rejected: [] }
-  const agenda = createPendingFixes()
+  const pending = createPendingFixes()
   const owners = new Map<Fix, Problem>()
   const isWanted = (fix: Fix) =>
     (unsafe ? fix.preferred : fix.safe) &&
     fix.edits.every(({ uri }) => isWritable(uri) && !state.rejected.includes(uri))
-  for (let pass = 0; pass < MAX_PASSES; pass++) {
-    const known = agenda.find(state.problems, textsByUri(state.texts))
+  for (let pass = 0; pass < INPUT_LIMITS.fixRounds; pass++) {
+    const known = pending.find(state.problems, textsByUri(state.texts))
     const fixes = nextFixes(state.problems, problem => {
       const wanted = known.has(problem) && isCause(problem) && isShown(problem) ? problem.fixes.filter(isWanted) : []
       for (const fix of wanted) owners.set(fix, problem)
@@ -57,7 +55,7 @@ export function* fixTask(
     })
     if (fixes.length === 0) break
     const { applied, moves, isChanged } = yield* fixOnce(state, fixes, check)
-    agenda.next(
+    pending.next(
       applied.flatMap(fix => owners.get(fix) ?? []),
       moves,
     )

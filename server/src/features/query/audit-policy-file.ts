@@ -6,7 +6,17 @@ import { versionsOf } from '../../workspace/options.ts'
 import { parseFile } from '../../yaml/open-file.ts'
 import { checkDocument } from '../check/diagnostics.ts'
 
-/** Reads the text like kube-apiserver's --audit-policy-file: only the first document, literally, whatever its kind. */
+/**
+ * Reads a text as kube-apiserver reads --audit-policy-file: only the first document, without rendering templates, whatever
+ * its kind. Use it to evaluate many requests, such as those of an audit log; `explain` also says why a rule matches.
+ *
+ * Never throws. If kube-apiserver would not start, `ok` is false, `errors` says why, and `evaluate` is missing. Otherwise
+ * `evaluate` returns the level, the events and the 0-based index of the deciding rule, or -1 if no rule matches.
+ *
+ * @example
+ * const policy = loadAuditPolicy('apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: Metadata }]')
+ * policy.evaluate?.({ user: 'alice', verb: 'get', resource: 'pods' }) // { level: 'Metadata', ruleIndex: 0, … }
+ */
 export function loadAuditPolicy(text: string, options: CheckOptions = {}): AuditPolicyFile {
   const uri = 'file:///audit-policy.yaml'
   const document = parseFile(text)

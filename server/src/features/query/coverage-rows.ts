@@ -1,7 +1,16 @@
 import type { Coverage, RecordedRequest, Recording } from '../../api/coverage.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { numbersOf } from '../../base/wording.ts'
 import { formatRequest } from '../../request/format-request.ts'
+
+/** The entries of `Coverage.dependsOn`. That for a template can go on with the rules that are left out. */
+export const GAPS = {
+  template: 'template values',
+  otherPolicies: 'the further audit policies in the file',
+  notCompared: 'changes in template code or further policies, which are not compared',
+  tooDifferent: 'changes that are too many to compare',
+} as const
+
+const templateGapOf = ({ dependsOn }: Coverage) => dependsOn.find(gap => gap.startsWith(GAPS.template))
 
 export interface CoverageTableRow extends Recording {
   title: string
@@ -19,8 +28,9 @@ export const coverageGroups = ({ operations, exceptions }: Coverage): [string, C
   )
 
 /** "Records 38 of 42 operations that matter, and 2 more in part"; undefined if that depends on template values. */
-export function coverageInWords({ operations, exceptions, template }: Coverage): string | undefined {
-  if (template) return undefined
+export function coverageInWords(found: Coverage): string | undefined {
+  if (templateGapOf(found)) return undefined
+  const { operations, exceptions } = found
   const all = [...groupBy([...operations, ...exceptions], ({ id }) => id).values()]
   const isLogged = ({ contains }: RecordedRequest) => contains !== 'nothing'
   const fully = all.filter(requests => requests.every(isLogged)).length
@@ -49,29 +59,24 @@ export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 
 
 /** What the answers leave out, if anything. */
 export function limitsInWords(found: Coverage): string | undefined {
-  const others = found.hasOtherPolicies && 'The file contains several audit policies. The answers are about the first.'
-  return [others, templateInWords(found)].filter(Boolean).join(' ') || undefined
-}
-
-function templateInWords({ template }: Coverage): string | undefined {
-  if (!template) return undefined
-  const { leftOut } = template
-  const rules = leftOut.length === 1 ? 'rule' : 'rules'
-  const without = leftOut.length === 0 ? '' : `, without ${rules} ${numbersOf(leftOut)}, which template values decide`
-  return `The policy is a template. The answers are about its text${without}. To be certain, render it first.`
+  const template = templateGapOf(found)
+  const notes = [
+    found.dependsOn.includes(GAPS.otherPolicies) &&
+      'The file contains several audit policies. The answers are about the first.',
+    template &&
+      `The policy is a template. The answers leave out what depends on ${template}. To be certain, render it first.`,
+  ]
+  return notes.filter(Boolean).join(' ') || undefined
 }
 
 /** A sentence about what an earlier version recorded differently, and an example for each difference. */
-export function changesInWords({
-  changes,
-  undecided,
-  isPartlyCompared,
-}: Coverage): { title: string; examples: string[] } | undefined {
-  if (undecided) {
+export function changesInWords({ changes, dependsOn }: Coverage): { title: string; examples: string[] } | undefined {
+  if (dependsOn.includes(GAPS.tooDifferent)) {
     const title = 'The policies are too different to find all requests that are logged differently.'
     return { title, examples: [] }
   }
   if (!changes) return undefined
+  const isPartlyCompared = dependsOn.includes(GAPS.notCompared)
   const limit = isPartlyCompared ? 'Template code and further policies in the file were not compared. ' : ''
   const same = isPartlyCompared ? `${limit}The rest has no differences.` : 'All requests are logged as before.'
   if (changes.length === 0) return { title: same, examples: [] }

@@ -1,4 +1,4 @@
-import { changeDetail, outcomeChanges } from '../../analyzers/audit-policy/compare/changes.ts'
+import { changeDetail, outcomeChanges, withExamples } from '../../analyzers/audit-policy/compare/changes.ts'
 import {
   type Operation,
   operations,
@@ -6,35 +6,39 @@ import {
   variationsOf,
 } from '../../analyzers/audit-policy/coverage/operations.ts'
 import { droppedInScopes } from '../../analyzers/audit-policy/coverage/recorded.ts'
+import { isUncertain } from '../../analyzers/audit-policy/evaluate/answer.ts'
+import { compileRules, outcomeFor } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
 import { load } from '../../analyzers/audit-policy/loading/load.ts'
 import { validateFile } from '../../analyzers/audit-policy/loading/validate-file.ts'
-import { isUncertain } from '../../analyzers/audit-policy/match/answer.ts'
-import { compileRules, outcomeFor } from '../../analyzers/audit-policy/match/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../../analyzers/audit-policy/model.ts'
-import type { Coverage, RecordedRequest, Recording } from '../../api/coverage.ts'
+import type { Coverage, CoverageOptions, RecordedRequest, Recording } from '../../api/coverage.ts'
 import type { AuditOutcome } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { SourceText } from '../../api/text.ts'
+import { numbersOf } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { sourceDocuments } from '../../objects/source-documents.ts'
-import { normalizeRequest } from '../../request/normalize.ts'
+import { normalizeRequest, toApiRequest } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { supportedObjects } from '../../workspace/supported-objects.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { GAPS } from './coverage-rows.ts'
 
-export interface CoverageOptions {
-  kubernetesVersion?: string | undefined
-  /** An earlier version of the file, to find what is recorded differently. */
-  baseline?: SourceText | undefined
-  /** Further requests to list, by title. */
-  operations?: OwnOperations | undefined
-}
-
-type OwnOperations = Readonly<Record<string, readonly string[]>>
-
-/** What the first audit policy in a file records; undefined if there is none that kube-apiserver accepts. */
+/**
+ * Lists the level at which the first audit policy in a file logs each operation that matters for security. With a
+ * `baseline`, it also compares the two policies for all possible requests.
+ *
+ * Rule numbers are 0-based, and -1 means that no rule matches. Returns undefined if the file has no audit policy that
+ * kube-apiserver accepts; `check` shows why. Never throws, and ignores lines in `operations` that are not requests.
+ *
+ * @example
+ * const text = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: Metadata }]'
+ * const found = coverage({ uri: 'policy.yaml', text })
+ * found?.operations.find(({ id }) => id === 'read-secret') // { level: 'Metadata', rule: 0, contains: 'metadata', … }
+ * found?.dependsOn // []
+ */
 export function coverage(file: SourceText, { baseline, ...options }: CoverageOptions = {}): Coverage | undefined {
   return coverageOf(policiesIn(file), options, baseline && policiesIn(baseline))
 }
@@ -57,6 +61,22 @@ export function coverageOf(
   const version = versionsOf(kubernetesVersion, object).to
   const policy = acceptedPolicy(object, version)
   if (!policy) return undefined
+  const dependsOn = [...templateGap(object, version), ...(others.length > 0 ? [GAPS.otherPolicies] : [])]
+  const found = { ...recordedBy(policy, version, own), dependsOn, deployments: [] }
+  const before = old && acceptedPolicy(old, version)
+  if (!before) return found
+  const changes = changesBetween(before, policy, version)
+  if (!changes) return { ...found, dependsOn: [...dependsOn, GAPS.tooDifferent] }
+  const hasTemplate = [object, old].some(({ document }) => document.template)
+  const isPart = textOf(others) !== textOf(oldOthers) || (hasTemplate && textOf([object]) !== textOf([old]))
+  return { ...found, changes, dependsOn: isPart ? [...dependsOn, GAPS.notCompared] : dependsOn }
+}
+
+function recordedBy(
+  policy: AuditPolicy,
+  version: Minor,
+  own: OwnOperations,
+): Pick<Coverage, 'operations' | 'exceptions'> {
   const evaluate = compileRules(policy, version)
   const record = (
     { id, title, group }: Pick<Operation, 'id' | 'title' | 'group'>,
@@ -76,25 +96,20 @@ export function coverageOf(
   const further = requestsOf(own).map(({ title, text, request }) =>
     record({ id: title, title, group: OWN }, { text, request: normalizeRequest(request) }),
   )
-  const template = templateIn(object, version)
-  const found: Coverage = {
-    operations: [...typical, ...further],
-    exceptions: [...varied, ...named],
-    ...(template && { template }),
-    ...(others.length > 0 && { hasOtherPolicies: true }),
-  }
-  const before = old && acceptedPolicy(old, version)
-  if (!before) return found
-  const changes = outcomeChanges(before, policy, version)?.map(change => {
-    const { request, before, after } = change
-    const detail = changeDetail(change)
-    return { request, before: recordingOf(before), after: recordingOf(after), ...(detail && { detail }) }
-  })
-  if (!changes) return { ...found, undecided: true }
-  const hasTemplate = [object, old].some(({ document }) => document.template)
-  const isPart = textOf(others) !== textOf(oldOthers) || (hasTemplate && textOf([object]) !== textOf([old]))
-  return { ...found, changes, ...(isPart && { isPartlyCompared: true }) }
+  return { operations: [...typical, ...further], exceptions: [...varied, ...named] }
 }
+
+function changesBetween(old: AuditPolicy, policy: AuditPolicy, version: Minor): Coverage['changes'] {
+  const changes = outcomeChanges(old, policy, version)
+  if (!changes) return undefined
+  return withExamples(changes, [old, policy], version).map(change => {
+    const detail = changeDetail(change)
+    const [before, after] = [recordingOf(change.before), recordingOf(change.after)]
+    return { request: toApiRequest(change.request), before, after, ...(detail && { detail }) }
+  })
+}
+
+type OwnOperations = NonNullable<CoverageOptions['operations']>
 
 const textOf = (objects: readonly KubernetesObject[]): string =>
   [...new Set(objects.map(({ document }) => document.text)), objects.length].join('\n')
@@ -145,8 +160,10 @@ function acceptedPolicy(object: KubernetesObject, version: Minor): AuditPolicy |
 
 const isOpen = (rule: AuditRule): boolean => isUncertain(rule) || hasPlaceholder(rule.level)
 
-function templateIn(object: KubernetesObject, version: Minor): Coverage['template'] {
+function templateGap(object: KubernetesObject, version: Minor): string[] {
   const { policy } = validateFile(object, version)
-  const leftOut = policy.rules.filter(isOpen).map(({ index }) => index)
-  return object.document.template && (policy.incomplete || leftOut.length > 0) ? { leftOut } : undefined
+  const open = policy.rules.filter(isOpen).map(({ index }) => index)
+  if (!object.document.template) return []
+  if (open.length > 0) return [`${GAPS.template} in ${open.length === 1 ? 'rule' : 'rules'} ${numbersOf(open)}`]
+  return policy.incomplete ? [GAPS.template] : []
 }

@@ -1,91 +1,71 @@
-import type { ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
+import type { StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
-import type { ExplainOptions, Explanation, TraceStep } from '../../api/explanation.ts'
+import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
 import type { ProposedFix } from '../../api/problem.ts'
-import type { Request } from '../../api/request.ts'
-import type { Range, SourceText } from '../../api/text.ts'
+import type { ParsedRequest, Request } from '../../api/request.ts'
+import type { Range } from '../../api/text.ts'
 import { shorten, type TreeShape } from '../../base/shorten.ts'
-import { runSync, type Task } from '../../base/task.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
-import { sourceOf } from '../../objects/object.ts'
+import { flatMapTask, runSync, type Task } from '../../base/task.ts'
+import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
 import { isEnd } from '../../request/connection.ts'
 import { isFields } from '../../request/document/value.ts'
-import type { RequestFiles } from '../../request/kubectl/objects.ts'
 import { isMount } from '../../request/mount.ts'
 import { parseRequest } from '../../request/parse-request.ts'
-import { readAllContents } from '../../workspace/document-contents.ts'
-import { filesOf } from '../../workspace/request-files.ts'
-import type { Contents } from '../../workspace/scenarios/target-namespaces.ts'
+import { requestProblem } from '../../request/problem.ts'
+import { requestFilesOf } from '../../workspace/request-files.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { toFix } from '../check/problems.ts'
-import { createDraftExplainer } from './answers.ts'
+import { type AnswerOptions, answersTo, type DeployedAnswer } from './answers.ts'
 
-/**
- * One explanation for each kind that the request applies to and that the files contain. A request given as text can be
- * several requests (a kubectl command), which are explained one after the other. An invalid request has no
- * explanations; `parseRequest` returns the reason.
- */
-export function explain(
-  texts: readonly SourceText[],
-  request: Request | string,
-  options: ExplainOptions = {},
-): Explanation[] {
-  return requestsOf(request, filesOf(texts), options.namespace).flatMap(createExplainer(texts, options))
-}
-
-/** Reads the files once for many requests. */
-export function createExplainer(
-  texts: readonly SourceText[],
-  options: ExplainOptions = {},
-): (request: Request) => Explanation[] {
-  const explainer = explainerOf(readAllContents(texts, { ...options, namespace: undefined }), options)
-  return request => runSync(explainer(request))
-}
-
-/** The title of the answers of a kind: "Audit". */
+/** The title of the answers of an analyzer: "Audit". */
 export const titleOfAnalyzer = (id: Explanation['kind']): string =>
   analyzers.find(analyzer => analyzer.id === id)?.title ?? id
 
-/** The objects that answer, already read, and their cluster. */
-export interface Answering extends Contents {
-  /** The current place of an object, for callers that keep objects while files are edited. */
-  placed?: (object: KubernetesObject) => KubernetesObject
+export interface ExplainSettings extends AnswerOptions {
+  locate?: Locate
   /** About the most steps of one answer. Default: all. */
   mostSteps?: number
 }
 
-/** Answers with places in the files. */
-export function explainerOf(
-  { placed = object => object, mostSteps, ...answering }: Answering,
-  options: ExplainOptions = {},
-): (request: Request) => Task<Explanation[]> {
-  const answer = createDraftExplainer(answering, options)
-  return function* (request) {
-    const found: Explanation[] = []
-    for (const one of yield* answer(request)) {
-      found.push(toExplanation(shortAnswer(one, mostSteps), placed))
-      yield
-    }
-    return found
-  }
+/** The answers to one request, with places in the files. */
+export function* explainRequest(
+  request: Request,
+  snapshot: Snapshot,
+  settings: ExplainSettings = {},
+): Task<Explanation[]> {
+  const { locate = object => object, mostSteps } = settings
+  const answers = yield* answersTo(request, snapshot, settings)
+  return yield* flatMapTask(answers, one => [toExplanation(shortAnswer(one, mostSteps), locate)])
 }
 
-function requestsOf(request: Request | string, files: RequestFiles, namespace: string | undefined): Request[] {
-  if (typeof request !== 'string') return isAnswerable(request) ? [request] : []
-  const parsed = parseRequest(request, files, namespace)
-  return 'requests' in parsed ? parsed.requests : []
+/** A text, or an object from a caller who may have no types. */
+export const readInput = (input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest =>
+  typeof input === 'string'
+    ? parseRequest(input, requestFilesOf(snapshot), options.namespace)
+    : isRequest(input)
+      ? { requests: [input] }
+      : requestProblem(
+          0,
+          'This is not a request. Pass a text, or an object with "verb", with "from" and "to", or with "volume".',
+        )
+
+/** The answers to a request of the library, which can be a text with several requests, or any value of a caller without types. */
+export function explainInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): Explanations {
+  const parsed = readInput(input, snapshot, options)
+  if ('problem' in parsed) return Object.assign([], { problem: parsed.problem })
+  return parsed.requests.flatMap(request => runSync(explainRequest(request, snapshot, options)))
 }
 
-/** Callers without types can pass any value. */
-function isAnswerable(request: unknown): boolean {
+function isRequest(request: unknown): boolean {
   if (!isFields(request)) return false
   if ('volume' in request) return isMount(request)
-  return !('from' in request) || (isEnd(request.from) && isEnd(request.to))
+  return 'from' in request ? isEnd(request.from) && isEnd(request.to) : 'verb' in request
 }
 
-const shortAnswer = (answer: ExplanationDraft, most: number | undefined): ExplanationDraft =>
+const shortAnswer = (answer: DeployedAnswer, most: number | undefined): DeployedAnswer =>
   most === undefined ? answer : { ...answer, trace: () => [...shorten(answer.trace(), most, STEPS)] }
 
 const STEPS: TreeShape<StepDraft> = {
@@ -102,30 +82,24 @@ const STEPS: TreeShape<StepDraft> = {
   }),
 }
 
-type Placed = NonNullable<Answering['placed']>
-
-/** The most near misses of one answer that offer a change. No one reads more of them. */
-const MAX_FIXES = 100
-
-function toExplanation({ object, trace, isOpen: _, ...answer }: ExplanationDraft, placed: Placed): Explanation {
-  const standings = new Map<KubernetesObject, ObjectWithRanges>()
-  const standingOf = (one: KubernetesObject): ObjectWithRanges => {
-    const known = standings.get(one)
-    if (known) return known
-    const object = placed(one)
-    const standing = { object, rangeOf: rangeFinder(object) }
-    standings.set(one, standing)
-    return standing
+function toExplanation({ object, trace, ...answer }: DeployedAnswer, locate: Locate): Explanation {
+  const known = new Map<KubernetesObject, ObjectWithRanges>()
+  const locatedOf = (one: KubernetesObject): ObjectWithRanges => {
+    const before = known.get(one)
+    if (before) return before
+    const object = locate(one)
+    const located = { object, rangeOf: rangeFinder(object) }
+    known.set(one, located)
+    return located
   }
-  let count = 0
-  const fixOf = (object: KubernetesObject, plan: FixPlan) =>
-    count++ < MAX_FIXES ? toFix(standingOf(object).object, plan)[0] : undefined
-  const steps = trace().map(step => toStep(object, step, { standingOf, fixOf }))
+  const fixOf = (object: KubernetesObject, plan: FixPlan) => toFix(locatedOf(object).object, plan)[0]
+  const steps = trace().map(step => toStep(object, step, { locatedOf, fixOf }))
   return {
     ...answer,
+    deployments: answer.deployments(),
     verdict: answer.verdict(),
     uri: object.uri,
-    document: standingOf(object).object.index,
+    document: locatedOf(object).object.index,
     trace: steps,
   }
 }
@@ -136,7 +110,7 @@ interface ObjectWithRanges {
 }
 
 interface Finders {
-  standingOf(object: KubernetesObject): ObjectWithRanges
+  locatedOf(object: KubernetesObject): ObjectWithRanges
   fixOf(object: KubernetesObject, plan: FixPlan): ProposedFix | undefined
 }
 
@@ -153,7 +127,7 @@ function toStep(around: KubernetesObject, step: StepDraft, finders: Finders): Tr
     ...(subject !== undefined && { subject }),
     ...(brief !== undefined && { brief }),
     uri: written.object.uri,
-    range: finders.standingOf(written.object).rangeOf(written.at),
+    range: finders.locatedOf(written.object).rangeOf(written.at),
     path: formatPlace(object.outerPath, at),
     ...(near && { near }),
     ...(proposed && { fix: proposed }),

@@ -1,76 +1,84 @@
-import { analyzers } from '../../analyzers/index.ts'
+import { analyzerById } from '../../analyzers/index.ts'
 import type { ReachDraft, ReachScope } from '../../analyzers/reach.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
-import type { SourceText } from '../../api/text.ts'
 import { memoize } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
-import { listAnd } from '../../base/wording.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
-import { sourceOf } from '../../objects/object.ts'
+import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
-import { readAllContents } from '../../workspace/document-contents.ts'
+import type { Cluster } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
-import { changedIn, networkDifference, unknownPart } from '../../workspace/scenarios/differences.ts'
+import { askSnapshot } from '../../workspace/scenarios/ask.ts'
+import { selectionsOf } from '../../workspace/scenarios/selections.ts'
+import { latestObjects } from '../../workspace/scenarios/stored.ts'
 import type { Subject } from '../../workspace/scenarios/subjects.ts'
-import { contentsIn, WITH_BRANCHES } from '../../workspace/scenarios/target-namespaces.ts'
-import { certainContents } from '../../workspace/scenarios/template-cases.ts'
-import { createVariants } from '../../workspace/scenarios/variants.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { formatPlace } from '../../yaml/path.ts'
-import type { Answering } from './explain.ts'
+import { listReasons } from './conditional-answers.ts'
 
-/** The connections that are allowed between the workloads in the files, with the policies and rules that decide. */
-export const reach = (texts: readonly SourceText[], options: ReachOptions = {}): Reach =>
-  createReach(texts, options).ask(options)
-
-export type ReachedWorkload = Pick<Workload, 'namespace' | 'kind' | 'name'>
-
-/** Reads the files only once, for several scopes. */
-export function createReach(texts: readonly SourceText[], options: ExplainOptions = {}) {
-  const contents = readAllContents(texts)
-  const { cluster } = contentsIn(runSync(createVariants(contents, options)).together().contents(), options.namespace)
-  return {
-    /** Workloads that can be the scope. */
-    workloads: cluster.workloads satisfies readonly ReachedWorkload[],
-    ask: (scope: Pick<ReachOptions, 'workload'>, mostConnections = Number.POSITIVE_INFINITY): Reach =>
-      runSync(reachOf(contents, { ...options, ...scope }, mostConnections)),
-  }
-}
+/** The workloads of all deployments, which can be the scope. */
+export const listWorkloads = (
+  snapshot: Snapshot,
+  { namespace = FILES_NAMESPACE }: ExplainOptions,
+): readonly Workload[] => runSync(selectionsOf(snapshot)).together().cluster().manifests.appliedTo(namespace).workloads
 
 /** The number of connections that take a few seconds. People read much shorter lists. */
 export const READABLE = 100_000
 
-/** For objects that are already parsed. */
-export function* reachOf(
-  { placed, ...contents }: Answering,
-  options: ReachOptions,
-  mostConnections: number,
-): Task<Reach> {
-  const { kubernetesVersion, featureGates = {}, namespace } = options
-  const variants = yield* createVariants(contents, options)
-  const subjects = subjectsIn(options)
-  const all = yield* variants.about(subjects)
-  const variant =
-    subjects.length === 0
-      ? variants.together()
-      : all.reduce((most, one) => (one.sources.size > most.sources.size ? one : most))
-  const there = contentsIn(variant.contents(), namespace)
-  const context = { version: versionsOf(kubernetesVersion).to, gates: featureGates, cluster: there.cluster }
-  const analyzer = analyzers.find(({ reach }) => reach !== undefined)
-  const own = there.objects.filter(found => found.analyzer === analyzer).map(({ object }) => object)
-  const found = analyzer?.reach?.(own, context, { ...scopeOf(options), mostConnections })
-  if (!found) return NOTHING
-  const unknown =
-    networkDifference(variant, all) ?? unknownPart(changedIn(variant, 'network-policy', []), variants.missing(subjects))
-  const answer = withRanges(yield* found, placed ?? (object => object))
-  const conditions = [
-    ...(certainContents({ ...variant.contents(), documents: contents.documents }) ? [WITH_BRANCHES.condition] : []),
-    ...(unknown ? [unknown.condition] : []),
-  ]
-  return conditions.length > 0 ? { ...answer, onlyIf: listAnd(conditions) } : answer
+interface ReachSettings extends ReachOptions {
+  locate?: Locate
+  /** Default: all. */
+  mostConnections?: number | undefined
 }
+
+/**
+ * The connections that are allowed between workloads. That takes long, so it is only computed for the largest scenario, and
+ * the others are compared by their objects.
+ */
+export function* listConnections(snapshot: Snapshot, settings: ReachSettings): Task<Reach> {
+  const {
+    kubernetesVersion,
+    featureGates: gates = {},
+    locate = object => object,
+    mostConnections = Infinity,
+  } = settings
+  const analyzer = analyzerById('network-policy')
+  const subjects = subjectsIn(settings)
+  const objectsIn = (cluster: Cluster) => cluster.memo(networkObjects)
+  const answer = yield* askSnapshot<Cluster>(
+    snapshot,
+    {
+      analyzer,
+      subjects,
+      isOverview: subjects.length === 0,
+      branches: 'all or none',
+      namespacesIn: () => [],
+      *ask(cluster) {
+        yield
+        return cluster
+      },
+      isSame: (a, b) =>
+        objectsIn(a).size === objectsIn(b).size && [...objectsIn(a)].every(one => objectsIn(b).has(one)),
+      weightOf: cluster => objectsIn(cluster).size,
+      decidingObjects: cluster => [...objectsIn(cluster)],
+    },
+    settings,
+  )
+  const context = { version: versionsOf(kubernetesVersion).to, gates, cluster: answer.value.manifests }
+  const found = analyzer.reach?.(latestObjects(answer.value), context, { ...scopeOf(settings), mostConnections })
+  if (!found) return NOTHING
+  return {
+    ...withRanges(yield* found, locate),
+    dependsOn: listReasons(answer.assumptions),
+    deployments: answer.deployments(),
+  }
+}
+
+/** Many deployments can declare a Namespace in the same way, so these do not count. */
+const networkObjects = ({ policies, manifests }: Cluster): ReadonlySet<KubernetesObject> =>
+  new Set([...policies, ...manifests.workloads, ...manifests.services].map(({ object }) => object))
 
 const NOTHING: Reach = {
   scope: '',
@@ -81,33 +89,37 @@ const NOTHING: Reach = {
   policies: [],
   rules: [],
   assumes: [],
+  dependsOn: [],
+  deployments: [],
   leftOut: 0,
 }
 
 /** Converts places to ranges. Walks the tree of each object only once. */
-function withRanges(reach: ReachDraft, placed: NonNullable<Answering['placed']>): Reach {
-  const standingOf = memoize((found: KubernetesObject) => {
-    const object = placed(found)
+function withRanges(reach: ReachDraft, locate: Locate): Reach {
+  const locatedOf = memoize((found: KubernetesObject) => {
+    const object = locate(found)
     return { uri: object.uri, document: object.index, rangeOf: rangeFinder(object) }
   })
-  const standing = (built: Pick<ReachDraft['policies'][number], 'object' | 'at'>) => {
+  const locationOf = (built: Pick<ReachDraft['policies'][number], 'object' | 'at'>) => {
     const { object, at } = sourceOf(built.object, built.at)
-    const { rangeOf, ...place } = standingOf(object)
+    const { rangeOf, ...place } = locatedOf(object)
     return { ...place, range: rangeOf(at) }
   }
   return {
     ...reach,
+    dependsOn: [],
+    deployments: [],
     ends: reach.ends.map(end => {
       if (end.type === 'others') return end
       // If a literal begins with a spread, V8 gives each object a shape of its own, and lists read the ends a million times.
       const { object, at, type, ...own } = end
-      return { type, ...own, ...standing({ object, at }) }
+      return { type, ...own, ...locationOf({ object, at }) }
     }),
-    policies: reach.policies.map(({ title, ...place }) => ({ title, ...standing(place) })),
+    policies: reach.policies.map(({ title, ...place }) => ({ title, ...locationOf(place) })),
     rules: reach.rules.flatMap(({ at, ...rule }) => {
       const object = reach.policies[rule.policy]?.object
       if (!object) return []
-      const { uri, range } = standing({ object, at })
+      const { uri, range } = locationOf({ object, at })
       return [{ ...rule, uri, range, path: formatPlace(object.outerPath, at) }]
     }),
   }

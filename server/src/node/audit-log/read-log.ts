@@ -1,8 +1,13 @@
+/**
+ * Sums up audit logs by the rules of a policy, without keeping a log in memory. Worker threads count the events of each
+ * part by what a policy can distinguish (`count-events.ts`), so only a few different events are left to evaluate.
+ */
 import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import { createGunzip } from 'node:zlib'
 import type { LogCoverage } from '../../api/coverage.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import { systemReason } from '../files/read-file.ts'
 import type { EventCounts } from './count-events.ts'
@@ -10,8 +15,6 @@ import { createTally } from './tally.ts'
 
 /** Bytes that a worker gets at once. */
 const PART = 4_000_000
-/** Longer lines are cut, so that they need no more memory. The pieces count as damaged. */
-const MAX_LINE_LENGTH = 64_000_000
 /** Compressed bytes that are unpacked at once. They can become a thousand times as many. */
 const PACKED_PART = 64_000
 
@@ -76,7 +79,8 @@ export async function* linesOf(stream: AsyncIterable<Uint8Array>): AsyncGenerato
   try {
     for await (const chunk of unzipped(stream)) {
       size += chunk.length
-      const end = size < PART ? 0 : size > MAX_LINE_LENGTH ? chunk.length : chunk.lastIndexOf(LINE_FEED) + 1
+      const end =
+        size < PART ? 0 : size > INPUT_LIMITS.auditLog.lineBytes ? chunk.length : chunk.lastIndexOf(LINE_FEED) + 1
       if (end === 0) begun.push(chunk)
       else {
         yield Buffer.concat([...begun, chunk.subarray(0, end)])

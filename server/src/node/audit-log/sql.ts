@@ -1,6 +1,6 @@
 import { urlPrefix } from '../../analyzers/access-lists/url-patterns.ts'
-import { ANY_GROUP_SINCE, isResourceRule, isUrlRule } from '../../analyzers/audit-policy/match/conditions.ts'
-import { ruleOutcome } from '../../analyzers/audit-policy/match/evaluate.ts'
+import { ANY_GROUP_SINCE, isResourceRule, isUrlRule } from '../../analyzers/audit-policy/evaluate/conditions.ts'
+import { ruleOutcome } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../../analyzers/audit-policy/model.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import type { Minor } from '../../kubernetes/version.ts'

@@ -1,5 +1,5 @@
 import { operations } from '../../analyzers/audit-policy/coverage/operations.ts'
-import { combinedResource } from '../../analyzers/audit-policy/match/conditions.ts'
+import { combinedResource } from '../../analyzers/audit-policy/evaluate/conditions.ts'
 import type { LogSuggestion } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -9,7 +9,6 @@ import { bySize, NODES, type Origin, originOf, type Source } from './source.ts'
 
 /** Smaller sources are not worth a rule. */
 const SMALLEST_SHARE = 0.01
-const MAX = 5
 
 /**
  * Rules for the largest routine sources of a log. None of them can drop an operation of the coverage table, or one of the
@@ -37,7 +36,6 @@ export function suggestionsFor(
     }))
     .filter(suggestion => suggestion.bytes >= bytes * SMALLEST_SHARE)
     .sort(bySize)
-    .slice(0, MAX)
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0)

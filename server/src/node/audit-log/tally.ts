@@ -1,20 +1,18 @@
+import { compile, type Evaluate } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
 import { LEVELS } from '../../analyzers/audit-policy/levels.ts'
-import { compile, type Evaluate } from '../../analyzers/audit-policy/match/evaluate.ts'
 import type { AuditPolicy } from '../../analyzers/audit-policy/model.ts'
 import type { LogCoverage, LogRule, LogVolume } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
+import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
 import type { EventCounts, LoggedEvent } from './count-events.ts'
 import { bySize, describeSource, originOf, type Source } from './source.ts'
 import { suggestionsFor } from './suggestions.ts'
 
-/** Few logs have more different events, apart from object names. */
-const MAX_EVENTS = 100_000
-/** In other logs, sources are forgotten if their share is smaller than one in this number. */
-const MAX_SOURCES = 20_000
-const SOURCES_SHOWN = 10
+/** If a log has too many different events to keep, sources with a smaller share are forgotten. */
+const SMALLEST_SHARE = 1 / 20_000
 
-interface Totals extends Pick<LogCoverage, 'events' | 'bytes' | 'unread' | 'lowerLevel' | 'higherLevel'> {
+interface Totals extends Omit<LogCoverage, 'rules' | 'unused' | 'suggestions'> {
   rows: Map<string, Row>
 }
 
@@ -43,9 +41,10 @@ export function createTally({ policy, version, ownRequests = [] }: AcceptedPolic
           volume.bytes += bytes
         }
       }
-      if (known.size > MAX_EVENTS) {
+      if (known.size > INPUT_LIMITS.auditLog.differentEvents) {
         known.clear()
         forgetSmallSources(totals)
+        totals.areSourcesEstimated = true
       }
     },
     result: () => resultOf(totals, policy, ownRequests),
@@ -77,7 +76,7 @@ function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Eva
 
 function forgetSmallSources({ bytes: all, rows }: Totals): void {
   for (const { sources } of rows.values()) {
-    for (const [key, { bytes }] of sources) if (bytes * MAX_SOURCES < all) sources.delete(key)
+    for (const [key, { bytes }] of sources) if (bytes < all * SMALLEST_SHARE) sources.delete(key)
   }
 }
 
@@ -89,7 +88,7 @@ function resultOf({ rows, ...totals }: Totals, policy: AuditPolicy, ownRequests:
     ...totals,
     rules: sorted.map(({ sources, ...row }) => ({
       ...row,
-      sources: [...sources.values()].sort(bySize).slice(0, SOURCES_SHOWN).map(describeSource),
+      sources: [...sources.values()].sort(bySize).slice(0, DISPLAY_LIMITS.items).map(describeSource),
     })),
     unused: policy.rules.map(({ index }) => index).filter(index => !matched.has(index)),
     suggestions: suggestionsFor(logged, totals.bytes, ownRequests),

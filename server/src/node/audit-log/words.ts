@@ -79,6 +79,8 @@ function notesOnEvents({ rules, unused, lowerLevel, higherLevel, ...all }: LogCo
     lowerLevel.events > 0 && `It would log ${volume(lowerLevel)} at a lower level, which can need less space.`,
     higherLevel.events > 0 && `It would log ${volume(higherLevel)} at a higher level, which can need more space.`,
     unused.length > 0 && `No event matches ${unused.length === 1 ? 'rule' : 'rules'} ${numbersOf(unused)}.`,
+    all.areSourcesEstimated === true &&
+      'The log has so many different events that the sizes of sources are lower bounds.',
     'Requests that were not logged at that time are unknown.',
   ].filter(note => note !== false)
 }

@@ -1,3 +1,4 @@
+import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import { type Rendering, type RenderSettings, renderedObjects } from './rendering.ts'
 import { RenderError, runTool } from './run-tool.ts'
 
@@ -5,40 +6,49 @@ import { RenderError, runTool } from './run-tool.ts'
  * The resources that answers need, by what they are about. Without one of them, an answer could be wrong, so all of its
  * group are left out. Never Secrets and ConfigMaps.
  */
-const RESOURCES: readonly (readonly string[])[] = [
+const RESOURCES: readonly (readonly [AnalyzerId, readonly string[]])[] = [
   [
-    'namespaces',
-    'pods',
-    'services',
-    'deployments.apps',
-    'statefulsets.apps',
-    'daemonsets.apps',
-    'jobs.batch',
-    'cronjobs.batch',
-    'ingresses.networking.k8s.io',
-    'httproutes.gateway.networking.k8s.io',
-    'grpcroutes.gateway.networking.k8s.io',
-    'tlsroutes.gateway.networking.k8s.io',
-    'tcproutes.gateway.networking.k8s.io',
-    'networkpolicies.networking.k8s.io',
-    'ciliumnetworkpolicies.cilium.io',
-    'ciliumclusterwidenetworkpolicies.cilium.io',
-    'networkpolicies.crd.projectcalico.org',
-    'globalnetworkpolicies.crd.projectcalico.org',
-    'networkpolicies.crd.antrea.io',
-    'clusternetworkpolicies.crd.antrea.io',
-    'adminnetworkpolicies.policy.networking.k8s.io',
-    'baselineadminnetworkpolicies.policy.networking.k8s.io',
-    'clusternetworkpolicies.policy.networking.k8s.io',
+    'network-policy',
+    [
+      'namespaces',
+      'pods',
+      'services',
+      'deployments.apps',
+      'statefulsets.apps',
+      'daemonsets.apps',
+      'jobs.batch',
+      'cronjobs.batch',
+      'ingresses.networking.k8s.io',
+      'httproutes.gateway.networking.k8s.io',
+      'grpcroutes.gateway.networking.k8s.io',
+      'tlsroutes.gateway.networking.k8s.io',
+      'tcproutes.gateway.networking.k8s.io',
+      'networkpolicies.networking.k8s.io',
+      'ciliumnetworkpolicies.cilium.io',
+      'ciliumclusterwidenetworkpolicies.cilium.io',
+      'networkpolicies.crd.projectcalico.org',
+      'globalnetworkpolicies.crd.projectcalico.org',
+      'networkpolicies.crd.antrea.io',
+      'clusternetworkpolicies.crd.antrea.io',
+      'adminnetworkpolicies.policy.networking.k8s.io',
+      'baselineadminnetworkpolicies.policy.networking.k8s.io',
+      'clusternetworkpolicies.policy.networking.k8s.io',
+    ],
   ],
   [
-    'serviceaccounts',
-    'roles.rbac.authorization.k8s.io',
-    'clusterroles.rbac.authorization.k8s.io',
-    'rolebindings.rbac.authorization.k8s.io',
-    'clusterrolebindings.rbac.authorization.k8s.io',
+    'rbac',
+    [
+      'serviceaccounts',
+      'roles.rbac.authorization.k8s.io',
+      'clusterroles.rbac.authorization.k8s.io',
+      'rolebindings.rbac.authorization.k8s.io',
+      'clusterrolebindings.rbac.authorization.k8s.io',
+    ],
   ],
-  ['csidrivers.storage.k8s.io', 'storageclasses.storage.k8s.io', 'persistentvolumes', 'persistentvolumeclaims'],
+  [
+    'csi-driver',
+    ['csidrivers.storage.k8s.io', 'storageclasses.storage.k8s.io', 'persistentvolumes', 'persistentvolumeclaims'],
+  ],
 ]
 
 /** The objects of a running cluster. kubectl only reads. */
@@ -48,7 +58,8 @@ export async function renderCluster(context: string, { signal }: RenderSettings)
   const isServed = (name: string): boolean => served.split('\n').includes(name)
   const outputs: string[] = []
   const problems: RenderError[] = []
-  for (const group of RESOURCES) {
+  const lacks: AnalyzerId[] = []
+  for (const [analyzer, group] of RESOURCES) {
     const names = group.filter(isServed)
     if (names.length === 0) continue
     try {
@@ -56,6 +67,7 @@ export async function renderCluster(context: string, { signal }: RenderSettings)
     } catch (error) {
       if (!(error instanceof RenderError) || signal?.aborted) throw error
       problems.push(error)
+      lacks.push(analyzer)
     }
   }
   if (problems[0] && outputs.length === 0) throw problems[0]
@@ -63,6 +75,7 @@ export async function renderCluster(context: string, { signal }: RenderSettings)
     objects: renderedObjects(outputs.join('---\n'), ({ text }) => ({ text })),
     sources: [],
     unread: problems.map(({ details }) => details),
+    lacks,
   }
 }
 

@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { Deployment } from '../../config/deployments.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { parseStream } from '../../yaml/stream.ts'
@@ -34,6 +35,8 @@ export interface Rendering {
   sources: string[]
   /** What could not be read, in the words of the program. The objects that depend on it are left out. */
   unread?: string[]
+  /** The analyzers that need these objects. */
+  lacks?: readonly AnalyzerId[]
 }
 
 export const renderedObjects = (output: string, read: (document: YamlDocument) => RenderedObject): RenderedObject[] =>

@@ -1,8 +1,9 @@
 import { execFile } from 'node:child_process'
 import { delimiter } from 'node:path'
 import { promisify } from 'node:util'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { findProgram, programFolders } from '../files/program.ts'
-import { MAX_NAMED_FILE_SIZE, systemReason } from '../files/read-file.ts'
+import { systemReason } from '../files/read-file.ts'
 
 const INSTALL = { kubectl: 'https://kubernetes.io/docs/tasks/tools/', helm: 'https://helm.sh/docs/intro/install/' }
 
@@ -36,7 +37,7 @@ export async function runTool(
     env: { ...process.env, PATH: folders.join(delimiter) },
     timeout: SECONDS * 1000,
     killSignal: 'SIGKILL',
-    maxBuffer: MAX_NAMED_FILE_SIZE,
+    maxBuffer: INPUT_LIMITS.namedFileBytes,
     signal,
   })
   running.child.stdin?.end()

@@ -1,3 +1,4 @@
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
@@ -7,7 +8,7 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { decodeText } from '../files/decode.ts'
-import { MAX_FOUND_FILE_SIZE, readFile } from '../files/read-file.ts'
+import { readFile } from '../files/read-file.ts'
 
 /** An object, or a patch, as it is written in a file. */
 export interface WrittenObject {
@@ -56,7 +57,7 @@ function readObjects(file: string): NamedObject[] {
 /** None if the file cannot be read. */
 export function readDocuments(file: string): readonly StreamDocument[] {
   try {
-    return parseStream(decodeText(readFile(file, MAX_FOUND_FILE_SIZE)).text).documents
+    return parseStream(decodeText(readFile(file, INPUT_LIMITS.foundFileBytes)).text).documents
   } catch {
     return []
   }

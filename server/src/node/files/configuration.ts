@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import type { Problem } from '../../api/problem.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { CONFIG_FILE, type Config } from '../../config/config.ts'
 import { compileIgnore } from '../../config/ignore.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { ruleIds } from '../../rules/index.ts'
 import { decodeText } from './decode.ts'
-import { MAX_FOUND_FILE_SIZE, readFile, systemReason } from './read-file.ts'
+import { readFile, systemReason } from './read-file.ts'
 
 /** The subject of a configuration: a file by its absolute path, or standard input. */
 interface Configured {
@@ -54,7 +55,7 @@ export function configurationFinder(
 }
 
 function readConfigFile(path: string, uri: string): ConfigFile {
-  const { text } = decodeText(readFile(path, MAX_FOUND_FILE_SIZE))
+  const { text } = decodeText(readFile(path, INPUT_LIMITS.foundFileBytes))
   const { config, problems } = readConfig({ uri, text }, ruleIds)
   const isIgnored = compileIgnore(config.ignore ?? [])
   const folder = dirname(path)

@@ -1,9 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats, statSync } from 'node:fs'
 
-/** The most bytes of a file that a folder contains, and of one that someone names. */
-export const MAX_FOUND_FILE_SIZE = 1_000_000
-export const MAX_NAMED_FILE_SIZE = 256_000_000
-
 /** The files that are read in a folder: YAML and JSON, their templates with the usual second extension, definitions of Helm, and kustomizations. */
 const MANIFEST = /(?:^|[/\\])Kustomization$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:j2|tmpl|gotmpl|template))?$/i
 

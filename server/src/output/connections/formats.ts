@@ -1,4 +1,6 @@
+import { deploymentLines } from '../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
 import { markdownOf } from './markdown.ts'
 import { listNotesOf } from './picture/notes.ts'
@@ -7,26 +9,30 @@ import { withDeniedJoined } from './short-lists.ts'
 import { svgOf } from './svg/svg.ts'
 import { allowedPortsInWords, reasonInWords } from './words.ts'
 
+/** Makes a line less prominent in a terminal. */
+type Dim = (line: string) => string
+
 const FORMATS = {
   text: reachText,
-  markdown: markdownOf,
+  markdown: (reach: Reach) => markdownOf(reach),
   mermaid: mermaidOf,
   svg: (reach: Reach) => svgOf(reach),
   json: (reach: Reach) => `${JSON.stringify(reach)}\n`,
-} satisfies Record<string, (reach: Reach) => string>
+} satisfies Record<string, (reach: Reach, dim: Dim) => string>
 
 type ReachFormat = keyof typeof FORMATS
 
 export const REACH_FORMATS = Object.keys(FORMATS) as ReachFormat[]
 
 /** The result as text, for people or other programs. */
-export const formatReach = (reach: Reach, format: ReachFormat): string => FORMATS[format](reach)
+export const formatReach = (reach: Reach, format: ReachFormat, dim: Dim = line => line): string =>
+  FORMATS[format](reach, dim)
 
 /** The connections of each workload in the scope in both directions, for a terminal. */
-function reachText(reach: Reach): string {
+function reachText(reach: Reach, dim: Dim): string {
   const { groups, listsFor } = reachingOf(reach)
   const parts = groups.map(group => partOf(listsFor(group)))
-  const notes = listNotesOf(reach)
+  const notes = [...listNotesOf({ ...reach, deployments: [] }), ...deploymentLines(reach.deployments).map(dim)]
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
 }
 
@@ -44,11 +50,9 @@ function partOf({ members, reaches, isReachedBy }: WorkloadConnections): string 
 
 const SIGN: Readonly<Record<ReachVerdict['allowed'], string>> = { all: '✓', some: '✓', none: '✗', depends: '?' }
 
-const MAX = 8
-
 function titlesInWords(titles: readonly string[]): string {
-  if (titles.length <= MAX) return titles.join(', ')
-  const first = titles.slice(0, MAX - 1)
+  if (titles.length <= DISPLAY_LIMITS.items) return titles.join(', ')
+  const first = titles.slice(0, DISPLAY_LIMITS.items - 1)
   return `${first.join(', ')} and ${titles.length - first.length} more`
 }
 

@@ -1,4 +1,5 @@
 import type { Reach } from '../../api/reach.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
 
@@ -15,10 +16,6 @@ export interface ListLimits {
 }
 
 export const ALL_LISTS: ListLimits = { lists: Number.POSITIVE_INFINITY, rows: Number.POSITIVE_INFINITY }
-
-/** For one list. */
-const MAX_ROWS = 50
-const MAX_TITLES = 60
 
 /** Does not build lists beyond the limits. */
 export function* shortListsOf(reach: Reach, limits: ListLimits): Task<ShortLists> {
@@ -46,18 +43,22 @@ export function* shortListsOf(reach: Reach, limits: ListLimits): Task<ShortLists
 }
 
 const shortened = (rows: readonly EndpointGroup[]): EndpointGroup[] =>
-  (rows.length <= MAX_ROWS ? rows : [...rows.filter(hasConnections).slice(0, MAX_ROWS), ...denied(rows)]).map(row => ({
+  (rows.length <= DISPLAY_LIMITS.rows
+    ? rows
+    : [...rows.filter(hasConnections).slice(0, DISPLAY_LIMITS.rows), ...denied(rows)]
+  ).map(row => ({
     ...row,
     titles: fewTitles(row.titles),
   }))
 
 /** Long lists keep all allowed rows, and have one for what is denied. */
 export const withDeniedJoined = (rows: readonly EndpointGroup[]): readonly EndpointGroup[] =>
-  rows.length <= MAX_ROWS ? rows : [...rows.filter(hasConnections), ...denied(rows)]
+  rows.length <= DISPLAY_LIMITS.rows ? rows : [...rows.filter(hasConnections), ...denied(rows)]
 
 const hasConnections = ({ allowed }: EndpointGroup): boolean => allowed !== 'none'
 
-const missingIn = (rows: readonly EndpointGroup[]): number => Math.max(rows.filter(hasConnections).length - MAX_ROWS, 0)
+const missingIn = (rows: readonly EndpointGroup[]): number =>
+  Math.max(rows.filter(hasConnections).length - DISPLAY_LIMITS.rows, 0)
 
 /** Joins the denied rows, because there can be one for each workload if each has its own policy. */
 function denied(rows: readonly EndpointGroup[]): EndpointGroup[] {
@@ -68,6 +69,6 @@ function denied(rows: readonly EndpointGroup[]): EndpointGroup[] {
 }
 
 function fewTitles(titles: string[]): string[] {
-  if (titles.length <= MAX_TITLES) return titles
-  return [...titles.slice(0, MAX_TITLES - 1), `${titles.length - MAX_TITLES + 1} more`]
+  if (titles.length <= DISPLAY_LIMITS.rows) return titles
+  return [...titles.slice(0, DISPLAY_LIMITS.rows - 1), `${titles.length - DISPLAY_LIMITS.rows + 1} more`]
 }

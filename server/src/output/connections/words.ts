@@ -1,5 +1,6 @@
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Reach, ReachPorts, ReachSide, ReachVerdict } from '../../api/reach.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 
 /** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends". */
 export function allowedPortsInWords({ allowed, ports }: Pick<ReachVerdict, 'allowed' | 'ports'>): string {
@@ -106,11 +107,9 @@ const deniedBy = ({ policies }: Reach, { allowed, policies: by }: ReachSide, whe
       ]
     : []
 
-const MAX = 4
-
 /** "a, b and 5 more" */
 function fewParts(parts: readonly ReasonPart[]): ReasonPart[] {
-  const shown = parts.length > MAX ? parts.slice(0, MAX - 2) : parts
+  const shown = parts.length > DISPLAY_LIMITS.names ? parts.slice(0, DISPLAY_LIMITS.names - 2) : parts
   const listed = shown.flatMap((part, i) => (i === 0 ? [part] : [{ text: ', ' }, part]))
   return shown === parts ? listed : [...listed, { text: ` and ${parts.length - shown.length} more` }]
 }

@@ -1,3 +1,4 @@
+import { INPUT_LIMITS } from '../../base/limits.ts'
 import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
 import { type Rejected, requestProblem } from '../problem.ts'
@@ -74,13 +75,11 @@ function typed(
   if (first.text.includes('/')) return slashed(words, find)
   const types = first.text.split(',').flatMap(type => (type === 'all' ? ALL : [type]))
   const targets = types.filter(type => type !== '').map(type => resourceNamed(type, find))
-  if (targets.length * more.length > MAX)
-    return requestProblem(first.offset, 'Too many types and names for one request.')
+  if (targets.length * more.length > INPUT_LIMITS.commandObjects) return requestProblem(first.offset, TOO_MANY)
   return targets.flatMap(target => (more.length === 0 ? [manyOf(target)] : more.map(({ text }) => one(target, text))))
 }
 
-/** The number of objects in one line. */
-const MAX = 500
+const TOO_MANY = `The command is about more than ${INPUT_LIMITS.commandObjects} objects. Split it.`
 
 /** The resources in the category "all". */
 const ALL = [
@@ -149,7 +148,7 @@ function ofFiles(
       const message = `"${file.text}" is not among these files. Add its object to the command, for example deployment/web.`
       return requestProblem(file.offset, message)
     }
-    if (objects.length > MAX) return requestProblem(file.offset, `"${file.text}" has too many objects for one request.`)
+    if (objects.length > INPUT_LIMITS.commandObjects) return requestProblem(file.offset, TOO_MANY)
   }
   return objects
 }

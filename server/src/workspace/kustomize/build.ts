@@ -1,12 +1,17 @@
-import { flatMapTask, mapTask, type Task } from '../../base/task.ts'
-import { sizeOf } from '../../yaml/size.ts'
-import { changeAll, createBudget, STEPS_OF_A_CHANGE } from './budget.ts'
+/**
+ * Builds kustomizations like kustomize, without running it. What it cannot follow is a gap: `missing` of the build, or
+ * `changedBy` of an object. Each step keeps its result for each resource, so after an edit only the edited objects are new.
+ */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import { type Kustomization, titleOf } from './kustomization.ts'
 import { renamed } from './names.ts'
 import { generatedBy, toOutput } from './output.ts'
 import { patched, patchedSilently, readPatches } from './patches.ts'
 import type { Project } from './project.ts'
-import { type Build, type Resource, withUnknownChange } from './resource.ts'
+import type { Build, Resource } from './resource.ts'
 import { configured, replaced, transformed } from './transformers.ts'
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
@@ -18,84 +23,93 @@ const BEFORE_NAMES = {
 }
 const AFTER_NAMES = { patchesJson6902: patchedSilently, replacements: replaced, transformers: transformed }
 
-/** Below this depth, or if there is no time left, the resources of a kustomization count as missing. */
-const MAX_DEPTH = 50
+/** The changes that a kustomization makes to each resource, in order. undefined deletes the resource. */
+interface Changes {
+  steps: readonly ((resource: Resource) => Resource | undefined)[]
+  hasUnreadPatch: boolean
+}
 
-/**
- * Builds kustomizations without running kustomize, each only once. For answers, a patch that was not read can change
- * any object. For problems it does not, so that a file has its errors also if it is checked alone.
- */
-export function createBuilder(
-  project: Project,
-  purpose: 'answers' | 'problems',
-): (kustomization: Kustomization) => Task<Build> {
+function readChanges(by: Kustomization, { documentsAt }: Project): Changes {
+  let hasUnreadPatch = false
+  const stepsOf = (changes: Record<string, typeof patched>) =>
+    Object.entries(changes).flatMap(([key, apply]) =>
+      Array.from(readPatches(by, key, documentsAt), patch => {
+        hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
+        return (resource: Resource) => apply(resource, patch, by.folder)
+      }),
+    )
+  const steps = [...stepsOf(BEFORE_NAMES), (resource: Resource) => renamed(resource, by), ...stepsOf(AFTER_NAMES)]
+  return { steps, hasUnreadPatch }
+}
+
+/** The result of all changes for a resource, once it is known. */
+const resultsOf = memoizeByObject((_: Changes) => new WeakMap<Resource, readonly Resource[]>())
+const optionalIn = memoizeByObject((resource: Resource) => ({ last: resource }))
+
+function asOptional(resource: Resource, optional: string): Resource {
+  const known = optionalIn(resource)
+  if (known.last.optional !== (resource.optional ?? optional)) known.last = { optional, ...resource }
+  return known.last
+}
+
+/** Builds each kustomization only once. */
+export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomization) => Task<Build> {
   const known = new Map<Kustomization, Build>()
-  const canSpend = createBudget()
+  let room: number = INPUT_LIMITS.builtObjects
 
-  function* build(by: Kustomization, depth: number): Task<Build> {
-    if (!known.has(by)) {
-      // This is what a kustomization gets if it takes in itself.
-      known.set(by, { resources: [] })
-      known.set(by, yield* addTo({ resources: [] }, by, depth))
-    }
-    return known.get(by) as Build
+  function* build(by: Kustomization, parents: readonly string[]): Task<Build> {
+    const built = known.get(by) ?? (yield* addTo({ resources: [] }, by, parents))
+    known.set(by, built)
+    return built
   }
 
-  function* take(path: string, depth: number): Task<Build> {
+  function* take(path: string, parents: readonly string[]): Task<Build> {
     const inner = project.kustomizationAt(path)
-    if (inner) return yield* build(inner, depth + 1)
-    const isMissing = project.documentsAt(path).length === 0
-    return { resources: project.resourcesAt(path), missing: isMissing ? titleOf(path) : undefined }
+    if (inner) return yield* build(inner, parents)
+    return { resources: project.resourcesAt(path), missing: project.has(path) ? undefined : titleOf(path) }
   }
 
   /** A component gets the resources that were taken in before it. */
-  function* addTo(before: Build, by: Kustomization, depth: number): Task<Build> {
-    const tooLarge = { resources: before.resources, missing: `${titleOf(by.folder)} (too large to read)` }
-    if (depth > MAX_DEPTH || !canSpend(STEPS_OF_A_CHANGE + 5 * sizeOf(by.object.root))) return tooLarge
-    const taken = [before, ...(yield* mapTask(by.resources, path => take(path, depth)))]
-    const optional: Resource[] = []
-    for (const path of project.optionalFor(by))
-      for (const one of (yield* take(path, depth)).resources) optional.push({ optional: path, ...one })
+  function* addTo(before: Build, by: Kustomization, parents: readonly string[]): Task<Build> {
+    // kustomize fails for a kustomization that takes in itself.
+    if (parents.includes(by.folder)) return { ...before, missing: `${titleOf(by.folder)} (which takes in itself)` }
+    const tooLarge = { ...before, missing: `${titleOf(by.folder)} (too large to build)` }
+    if (parents.length > INPUT_LIMITS.kustomizationDepth || --room < 0) return tooLarge
+    const way = [...parents, by.folder]
+    const taken = [before, ...(yield* mapTask(by.resources, path => take(path, way)))]
+    const optional = yield* mapTask(project.optionalFor(by), function* (path) {
+      return (yield* take(path, way)).resources.map(one => asOptional(one, path))
+    })
+    room -= [...taken.map(one => one.resources), ...optional].reduce((sum, { length }) => sum + length, 0)
+    if (room < 0) return tooLarge
     let all: Build = {
-      resources: [...taken.flatMap(one => one.resources), ...optional, ...generatedBy(by)],
+      resources: [...taken.flatMap(one => one.resources), ...optional.flat(), ...generatedBy(by)],
       hasVars: by.hasVars || taken.some(one => one.hasVars),
       missing: by.remote[0] ?? taken.find(one => one.missing !== undefined)?.missing,
+      unreadPatchIn: taken.find(one => one.unreadPatchIn !== undefined)?.unreadPatchIn,
     }
     for (const path of by.components) {
       const component = project.kustomizationAt(path)
-      all = component ? yield* addTo(all, component, depth + 1) : { ...all, missing: titleOf(path) }
+      all = component ? yield* addTo(all, component, way) : { ...all, missing: titleOf(path) }
     }
-    const added = by.labels.reduce((sum, { added }) => sum + added.length, by.annotations.length)
-    const stepsFor = ({ names, labels, prefixes, suffixes }: Resource) =>
-      STEPS_OF_A_CHANGE +
-      added +
-      names.length +
-      labels.length +
-      (prefixes + suffixes + by.prefix + by.suffix).length / 10
-    if (!all.resources.every(one => canSpend(stepsFor(one)))) return tooLarge
-    const named = yield* flatMapTask(yield* change(all.resources, by, BEFORE_NAMES), one => [renamed(one, by)])
-    return { ...all, resources: yield* change(named, by, AFTER_NAMES) }
+    return yield* change(all, by)
   }
 
-  function* change(
-    before: readonly Resource[],
-    by: Kustomization,
-    changes: Record<string, typeof patched>,
-  ): Task<readonly Resource[]> {
-    let resources = before
-    for (const [key, apply] of Object.entries(changes)) {
-      for (const patch of readPatches(by, key, project.documentsAt)) {
-        const isOpen = purpose === 'answers' && patch.isUnread && !patch.item.given('target')
-        const next = !isOpen && changeAll(resources, patch, canSpend, one => apply(one, patch, by.folder))
-        if (!next) return resources.map(one => withUnknownChange(one, by.folder))
-        resources = next
-        yield
-      }
+  function* change(before: Build, by: Kustomization): Task<Build> {
+    const inputs = [by, ...by.patches.flatMap(project.documentsAt)]
+    const changes = reuse(`changes ${by.folder}`, inputs, () => readChanges(by, project))
+    const results = resultsOf(changes)
+    for (const resource of before.resources) {
+      if (results.has(resource)) continue
+      const changed = changes.steps.reduce<Resource | undefined>((one, apply) => one && apply(one), resource)
+      results.set(resource, changed ? [changed] : [])
+      yield
     }
-    return resources
+    const resources = before.resources.flatMap(one => results.get(one) ?? [])
+    return { ...before, resources, ...(changes.hasUnreadPatch && { unreadPatchIn: by.folder }) }
   }
 
-  return function* (by) {
-    return toOutput(yield* build(by, 0), by.folder, canSpend)
+  return function* (overlay) {
+    return toOutput(yield* build(overlay, []), overlay.folder, reuse)
   }
 }

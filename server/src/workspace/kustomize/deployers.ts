@@ -1,7 +1,10 @@
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
-import { changeAll, createBudget } from './budget.ts'
-import { pathOf, titleOf } from './kustomization.ts'
+import { type Kustomization, pathOf, titleOf, withFolders } from './kustomization.ts'
 import { patched, readPatches } from './patches.ts'
 import { type Build, nameOf, type Resource, withUnknownChange } from './resource.ts'
 
@@ -17,6 +20,8 @@ export const mayHaveDeployer = (text: string): boolean =>
   text.includes('kustomize.toolkit.fluxcd.io/') || (text.includes('argoproj.io/') && text.includes('kustomize'))
 
 export function readDeployers(object: KubernetesObject): GitOpsSource[] {
+  if (object.outerPath.length > 0 || !/^(?:kustomize\.toolkit\.fluxcd|argoproj)\.io\//.test(object.apiVersion ?? ''))
+    return []
   const own = readerOf(object.root, []).struct('spec')
   const spec = object.kind === 'ApplicationSet' ? own?.struct('template')?.struct('spec') : own
   if (!spec) return []
@@ -37,7 +42,34 @@ function pathIn(source: StructReader): string {
 }
 
 /** The namespace that replaces that of the folder's kustomization; "" if there is none. */
-export const targetIn = (changes: StructReader): string => changes.text('targetNamespace') || changes.text('namespace')
+const targetIn = (changes: StructReader): string => changes.text('targetNamespace') || changes.text('namespace')
+
+interface Overlays {
+  overlays: readonly Kustomization[]
+  deployers(): readonly GitOpsSource[]
+  kustomizationAt(folder: string): Kustomization | undefined
+}
+
+/** The overlays, each in the namespace that Flux or Argo CD moves it to, if that is certain. */
+export function withTargetNamespaces(
+  { overlays, deployers, kustomizationAt }: Overlays,
+  reuse: Reuse,
+): Kustomization[] {
+  if (overlays.length === 0) return []
+  // One such as "./deploy" often means another repository.
+  const named = deployers().filter(({ path }) => path.includes('/'))
+  const deployersOf = groupBy(named, deployer => foldersOf(deployer).map(kustomizationAt).find(Boolean))
+  return overlays.map(overlay => {
+    const [namespace, ...others] = new Set(deployersOf.get(overlay)?.map(({ changes }) => targetIn(changes)))
+    if (!namespace || others.length > 0 || !isDns1123Label(namespace)) return overlay
+    return reuse(`target ${overlay.folder}`, [overlay, namespace], () => ({ ...overlay, namespace }))
+  })
+}
+
+/** A path starts at the root of the repository, which is one of the folders around the deployer. */
+const foldersOf = memoizeByObject(({ object, path }: GitOpsSource) =>
+  ['.', ...withFolders(pathOf(object.uri, '..'))].map(root => pathOf(root, path)),
+)
 
 const OF_ALL_OBJECTS = ['namePrefix', 'nameSuffix', 'commonLabels', 'components']
 
@@ -46,24 +78,18 @@ export function withDeployers<T extends Build & { path: string }>(
   units: readonly T[],
   all: readonly GitOpsSource[],
 ): T[] {
-  const canSpend = createBudget()
-
   function deployed(unit: T, deployer: GitOpsSource): T {
     const { object, path, changes } = deployer
     if (path !== '' && !`/${unit.path}/`.includes(`/${path}/`) && !path.endsWith(`/${unit.path}`)) return unit
     const file = pathOf(object.uri)
     const unknown = (one: Resource) => (one.object.changedBy === undefined ? withUnknownChange(one, file) : one)
     const missing = unit.missing ?? (changes.given('components') ? `the components of ${titleOf(file)}` : undefined)
-    const open = () => ({ ...unit, missing, resources: unit.resources.map(unknown) })
-    if (!canSpend(5 * unit.resources.length) || OF_ALL_OBJECTS.some(key => changes.given(key))) return open()
-    let resources = unit.resources.map(one => (isMovedOrLabeled(one, changes) ? unknown(one) : one))
-    for (const patch of readPatches(deployer, 'patches', () => [], changes)) {
-      const next = changeAll(resources, patch, canSpend, one =>
-        patched(one, patch, file) === one ? one : unknown(one),
-      )
-      if (!next) return open()
-      resources = next
-    }
+    if (OF_ALL_OBJECTS.some(key => changes.given(key)))
+      return { ...unit, missing, resources: unit.resources.map(unknown) }
+    const patches = [...readPatches(deployer, 'patches', () => [], changes)]
+    const isChanged = (one: Resource) =>
+      isMovedOrLabeled(one, changes) || patches.some(patch => patched(one, patch, file) !== one)
+    const resources = unit.resources.map(one => (isChanged(one) ? unknown(one) : one))
     return { ...unit, resources }
   }
 

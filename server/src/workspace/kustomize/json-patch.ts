@@ -6,16 +6,24 @@ import type { MappingNode, Node } from '../../yaml/tree.ts'
 /** No field of an object is further down. */
 const MAX_PATH_LENGTH = 50
 
+export interface PatchResult {
+  root: MappingNode
+  /** The path whose value the operation has written or removed. */
+  written: Path
+  /** The items of a list that have another index than before. */
+  moved: { from: Path; to: Path }[]
+}
+
 /**
- * One operation of a JSON patch (RFC 6902), and the path whose value it has written. undefined if the path does not exist,
- * and for "copy" and "move".
+ * One operation of a JSON patch (RFC 6902). undefined if the path does not exist, and for "copy" and "move".
  */
-export function jsonPatch(root: MappingNode, operation: MappingNode): { root: MappingNode; written: Path } | undefined {
+export function jsonPatch(root: MappingNode, operation: MappingNode): PatchResult | undefined {
   const op = textOfField(operation, 'op')
   const value = op === 'remove' ? undefined : fieldOf(operation, 'value')?.value
   const steps = textOfField(operation, 'path').split('/').slice(1)
   if (!['add', 'replace', 'remove'].includes(op) || steps.length > MAX_PATH_LENGTH) return undefined
   const written: (string | number)[] = []
+  const moved: PatchResult['moved'] = []
 
   function change(node: Node | undefined, [step = '', ...rest]: readonly string[]): Node | undefined {
     const isLast = rest.length === 0
@@ -30,8 +38,10 @@ export function jsonPatch(root: MappingNode, operation: MappingNode): { root: Ma
     if (node?.type !== 'sequence') return undefined
     const index = step === '-' ? node.items.length : Number(step)
     if (!(index >= 0 && index <= node.items.length)) return undefined
-    // If later items get other numbers, the whole list differs from the one in the file.
-    if (!isLast || op === 'replace' || index === node.items.length) written.push(index)
+    const shift = !isLast || op === 'replace' ? 0 : op === 'add' ? 1 : -1
+    for (let i = shift < 0 ? index + 1 : index; shift !== 0 && i < node.items.length; i++)
+      moved.push({ from: [...written, i], to: [...written, i + shift] })
+    written.push(index)
     const inner = isLast ? value : change(deref(node.items[index]?.value), rest)
     const added = inner ? [{ start: 0, end: 0, value: inner }] : []
     const items = node.items.toSpliced(index, isLast && op === 'add' ? 0 : 1, ...added)
@@ -39,5 +49,5 @@ export function jsonPatch(root: MappingNode, operation: MappingNode): { root: Ma
   }
 
   const changed = change(root, steps)
-  return changed?.type === 'mapping' ? { root: changed, written } : undefined
+  return changed?.type === 'mapping' ? { root: changed, written, moved } : undefined
 }

@@ -7,6 +7,7 @@ import {
   textOfField,
   withText,
 } from '../../objects/changed-tree.ts'
+import { createObject } from '../../objects/object.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import type { Kustomization } from './kustomization.ts'
 import { withLabels, withMetadata } from './labels.ts'
@@ -34,13 +35,18 @@ export function renamed(
       ['metadata', 'name'],
       replaceTexts(name => prefix + name + suffix),
     )
-  const changed = withRoot(resource, withMetadata(withLabels(root, kind, labels), 'annotations', annotations))
+  const allLabels = [...resource.labels, ...labels]
+  const content = withRoot(resource, withMetadata(withLabels(root, kind, labels), 'annotations', annotations))
+  const isNoted = labels.length === 0 && resource.object.addedLabels !== undefined
+  const changed = isNoted
+    ? content
+    : { ...content, object: createObject({ ...content.object, addedLabels: allLabels }) }
   return {
     ...(namespace === '' ? changed : withNameKept(resource, changed)),
     prefixes: resource.prefixes + (prefix && `/${prefix}`),
     suffixes: resource.suffixes + (suffix && `/${suffix}`),
     namespace: namespace || resource.namespace,
-    labels: [...resource.labels, ...labels],
+    labels: allLabels,
   }
 }
 

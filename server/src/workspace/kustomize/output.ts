@@ -1,20 +1,21 @@
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
 import { changedAt, replaceTexts, withTexts } from '../../objects/changed-tree.ts'
-import { createObject } from '../../objects/object.ts'
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { isDeep } from '../../yaml/deep.ts'
 import { keyName } from '../../yaml/key.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Node } from '../../yaml/tree.ts'
-import type { CanSpend } from './budget.ts'
 import type { Kustomization } from './kustomization.ts'
 import { canMatter } from './patches.ts'
-import { withReferences } from './references.ts'
+import { createReferenceUpdater, describeRenamings } from './references.ts'
 import { type Build, type Resource, toResource, withRoot, withUnknownChange } from './resource.ts'
 
 const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
 
 /** Only the names of generated objects matter, because roles can list them. */
-export function generatedBy({ object }: Kustomization): Resource[] {
+export const generatedBy = memoizeByObject(({ object }: Kustomization): Resource[] => {
   const written = readerOf(object.root, [])
   return Object.entries(GENERATORS).flatMap(([key, kind]) =>
     written.items(key).flatMap(({ node }) => {
@@ -27,13 +28,20 @@ export function generatedBy({ object }: Kustomization): Resource[] {
       return [{ ...toResource(createObject({ ...object, apiVersion: 'v1', kind, root })), hash }]
     }),
   )
-}
+})
 
 /** What kustomize only does for the outermost folder: kustomize 5.7, api/internal/target, makeCustomizedResMap. */
-export function toOutput(build: Build, folder: string, canSpend: CanSpend): Build {
-  const resources = withReferences(build.resources.map(withHash), folder, canSpend)
-    .filter(one => one.hash === undefined && !isLocal(one))
-    .map(one => (build.hasVars && mayUseVar(one, canSpend) ? withUnknownChange(one, folder) : one))
+export function toOutput(build: Build, folder: string, reuse: Reuse): Build {
+  const { hasVars } = build
+  const named = build.resources.map(withHash)
+  const finish = reuse(`output ${folder}`, [describeRenamings(named), hasVars], () => {
+    const withReferences = createReferenceUpdater(named, folder)
+    return memoizeByObject((resource: Resource) => {
+      const one = withReferences(resource)
+      return hasVars && mayUseVar(one) ? withUnknownChange(one, folder) : one
+    })
+  })
+  const resources = named.filter(one => one.hash === undefined && !one.object.memo(isLocal)).map(finish)
   return { ...build, resources }
 }
 
@@ -43,12 +51,12 @@ function withHash(resource: Resource): Resource {
   return hash ? withRoot(resource, changedAt(object.root, ['metadata', 'name'], append)) : resource
 }
 
-function isLocal({ object }: Resource): boolean {
-  const annotations = readerOf(object.root, []).struct('metadata')?.struct('annotations')
+function isLocal({ root }: KubernetesObject): boolean {
+  const annotations = readerOf(root, []).struct('metadata')?.struct('annotations')
   return (annotations?.optionalText('config.kubernetes.io/local-config') ?? 'false') !== 'false'
 }
 
-function mayUseVar(resource: Resource, canSpend: CanSpend): boolean {
+function mayUseVar(resource: Resource): boolean {
   const { root, kind, document, patches } = resource.object
   if (kind === 'CustomResourceDefinition' || (!patches && !document.text.includes('$('))) return false
   const hasVar = (node: Node, path: string): boolean => {
@@ -56,5 +64,5 @@ function mayUseVar(resource: Resource, canSpend: CanSpend): boolean {
     if (node.type === 'sequence') return node.items.some(({ value }, i) => hasVar(value, `${path}/${i}`))
     return node.type === 'scalar' && node.text.includes('$(') && canMatter(resource, path)
   }
-  return !canSpend(resource.size) || isDeep(root) || hasVar(root, '')
+  return isDeep(root) || hasVar(root, '')
 }

@@ -1,12 +1,12 @@
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { textOfField } from '../../objects/changed-tree.ts'
-import type { KubernetesObject, PatchedValue } from '../../objects/object.ts'
+import { type KubernetesObject, type PatchedValue, sourceOf } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { textObject } from '../../objects/text-object.ts'
 import { isDeep } from '../../yaml/deep.ts'
 import { deref } from '../../yaml/fields.ts'
-import type { Path } from '../../yaml/path.ts'
+import { atValue, type Path } from '../../yaml/path.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
 import { jsonPatch } from './json-patch.ts'
@@ -102,7 +102,7 @@ function isNamedBy(patch: Node | undefined, { object, names }: Resource): boolea
 
 function withOperations(resource: Resource, { items }: SequenceNode, { object, at }: Patch): Resource | undefined {
   let { root } = resource.object
-  const values: PatchedValue[] = []
+  let values = resource.object.patches ?? []
   for (const [i, item] of items.entries()) {
     const operation = deref(item.value)
     if (operation?.type !== 'mapping' || textOfField(operation, 'path') === '/kind') return undefined
@@ -111,9 +111,17 @@ function withOperations(resource: Resource, { items }: SequenceNode, { object, a
     if (!result && !canMatter(resource, textOfField(operation, 'path'))) continue
     if (!result) return undefined
     root = result.root
-    values.push({ path: result.written, object, at: [...at, i, 'value'] })
+    const before = { ...resource.object, patches: values }
+    const moved = result.moved.map(({ from, to }) => {
+      const source = sourceOf(before, atValue([...before.path, ...from]))
+      return { path: to, object: source.object === before ? resource.object : source.object, at: source.at.path }
+    })
+    const written = { path: result.written, object, at: [...at, i, 'value'] }
+    // A later value counts, so the earlier ones at the same places are not needed.
+    const places = new Set([written, ...moved].map(({ path }) => path.join('/')))
+    values = [...values.filter(({ path }) => !places.has(path.join('/'))), written, ...moved]
   }
-  return withNameKept(resource, withValues(resource, root, values))
+  return withNameKept(resource, withRoot(resource, root, values))
 }
 
 const withValues = (resource: Resource, root: MappingNode, values: readonly PatchedValue[]): Resource =>

@@ -1,62 +1,111 @@
-import { objectsOf } from '../../analyzers/objects.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
-import { type GitOpsSource, mayHaveDeployer, readDeployers } from './deployers.ts'
+import type { SourceFile } from '../source-file.ts'
+import { type GitOpsSource, readDeployers } from './deployers.ts'
 import { hasDirective } from './directives.ts'
 import { filesOf, isKustomization, type Kustomization, pathOf, readKustomization } from './kustomization.ts'
 import { type Resource, toResource } from './resource.ts'
 
 /** The files and kustomizations, by their paths. */
 export interface Project {
-  /** The kustomizations that no other one takes in. */
+  /** The kustomizations that are deployed. */
   overlays: readonly Kustomization[]
+  /** The chosen folders that have no kustomization. */
+  unknownOverlays: readonly string[]
   /** The files that belong to no kustomization. */
   plainFiles: readonly string[]
-  deployers: readonly GitOpsSource[]
+  deployers(): readonly GitOpsSource[]
   kustomizationAt(folder: string): Kustomization | undefined
   documentsAt(path: string): readonly SourceDocument[]
   resourcesAt(path: string): readonly Resource[]
   /** What is meant for a kustomization, although none takes it in: the files next to it, and what its comments name. */
   optionalFor(kustomization: Kustomization): readonly string[]
+  /** Everything that the build of a kustomization reads. A file that is missing is its path. */
+  filesFor(kustomization: Kustomization): readonly (SourceFile | Kustomization | string)[]
+  has(path: string): boolean
+  isPlain(path: string): boolean
   isTaken(path: string): boolean
   isPatch(path: string): boolean
 }
 
-export function readProject(documents: readonly SourceDocument[]): Project {
-  const pathOfUri = memoize((uri: string) => pathOf(uri))
-  const files = groupBy(documents, ({ uri }) => pathOfUri(uri))
+const kustomizationsIn = memoizeByObject((file: SourceFile) =>
+  isKustomization(file.uri) ? file.documents().flatMap(readKustomization).slice(0, 1) : [],
+)
+const deployersIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(one => one.memo(readDeployers)))
+const resourcesIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(one => one.memo(asResource)))
+const folderOf = memoizeByObject((file: SourceFile) => pathOf(file.path, '..'))
+
+const asResource = (object: KubernetesObject): Resource[] =>
+  object.outerPath.length === 0 && !hasDirective(object) ? [toResource(object)] : []
+
+/** `chosen`: the folders of the overlays, instead of the kustomizations that no other one takes in. */
+export function readProject(all: readonly SourceFile[], chosen?: readonly string[]): Project {
+  const files = new Map(all.map(file => [file.path, file]))
   const byFolder = new Map(
-    documents
-      .flatMap(readKustomization)
-      .reverse()
+    all
+      .flatMap(kustomizationsIn)
+      .toReversed()
       .map(one => [one.folder, one]),
   )
-  const all = [...byFolder.values()].reverse()
-  const taken = new Set(all.flatMap(filesOf))
-  const patches = new Set(all.flatMap(one => one.patches))
-  const commented = new Set(all.flatMap(one => one.commented))
-  const others = [...files.keys()].filter(path => !taken.has(path) && !isKustomization(path))
-  const othersIn = groupBy(others, path => pathOf(path, '..'))
-  const documentsAt = (path: string) => files.get(path) ?? []
+  const kustomizations = [...byFolder.values()].reverse()
+  const taken = new Set(kustomizations.flatMap(filesOf))
+  const patches = new Set(kustomizations.flatMap(one => one.patches))
+  const commented = new Set(kustomizations.flatMap(one => one.commented))
+  const others = all.filter(({ path }) => !taken.has(path) && !isKustomization(path))
+  const othersIn = once(() => groupBy(others, folderOf))
+  const plain = new Set(others.flatMap(one => (byFolder.has(folderOf(one)) || commented.has(one.path) ? [] : one.path)))
+  const optionalFor = memoize(({ folder, commented }: Kustomization) => {
+    const next = (othersIn().get(folder) ?? []).map(({ path }) => path)
+    return chosen ? [] : [...new Set([...next, ...commented.filter(path => !taken.has(path))])]
+  })
+  const chosenAt = (folder: string) => byFolder.get(pathOf(folder.replace(/\/$/, '')))
   return {
-    overlays: all.filter(({ folder }) => !taken.has(folder) && !commented.has(folder)),
-    plainFiles: others.filter(path => !byFolder.has(pathOf(path, '..')) && !commented.has(path)),
-    deployers: documents
-      .filter(({ document }) => mayHaveDeployer(document.document.text))
-      .flatMap(({ uri, document }) => objectsOf(uri, document).flatMap(readDeployers)),
+    unknownOverlays: chosen?.filter(folder => !chosenAt(folder)) ?? [],
+    overlays: chosen
+      ? chosen.flatMap(folder => chosenAt(folder) ?? [])
+      : withCycles(
+          kustomizations.filter(({ folder }) => !taken.has(folder) && !commented.has(folder)),
+          byFolder,
+        ),
+    plainFiles: [...plain],
+    deployers: once(() => all.flatMap(deployersIn)),
     kustomizationAt: folder => byFolder.get(folder),
-    documentsAt,
-    resourcesAt: memoize(path =>
-      documentsAt(path)
-        .flatMap(({ uri, document }) => objectsOf(uri, document))
-        .filter(object => object.outerPath.length === 0 && !hasDirective(object))
-        .map(toResource),
-    ),
-    optionalFor: by => [
-      ...new Set([...(othersIn.get(by.folder) ?? []), ...by.commented.filter(path => !taken.has(path))]),
-    ],
+    documentsAt: path => files.get(path)?.documents() ?? [],
+    resourcesAt(path) {
+      const file = files.get(path)
+      return file ? resourcesIn(file) : []
+    },
+    optionalFor,
+    filesFor(overlay) {
+      const paths = new Set([overlay.folder])
+      for (const path of paths) {
+        const by = byFolder.get(path)
+        for (const inner of by ? [...filesOf(by), ...optionalFor(by)] : []) paths.add(inner)
+      }
+      return Array.from(paths, path => byFolder.get(path) ?? files.get(path) ?? path)
+    },
+    has: path => files.has(path),
+    isPlain: path => plain.has(path),
     isTaken: path => taken.has(path),
     isPatch: path => patches.has(path),
   }
+}
+
+/** Kustomizations that only take in each other have no root, so one of them stands for it. */
+function withCycles(roots: readonly Kustomization[], byFolder: ReadonlyMap<string, Kustomization>): Kustomization[] {
+  const reached = new Set<Kustomization>()
+  return [...roots, ...byFolder.values()].filter(root => {
+    if (reached.has(root)) return false
+    const found = new Set([root])
+    for (const one of found) {
+      reached.add(one)
+      for (const path of [...filesOf(one), ...one.commented]) {
+        const inner = byFolder.get(path)
+        if (inner && !reached.has(inner)) found.add(inner)
+      }
+    }
+    return true
+  })
 }

@@ -1,8 +1,8 @@
 import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { changedAt, replaceTexts, textOfField } from '../../objects/changed-tree.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
-import type { CanSpend } from './budget.ts'
 import { changedAccounts } from './names.ts'
 import { nameOf, type Resource, withRoot, withUnknownChange } from './resource.ts'
 
@@ -21,22 +21,28 @@ const REFERENCES = [
   ['Secret', 'rules.resourceNames'],
 ] as const
 
+/** Equal for builds in which references are updated in the same way. */
+export const describeRenamings = (resources: readonly Resource[]): string => resources.map(describeNames).join()
+
+const describeNames = memoizeByObject(({ object, names, prefixes, suffixes }: Resource): string =>
+  JSON.stringify([object.apiVersion, object.kind, object.changedBy, names, prefixes, suffixes]),
+)
+
 /** Updates references to objects that were renamed or moved, once for a whole build: kustomize 5.7, api/filters/nameref. */
-export function withReferences(
+export function createReferenceUpdater(
   resources: readonly Resource[],
   folder: string,
-  canSpend: CanSpend,
-): readonly Resource[] {
+): (resource: Resource) => Resource {
   const earlier = resources.flatMap(one => {
     const names = one.object.changedBy === undefined ? one.names.slice(0, -1) : one.names
     return Array.from(new Set(names.map(({ name }) => name)), name => ({ one, key: `${one.object.kind} ${name}` }))
   })
-  if (earlier.length === 0) return resources
+  if (earlier.length === 0) return resource => resource
   const byName = groupBy(earlier, ({ key }) => key)
   const moves = new Set(
     resources.flatMap(one => [`${firstHomeOf(one)} ${homeOf(one)}`, `${firstHomeOf(one)} ${CLUSTER}`]),
   )
-  return resources.map(resource => {
+  return resource => {
     const { object } = resource
     const home = homeOf(resource)
     const subjects = readerOf(object.root, []).items('subjects')
@@ -48,14 +54,12 @@ export function withReferences(
     let changedBy: string | undefined
 
     function find(kind: string, name: string, namespace = '') {
-      const all = byName.get(`${kind} ${name}`) ?? []
-      const isAffordable = canSpend(all.length)
-      const visible = isAffordable ? all.map(({ one }) => one).filter(isVisible) : []
+      const visible = (byName.get(`${kind} ${name}`) ?? []).map(({ one }) => one).filter(isVisible)
       // A namespace means the one in the files, if any object had it there.
       const isFirst = moves.has(`${namespace} ${home}`) || visible.some(one => firstHomeOf(one) === namespace)
       const there = visible.filter(one => namespace === '' || (isFirst ? firstHomeOf : homeOf)(one) === namespace)
       const found = closestTo(resource, there).map(one => one.object)
-      if (!isAffordable || new Set(found.map(one => nameOf(one).name)).size > 1) changedBy = folder
+      if (new Set(found.map(one => nameOf(one).name)).size > 1) changedBy = folder
       if (subjects.length > 0 && kind === 'ServiceAccount') changedBy ??= found[0]?.changedBy
       return found[0] && nameOf(found[0])
     }
@@ -69,7 +73,7 @@ export function withReferences(
     if (object.kind === 'ClusterRole') root = changedAt(root, ['rules', 'resourceNames'], to('PersistentVolume'))
     const changed = withRoot(resource, root)
     return changedBy === undefined ? changed : withUnknownChange(changed, changedBy)
-  })
+  }
 }
 
 /** The home of objects without namespaces. */

@@ -14,8 +14,6 @@ export interface Resource {
   /** Those that its name got, each after a slash. */
   prefixes: string
   suffixes: string
-  /** About the number of its values, with those of its patches. */
-  size: number
   /** For an object of a generator: what kustomize appends to its name last. */
   hash?: string
   /** Its file or folder, if a kustomization does not take that in yet, although it is meant for it. */
@@ -27,6 +25,8 @@ export interface Build {
   resources: readonly Resource[]
   /** A URL, chart or folder that adds more resources, which are not known. */
   missing?: string | undefined
+  /** The folder of a kustomization with a patch that was not read, which can change any object. */
+  unreadPatchIn?: string | undefined
   /** Texts such as $(NAME) may be replaced. */
   hasVars?: boolean
 }
@@ -43,8 +43,6 @@ export const toResource = (object: KubernetesObject): Resource => ({
   labels: [],
   prefixes: '',
   suffixes: '',
-  // The schemas of definitions are long, but deep, so a change copies little of them.
-  size: object.kind === 'CustomResourceDefinition' ? 100 : (object.root.end - object.root.start) / 20,
 })
 
 export const nameOf = (object: KubernetesObject): ObjectName => object.memo(readName)

@@ -1,9 +1,9 @@
 import type { End, Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { POD_PLACES } from '../../cluster/pod-places.ts'
+import { isWorkload } from '../../cluster/pod-places.ts'
+import type { Deployment } from '../deployments.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import { accountsOf } from './target-namespaces.ts'
-import type { Unit } from './units.ts'
 
 /** What a question takes for granted: a service account, the pods of a workload or Service, or only a namespace. */
 export interface Subject {
@@ -27,22 +27,22 @@ const subjectAt = (end: Exclude<End, { ip: string }>): Subject => ({
     'workload' in end ? end.workload.name : 'podName' in end ? end.podName : 'service' in end ? end.service : undefined,
 })
 
-/** A unit that contains a subject, if its optional part is applied. */
+/** A deployment that contains a subject, if its optional part is applied. */
 interface Home {
-  unit: Unit
+  deployment: Deployment
   optional: string | undefined
 }
 
 /** These exist whatever is applied. */
 const BUILT_IN = ['default', 'kube-system']
 
-export function subjectFinder(units: readonly Unit[]): (subject: Subject) => readonly Home[] {
-  const all = units.flatMap(unit =>
-    unit.resources.flatMap(({ object, optional }) => {
+export function subjectFinder(deployments: readonly Deployment[]): (subject: Subject) => readonly Home[] {
+  const all = deployments.flatMap(deployment =>
+    deployment.resources.flatMap(({ object, optional }) => {
       const { kind = '' } = object
-      const hasPods = kind === 'Service' || Object.hasOwn(POD_PLACES, kind)
+      const hasPods = kind === 'Service' || object.memo(isWorkload)
       if (!hasPods && kind !== 'ServiceAccount') return []
-      return [{ unit, optional, type: hasPods ? 'pods' : 'account', ...nameOf(object) }]
+      return [{ deployment, optional, type: hasPods ? 'pods' : 'account', ...nameOf(object) }]
     }),
   )
   const certain = all.filter(({ optional }) => optional === undefined)

@@ -1,62 +1,94 @@
-import { groupBy } from '../../base/group-by.ts'
-import { memoize, memoizeByObject } from '../../base/memoize.ts'
+/** A template that is not rendered can have any of its branches. Some of these combinations are compared. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { createObject, type KubernetesObject } from '../../objects/object.ts'
-import type { SourceDocument } from '../../objects/source-documents.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { isDeep } from '../../yaml/deep.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
 import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
 import { findParts } from '../../yaml/template/find-parts.ts'
 import { regionsOf } from '../../yaml/template/regions.ts'
 import type { Node, Span } from '../../yaml/tree.ts'
-import type { Contents } from './target-namespaces.ts'
+import { type Cluster, createCluster } from '../cluster.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { SourceFile } from '../source-file.ts'
+import type { Assumption, Scenario } from './scenario.ts'
 
-/** Each case needs its own index of all objects. */
-export const MAX_CASES = 64
-
-/** The contents without what conditions of templates and subcharts can omit; undefined if there is nothing. */
-export function certainContents(contents: Contents): Contents | undefined {
-  const certain = contentsWith(contents, branch => branch.length === 0)
-  const isSame = contents.objects.every(({ object }, i) => object === certain.objects[i]?.object)
-  return isSame ? undefined : certain
+export interface BranchOptions {
+  /**
+   * The cases that are compared. With "each", every branch is also tried alone: one condition can add a policy that isolates a
+   * pod, and another one the rule that allows a connection.
+   */
+  branches: 'all' | 'all or none' | 'each'
+  /** More objects can only allow more, so all branches and none decide if there are too many to try each. */
+  isMonotonic?: boolean
 }
 
-/**
- * The contents if no condition is true, and if only those of one branch are. All and none are not enough to compare: one
- * condition can add a policy that isolates a pod, and another one the rule that allows a connection.
- */
-export function templateCases(contents: Contents): (() => Contents)[] {
-  const branches = new Set<Branch>()
-  contentsWith(contents, branch => Boolean(branches.add(branch)))
-  const distinct = new Map([[], ...branches].map(branch => [branch.join(), branch]))
-  if (distinct.size === 1) return []
-  return [...distinct.values()]
-    .sort((a, b) => a.length - b.length)
-    .map(chosen => () => contentsWith(contents, branch => branch.every(one => chosen.includes(one))))
+const WITH_BRANCHES: Assumption = {
+  reason: "the template's conditions",
+  condition: "the template's conditions are true",
 }
 
-function contentsWith({ objects, cluster, documents = [] }: Contents, isTaken: (branch: Branch) => boolean): Contents {
-  const optional = cluster.charts.flatMap(chart => chart.optional)
-  const taken = objects.flatMap(({ object, analyzer }) => {
+const WITH_SOME_BRANCHES = { ...WITH_BRANCHES, condition: "only some of the template's conditions are true" }
+
+export function templateChoice(
+  cluster: Cluster,
+  snapshot: Snapshot,
+  { branches: tried, isMonotonic }: BranchOptions,
+  namespace: string,
+): Scenario {
+  const all = { cluster: cluster.appliedTo(namespace) }
+  const [none, ...single] = tried === 'all' ? [] : cluster.memo(createCases)(snapshot)
+  if (!none) return all
+  const caseOf = (build: () => Cluster, assumption: Assumption) => ({
+    scenario: () => ({ cluster: build().appliedTo(namespace) }),
+    assume: () => assumption,
+  })
+  const some = tried === 'each' ? single.slice(0, INPUT_LIMITS.alternatives) : []
+  return {
+    cases: [
+      caseOf(() => cluster, WITH_BRANCHES),
+      ...some.map(build => caseOf(build, WITH_SOME_BRANCHES)),
+      caseOf(none, WITH_BRANCHES),
+    ],
+    ...(tried === 'each' && !isMonotonic && some.length < single.length && { untried: WITH_BRANCHES }),
+  }
+}
+
+/** The clusters if no condition is true, and if only those of one branch are; none without conditions. */
+const createCases = (cluster: Cluster) =>
+  memoizeByObject((snapshot: Snapshot): (() => Cluster)[] => {
+    const distinct = new Map<string, Branch>([['', []]])
+    policiesWith(cluster, snapshot, branch => Boolean(distinct.set(branch.join(), branch)))
+    const clusterWith = (chosen: Branch) =>
+      createCluster(
+        policiesWith(cluster, snapshot, branch => branch.every(one => chosen.includes(one))),
+        cluster.manifests,
+      )
+    const branches = distinct.size > 1 ? [...distinct.values()].sort((a, b) => a.length - b.length) : []
+    return branches.map(chosen => once(() => clusterWith(chosen)))
+  })
+
+function policiesWith({ policies, manifests }: Cluster, { files }: Snapshot, isTaken: (branch: Branch) => boolean) {
+  const optional = manifests.charts.flatMap(chart => chart.optional)
+  return policies.flatMap(({ object, analyzer }) => {
+    const file = files.get(object.uri)
     const subcharts = optional.filter(folder => object.uri.startsWith(folder))
-    const before = [...subcharts, ...(branchesBefore(documents)(object.uri).get(object.index) ?? [])]
+    const before = [...subcharts, ...((file && branchesBefore(file).get(object.outer)) ?? [])]
     const part = object.document.template ? takenPart(object, before, isTaken) : isTaken(before) && object
     return part ? [{ object: part, analyzer }] : []
   })
-  return { objects: taken, cluster }
 }
 
-/** A condition can contain several documents. Returns the branch in which each one starts, by file and index. */
-const branchesBefore = memoizeByObject((documents: readonly SourceDocument[]) => {
-  const files = groupBy(documents, ({ uri }) => uri)
-  return memoize((uri: string) => {
-    const starts = new Map<number, Branch>()
-    let branch: Branch = []
-    for (const { document, index } of (files.get(uri) ?? []).map(one => one.document)) {
-      starts.set(index, branch)
-      if (document.template) branch = branchesIn(document.text, branch)(document.text.length)
-    }
-    return starts
-  })
+/** A condition can contain several documents. Returns the branch in which each one starts. */
+const branchesBefore = memoizeByObject((file: SourceFile) => {
+  const starts = new Map<YamlDocument, Branch>()
+  let branch: Branch = []
+  for (const { document } of file.stream().documents) {
+    starts.set(document, branch)
+    if (document.template) branch = branchesIn(document.text, branch)(document.text.length)
+  }
+  return starts
 })
 
 const branchesAfter = ({ document }: KubernetesObject) =>

@@ -1,9 +1,9 @@
 import type { Json } from '../change.ts'
 import type { YamlDocument } from '../document.ts'
 import { hasPlaceholder } from '../placeholder.ts'
+import { printObject } from '../print.ts'
 import { isCollection } from '../tree.ts'
 import { breakOf } from './lines.ts'
-import { blockLines, flowLines } from './render.ts'
 import { insertion, type SpanEdit } from './span-edit.ts'
 import { styleAround } from './style.ts'
 
@@ -17,7 +17,7 @@ export function newDocumentAfter(document: YamlDocument, value: { [key: string]:
   if (format === 'json' || !isCertain || !isCollection(root)) return []
   if (hasPlaceholder(JSON.stringify(value))) return []
   const style = styleAround(document, root, '', [])
-  const lines = root.flow ? flowLines(value, '', false, style) : blockLines(value, '', style)
+  const lines = printObject(value, style, root.flow)
   const eol = breakOf(text)
   const isEnded = /[\r\n]$/.test(text)
   const body = ['---', ...lines].join(eol)

@@ -35,7 +35,8 @@ export function canBePlain(text: string, inFlow: boolean): boolean {
   if (text === '' || text.trim() !== text || UNPRINTABLE.test(text)) return false
   if (INDICATORS.includes(text.charAt(0))) return false
   if (/:(?:\s|$)|\s#/.test(text)) return false
-  if (inFlow && /[,[\]{}]/.test(text)) return false
+  // go-yaml also ends a word in brackets at a question mark.
+  if (inFlow && /[,?[\]{}]/.test(text)) return false
   return !resolves(text.toLowerCase())
 }
 

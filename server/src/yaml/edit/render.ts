@@ -1,4 +1,5 @@
 import type { Json } from '../change.ts'
+import { printObject } from '../print.ts'
 import { indentAll } from './lines.ts'
 import { formatScalar } from './quote.ts'
 import type { DocumentStyle } from './style.ts'
@@ -20,11 +21,15 @@ const isMap = (value: Json): value is { [key: string]: Json } =>
   typeof value === 'object' && value !== null && !isList(value)
 export const isContainer = (value: Json): value is Json[] | { [key: string]: Json } => isList(value) || isMap(value)
 
+/** A new item of a List is printed like a new document. */
+const isWholeObject = (value: Json): value is { [key: string]: Json } =>
+  isMap(value) && 'apiVersion' in value && 'metadata' in value
+
 /** `key` is the value's own key, or that of the sequence that contains it. */
 export function blockLayout(value: Json, key: string, isItem: boolean, style: DocumentStyle): BlockLayout {
   if (!isContainer(value)) return scalarLayout(value, key, isItem, style)
   if (fitsInBrackets(value, key, style)) return { head: inBrackets(value, key, isItem, style), body: [] }
-  const lines = blockLines(value, key, style)
+  const lines = isWholeObject(value) ? printObject(value, style) : blockLines(value, key, style)
   if (isItem) return { head: lines[0] ?? '', body: indentAll(lines.slice(1), style.gap()) }
   return { head: '', body: indentAll(lines, isList(value) ? style.dash() : style.step()) }
 }

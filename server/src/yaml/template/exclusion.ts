@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Branch } from './branches.ts'
 
@@ -13,15 +14,19 @@ interface Literal {
  * place with the same condition, a condition and its negation, and comparisons of one expression with two constants.
  */
 export function createExclusionTest(): (a: Branch, b: Branch) => boolean {
-  const read = memoize(readCondition)
-  return (a, b) => a.flatMap(read).some(one => b.flatMap(read).some(other => contradict(one, other)))
+  const read = memoize((branch: Branch) => groupBy(branch.flatMap(readCondition), ({ expression }) => expression))
+  return (a, b) =>
+    [...read(a)].some(([expression, own]) =>
+      read(b)
+        .get(expression)
+        ?.some(other => own.some(one => contradict(one, other))),
+    )
 }
 
 const contradict = (a: Literal, b: Literal): boolean =>
-  a.expression === b.expression &&
-  (a.constant === b.constant
+  a.constant === b.constant
     ? a.isTrue !== b.isTrue
-    : a.isTrue && b.isTrue && a.constant !== undefined && b.constant !== undefined)
+    : a.isTrue && b.isTrue && a.constant !== undefined && b.constant !== undefined
 
 /** In an "else", the conditions before it are false. */
 const readCondition = (condition: string): Literal[] =>
@@ -39,10 +44,8 @@ function readLiterals(expression: string, isTrue: boolean): Literal[] {
   // All operands of "and" are true, and all of a false "or" are false. Nested parentheses are not taken apart.
   const operator = isTrue ? 'and' : 'or'
   if (expression.startsWith(`${operator} `) && !/\([^)]*\(/.test(expression)) {
-    const operands = [...expression.matchAll(OPERANDS)]
-      .slice(1)
-      .map(([whole, inner = whole]) => readLiteral(inner, isTrue))
-    return [readLiteral(expression, isTrue), ...operands]
+    const operands = [...expression.matchAll(OPERANDS)].slice(1).map(([whole, inner = whole]) => inner)
+    return [...new Set([expression, ...operands])].map(one => readLiteral(one, isTrue))
   }
   const operands = expression.includes(isTrue ? ' or ' : ' and ') ? [] : expression.split(` ${operator} `)
   return [...new Set([expression, ...operands])].map(one => readLiteral(one, isTrue))

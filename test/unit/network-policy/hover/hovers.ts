@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
-import { openAround } from '../../../../server/src/workspace/around.ts'
 import type { YamlStream } from '../../../../server/src/yaml/document.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
+import { snapshotOf } from '../../../snapshot.ts'
 import { cursorIn } from '../../editing/cursor.ts'
 import { textIn } from '../../ranges.ts'
 
@@ -26,7 +26,7 @@ export function testHovers(title: string, cases: readonly Case[]): void {
         const { text, position } = cursorIn(marked)
         const streams = [text, ...(files ?? [])].map(text => parseStream(text))
         const [stream = parseStream('')] = streams
-        const hover = hoverAt(uriOf(0), stream, position, files && { deployed: deployedFor(streams) })
+        const hover = hoverAt(uriOf(0), stream, position, files && { snapshot: deployedFor(streams) })
         assert.equal(hover && textIn(text, hover.range), on)
         const markdown = hover?.markdown ?? ''
         for (const part of says) assert.ok(markdown.includes(part), `${part}\nis not in\n${markdown}`)
@@ -39,4 +39,4 @@ export function testHovers(title: string, cases: readonly Case[]): void {
 const uriOf = (i: number): string => `file:///${i}.yaml`
 
 const deployedFor = (streams: readonly YamlStream[]) =>
-  openAround(streams.flatMap(({ documents }, i) => documents.map(document => ({ uri: uriOf(i), document }))))
+  snapshotOf(streams.flatMap(({ documents }, i) => documents.map(document => ({ uri: uriOf(i), document }))))

@@ -136,7 +136,7 @@ const blocks: Case[] = [
       `- ip|Block: { cidr: 10.0.0.0/8, except: [${Array.from({ length: 20 }, (_, i) => `10.${2 * i + 1}.0.0/16`).join(', ')}] }`,
     ),
     on: 'ipBlock',
-    says: ['10.30.0.0-10.30.255.255` and 5 more ranges', 'except 10.1.0.0/16, 10.3.0.0/16 and 18 more'],
+    says: ['10.22.0.0-10.22.255.255` and 9 more ranges', 'except 10.1.0.0/16, 10.3.0.0/16 and 18 more'],
   },
   {
     it: 'exceptions that a template fills in are missing from the count',

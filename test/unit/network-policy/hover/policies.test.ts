@@ -99,10 +99,10 @@ const policies: Case[] = [
   },
   {
     it: 'only the first of many rules are told',
-    text: ingress('- ports: [{ port: 80 }]\n'.repeat(11)).replace('ingress:', 'ingr|ess:'),
+    text: ingress('- ports: [{ port: 80 }]\n'.repeat(15)).replace('ingress:', 'ingr|ess:'),
     on: 'ingress',
-    says: ['8. any source: TCP 80', 'And 3 more rules.'],
-    never: ['9. '],
+    says: ['12. any source: TCP 80', 'And 3 more rules.'],
+    never: ['13. '],
   },
   {
     it: 'what a template fills in stays open',

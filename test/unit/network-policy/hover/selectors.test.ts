@@ -53,7 +53,7 @@ const selectors: Case[] = [
     text: policy('podSelector: {|}'),
     files: Array.from({ length: 20 }, (_, i) => pod(`p${i}`, 'app: p')),
     on: '{}',
-    says: ['Pod p0, Pod p1, Pod p2, Pod p3, Pod p4, Pod p5 and 14 more.'],
+    says: ['Pod p0, Pod p1, Pod p2, Pod p3, Pod p4, Pod p5, Pod p6, Pod p7, Pod p8, Pod p9 and 10 more.'],
   },
   {
     it: 'nothing is said of workloads where there are none',

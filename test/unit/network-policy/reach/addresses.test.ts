@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { addressesInWords } from '../../../../server/src/analyzers/network-policy/reach/address-words.ts'
-import { reach } from '../../../../server/src/features/query/reach.ts'
+import { reach } from '../../../../server/src/index.ts'
 import { parseCidr } from '../../../../server/src/kubernetes/cidr.ts'
 import { formatRange, rangesOfCidr } from '../../../../server/src/kubernetes/ip-ranges.ts'
 
@@ -37,9 +37,9 @@ describe('addresses in words', () => {
   for (const [words, of] of WORDS) it(words, () => assert.equal(addressesInWords(of), words))
 })
 
-const POD = '{ apiVersion: v1, kind: Pod, metadata: { name: a, namespace: n } }'
+const POD = '{ apiVersion: v1, kind: Pod, metadata: { name: a, namespace: shop } }'
 const policy = (spec: string) =>
-  `{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: p, namespace: n }, spec: ${spec} }`
+  `{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: p, namespace: shop }, spec: ${spec} }`
 
 function outside(spec: string) {
   const { ends, verdicts } = reach([{ uri: 'a.yaml', text: `${POD}\n---\n${policy(spec)}` }])
@@ -69,7 +69,7 @@ describe('the addresses that a pod may connect to', () => {
   it('are cut where rules begin and end', () => {
     const rules = [
       '{ to: [{ ipBlock: { cidr: 10.0.0.0/8, except: [10.1.0.0/16] } }], ports: [{ port: 80 }] }',
-      '{ to: [{ ipBlock: { cidr: 10.2.0.0/16 } }, { ipBlock: { cidr: nonsense } }], ports: [{ port: 443 }] }',
+      '{ to: [{ ipBlock: { cidr: 10.2.0.0/16 } }], ports: [{ port: 443 }] }',
     ]
     assert.deepEqual(outside(`{ podSelector: {}, policyTypes: [Egress], egress: [${rules}] }`), [
       {

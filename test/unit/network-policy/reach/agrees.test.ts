@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { describe, it } from 'vitest'
-import { createExplainer } from '../../../../server/src/features/query/explain.ts'
-import { reach } from '../../../../server/src/features/query/reach.ts'
 import type { Connection, End, Reach, ReachWorkload, SourceText } from '../../../../server/src/index.ts'
+import { openWorkspace, reach } from '../../../../server/src/index.ts'
 import { allows, policiesOn, rulesOn, tellingAddresses, tellingPorts, verdictOn } from './lookup.ts'
 import { POD_IPS, policies, workloads } from './random-manifests.ts'
 import { OWN, scenarioSets, setsOf } from './sets.ts'
@@ -13,7 +12,7 @@ const PROTOCOLS = ['TCP', 'UDP', 'SCTP'] as const
 /** Asks explain about everything that the matrix tells apart. */
 function assertAgrees(texts: SourceText[]): void {
   const found = reach(texts)
-  const explain = createExplainer(texts)
+  const explain = openWorkspace(texts).explain
   for (const ends of pairsOf(found)) {
     const verdict = verdictOn(found, ends)
     assert(verdict, JSON.stringify(ends))

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import type { Reach } from '../../../../server/src/api/reach.ts'
-import { createReach, READABLE } from '../../../../server/src/features/query/reach.ts'
+import type { Reach, ReachOptions } from '../../../../server/src/api/reach.ts'
+import { runSync } from '../../../../server/src/base/task.ts'
+import { listConnections, READABLE } from '../../../../server/src/features/query/reach.ts'
 import { formatReach } from '../../../../server/src/output/connections/formats.ts'
+import { snapshotOfTexts } from '../../../snapshot.ts'
 
 const COUNT = 400
 
@@ -22,7 +24,9 @@ spec:
 `
 
 const text = Array.from({ length: COUNT }, (_, i) => podWithPolicy(i)).join('---\n')
-const { ask } = createReach([{ uri: 'shop.yaml', text }])
+const snapshot = snapshotOfTexts([{ uri: 'shop.yaml', text }])
+const ask = (options: ReachOptions, mostConnections: number) =>
+  runSync(listConnections(snapshot, { ...options, mostConnections }))
 const all = ask({}, READABLE)
 
 it('Denied pairs neither leave workloads out nor make the answer large', () => {

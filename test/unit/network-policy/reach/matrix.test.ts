@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { reach } from '../../../../server/src/features/query/reach.ts'
-import type { CaseSet, ConnectionCase } from '../connection-cases.ts'
+import { reach } from '../../../../server/src/index.ts'
+import { type CaseSet, type ConnectionCase, TABLE_OPTIONS } from '../connection-cases.ts'
 import { allows, policiesOn, rulesOn, verdictOn } from './lookup.ts'
 import { OWN, type ReadSet, read, SHARED, scenarioSets, setsOf, withTexts } from './sets.ts'
 
 function runs(set: ReadSet): void {
   it(`${set.id} agrees with the table`, () => {
-    const found = reach(set.texts, { namespace: 'default' })
+    const found = reach(set.texts, TABLE_OPTIONS)
     for (const one of set.cases) {
       const verdict = verdictOn(found, one)
       if (!verdict) continue

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { reach } from '../../../../server/src/features/query/reach.ts'
+import { reach } from '../../../../server/src/index.ts'
 import { pictureOf } from '../../../../server/src/output/connections/picture/picture.ts'
 import { reasonInWords } from '../../../../server/src/output/connections/words.ts'
 

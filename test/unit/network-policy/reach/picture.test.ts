@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { reach } from '../../../../server/src/features/query/reach.ts'
 import type { Reach } from '../../../../server/src/index.ts'
+import { reach } from '../../../../server/src/index.ts'
 import {
   type Picture,
   type PictureLimits,

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { completionsAt } from '../../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
-import { openAround } from '../../../../server/src/workspace/around.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
+import { snapshotOf } from '../../../snapshot.ts'
 import { cursorIn } from '../../editing/cursor.ts'
 
 const role = (annotation: string): string => `apiVersion: rbac.authorization.k8s.io/v1
@@ -29,7 +29,7 @@ metadata:
 /** Passes the other documents of the file as its surroundings. */
 function stream(text: string) {
   const documents = parseStream(text).documents.map(document => ({ uri: 'role.yaml', document }))
-  return { stream: parseStream(text), deployed: openAround(documents) }
+  return { stream: parseStream(text), snapshot: snapshotOf(documents) }
 }
 
 function hover(annotation: string): string | undefined {
@@ -41,8 +41,8 @@ function hover(annotation: string): string | undefined {
 /** Labels, and the text that each would leave. */
 function completions(annotation: string): { label: string; text: string }[] {
   const { text, position } = cursorIn(role(annotation))
-  const { stream: read, deployed } = stream(text)
-  return completionsAt('role.yaml', read, position, { deployed }).map(({ label, range, newText }) => {
+  const { stream: read, snapshot } = stream(text)
+  return completionsAt('role.yaml', read, position, { snapshot }).map(({ label, range, newText }) => {
     const line = text.split('\n')[range.start.line] ?? ''
     return { label, text: (line.slice(0, range.start.character) + newText + line.slice(range.end.character)).trim() }
   })

@@ -1,9 +1,10 @@
-import { capital, listAnd } from '../../../base/wording.ts'
+import { capital } from '../../../base/wording.ts'
 import { nameOfGroup } from '../../../kubernetes/api-groups.ts'
 import { resourceFault } from '../../../kubernetes/resource-fault.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { correctItemFix } from '../../lists.ts'
+import { joined } from '../../quoting.ts'
 import { defineListCheck, plainName, type ResourceList, subresourceOf } from '../access-lists.ts'
 import { faultyItems } from '../faulty-items.ts'
 
@@ -65,7 +66,7 @@ export const unknownResource = defineListCheck({
 
 /** "The core group has", "Group "apps" and group "batch" have" */
 function haveGroups({ groups }: ResourceList): string {
-  const names = listAnd(groups.slice(0, 3).map(nameOfGroup))
+  const names = joined(groups, 'and', nameOfGroup)
   return `${capital(names)} ${groups.length > 1 ? 'have' : 'has'}`
 }
 

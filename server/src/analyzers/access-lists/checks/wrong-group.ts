@@ -19,7 +19,7 @@ export const wrongGroup = defineListCheck({
         items.map(({ index, fault }) => ({ index, to: { ...fault, resource: fault.suggestion } })),
       )
       const isCovered = (share: number) =>
-        items.length <= FEW && items.every(({ fault }) => list.isCovered?.(fault.group, fault.suggestion, share))
+        items.every(({ fault }) => list.isCovered?.(fault.group, fault.suggestion, share))
       const severity = isCovered(1) ? 'hint' : isCovered(0.6) ? 'information' : 'warning'
       const isWhole =
         items.length === list.resources.length &&
@@ -37,14 +37,11 @@ export const wrongGroup = defineListCheck({
         }
         const message = isWhole ? 'all' : item !== fault.suggestion ? 'word' : list.isGroupGiven ? 'item' : 'missing'
         const at = atValue(isWhole ? list.groupPath(0) : [...list.path, 'resources', index])
-        // The fix moves all items. It is available at each of a few, and preferred at the first, to be applied once.
+        // The fix moves all items. It is available at each, and preferred at the first, to be applied once.
         const isFirst = index === first.index
-        const own = isFirst || items.length <= FEW ? fixes.map(fix => ({ ...fix, preferred: isFirst })) : []
+        const own = fixes.map(fix => ({ ...fix, preferred: isFirst }))
         report(message, at, data, { fixes: own, severity })
       }
     }
   },
 })
-
-/** Each fix costs a parse of the document. */
-const FEW = 8

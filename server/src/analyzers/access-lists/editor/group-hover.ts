@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { listAnd } from '../../../base/wording.ts'
 import { groupGoneAt, isBuiltInGroup, isExtraGroup, resourcesInGroup, servedAt } from '../../../kubernetes/resources.ts'
@@ -51,15 +52,13 @@ export function groupSuggestion(
   }
 }
 
-const MAX = 14
-
 function resourcesInWords(group: string, version: Minor): string {
   const names = resourcesInGroup(group)
     .filter(resource => servedAt(resource, version))
     .map(({ resource }) => code(resource))
   if (names.length === 0) return 'Not available in this Kubernetes version.'
-  const more = names.length > MAX ? ` and ${names.length - MAX} more` : ''
-  return `Resources: ${names.slice(0, MAX).join(', ')}${more}.`
+  const more = names.length > DISPLAY_LIMITS.items ? ` and ${names.length - DISPLAY_LIMITS.items} more` : ''
+  return `Resources: ${names.slice(0, DISPLAY_LIMITS.items).join(', ')}${more}.`
 }
 
 function movedInWords(group: string): string {

@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { code, escapeMarkdown } from '../../../base/markdown.ts'
 import { shorten } from '../../../base/wording.ts'
 import { serviceAccountOf } from '../../../kubernetes/identities.ts'
@@ -50,8 +51,6 @@ export const knownUsers = (): ValueSuggestion[] => suggestions([...wellKnownUser
 /** The same for groups. */
 export const userGroupSuggestions = (): ValueSuggestion[] => suggestions(wellKnownGroups)
 
-const MAX_LENGTH = 60
-
 function suggestions(list: readonly WellKnownName[]): ValueSuggestion[] {
   const whole = list.filter(({ name, removed }) => !name.includes('<') && removed === undefined)
   const [supported, others] = [true, false].map(isSupported =>
@@ -61,7 +60,7 @@ function suggestions(list: readonly WellKnownName[]): ValueSuggestion[] {
     const detail = known.vendor ?? known.what
     return {
       value: known.name,
-      detail: shorten(detail, MAX_LENGTH),
+      detail: shorten(detail, DISPLAY_LIMITS.valueLength),
       documentation: () => wellKnown(known),
     }
   })

@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { type Minor, minorOf } from '../../../kubernetes/version.ts'
 import { nonResourceURLs, type WellKnownUrl } from '../../../kubernetes/well-known.ts'
@@ -33,8 +34,6 @@ const NO_RESOURCES =
 const beyondSegment = (prefix: string): string =>
   prefix.endsWith('/') || prefix === '' ? '' : `, including ${code(`${prefix}/x`)} and ${code(`${prefix}x`)}`
 
-const MAX = 8
-
 function servedInWords(url: string, version: Minor): string | undefined {
   const served = nonResourceURLs.filter(known => isServed(known, version))
   if (urlPrefix(url) === undefined) {
@@ -44,9 +43,9 @@ function servedInWords(url: string, version: Minor): string | undefined {
   const matched = served.filter(({ path, ruleForm }) => !ruleForm && pathMatches(url, path))
   if (matched.length === 0) return undefined
   const lines = matched
-    .slice(0, MAX)
+    .slice(0, DISPLAY_LIMITS.items)
     .map(known => `- ${code(known.path)}: ${escapeMarkdown(known.what)}${sinceOf(known)}`)
-  const more = matched.length > MAX ? [`- and ${matched.length - MAX} more`] : []
+  const more = matched.length > DISPLAY_LIMITS.items ? [`- and ${matched.length - DISPLAY_LIMITS.items} more`] : []
   return ['Served by kube-apiserver:', ...lines, ...more].join('\n')
 }
 

@@ -1,82 +1,59 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { pathMatches } from '../../access-lists/url-patterns.ts'
-import { groupMatches, isResourceRule, isUrlRule } from '../match/conditions.ts'
+import { resourceCoverage } from '../cover/resources-cover.ts'
+import { ANY_GROUP_SINCE, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 
-/** One way in which a rule matches: one of its entries, with one of its patterns. All conditions of a box must hold. */
-export interface MatchBox {
+export type RequestKind = 'resource' | 'url'
+
+/** The parts of a request that rules compare. */
+export type Part = Exclude<keyof RequestAttributes, 'resourceRequest' | 'apiVersion'>
+
+/** The values that match, for each part. A part without a set matches every value. */
+type Conditions = { readonly [P in Part]?: ReadonlySet<string> | undefined }
+
+/** One way in which a rule matches: one of its entries, with one of its patterns. Its parts are independent. */
+export interface MatchBox extends Conditions {
   rule: AuditRule
-  entry?: GroupResources
-  /** "pods/log"; without one, the whole group. */
-  pattern?: string
 }
 
-/** The boxes that can match resource requests or URL requests, in the order of the rules. */
-export const boxesOf = (rules: readonly AuditRule[], kind: 'resource' | 'url'): MatchBox[] =>
+/** The boxes that can match requests of one kind, in the order of the rules. */
+export const boxesOf = (rules: readonly AuditRule[], kind: RequestKind, version: Minor): MatchBox[] =>
   rules.flatMap((rule): MatchBox[] => {
-    if (kind === 'url') return isResourceRule(rule) ? [] : [{ rule }]
-    if (isUrlRule(rule)) return []
-    if (rule.resources.length === 0) return [{ rule }]
-    return rule.resources.flatMap(entry =>
-      entry.resources.length === 0 ? [{ rule, entry }] : entry.resources.map(pattern => ({ rule, entry, pattern })),
-    )
+    if (kind === 'url' ? isResourceRule(rule) : isUrlRule(rule)) return []
+    const box = { rule, user: setOf(rule.users), groups: setOf(rule.userGroups), verb: setOf(rule.verbs) }
+    if (kind === 'url') return [{ ...box, path: setOf(rule.nonResourceURLs) }]
+    const namespace = setOf(rule.namespaces)
+    const targets = rule.resources.length === 0 ? [{}] : rule.resources.flatMap(entry => targetsOf(entry, version))
+    return targets.map(target => Object.assign({ namespace }, box, target))
   })
 
-/** One part of a request, and what boxes require of it. */
-export interface Dimension {
-  /** Whether the box requires anything here. */
-  isFree(box: MatchBox): boolean
-  holds(box: MatchBox, request: RequestAttributes): boolean
-}
-
-const listed = (list: 'verbs' | 'namespaces', part: 'verb' | 'namespace'): Dimension => ({
-  isFree: ({ rule }) => rule[list].length === 0,
-  holds: ({ rule }, request) => rule[list].length === 0 || rule[list].includes(request[part]),
-})
-
-/** The two parts of a pattern; undefined matches everything. See `resourceMatches`. */
-function splitPattern(pattern: string | undefined): [resource: string | undefined, subresource: string | undefined] {
-  if (pattern === undefined || pattern === '*') return [undefined, undefined]
-  const slash = pattern.indexOf('/')
-  if (slash < 0) return [pattern, '']
-  const [resource, subresource] = [pattern.slice(0, slash), pattern.slice(slash + 1)]
-  return subresource === '*' ? [resource, undefined] : [resource === '*' ? undefined : resource, subresource]
-}
-
-export const SENDER: Dimension = {
-  isFree: ({ rule }) => rule.users.length + rule.userGroups.length === 0,
-  holds: ({ rule: { users, userGroups } }, { user, groups }) =>
-    (users.length === 0 || (user !== undefined && users.includes(user))) &&
-    (userGroups.length === 0 || groups.some(group => userGroups.includes(group))),
-}
-
-export const VERB = listed('verbs', 'verb')
-export const NAMESPACE = listed('namespaces', 'namespace')
-
-export const API_GROUP = (version: Minor): Dimension => ({
-  isFree: ({ entry }) => entry === undefined,
-  holds: ({ entry }, { apiGroup }) => entry === undefined || groupMatches(entry.group, apiGroup, version),
-})
-
-export const RESOURCE: Dimension = {
-  isFree: ({ pattern }) => splitPattern(pattern)[0] === undefined,
-  holds: ({ pattern }, { resource }) => [undefined, resource].includes(splitPattern(pattern)[0]),
-}
-
-export const SUBRESOURCE: Dimension = {
-  isFree: ({ pattern }) => splitPattern(pattern)[1] === undefined,
-  holds: ({ pattern }, { subresource }) => [undefined, subresource].includes(splitPattern(pattern)[1]),
-}
+const setOf = (values: readonly string[]) => (values.length === 0 ? undefined : new Set(values))
 
 /** An entry without resources ignores its resourceNames. */
-export const NAME: Dimension = {
-  isFree: ({ entry, pattern }) => pattern === undefined || !entry?.resourceNames.length,
-  holds: ({ entry, pattern }, { name }) =>
-    pattern === undefined || !entry?.resourceNames.length || entry.resourceNames.includes(name),
+function targetsOf({ group, resources, resourceNames }: GroupResources, version: Minor): Conditions[] {
+  const apiGroup = group === '*' && version >= ANY_GROUP_SINCE ? undefined : new Set([group])
+  if (resources.length === 0) return [{ apiGroup }]
+  const name = setOf(resourceNames)
+  return resources.flatMap(resourceCoverage).map(form => ({
+    apiGroup,
+    name,
+    resource: 'resource' in form ? new Set([form.resource]) : undefined,
+    subresource: 'subresource' in form ? new Set([form.subresource]) : undefined,
+  }))
 }
 
-export const URL_PATH: Dimension = {
-  isFree: ({ rule }) => !isUrlRule(rule),
-  holds: ({ rule }, { path }) => !isUrlRule(rule) || rule.nonResourceURLs.some(url => pathMatches(url, path)),
+/** Whether one part of the request is in the box. */
+export function matchesPart(box: MatchBox, part: Part, request: RequestAttributes): boolean {
+  const values = box[part]
+  if (values === undefined) return true
+  if (part === 'groups') return request.groups.some(group => values.has(group))
+  if (part === 'path') return [...values].some(url => pathMatches(url, request.path))
+  const value = request[part]
+  return value !== undefined && values.has(value)
 }
+
+/** The values that the boxes name for a part. The boxes of a rule share their sets. */
+export const listedIn = (boxes: readonly MatchBox[], part: Part): string[] =>
+  [...new Set(boxes.map(box => box[part]))].flatMap(values => [...(values ?? [])])

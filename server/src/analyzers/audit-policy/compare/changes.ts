@@ -1,86 +1,119 @@
 import type { AuditOutcome } from '../../../api/explanation.ts'
-import type { ApiRequest } from '../../../api/request.ts'
-import { groupBy } from '../../../base/group-by.ts'
-import { resourceIn, resourcesInGroup, resourcesNamed } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
-import { type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
 import { operations } from '../coverage/operations.ts'
+import { ruleMatches } from '../evaluate/conditions.ts'
+import { outcomeFor, ruleOutcome } from '../evaluate/evaluate.ts'
 import { LEVELS, STAGES } from '../levels.ts'
-import { ruleMatches } from '../match/conditions.ts'
-import { outcomeFor, ruleOutcome } from '../match/evaluate.ts'
-import type { AuditPolicy } from '../model.ts'
-import * as part from './boxes.ts'
-import { distinctRequests } from './distinct-requests.ts'
-import { sendersFor } from './senders.ts'
-import { OBJECT, resourceStages, URL, urlStages } from './stages.ts'
+import type { AuditPolicy, AuditRule } from '../model.ts'
+import { allRequests } from './all-requests.ts'
+import { boxesOf } from './boxes.ts'
+import { commonRequests } from './common-requests.ts'
+import { distinctRequests, type RequestVisitor } from './distinct-requests.ts'
 
 /** A request that two policies record differently. */
 export interface OutcomeChange {
-  request: ApiRequest
+  request: RequestAttributes
   before: AuditOutcome
   after: AuditOutcome
+  /** The deciding rule of each policy, if there is one. */
+  rules: readonly (AuditRule | undefined)[]
+}
+
+type Policies = readonly [before: AuditPolicy, after: AuditPolicy]
+
+const KINDS = ['resource', 'url'] as const
+
+/**
+ * One request for each pair of rules that record requests differently. [] proves that every request is recorded in the
+ * same way. undefined if the policies are too different to decide.
+ */
+export function outcomeChanges(before: AuditPolicy, after: AuditPolicy, version: Minor): OutcomeChange[] | undefined {
+  const policies = [before, after] as const
+  const changed = changedRules(policies)
+  const changes = new Map<string, OutcomeChange>()
+  const visitor: RequestVisitor = {
+    isWanted: rule => changed.has(rule),
+    visit(request, rules) {
+      const change = changeOf(policies, request, rules)
+      if (change && !changes.has(pairOf(change))) changes.set(pairOf(change), change)
+    },
+  }
+  const isComplete = KINDS.every(kind => {
+    const boxes = policies.map(({ rules }) => boxesOf(rules, kind, version))
+    return distinctRequests(boxes, allRequests(kind), visitor)
+  })
+  return isComplete ? [...changes.values()] : undefined
+}
+
+/** The same changes for people: lost events first, and with an operation that matters or a common request if there is one. */
+export function withExamples(changes: readonly OutcomeChange[], policies: Policies, version: Minor): OutcomeChange[] {
+  const open = new Map(changes.map(change => [pairOf(change), change]))
+  const found: OutcomeChange[] = []
+  const changed = changedRules(policies)
+  const rulesOfOpen = () => new Set([...open.values()].flatMap(({ rules }) => rules))
+  let wanted = rulesOfOpen()
+  const visitor: RequestVisitor = {
+    isWanted: rule => changed.has(rule) && wanted.has(rule),
+    visit(request, rules) {
+      const change = changeOf(policies, request, rules)
+      if (!change || !open.delete(pairOf(change))) return
+      found.push(change)
+      wanted = rulesOfOpen()
+    },
+  }
+  for (const { request } of operations().flatMap(({ requests }) => requests)) {
+    const rules = policies.map(policy => policy.rules.find(rule => ruleMatches(rule, request, version)))
+    visitor.visit(request, rules)
+  }
+  for (const kind of KINDS) {
+    const boxes = policies.map(({ rules }) => boxesOf(rules, kind, version))
+    distinctRequests(boxes, commonRequests(kind, version), visitor)
+  }
+  return [...found, ...open.values()].sort((a, b) => lossOf(b) - lossOf(a))
 }
 
 /**
- * One example for each pair of rules that record requests differently, lost events first. [] proves that every request is recorded in the same
- * way. undefined if the policies are too different to decide.
+ * All rules except those that both policies have in the same order. If such rules decide a request in both policies,
+ * they are the same rule, so only the others have to be searched.
  */
-export function outcomeChanges(before: AuditPolicy, after: AuditPolicy, version: Minor): OutcomeChange[] | undefined {
-  const policies = [before, after]
-  const rules = policies.flatMap(policy => policy.rules)
-  const senders = sendersFor(rules)
-  // The operations that matter are the best examples.
-  let all = operations().flatMap(({ requests }) => requests.map(({ request }) => request))
-  for (const kind of ['resource', 'url'] as const) {
-    const boxes = policies.map(policy => part.boxesOf(policy.rules, kind))
-    const stages = senders && (kind === 'resource' ? resourceStages : urlStages)(rules, version, senders)
-    const requests = stages && distinctRequests(boxes, stages, kind === 'resource' ? OBJECT : URL)
-    if (!requests) return undefined
-    all = all.concat(requests)
+function changedRules([before, after]: Policies): ReadonlySet<AuditRule | undefined> {
+  const textsOf = (policy: AuditPolicy) =>
+    policy.rules.map(rule => JSON.stringify([policy.omitStages, policy.omitManagedFields, serializeRule(rule)]))
+  const [old, now] = [textsOf(before), textsOf(after)]
+  const changed = new Set<AuditRule | undefined>([...before.rules, ...after.rules])
+  let next = 0
+  for (const [i, text] of old.entries()) {
+    const at = now.indexOf(text, next)
+    if (at < 0) continue
+    changed.delete(before.rules[i])
+    changed.delete(after.rules[at])
+    next = at + 1
   }
-  const compare = (request: RequestAttributes) => {
-    const [old, now] = [recorded(before, request, version), recorded(after, request, version)]
-    return {
-      request,
-      before: old,
-      after: now,
-      rules: isSameRecord(old, now) ? '' : `${old.ruleIndex} ${now.ruleIndex}`,
-    }
-  }
-  const changes = [...groupBy(all.map(compare), ({ rules }) => rules)].flatMap(([rules, same]) => {
-    const first = same.find(({ request }) => resourceIn(request.apiGroup, request.resource)) ?? same[0]
-    if (rules === '' || !first) return []
-    const { request, before, after } = compare(
-      realRequests(first.request).find(one => compare(one).rules === rules) ?? first.request,
-    )
-    return [{ request: toApiRequest(request), before, after }]
-  })
-  return changes.sort((a, b) => lossOf(b) - lossOf(a))
+  return changed
 }
 
-/** Similar requests that clients send: for a resource that exists, with a namespace and a name only where it has them. */
-function realRequests(request: RequestAttributes): RequestAttributes[] {
-  if (!request.resourceRequest) return []
-  const own = resourceIn(request.apiGroup, request.resource)
-  const name = ['list', 'watch'].includes(request.verb) ? '' : request.name
-  return (own ? [own] : [...resourcesNamed(request.resource), ...resourcesInGroup(request.apiGroup)]).map(
-    ({ group, resource, namespaced }) => ({
-      ...request,
-      apiGroup: group,
-      resource,
-      name,
-      namespace: namespaced ? request.namespace : '',
-    }),
-  )
+export const serializeRule = (rule: AuditRule): string =>
+  JSON.stringify([
+    ...[rule.level, rule.users, rule.userGroups, rule.verbs, rule.namespaces, rule.nonResourceURLs],
+    ...[rule.omitStages, rule.omitManagedFields, rule.incomplete],
+    rule.resources.map(({ group, resources, resourceNames }) => [group, resources, resourceNames]),
+  ])
+
+function changeOf(
+  policies: Policies,
+  request: RequestAttributes,
+  rules: readonly (AuditRule | undefined)[],
+): OutcomeChange | undefined {
+  const recorded = (i: 0 | 1) => outcomeFor(ruleOutcome(policies[i], rules[i]), request)
+  const change = { request, rules, before: recorded(0), after: recorded(1) }
+  return isSameRecord(change.before, change.after) ? undefined : change
 }
+
+const pairOf = ({ before, after }: OutcomeChange): string => `${before.ruleIndex} ${after.ruleIndex}`
 
 const lossOf = ({ before, after }: OutcomeChange): number =>
   after.events?.length === 0 ? 2 : Math.sign(LEVELS.indexOf(before.level) - LEVELS.indexOf(after.level))
-
-function recorded(policy: AuditPolicy, request: RequestAttributes, version: Minor): AuditOutcome {
-  const rule = policy.rules.find(one => ruleMatches(one, request, version))
-  return outcomeFor(ruleOutcome(policy, rule), request)
-}
 
 /** What the levels of a change do not show. */
 export function changeDetail({ before, after }: OutcomeChange): string | undefined {

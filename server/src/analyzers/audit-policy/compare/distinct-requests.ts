@@ -1,96 +1,94 @@
+/**
+ * The one method for "which requests reach this rule". The parts of a request are chosen one after the other, and each
+ * choice removes the boxes that no longer match. Choices that leave the same boxes are followed once, and a box that
+ * certainly matches replaces all later ones, so there are few classes. The result is exact. Comparisons, examples and the
+ * safety of fixes all use it; only `cover/` is separate, because it runs after each key press.
+ */
+import { INPUT_LIMITS } from '../../../base/limits.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import type { Dimension, MatchBox } from './boxes.ts'
+import type { AuditRule } from '../model.ts'
+import { type MatchBox, matchesPart, type Part } from './boxes.ts'
 
-/** The values of one part of a request, the most common first. */
-export interface Stage extends Dimension {
-  values: readonly Partial<RequestAttributes>[]
-  /** Values with different kinds are never the same, because different events are logged for them. */
-  kindOf?(value: Partial<RequestAttributes>): string
-  /** Whether such a request can exist. */
-  isPossible?(request: RequestAttributes): boolean
-  /** Whether people know such requests. Others are only examples if nothing else is. */
-  isUsual?(request: RequestAttributes): boolean
-}
-
-/** Requests for which the same boxes can still match. */
-interface State {
-  /** One bit for each box, for each policy. */
-  alive: readonly bigint[]
-  kinds: string
+/** A request of which the first parts are chosen. */
+export interface SearchState {
   request: RequestAttributes
+  /** The boxes that can still match, for each policy. */
+  alive: readonly (readonly MatchBox[])[]
+  /** Those of them that are searched for. */
+  wanted: readonly MatchBox[]
 }
 
-/** The most steps, which take about a second. */
-const MAX_STEPS = 400_000
+/** The requests among which to search. */
+export interface RequestSpace {
+  start: RequestAttributes
+  parts: readonly Part[]
+  /** The request with each value of a part that the boxes can distinguish, the best example first. */
+  choices(part: Part, state: SearchState): Iterable<RequestAttributes>
+  /** Whether the request, with this part chosen last, is in the space. */
+  contains(part: Part, request: RequestAttributes): boolean
+  /** Requests with different keys stay apart even in the same boxes: their later parts or their events can differ. */
+  keyOf(request: RequestAttributes): string
+}
+
+export interface RequestVisitor {
+  /** Whether the requests that a rule decides are of interest. It can become false during the search. */
+  isWanted(rule: AuditRule): boolean
+  /** `rules` has the deciding rule of each policy, if there is one. */
+  visit(request: RequestAttributes, rules: readonly (AuditRule | undefined)[]): void
+}
+
+/** Choosing a value takes about as long as comparing it with this number of boxes. */
+const CHOICE = 15
 
 /**
- * One request for each class that the policies can distinguish; undefined if there are too many. The parts of a request are
- * chosen one after the other. Choices that leave the same boxes are one state, and a box that certainly matches
- * replaces all later ones, so there are few states.
+ * Visits the first request of each class that the policies distinguish, if a wanted rule decides it in one of them.
+ * Returns false if there are too many classes to visit all of them.
  */
 export function distinctRequests(
   policies: readonly (readonly MatchBox[])[],
-  stages: readonly Stage[],
-  start: RequestAttributes,
-): RequestAttributes[] | undefined {
-  let steps = 0
-  let states: State[] = [{ alive: policies.map(boxes => (1n << BigInt(boxes.length)) - 1n), kinds: '', request: start }]
-  for (const [i, stage] of stages.entries()) {
-    const later = stages.slice(i + 1)
-    const certain = policies.map(boxes => maskOf(boxes, box => later.every(one => one.isFree(box))))
-    const choices = choicesOf(policies, stage, start)
-    const next = new Map<string, State>()
-    for (const { alive, kinds, request } of states) {
-      for (const { values, kind, masks } of choices) {
-        if (++steps > MAX_STEPS) return undefined
-        const chosen = exampleOf(values, request, stage)
-        if (!chosen) continue
-        const left = alive.map((bits, p) => untilFirst(bits & (masks[p] ?? 0n), certain[p] ?? 0n))
-        const key = [kinds, kind, ...left.map(bits => bits.toString(32))].join(' ')
-        if (!next.has(key)) next.set(key, { alive: left, kinds: `${kinds} ${kind}`, request: chosen })
-      }
+  space: RequestSpace,
+  { isWanted, visit }: RequestVisitor,
+): boolean {
+  const isWantedBox = (box: MatchBox) => isWanted(box.rule)
+  const numbers = new Map(policies.flat().map((box, number) => [box, number]))
+  const seen = new Set<string>()
+  let comparisons = 0
+
+  function search(depth: number, request: RequestAttributes, alive: SearchState['alive']): boolean {
+    const wanted = alive.flatMap(boxes => boxes.filter(isWantedBox))
+    if (wanted.length === 0) return true
+    const [part, ...later] = space.parts.slice(depth)
+    if (part === undefined) {
+      const rules = alive.map(([first]) => first?.rule)
+      visit(request, rules)
+      return true
     }
-    states = [...next.values()]
+    for (const next of space.choices(part, { request, alive, wanted })) {
+      if (comparisons > INPUT_LIMITS.auditComparisons) return false
+      const isOfInterest = wanted.some(box => matchesPart(box, part, next) && isWantedBox(box))
+      comparisons += CHOICE + (isOfInterest ? alive.reduce((sum, { length }) => sum + length, 0) : wanted.length)
+      if (!isOfInterest || !space.contains(part, next)) continue
+      const left = alive.map(boxes => remainingBoxes(boxes, part, later, next))
+      // The possible groups depend on the user.
+      const own = part === 'user' ? next.user : space.keyOf(next)
+      const key = JSON.stringify([depth, own, left.map(boxes => boxes.map(box => numbers.get(box)))])
+      if (seen.has(key)) continue
+      seen.add(key)
+      if (!search(depth + 1, next, left)) return false
+      if (!wanted.some(isWantedBox)) break
+    }
+    return true
   }
-  return states.map(({ request }) => request)
+  return search(0, space.start, policies)
 }
 
-/** Values that no box distinguishes. */
-interface ValueChoice {
-  values: Partial<RequestAttributes>[]
-  kind: string
-  masks: readonly bigint[]
-}
-
-function choicesOf(policies: readonly (readonly MatchBox[])[], stage: Stage, start: RequestAttributes): ValueChoice[] {
-  const choices = new Map<string, ValueChoice>()
-  for (const value of stage.values) {
-    const request = { ...start, ...value }
-    const masks = policies.map(boxes => maskOf(boxes, box => stage.holds(box, request)))
-    const kind = stage.kindOf?.(value) ?? ''
-    const key = [kind, ...masks.map(bits => bits.toString(32))].join(' ')
-    const known = choices.get(key)
-    if (known) known.values.push(value)
-    else choices.set(key, { values: [value], kind, masks })
+/** The boxes that match the part, up to the first one that matches whatever the later parts are. */
+function remainingBoxes(boxes: readonly MatchBox[], part: Part, later: readonly Part[], request: RequestAttributes) {
+  const left: MatchBox[] = []
+  for (const box of boxes) {
+    if (!matchesPart(box, part, request)) continue
+    left.push(box)
+    if (later.every(one => box[one] === undefined)) break
   }
-  return [...choices.values()]
-}
-
-function exampleOf(values: Stage['values'], request: RequestAttributes, stage: Stage): RequestAttributes | undefined {
-  const possible = values.map(value => ({ ...request, ...value })).filter(one => stage.isPossible?.(one) ?? true)
-  return possible.find(one => stage.isUsual?.(one) ?? true) ?? possible[0]
-}
-
-const maskOf = (boxes: readonly MatchBox[], isIn: (box: MatchBox) => boolean): bigint =>
-  BigInt(
-    `0b0${[...boxes]
-      .reverse()
-      .map(box => (isIn(box) ? 1 : 0))
-      .join('')}`,
-  )
-
-/** The boxes up to the first one that certainly matches. */
-function untilFirst(alive: bigint, certain: bigint): bigint {
-  const sure = alive & certain
-  return sure === 0n ? alive : alive & (((sure & -sure) << 1n) - 1n)
+  return left
 }

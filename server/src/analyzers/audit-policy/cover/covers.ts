@@ -1,7 +1,7 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { urlPrefix } from '../../access-lists/url-patterns.ts'
-import { isResourceRule, isUrlRule } from '../match/conditions.ts'
+import { isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule } from '../model.ts'
 import { resourcesCover } from './resources-cover.ts'
 import { verbsOfRule } from './verbs-of.ts'
@@ -48,17 +48,14 @@ function coversUrls(a: AuditRule, b: AuditRule): boolean {
   return !isUrlRule(a) || urlsCover(a.nonResourceURLs, isUrlRule(b) ? b.nonResourceURLs : ['*'])
 }
 
-/** Up to this number of pairs, comparing them is faster than creating a set. */
-const SMALL = 64
-
 /**
  * For lists of which a request must have one string: whether `a` contains all of `b`. An empty list sets no condition.
  */
 function textsCover(a: readonly string[], b: readonly string[]): boolean {
   if (a.length === 0) return true
   if (b.length === 0) return false
-  const known = a.length * b.length > SMALL ? new Set(a) : undefined
-  return b.every(text => (known ? known.has(text) : a.includes(text)) && !hasPlaceholder(text))
+  const known = new Set(a)
+  return b.every(text => known.has(text) && !hasPlaceholder(text))
 }
 
 /** Whether each path that an entry of `b` matches is matched by one of `a`. */

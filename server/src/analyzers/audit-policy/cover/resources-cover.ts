@@ -1,35 +1,19 @@
+import { groupBy } from '../../../base/group-by.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { ANY_GROUP_SINCE } from '../match/conditions.ts'
+import { ANY_GROUP_SINCE } from '../evaluate/conditions.ts'
 import type { GroupResources } from '../model.ts'
 
-/**
- * Rules with more pairs of a resource and a name are assumed not to cover each other: comparing them would take too
- * long.
- */
-const MAX_PAIRS = 10_000
-
 /** Whether each request that an entry of `b` matches is matched by one of `a`; an empty list sets no condition. */
-export const resourcesCover = (a: readonly GroupResources[], b: readonly GroupResources[], version: Minor): boolean =>
-  resourceCoverer(a, version)(b)
-
-/** `resourcesCover` for many `b`. */
-export function resourceCoverer(
-  a: readonly GroupResources[],
-  version: Minor,
-): (b: readonly GroupResources[]) => boolean {
-  if (a.length === 0) return () => true
+export function resourcesCover(a: readonly GroupResources[], b: readonly GroupResources[], version: Minor): boolean {
+  if (a.length === 0) return true
   const covered = coveredNames(a)
   const anyGroup = version >= ANY_GROUP_SINCE
-  return b => {
-    if (b.length === 0) return anyGroup && coversNames(covered, keysFor(EVERYTHING, '*', true), [])
-    if (pairsOf(b) > MAX_PAIRS) return false
-    const parts = b.flatMap(entry => coveredPatterns(entry, [EVERYTHING]))
-    return (
-      parts.length > 0 &&
-      parts.every(part => coversNames(covered, keysFor(part.reach, part.group, anyGroup), part.names))
-    )
-  }
+  if (b.length === 0) return anyGroup && coversNames(covered, keysFor(EVERYTHING, '*', true), [])
+  const parts = b.flatMap(entry => coveredPatterns(entry, [EVERYTHING]))
+  return (
+    parts.length > 0 && parts.every(part => coversNames(covered, keysFor(part.reach, part.group, anyGroup), part.names))
+  )
 }
 
 /** One pattern of an entry; without names it matches any name. */
@@ -54,27 +38,16 @@ function coveredPatterns(entry: GroupResources, unknown: ResourceCoverage[]): Co
   )
 }
 
-const pairsOf = (entries: readonly GroupResources[]): number =>
-  entries.reduce((sum, { resources, resourceNames }) => sum + resources.length * resourceNames.length, 0)
-
-/** The names that are covered, by group and reach. */
-type CoveredNames = ReadonlyMap<string, 'any' | ReadonlySet<string>>
+/** The names of each entry, by group and reach. An empty set matches any name. The patterns of an entry share one set. */
+type CoveredNames = ReadonlyMap<string, readonly { names: ReadonlySet<string> }[]>
 
 function coveredNames(entries: readonly GroupResources[]): CoveredNames {
-  const coverage = new Map<string, 'any' | Set<string>>()
-  const withNames = pairsOf(entries) <= MAX_PAIRS
-  for (const entry of entries.filter(({ group }) => !hasPlaceholder(group))) {
-    for (const { group, reach, names } of coveredPatterns(entry, [])) {
-      const key = coverageKey(group, reach)
-      const known = coverage.get(key) ?? new Set()
-      if (names.length === 0) coverage.set(key, 'any')
-      else if (known !== 'any' && withNames) {
-        for (const name of names) known.add(name)
-        coverage.set(key, known)
-      }
-    }
-  }
-  return coverage
+  const patterns = entries.flatMap(entry => {
+    if (hasPlaceholder(entry.group)) return []
+    const names = new Set(entry.resources.length === 0 ? [] : entry.resourceNames)
+    return coveredPatterns(entry, []).map(({ group, reach }) => ({ key: coverageKey(group, reach), names }))
+  })
+  return groupBy(patterns, ({ key }) => key)
 }
 
 const coverageKey = (group: string, reach: ResourceCoverage): string => {
@@ -96,14 +69,15 @@ function keysFor(reach: ResourceCoverage, group: string, anyGroup: boolean): str
 }
 
 function coversNames(coverage: CoveredNames, keys: readonly string[], names: readonly string[]): boolean {
-  const found = keys.map(key => coverage.get(key))
-  if (found.includes('any')) return true
-  const named = found.filter(names => names instanceof Set)
-  return names.length > 0 && names.every(name => !hasPlaceholder(name) && named.some(one => one.has(name)))
+  const named = keys.map(key => coverage.get(key) ?? [])
+  const some = (isIn: (listed: ReadonlySet<string>) => boolean) =>
+    named.some(entries => entries.some(entry => isIn(entry.names)))
+  if (some(({ size }) => size === 0)) return true
+  return names.length > 0 && names.every(name => !hasPlaceholder(name) && some(listed => listed.has(name)))
 }
 
 /** What one item of `resources` matches; a pattern such as star-slash-star has several forms. */
-export type ResourceCoverage =
+type ResourceCoverage =
   | { form: 'everything' }
   /** One resource, or one subresource of it; `subresource` is "" for the resource itself. */
   | { form: 'exact'; resource: string; subresource: string }

@@ -1,7 +1,7 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { urlPrefix } from '../../access-lists/url-patterns.ts'
-import { groupMatches, isResourceRule, isUrlRule } from '../match/conditions.ts'
+import { groupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 import { resourceCoverage } from './resources-cover.ts'
 import { verbsOfRule } from './verbs-of.ts'

@@ -5,7 +5,7 @@ import type { AuditRule } from '../model.ts'
  * Every verb that a resource request may have (RequestInfo, k8s.io/apiserver pkg/endpoints/request): "" for an
  * HTTP method without a verb, proxy and watch for the old paths of that name.
  */
-export const RESOURCE_VERBS: readonly string[] = [
+const RESOURCE_VERBS: readonly string[] = [
   'get',
   'list',
   'watch',
@@ -28,5 +28,5 @@ export function verbsOfRule(kind: 'resource' | 'url', rule: AuditRule): readonly
   return rule.verbs.every(isSuggested) ? rule.verbs : rule.verbs.filter(isSuggested)
 }
 
-const isCarried = (kind: 'resource' | 'url', verb: string): boolean =>
+export const isCarried = (kind: 'resource' | 'url', verb: string): boolean =>
   kind === 'resource' ? RESOURCE_VERBS.includes(verb) : URL_VERB.test(verb)

@@ -13,9 +13,6 @@ export interface NamedScope {
   namespace: string | undefined
 }
 
-/** Each scope is tried with all operations, so their number is limited. */
-const MAX = 40
-
 /** The users and groups of the administrator's kubeconfig in kubeadm, K3s, OpenShift and RKE. */
 export const isAdministrator = (name = ''): boolean =>
   /^(?:kubernetes-admin|kube[:-]admin|system:(?:admin|masters)|(?:kubeadm|system):cluster-admins)$/.test(name)
@@ -35,8 +32,7 @@ export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedS
       const flags = `--as ${user ?? 'alice'}${group ? ` --as-group ${group}` : ''}`
       const isForOthers = !user && rule.users.length > 0
       return !isForOthers && (user || group || namespace) ? [{ rule, name: user ?? group, flags, namespace }] : []
-    })
-    .slice(0, MAX),
+    }),
 )
 
 /** What a person does with resources in the operations, and the words around the namespace. */

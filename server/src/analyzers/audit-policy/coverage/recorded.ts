@@ -3,9 +3,9 @@ import { memoizeByObject, once } from '../../../base/memoize.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { normalizeRequest } from '../../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
-import { isUncertain } from '../match/answer.ts'
-import { CONDITIONS } from '../match/conditions.ts'
-import { compileRules, type RuleOutcome } from '../match/evaluate.ts'
+import { isUncertain } from '../evaluate/answer.ts'
+import { CONDITIONS, ruleMatches, senderMatches } from '../evaluate/conditions.ts'
+import { compileRules, type RuleOutcome, ruleOutcome } from '../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 import { namedScopes, requestsIn } from './named-scopes.ts'
 import { type Operation, operations, type TypicalRequest } from './operations.ts'
@@ -51,13 +51,25 @@ export function blindSpots(policy: AuditPolicy, version: Minor) {
 
 /** What rules drop of the operations for the people and in the namespaces that they name. */
 export function droppedInScopes(policy: AuditPolicy, version: Minor) {
-  const evaluate = compileRules(policy, version)
-  return namedScopes(policy.rules).map(scope => ({
-    ...scope,
-    dropped: requestsIn(scope)
-      .map(({ operation, request }): RecordedOperation => ({ operation, request, outcome: evaluate(request.request) }))
-      .filter(({ outcome }) => outcome.ruleIndex === scope.rule.index && isCertain(policy, outcome)),
-  }))
+  return namedScopes(policy.rules).map(scope => {
+    const { rule } = scope
+    const outcome = ruleOutcome(policy, rule)
+    const matching = isCertain(policy, outcome)
+      ? requestsIn(scope).filter(({ request }) => ruleMatches(rule, request.request, version))
+      : []
+    // Most earlier rules are for other senders or namespaces, so they are not compared with each request.
+    const [sample] = matching
+    const namespaces = new Set(matching.map(({ request }) => request.request.namespace))
+    const rivals = policy.rules.filter(
+      other =>
+        sample !== undefined &&
+        other.index < rule.index &&
+        senderMatches(other, sample.request.request) &&
+        (other.namespaces.length === 0 || other.namespaces.some(name => namespaces.has(name))),
+    )
+    const dropped = matching.filter(({ request }) => !rivals.some(one => ruleMatches(one, request.request, version)))
+    return { ...scope, dropped: dropped.map((one): RecordedOperation => ({ ...one, outcome })) }
+  })
 }
 
 const firstUncertain = memoizeByObject((rules: AuditPolicy['rules']): number => rules.findIndex(isUncertain))

@@ -1,42 +1,42 @@
 import type { ApiRequest } from '../../../api/request.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
+import { CAVEATS, isLevelOpen } from '../../audit-caveats.ts'
 import type { CheckContext } from '../../context.ts'
 import type { Editing, Outline, Template } from '../../editing.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
+import { exampleFor } from '../compare/examples.ts'
+import { ownNamesIn } from '../compare/own-names.ts'
 import type { AuditRule } from '../model.ts'
-import { exampleFor } from '../sample/example-request.ts'
-import { ownNamesIn } from '../sample/own-names.ts'
 import { hover } from './hover.ts'
-import { isLikely } from './likely.ts'
 import { policyOf } from './policy-of.ts'
 import { values } from './values.ts'
 
 /** Shown at the end of a line: "Metadata · rule 2 of 9". A dependency on template values comes first. */
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'audit-policy') return explanation.verdict()
-  const { outcome, object, isOpen } = explanation
+  const { outcome, object } = explanation
   const policy = policyOf(object)
   const count = policy.rules.length
   const rule = policy.rules[outcome.ruleIndex]
   const found = rule
     ? `${levelInWords(rule.level, outcome.level)} · rule ${rule.index + 1} of ${count}`
     : 'not logged · no rule matches'
-  if (isOpen) return `depends; otherwise ${found}`
+  if (outcome.dependsOn.includes(CAVEATS.rejected)) return `rejected policy; otherwise ${found}`
+  if (isLevelOpen(outcome)) return `depends; otherwise ${found}`
   return policy.incomplete ? `${found}, as written` : found
 }
 
 /** An invalid level counts as None in an outcome. */
 const levelInWords = (written: string, level: string): string => (written === level ? level : 'no known level')
 
-const MAX = 8
-
 /** An example request for each of the first rules that a request can reach. */
 function examples(object: KubernetesObject, { version, deployed }: CheckContext): ApiRequest[] {
-  const policy = policyOf(object, MAX)
+  const policy = policyOf(object, DISPLAY_LIMITS.items)
   const own = deployed?.().cluster.memo(ownNamesIn)
-  return policy.rules.flatMap(({ index }) => exampleFor(policy, index, version, isLikely, own) ?? [])
+  return policy.rules.flatMap(({ index }) => exampleFor(policy, index, version, own).request ?? [])
 }
 
 /**

@@ -12,15 +12,14 @@ import { nameHover, resourceHover } from '../../access-lists/editor/resource-hov
 import { urlHover } from '../../access-lists/editor/url-hover.ts'
 import type { CheckContext } from '../../context.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
-import { coveringFinder } from '../cover/first-covering.ts'
+import { exampleFor } from '../compare/examples.ts'
+import { firstCoveringRule } from '../cover/first-covering.ts'
 import { uncoveredRequest } from '../cover/uncovered-request.ts'
+import { isUncertain } from '../evaluate/answer.ts'
+import { levelOf } from '../evaluate/evaluate.ts'
 import { LEVEL_WORDS } from '../levels.ts'
 import { POLICY_FORM } from '../lists.ts'
-import { isUncertain } from '../match/answer.ts'
-import { levelOf } from '../match/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
-import { exampleFor } from '../sample/example-request.ts'
-import { isLikely } from './likely.ts'
 import { policyOf, ruleOf } from './policy-of.ts'
 import { recordedInWords } from './recorded.ts'
 import { type RuleField, type RulePlace, rulePlace } from './rule-field.ts'
@@ -105,10 +104,10 @@ const sentence = (text: string): string => text.replace(/^every /, 'Every ')
 /** An example, or why there is none; undefined if it depends on a template or an unreadable part. */
 function reachInWords(policy: AuditPolicy, rule: AuditRule, version: Minor): string | undefined {
   if (policy.incomplete || isUncertain(rule) || levelOf(rule) === undefined) return undefined
-  const example = exampleFor(policy, rule.index, version, isLikely)
-  if (example !== undefined) return `Example: ${code(formatRequest(example))}`
+  const { request, isComplete } = exampleFor(policy, rule.index, version)
+  if (request) return `Example: ${code(formatRequest(request))}`
   if (uncoveredRequest(rule, version) === undefined) return 'No request matches this rule.'
-  const by = coveringFinder(policy, version)(rule)
+  const by = firstCoveringRule(policy, rule, version)
   if (by !== undefined) return `This rule never applies: rule ${by + 1} matches all of its requests first.`
-  return 'No common request reaches this rule.'
+  return isComplete ? 'No common request reaches this rule.' : 'The policy is too large to find an example.'
 }

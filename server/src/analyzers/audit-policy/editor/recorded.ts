@@ -1,10 +1,10 @@
 import type { AuditStage } from '../../../api/explanation.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { joined } from '../../quoting.ts'
+import { isUrlRule } from '../evaluate/conditions.ts'
+import { levelOf } from '../evaluate/evaluate.ts'
 import { STAGES } from '../levels.ts'
 import { longRunningShare } from '../lint/stages/long-running-share.ts'
-import { isUrlRule } from '../match/conditions.ts'
-import { levelOf } from '../match/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 /** The events and bodies that are logged for the requests of a rule. "" if a template fills in the level. */

@@ -1,9 +1,10 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { resourceIn } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import { urlPrefix } from '../../access-lists/url-patterns.ts'
 import { identity, joined, quoteIfNeeded } from '../../quoting.ts'
-import { isUncertain } from '../match/answer.ts'
-import { groupMatches, isResourceRule, isUrlRule } from '../match/conditions.ts'
+import { isUncertain } from '../evaluate/answer.ts'
+import { groupMatches, isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
 
 /**
@@ -39,8 +40,9 @@ function resourcesInWords({ resources }: AuditRule, version: Minor): string {
   const whole = resources.filter(isWholeGroup)
   const parts = resources.filter(entry => !isWholeGroup(entry)).map(entry => entryInWords(entry, version))
   const words = whole.length > 0 ? [`any resource of ${groupsInWords(whole, version)}`, ...parts] : parts
-  if (words.length <= 4) return words.join('; ')
-  return `${words.slice(0, 3).join('; ')} and ${words.length - 3} more entries`
+  if (words.length <= DISPLAY_LIMITS.names) return words.join('; ')
+  const first = words.slice(0, DISPLAY_LIMITS.names - 1)
+  return `${first.join('; ')} and ${words.length - first.length} more entries`
 }
 
 const isWholeGroup = ({ resources, resourceNames }: GroupResources): boolean =>

@@ -4,7 +4,7 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import { type RequestAttributes, toApiRequest } from '../../../request/normalize.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import type { RecordedOperation } from '../coverage/recorded.ts'
-import { compile } from '../match/evaluate.ts'
+import { compile } from '../evaluate/evaluate.ts'
 import type { AuditPolicy } from '../model.ts'
 
 /** kubectl sends get for these, and create before Kubernetes 1.31. */

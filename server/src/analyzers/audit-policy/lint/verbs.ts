@@ -1,7 +1,7 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { RequestKind } from '../../access-lists/access-lists.ts'
 import { isSent, type VerbMistake, verbMistake } from '../../access-lists/verb-mistakes.ts'
-import { isResourceRule, isUrlRule } from '../match/conditions.ts'
+import { isResourceRule, isUrlRule } from '../evaluate/conditions.ts'
 import type { AuditRule } from '../model.ts'
 
 /** The kind of requests that the conditions of a rule can match. */

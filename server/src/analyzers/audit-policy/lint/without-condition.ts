@@ -1,4 +1,4 @@
-import { CONDITIONS, type ConditionName } from '../match/conditions.ts'
+import { CONDITIONS, type ConditionName } from '../evaluate/conditions.ts'
 import type { AuditRule } from '../model.ts'
 
 type RemovableCondition = ConditionName | 'resourceNames'

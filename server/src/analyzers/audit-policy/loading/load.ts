@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import type { YamlDocument } from '../../../yaml/document.ts'
 import { formatPath } from '../../../yaml/path.ts'
 import type { StructureProblem } from '../../validation/structure.ts'
-import { compile } from '../match/evaluate.ts'
+import { compile } from '../evaluate/evaluate.ts'
 import { headerFinding } from './header.ts'
 import { type FileValidation, validateFile } from './validate-file.ts'
 
@@ -22,6 +22,18 @@ export function load(document: YamlDocument, object: KubernetesObject | undefine
   const analysis = validateFile(object, version)
   const warnings = version >= 26 ? strictWarnings(object, analysis) : []
   return decodeRejection(analysis) ?? laterRejection(analysis, warnings) ?? accepted(analysis, warnings, version)
+}
+
+/** The first reason why kube-apiserver does not start with a policy, in a few words: "invalid omitStages[0]". */
+export function rejectionOf({ document }: KubernetesObject, analysis: FileValidation): string | undefined {
+  // Errors in the text of a template can be gone when it is rendered.
+  if (document.problems.length > 0) return document.template ? undefined : 'syntax error'
+  const { header, structure, errors, policy } = analysis
+  if (header) return 'invalid apiVersion or kind'
+  const wrong = structure.find(({ type }) => type === 'Decode')
+  if (wrong) return `wrong type at ${formatPath(wrong.path)}`
+  if (errors[0]) return `invalid ${errors[0].path}`
+  return policy.rules.length === 0 && !policy.incomplete ? 'no rules' : undefined
 }
 
 const NOT_A_MAPPING = "failed decoding: couldn't get version/kind; json parse error"

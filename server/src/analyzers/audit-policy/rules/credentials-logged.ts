@@ -1,6 +1,6 @@
 import { listAnd } from '../../../base/wording.ts'
 import { formatRequest } from '../../../request/format-request.ts'
-import { atValue, type Place } from '../../../yaml/path.ts'
+import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import type { RelatedPath } from '../../finding.ts'
 import { defineRule } from '../../rule.ts'
@@ -41,10 +41,12 @@ verbs: ["create", "update", "patch", "delete"]`,
   messages: {
     body: 'This rule logs "{request}" with its request body, so {what} ends up in the audit log{others}.',
     answer: 'This rule logs "{request}" with its response body, so {what} ends up in the audit log{others}.',
+    unchecked: 'This policy distinguishes too many requests to find every rule that logs credentials.',
   },
   check(policy, { report, version }) {
     if (policy.incomplete) return
-    const leaks = credentialLeaks(policy, version)
+    const { leaks, isComplete } = credentialLeaks(policy, version)
+    if (!isComplete) report('unchecked', atKey([...policy.path, 'rules']), {}, { severity: 'information' })
     const main = leaks.find(found => found.some(isCertain)) ?? leaks[0] ?? []
     const [lead, ...more] = [...main.filter(isCertain), ...main.filter(leak => !isCertain(leak))]
     if (!lead) return

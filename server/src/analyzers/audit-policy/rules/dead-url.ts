@@ -3,9 +3,9 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import { urlReaches } from '../../access-lists/url-patterns.ts'
 import { defineRule } from '../../rule.ts'
+import { isUrlRule } from '../evaluate/conditions.ts'
 import { resourceUrlFixes } from '../lint/urls/resource-urls.ts'
 import { changeUrl, isLoadable, surprisingUrls } from '../lint/urls/url-surprises.ts'
-import { isUrlRule } from '../match/conditions.ts'
 import type { AuditPolicy } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({

@@ -3,8 +3,8 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
+import { ruleOutcome } from '../evaluate/evaluate.ts'
 import { isLogged } from '../lint/stages/stages.ts'
-import { ruleOutcome } from '../match/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 
 export default defineRule<AuditPolicy>()({

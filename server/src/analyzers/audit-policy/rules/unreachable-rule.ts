@@ -4,7 +4,6 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { policyExample } from '../../access-lists/examples.ts'
-import { MAX_FINDINGS } from '../../finding.ts'
 import { defineRule } from '../../rule.ts'
 import { auditRuleCovers } from '../cover/covers.ts'
 import { firstCovering } from '../cover/first-covering.ts'
@@ -46,12 +45,12 @@ resources:
     const covering = firstCovering(policy, version)
     for (const [first, indices] of groupBy(covering.keys(), index => covering.get(index))) {
       const by = policy.rules[first ?? -1]
-      const dead = indices.slice(0, MAX_FINDINGS).flatMap(index => policy.rules[index] ?? [])
+      const dead = indices.flatMap(index => policy.rules[index] ?? [])
       // The misspelled key is the cause, and has its own problem.
       if (!by || by.losesCondition) continue
       // A rule that matches just as much would make this one unreachable.
       const movable = new Set(dead.filter(rule => !recordsSame(rule, by) && !auditRuleCovers(rule, by, version)))
-      const isMoved = movable.size > 0 && movable.size <= MAX_MOVED && !hidesOthers(movable, dead, policy, version)
+      const isMoved = movable.size > 0 && !hidesOthers(movable, dead, policy, version)
       const fixes = [...(isMoved ? [moveBefore([...movable], by)] : []), removal(dead, by)]
       report(
         dead.length === 1 ? 'one' : 'many',
@@ -77,9 +76,6 @@ resources:
     }
   },
 })
-
-/** More rules are not moved together: the file is read again after each move. */
-const MAX_MOVED = 100
 
 /** Whether one of the moved rules would then hide another of the rules that never apply. */
 function hidesOthers(

@@ -1,5 +1,6 @@
 import { formatShortList, groupInWords, quoteIfNeeded } from '../../quoting.ts'
-import type { Failed, FailureCause, Matched, MatchedCondition } from './evaluatement.ts'
+import { hasConditions } from '../../truth.ts'
+import type { Failed, FailureCause, Matched, MatchedCondition } from './condition-result.ts'
 
 /** "verbs: get is not among create, update" */
 export function failureInWords(failed: Failed): string {
@@ -12,7 +13,7 @@ export const failureLabel = ({ condition, cause }: Failed): string =>
 
 /** "get is not among create, update" */
 export function causeInWords({ answer, cause, condition }: Failed): string {
-  if (answer === 'depends') return 'depends on template values'
+  if (hasConditions(answer)) return 'depends on template values'
   switch (cause.type) {
     case 'no-user':
       return 'authentication failed, so there is no user'

@@ -1,9 +1,9 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import { namelessInWords, type RequestAttributes } from '../../../request/normalize.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { combinedResource, groupMatches, nameMatches, resourceMatches } from '../match/conditions.ts'
+import { combinedResource, groupMatches, nameMatches, resourceMatches } from '../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../model.ts'
-import type { FailureCause } from './evaluatement.ts'
+import type { FailureCause } from './condition-result.ts'
 
 type ConditionFailure = { at: Path; cause: FailureCause }
 

@@ -7,13 +7,15 @@ import { spanOf } from '../../../yaml/locate.ts'
 import { atEntry, atValue, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { StepDraft } from '../../explanation.ts'
+import { stepResult } from '../../explanation.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
+import { hasConditions } from '../../truth.ts'
+import { isScopeMismatch, ruleAnswer } from '../evaluate/answer.ts'
+import { levelOf } from '../evaluate/evaluate.ts'
 import { LEVELS } from '../levels.ts'
-import { isScopeMismatch, ruleAnswer } from '../match/answer.ts'
-import { levelOf } from '../match/evaluate.ts'
 import type { AuditRule } from '../model.ts'
-import { evaluateConditions } from './evaluate.ts'
-import type { ConditionResult, Failed, FailureCause } from './evaluatement.ts'
+import type { ConditionResult, Failed, FailureCause } from './condition-result.ts'
+import { evaluateConditions } from './conditions.ts'
 import { causeInWords, failureInWords, failureLabel, matchInWords } from './reasons.ts'
 import { eventsInWords } from './writes.ts'
 
@@ -23,8 +25,8 @@ export function otherStep(rule: AuditRule, request: RequestAttributes, version: 
   const answer = ruleAnswer(rule, request, version)
   const evaluations = evaluateConditions(rule, request, version)
   const failures = evaluations.filter(isFailed)
-  const failed = failures.find(one => one.answer === 'no') ?? failures[0]
-  if (failed === undefined || (answer === 'depends' && rule.incomplete)) {
+  const failed = failures.find(one => one.answer === false) ?? failures[0]
+  if (failed === undefined || (hasConditions(answer) && rule.incomplete)) {
     return {
       role: 'rule',
       label,
@@ -36,7 +38,7 @@ export function otherStep(rule: AuditRule, request: RequestAttributes, version: 
   const step: StepDraft = {
     role: 'rule',
     label,
-    result: answer === 'depends' ? 'depends' : 'no-match',
+    result: stepResult(answer),
     reason: failureInWords(failed),
     at: atValue(failed.at),
   }
@@ -94,18 +96,18 @@ function writesStep(rule: AuditRule, outcome: AuditOutcome): StepDraft {
 function conditionStep(evaluation: ConditionResult): StepDraft {
   const at = atValue(evaluation.at)
   if (isFailed(evaluation)) {
-    const result = evaluation.answer === 'no' ? 'no-match' : 'depends'
+    const result = stepResult(evaluation.answer)
     return { label: failureLabel(evaluation), result, reason: causeInWords(evaluation), at }
   }
   return { label: evaluation.condition, result: 'match', reason: matchInWords(evaluation), at }
 }
 
-const isFailed = (evaluation: ConditionResult): evaluation is Failed => evaluation.answer !== 'yes'
+const isFailed = (evaluation: ConditionResult): evaluation is Failed => evaluation.answer !== true
 
 /** Only one condition keeps the rule from matching, and a request of the same kind could meet it. */
 function isNearMiss(failures: readonly Failed[], all: readonly ConditionResult[], request: RequestAttributes): boolean {
   const [only, ...others] = failures
-  if (only?.answer !== 'no' || others.length > 0 || isScopeMismatch(only.condition, request)) return false
+  if (only?.answer !== false || others.length > 0 || isScopeMismatch(only.condition, request)) return false
   // A rule for other resources or URLs is about something else, even if its verbs and users match.
   const isTarget = only.condition === 'resources' || only.condition === 'nonResourceURLs'
   return isNear(only) || (all.length > 1 && !isTarget)

@@ -52,15 +52,9 @@ const placedTexts = ({ containers, hostPaths }: PodTexts): PlacedText[] => [
 const isRegistrar = ({ image, texts }: Container): boolean =>
   image.includes('driver-registrar') || texts.some(({ text }) => text.includes('-kubelet-registration-path'))
 
-/** Longer texts are scripts, and are not searched. */
-const MAX_TEXT = 300
-
 const DIRECTORY = /\/(?:csi-)?plugins\/([a-z0-9][a-z0-9.-]*)(?:\/|$)/i
 
-function directoryIn(text: string): string | undefined {
-  return text.length > MAX_TEXT ? undefined : DIRECTORY.exec(text)?.[1]
-}
+const directoryIn = (text: string): string | undefined => DIRECTORY.exec(text)?.[1]
 
 /** The words of "--drivername=x", of "x" and of shell commands such as "exec driver --name x". */
-const namesIn = (text: string): string[] =>
-  text.length > MAX_TEXT ? [] : text.split(/[\s="']/).filter(word => word !== '')
+const namesIn = (text: string): string[] => text.split(/[\s="']/).filter(word => word !== '')

@@ -1,5 +1,10 @@
+import type { PublishValue } from '../../../api/explanation.ts'
 import type { Mount } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { podStorage } from '../../../cluster/read-pod-storage.ts'
+import { NEWEST } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { atEntry, atKey, atValue } from '../../../yaml/path.ts'
 import type { CheckContext } from '../../context.ts'
@@ -38,51 +43,43 @@ export const editing: Partial<Editing> = {
 function answer(explanation: ExplanationDraft): string {
   if (explanation.kind !== 'csi-driver') return explanation.verdict()
   const { outcome, verdict } = explanation
-  if (outcome.unresolved) return verdict()
-  if (outcome.published !== true) {
-    const why = outcome.lifecycleMode === undefined ? 'the CSIDriver is rejected' : `mode ${outcome.lifecycleMode}`
-    return `not mounted · ${why}`
-  }
-  const holdsTokens = (map: unknown): boolean => Object.values(map as object).some(value => typeof value === 'object')
-  const tokens = holdsTokens(outcome.secrets)
+  const { published, apiServer, lifecycleMode, attach, secrets, volumeContext } = outcome
+  if (published === 'depends' || !apiServer) return verdict()
+  if (!published) return `not mounted · ${lifecycleMode ? `mode ${lifecycleMode}` : 'the CSIDriver is rejected'}`
+  const tokens = hasTokens(secrets)
     ? 'tokens in secrets'
-    : holdsTokens(outcome.volumeContext)
+    : hasTokens(volumeContext)
       ? 'tokens in volume_context'
       : 'no tokens'
-  const { volumeAttachment } = outcome.attach as { volumeAttachment: boolean }
-  return `${tokens} · ${volumeAttachment ? 'attached' : 'not attached'} · ${outcome.lifecycleMode}`
+  return `${tokens} · ${attach?.volumeAttachment ? 'attached' : 'not attached'} · ${lifecycleMode}`
 }
 
-const MAX = 5
-/** The maximum number of workloads that are searched. */
-const MAX_WORKLOADS = 200
+const hasTokens = (values: Record<string, PublishValue> = {}): boolean =>
+  Object.values(values).some(value => typeof value === 'object')
 
-/** Mounts of volumes in the files that belong to this driver. */
+/** The mounts of the volumes in the files, by driver; for `cluster.memo`. Versions do not change the driver of a volume. */
+function mountsByDriver(cluster: ManifestCluster) {
+  const all = cluster.workloads.flatMap(workload =>
+    podStorage(workload).volumes.flatMap(({ source, name }) => {
+      if (source === 'other') return []
+      const mount: Mount = { pod: { namespace: workload.namespace, name: workload.name }, volume: { name } }
+      const facts = resolveMount(mount, { cluster, version: NEWEST, gates: {} })
+      return 'volume' in facts ? [{ driver: facts.volume.driver, mount }] : []
+    }),
+  )
+  return groupBy(all, ({ driver }) => driver)
+}
+
+const mountsOf = (object: KubernetesObject, { deployed }: CheckContext): Mount[] =>
+  (deployed?.().cluster.memo(mountsByDriver).get(driverName(object)) ?? []).map(({ mount }) => mount)
+
 function examples(object: KubernetesObject, context: CheckContext): Mount[] {
-  const name = driverName(object)
-  const found: Mount[] = []
-  const cluster = context.deployed?.().cluster
-  for (const workload of cluster?.workloads.slice(0, MAX_WORKLOADS) ?? []) {
-    for (const volume of podStorage(workload).volumes) {
-      if (volume.source === 'other' || !cluster) continue
-      const mount: Mount = {
-        pod: { namespace: workload.namespace, name: workload.name },
-        volume: { name: volume.name },
-      }
-      const facts = resolveMount(mount, { ...context, cluster })
-      if ('volume' in facts && facts.volume.driver === name) found.push(mount)
-      if (found.length === MAX) return found
-    }
-  }
-  return found
+  return mountsOf(object, context).slice(0, DISPLAY_LIMITS.items)
 }
 
-/** The search for mounts ends early in large projects, so the list may be incomplete. */
 function summary(object: KubernetesObject, context: CheckContext): string | undefined {
-  const mounts = examples(object, context)
-  const isAll = mounts.length < MAX && (context.deployed?.().cluster.workloads.length ?? 0) <= MAX_WORKLOADS
-  const names = joined([...new Set(mounts.map(({ pod }) => pod.name))], 'and')
-  if (mounts.length > 0) return `Used by ${isAll ? '' : 'workloads such as '}${names}`
+  const names = [...new Set(mountsOf(object, context).map(({ pod }) => pod.name))]
+  if (names.length > 0) return `Used by ${joined(names, 'and')}`
   const { driver, stored } = driverOf(object, context)
   return driver.incomplete ? undefined : `For ${joined(stored.volumeLifecycleModes, 'and')} volumes`
 }

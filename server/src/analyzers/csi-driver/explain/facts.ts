@@ -1,6 +1,10 @@
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { Place } from '../../../yaml/path.ts'
+import type { Condition } from '../../truth.ts'
+
+/** A fact about a running driver, which no file shows: "the driver has VOLUME_MOUNT_GROUP". */
+export const whether = (fact: string): Condition => ({ on: `whether ${fact}`, holds: () => fact })
 
 /** Everything except the CSIDriver that decides how a volume is mounted. undefined: unknown. */
 export interface MountFacts {
@@ -55,6 +59,8 @@ export interface PlacedAt {
 /** Why a mount cannot be explained, and the place that causes it. */
 export interface Unresolved {
   problem: string
+  /** What the files lack: "PersistentVolumeClaim shop/data". Absent if they show that no CSI driver mounts the volume. */
+  missing?: string
   at?: PlacedAt
 }
 

@@ -1,16 +1,17 @@
 import type { Minor } from '../../../kubernetes/version.ts'
+import type { Truth } from '../../truth.ts'
 import type { StoredDriver } from '../served.ts'
-import type { MountFacts } from './facts.ts'
+import { type MountFacts, whether } from './facts.ts'
 import { capabilityOf } from './lifecycle.ts'
 
 /** Whether the kubelet or the driver applies the pod's fsGroup. */
 export interface FsGroup {
   by: 'kubelet' | 'driver' | 'none'
   why: FsGroupReason
-  /** Unknown whether the driver has VOLUME_MOUNT_GROUP and so applies fsGroup itself. */
-  unlessDriver: boolean
+  /** `by` is wrong if the driver has VOLUME_MOUNT_GROUP and so applies fsGroup itself. */
+  unlessDriver: Truth
   /** Neither the pod nor the class has an fsType, but the provisioner may set one. */
-  unlessFsType?: boolean
+  unlessFsType: Truth
 }
 
 export type FsGroupReason =
@@ -31,14 +32,18 @@ const COUNTS_ONCE_POD: Minor = 32
 /** supportsFSGroup of csi_mounter.go; without a CSIDriver the default policy applies. */
 export function fsGroupOf(driver: StoredDriver | undefined, facts: MountFacts): FsGroup {
   const { pod, volume } = facts
-  if (volume.isBlock) return { by: 'none', why: 'block', unlessDriver: false }
-  if (pod.fsGroup === undefined) return { by: 'none', why: 'no-group', unlessDriver: false }
+  if (volume.isBlock) return { by: 'none', why: 'block', ...CERTAIN }
+  if (pod.fsGroup === undefined) return { by: 'none', why: 'no-group', ...CERTAIN }
   const capability = capabilityOf('VOLUME_MOUNT_GROUP', facts)
-  if (capability) return { by: 'driver', why: 'capability', unlessDriver: false }
+  if (capability === true) return { by: 'driver', why: 'capability', ...CERTAIN }
   const why = byPolicy(driver?.fsGroupPolicy ?? 'ReadWriteOnceWithFSType', facts)
-  const unlessFsType = why === 'no-fs-type' && volume.dynamic && isOnce(facts)
-  return { by: DOES.has(why) ? 'kubelet' : 'none', why, unlessDriver: capability === undefined, unlessFsType }
+  const unlessFsType = why === 'no-fs-type' &&
+    volume.dynamic &&
+    isOnce(facts) && [whether('the external-provisioner sets an fsType')]
+  return { by: DOES.has(why) ? 'kubelet' : 'none', why, unlessDriver: capability, unlessFsType }
 }
+
+const CERTAIN = { unlessDriver: false, unlessFsType: false }
 
 const DOES: ReadonlySet<FsGroupReason> = new Set(['policy-file', 'inline', 'once'])
 

@@ -1,8 +1,6 @@
+import type { Truth } from '../../truth.ts'
 import type { StoredDriver } from '../served.ts'
-import type { MountFacts } from './facts.ts'
-
-/** undefined: unknown. */
-export type KnownBoolean = boolean | undefined
+import { type MountFacts, whether } from './facts.ts'
 
 export interface Lifecycle {
   mode: 'Ephemeral' | 'Persistent'
@@ -28,7 +26,7 @@ export interface Attachment {
   /** Kubernetes creates a VolumeAttachment, and the kubelet waits for it. */
   volumeAttachment: boolean
   /** The driver's controller is called to attach the volume. */
-  controllerPublish: KnownBoolean
+  controllerPublish: Truth
   why: 'inline' | 'no-driver' | 'required' | 'not-required'
 }
 
@@ -41,5 +39,6 @@ export function attachmentOf(driver: StoredDriver | undefined, facts: MountFacts
   return { volumeAttachment: isRequired, controllerPublish: publishes, why }
 }
 
-export const capabilityOf = (capability: string, { capabilities }: MountFacts): KnownBoolean =>
-  capabilities?.has(capability)
+/** A driver reports its capabilities when it runs, so only the request can name them. */
+export const capabilityOf = (capability: string, { capabilities }: MountFacts): Truth =>
+  capabilities?.has(capability) ?? [whether(`the driver has ${capability}`)]

@@ -1,15 +1,10 @@
-import { sha256 } from '../../../kubernetes/sha256.ts'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import type { Truth } from '../../truth.ts'
 import type { StoredDriver } from '../served.ts'
 import type { MountFacts } from './facts.ts'
 import { type FsGroup, fsGroupOf } from './fs-group.ts'
-import {
-  type Attachment,
-  attachmentOf,
-  capabilityOf,
-  type KnownBoolean,
-  type Lifecycle,
-  lifecycleOf,
-} from './lifecycle.ts'
+import { type Attachment, attachmentOf, capabilityOf, type Lifecycle, lifecycleOf } from './lifecycle.ts'
 import { handoverOf, type PublishParameters } from './publish-parameters.ts'
 import { type SeLinux, seLinuxOf } from './selinux.ts'
 
@@ -22,7 +17,7 @@ export interface Preview {
 
 export interface Mounted {
   attachment: Attachment
-  stage: KnownBoolean
+  stage: Truth
   volumeId: string
   targetPath: string
   handover: PublishParameters
@@ -66,7 +61,7 @@ function volumeId({ pod, volume }: MountFacts): string {
   if (!volume.inline) return volume.handle ?? '<volume ID from the driver>'
   return pod.uid === undefined
     ? `csi-<sha256 of the pod UID and "${volume.name}">`
-    : `csi-${sha256(pod.uid + volume.name)}`
+    : `csi-${bytesToHex(sha256(utf8ToBytes(pod.uid + volume.name)))}`
 }
 
 /** Where the driver mounts the volume, or places the device of a block volume. */

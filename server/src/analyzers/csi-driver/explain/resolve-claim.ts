@@ -22,10 +22,16 @@ export function claimedVolume(
     storage.volumes.find(one => one.claim === claim) ??
     storage.volumes.find(one => spec !== undefined && spec.volumeName !== '' && one.name === spec.volumeName)
   if (bound) return boundFacts(volume, bound)
-  if (!spec) return { problem: missingClaim(claim, storage), at }
+  if (!spec)
+    return { problem: missingClaim(claim, storage), missing: `PersistentVolumeClaim ${quoteIfNeeded(claim)}`, at }
   const claimAt = written ? { object: written.object, place: atEntry(written.spec.path) } : at
   const found = classOf(spec, storage)
-  if (!found) return { problem: missingClass(claim, spec, storage), at: claimAt }
+  if (!found)
+    return {
+      problem: missingClass(claim, spec, storage),
+      missing: `the PersistentVolume or StorageClass of ${quoteIfNeeded(claim)}`,
+      at: claimAt,
+    }
   return madeFacts(volume, spec, found)
 }
 

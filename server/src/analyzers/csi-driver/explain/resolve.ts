@@ -17,7 +17,8 @@ import { claimedVolume } from './resolve-claim.ts'
 export function resolveMount(mount: Mount, { cluster, version, gates }: ExplainContext): MountFacts | Unresolved {
   const { namespace, name } = mount.pod
   const found = workloadAt(cluster.workloadsIn(namespace), name)
-  if (!found) return { problem: missingPod(namespace, name, cluster) }
+  if (!found)
+    return { problem: missingPod(namespace, name, cluster), missing: `pod ${quoteIfNeeded(`${namespace}/${name}`)}` }
   const storage = podStorage(found.workload)
   const volume = storage.volumes.find(one => one.name === mount.volume.name)
   if (!volume) return missingVolume(mount, storage)
@@ -64,6 +65,7 @@ function missingVolume({ volume }: Mount, { workload, volumes, path }: PodStorag
         : 'It has no volumes.'
   return {
     problem: `${workload.kind} ${podTitle(workload)} has no volume ${quoteIfNeeded(volume.name)}. ${rest}`,
+    missing: `volume ${quoteIfNeeded(volume.name)} of ${podTitle(workload)}`,
     at: { object: workload.object, place: atEntry(volumes.length > 0 ? [...path, 'volumes'] : path) },
   }
 }

@@ -49,9 +49,10 @@ export default defineRule<DriverRuleContext>()({
     const modes = modesOf(driver)
     if (!modes || modes.includes('Ephemeral') || !clusterContext) return
     if (clusterContext.inlineDrivers.has(driver.metadata.name)) return
-    const [first, ...more] = (clusterContext.uses.get(driver.metadata.name) ?? []).filter(use => use.by === 'inline')
+    const uses = (clusterContext.uses.get(driver.metadata.name) ?? []).filter(use => use.by === 'inline')
+    const [first] = uses
     if (!first) return
-    const related = [first, ...more.slice(0, MAX)].map(({ at, object }) => ({
+    const related = uses.map(({ at, object }) => ({
       at,
       object,
       message: 'An inline volume of this driver.',
@@ -64,6 +65,3 @@ export default defineRule<DriverRuleContext>()({
     report('missing', fieldOrSpecPlace(driver, 'volumeLifecycleModes'), { title: first.title }, { related, fixes })
   },
 })
-
-/** The maximum number of related places. */
-const MAX = 9

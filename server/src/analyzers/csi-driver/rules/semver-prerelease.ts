@@ -37,7 +37,7 @@ export default defineRule<DriverRuleContext>()({
     if (!document.template) return
     const variables = new Set<string>()
     for (const { start, end } of findParts(document.text)) {
-      const part = document.text.slice(start, Math.min(end, start + MAX_PART))
+      const part = document.text.slice(start, end)
       if (!part.includes('.KubeVersion') && !part.match(VARIABLE)?.some(name => variables.has(name))) continue
       const assigned = ASSIGNMENT.exec(part)?.[1]
       if (assigned !== undefined) variables.add(assigned)
@@ -62,9 +62,6 @@ export default defineRule<DriverRuleContext>()({
     }
   },
 })
-
-/** The length of the longest template action that is searched. */
-const MAX_PART = 2000
 
 const VARIABLE = /\$\w+/g
 

@@ -1,12 +1,10 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { code, paragraphs } from '../../../base/markdown.ts'
 import { type Cidr, networkText, parseCidr } from '../../../kubernetes/cidr.ts'
 import { countAddresses, formatRange, type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
 import { formatShortList, identity } from '../../quoting.ts'
 import type { IPBlock } from '../model.ts'
 import { partlyRead } from './partly-read.ts'
-
-/** At most this many ranges are shown. */
-const MAX = 16
 
 /** The addresses of an ipBlock; undefined if its cidr is not valid. */
 export function blockHover(block: IPBlock): string | undefined {
@@ -35,8 +33,10 @@ export function exceptHover(text: string): string | undefined {
 
 function rangesInWords(ranges: readonly IpRange[]): string | undefined {
   if (ranges.length === 0) return undefined
-  const listed = code(ranges.slice(0, MAX).map(formatRange).join(', '))
-  return ranges.length > MAX ? `${listed} and ${ranges.length - MAX} more ranges` : listed
+  const listed = code(ranges.slice(0, DISPLAY_LIMITS.items).map(formatRange).join(', '))
+  return ranges.length > DISPLAY_LIMITS.items
+    ? `${listed} and ${ranges.length - DISPLAY_LIMITS.items} more ranges`
+    : listed
 }
 
 const sentences = (...all: readonly (string | undefined)[]): string => all.filter(Boolean).join(' ')

@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { readerOf } from '../../../objects/struct-reader.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -24,9 +25,6 @@ const SOMETHING: Readonly<Record<Direction, string>> = {
 
 const ANYBODY: Readonly<Record<Direction, string>> = { Ingress: 'any source', Egress: 'any destination' }
 
-/** At most this many rules are shown; a policy may have thousands. */
-const MAX = 8
-
 /** Markdown: what the policy does to connections of its pods in one direction. */
 export function directionInWords(target: PolicyContext, direction: Direction): string {
   const { policy } = target
@@ -37,10 +35,11 @@ export function directionInWords(target: PolicyContext, direction: Direction): s
   const open = rules.find(allowsEverything)
   if (open) return titled(direction, `${EVERYTHING[direction]} (rule ${open.index + 1}).`)
   const lines = rules
-    .slice(0, MAX)
+    .slice(0, DISPLAY_LIMITS.items)
     .map(rule => `${rule.index + 1}. ${escapeMarkdown(ruleLine(rule, target))}`)
     .join('\n')
-  const rest = rules.length > MAX ? `And ${rules.length - MAX} more rules.` : undefined
+  const rest =
+    rules.length > DISPLAY_LIMITS.items ? `And ${rules.length - DISPLAY_LIMITS.items} more rules.` : undefined
   return paragraphs(titled(direction, SOMETHING[direction]), lines, rest)
 }
 

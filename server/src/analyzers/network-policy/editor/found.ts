@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { type LabelSelector, selects } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -54,13 +55,13 @@ export function namespacesFound(selector: LabelSelector, { cluster, lookup }: Po
     : inTheseFiles(['no namespace'])
 }
 
-const MAX = 8
-const SHOWN = 6
-
 /** "In these files: Deployment web, Pod db and 7 more." */
 export function inTheseFiles(words: readonly string[]): string {
+  const shown = DISPLAY_LIMITS.items - 2
   const listed =
-    words.length > MAX ? `${words.slice(0, SHOWN).join(', ')} and ${words.length - SHOWN} more` : words.join(', ')
+    words.length > DISPLAY_LIMITS.items
+      ? `${words.slice(0, shown).join(', ')} and ${words.length - shown} more`
+      : words.join(', ')
   return `In these files: ${listed}.`
 }
 

@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { capital } from '../../../base/wording.ts'
 import { selectsAll } from '../../../objects/selectors.ts'
@@ -8,18 +9,15 @@ import { peersFound } from './found.ts'
 import { partlyRead } from './partly-read.ts'
 import { peerInWords } from './peer-words.ts'
 
-/** At most this many peers are shown; a rule may have thousands. */
-const MAX = 8
-
 /** `from` or `to`: all peers; undefined if a template fills them in. */
 export function peersHover(rule: NetworkPolicyRule, target: PolicyContext): string | undefined {
   const { direction, peers, incomplete } = rule
   const title = `**${direction === 'Ingress' ? 'from' : 'to'}**`
   if (peers.length === 0) return incomplete ? undefined : `${title} · ${EMPTY[direction]}`
-  const shown = peers.slice(0, MAX).map(peer => escapeMarkdown(peerInWords(peer, target.policy)))
+  const shown = peers.slice(0, DISPLAY_LIMITS.items).map(peer => escapeMarkdown(peerInWords(peer, target.policy)))
   const found = escapeIfGiven(peersFound(peers, target))
   if (peers.length === 1) return paragraphs(`${title} · ${shown[0]}`, found, partlyRead(rule))
-  const rest = peers.length > MAX ? `And ${peers.length - MAX} more.` : undefined
+  const rest = peers.length > DISPLAY_LIMITS.items ? `And ${peers.length - DISPLAY_LIMITS.items} more.` : undefined
   const lines = shown.map((words, i) => `${i + 1}. ${words}`).join('\n')
   return paragraphs(
     `${title} · any one of these ${peers.length} peers is enough (OR):`,

@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { networkText, parseCidr } from '../../../kubernetes/cidr.ts'
 import { formatShortList, identity, quoteIfNeeded } from '../../quoting.ts'
 import { portInWords } from '../explain/trace/port-words.ts'
@@ -27,14 +28,12 @@ const rangeInWords = (text: string): string => {
   return cidr ? networkText(cidr) : quoteIfNeeded(text)
 }
 
-const MAX = 4
-
 /** "pods with app=a in namespace shop, or every pod in namespace ops"; `anyone` if there are no peers. */
 export function peersInWords(rule: NetworkPolicyRule, policy: NetworkPolicy, anyone: string): string {
   const { peers } = rule
   if (peers.length === 0) return rule.peersGiven && rule.incomplete ? '…' : anyone
-  if (peers.length <= MAX) return peers.map(peer => peerInWords(peer, policy)).join(', or ')
-  const first = peers.slice(0, MAX - 1).map(peer => peerInWords(peer, policy))
+  if (peers.length <= DISPLAY_LIMITS.names) return peers.map(peer => peerInWords(peer, policy)).join(', or ')
+  const first = peers.slice(0, DISPLAY_LIMITS.names - 1).map(peer => peerInWords(peer, policy))
   return `${first.join(', or ')}, or ${peers.length - first.length} more`
 }
 

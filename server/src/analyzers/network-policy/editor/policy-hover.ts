@@ -1,9 +1,9 @@
 import { escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
-import { selects } from '../../../objects/selectors.ts'
 import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
-import { isolates, namespaceOf } from '../defaults.ts'
+import { isolates } from '../defaults.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
 import { DIRECTIONS } from '../parts.ts'
+import { policiesAsWritten } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 import { selectedPods } from '../selected-pods.ts'
 import { allowsEverything, directionInWords, impliedTypes } from './direction-words.ts'
@@ -53,13 +53,12 @@ function othersInWords(target: PolicyContext): string {
 }
 
 function othersOf(target: PolicyContext): string[] {
-  const { policy, lookup, hasAround } = target
-  if (!hasAround || policy.podSelector.incomplete) return []
+  const { policy, hasDeployed } = target
+  if (!hasDeployed || policy.podSelector.incomplete) return []
   const { name } = policy.metadata
-  const titles = selectedPods(target).flatMap(({ labels }) =>
-    lookup
-      .policies(namespaceOf(policy), labels)
-      .filter(other => isOtherPolicy(target, other) && selects(other.policy.podSelector, labels))
+  const titles = selectedPods(target).flatMap(pod =>
+    policiesAsWritten(pod, target)
+      .filter(other => isOtherPolicy(target, other))
       // Another file can contain the same policy, for example another version of it.
       .filter(other => name === '' || other.policy.metadata.name !== name)
       .map(({ title }) => title),

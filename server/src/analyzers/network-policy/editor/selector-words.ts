@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
 import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
 import { formatShortList, joined, quoteIfNeeded } from '../../quoting.ts'
@@ -39,10 +40,11 @@ function wordsOf(selector: LabelSelector): string[] {
 
 const hasMark = (words: string): boolean => words.includes('{{…}}')
 
-const MAX = 6
-
 const allInWords = (wanted: readonly string[]): string => {
-  const words = wanted.length > MAX ? [...wanted.slice(0, MAX - 1), `${wanted.length - MAX + 1} more`] : wanted
+  const words =
+    wanted.length > DISPLAY_LIMITS.names
+      ? [...wanted.slice(0, DISPLAY_LIMITS.names - 1), `${wanted.length - DISPLAY_LIMITS.names + 1} more`]
+      : wanted
   return words.join(' and ')
 }
 

@@ -2,8 +2,8 @@ import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
-import { isSameAddress } from './endpoint.ts'
-import type { NetworkPolicyRuleResult, SideResult } from './evaluatement.ts'
+import { isSameAddress } from '../evaluate/endpoint.ts'
+import type { NetworkPolicyRuleResult, SideResult } from './results.ts'
 
 export type Assumption = ConnectionOutcome['assumes'][number]
 

@@ -8,9 +8,10 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
+import { createEvaluator } from '../evaluate/evaluator.ts'
+import { indexPolicies, namespaceIn, policiesByNamespace } from '../evaluate/policies.ts'
 import type { NetworkPolicy } from '../model.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
-import { indexPolicies, namespaceIn, policiesByNamespace } from './policies.ts'
 import { suggestConnections } from './suggested-ends.ts'
 import { sideStep } from './trace/side-step.ts'
 import { policyAllows } from './trace/side-words.ts'
@@ -20,11 +21,11 @@ import { verdictOf } from './trace/verdict.ts'
 export function connectionExplainer(
   objects: readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
-  { cluster, isBrief }: ExplainContext,
+  { cluster }: ExplainContext,
 ): (request: Request) => Task<ExplanationDraft[]> {
   const objectsIn = policiesByNamespace(objects)
   const readOnce = memoize(read)
-  const index = indexPolicies(objectsIn, readOnce, cluster)
+  const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster))
   const namespaces = once(() => [...new Set(objects.map(namespaceIn))].filter(name => !hasPlaceholder(name)))
   const isRead = new Set<string>()
   return function* (request) {
@@ -37,9 +38,9 @@ export function connectionExplainer(
         yield* flatMapTask(objectsIn(end.namespace), object => [readOnce(object)])
         isRead.add(end.namespace)
       }
-      const evaluated = evaluateConnection(connection, index, cluster, isBrief)
+      const evaluated = evaluateConnection(connection, evaluator, cluster)
       answers.push({ evaluated, condition })
-      yield evaluated.egress.cost + evaluated.ingress.cost
+      yield
     }
     const last = answers.at(-1)
     const likely = answers.find(({ evaluated }) => evaluated.outcome.allowed !== last?.evaluated.outcome.allowed)

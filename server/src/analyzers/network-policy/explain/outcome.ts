@@ -1,21 +1,26 @@
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { type Verdict, verdictAt } from '../evaluate/tiers.ts'
 import { assumptionsOf } from './assumptions.ts'
-import { endpointsOf } from './endpoint.ts'
-import { isUnresolved } from './evaluate-port.ts'
-import { evaluateSide, evaluateSideBriefly, type ResolvedConnection } from './evaluate-side.ts'
-import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './evaluatement.ts'
-import type { PolicyIndex } from './policies.ts'
+import { isUnresolved } from './port-result.ts'
+import { endpointsOf } from './resolve-ends.ts'
+import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './results.ts'
+import { describeSide, type ResolvedConnection } from './side-result.ts'
 
 type ByPolicy = ConnectionOutcome['byPolicies'][number]
 
-function outcomeOf(egress: SideResult, ingress: SideResult, cluster: ManifestCluster): ConnectionOutcome {
+function outcomeOf(
+  verdict: Verdict,
+  egress: SideResult,
+  ingress: SideResult,
+  cluster: ManifestCluster,
+): ConnectionOutcome {
   const sides = [egress, ingress]
-  const isDenied = sides.some(({ verdict }) => verdict === 'denied')
-  const open = isDenied ? [] : sides.filter(({ verdict }) => verdict === 'depends')
+  const open = verdict === 'depends' ? sides.filter(side => side.verdict === 'depends') : []
   return {
-    allowed: open.length > 0 ? 'depends' : !isDenied,
+    allowed: verdict === 'depends' ? verdict : verdict === 'allowed',
     dependsOn: [...new Set(open.flatMap(({ conditions }) => conditions.map(({ on }) => on)))],
     egress: egress.verdict,
     ingress: ingress.verdict,
@@ -66,13 +71,17 @@ export interface EvaluatedConnection {
 /** Whether a connection is allowed: by the source's policies for egress, and by the destination's for ingress. */
 export function evaluateConnection(
   connection: Connection,
-  index: PolicyIndex,
+  evaluator: Evaluator,
   cluster: ManifestCluster,
-  isBrief = false,
 ): EvaluatedConnection {
   const asking: ResolvedConnection = endpointsOf(connection, cluster)
-  const evaluate = isBrief ? evaluateSideBriefly : evaluateSide
-  const egress = evaluate('egress', asking, index)
-  const ingress = evaluate('ingress', asking, index)
-  return { asking, egress, ingress, outcome: outcomeOf(egress, ingress, cluster) }
+  const decision = evaluator.connection(asking.from, asking.to)
+  const egress = describeSide('egress', decision.egress, asking, evaluator.index)
+  const ingress = describeSide('ingress', decision.ingress, asking, evaluator.index)
+  return {
+    asking,
+    egress,
+    ingress,
+    outcome: outcomeOf(verdictAt(decision, asking.connection), egress, ingress, cluster),
+  }
 }

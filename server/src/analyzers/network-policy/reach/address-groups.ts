@@ -1,84 +1,82 @@
 import { type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
-import type { PolicyIndex } from '../explain/policies.ts'
-import type { NumberedRule } from './rule-numbering.ts'
+import { parseBlock } from '../evaluate/peer.ts'
+import { directionOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
+import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 
 /** Addresses that the same rules match. */
 export interface AddressGroup {
   /** Sorted, IPv4 before IPv6. */
-  ranges: IpRange[]
-  rules: NumberedRule[]
+  ranges: [IpRange, ...IpRange[]]
+  /** Whether there is such a rule. */
+  isMatched: boolean
 }
 
 const FAMILIES = [4, 6] as const
 
-export const EVERY_ADDRESS: readonly IpRange[] = [
+const EVERY_ADDRESS: readonly IpRange[] = [
   { family: 4, first: 0n, last: (1n << 32n) - 1n },
   { family: 6, first: 0n, last: (1n << 128n) - 1n },
 ]
 
 /** All addresses, grouped by the rules that match them. The last group has those that no rule matches. */
-export function addressGroups(rules: readonly NumberedRule[], { blockOf }: PolicyIndex): AddressGroup[] {
-  const parts = rules.map(rule => ({ rule, ranges: addressesOf(rule, blockOf) }))
+export function addressGroups(policies: readonly SelectedPolicy[], side: TrafficSide): AddressGroup[] {
+  const parts = policies
+    .flatMap(({ indexed }) => rulesForDirection(indexed.policy, directionOf(side)))
+    .map((rule, number) => ({ rule: number, ranges: rangesIn(rule) }))
   const groups = new Map<string, AddressGroup>()
   for (const family of FAMILIES) {
     for (const { rules, ...range } of swept(family, parts)) {
-      const key = rules.map(({ number }) => number).join()
-      const group = groups.get(key) ?? { ranges: [], rules }
-      groups.set(key, group)
-      appendRange(group.ranges, range)
+      const group = groups.get(rules.join())
+      if (group) appendRange(group.ranges, range)
+      else groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0 })
     }
   }
-  return [...groups.values()].sort((a, b) => Number(a.rules.length === 0) - Number(b.rules.length === 0))
+  return [...groups.values()].sort((a, b) => Number(b.isMatched) - Number(a.isMatched))
 }
 
-/** Like judgePeer: selectors match no addresses, and neither does an invalid ipBlock. */
-function addressesOf({ rule: { peers } }: NumberedRule, blockOf: PolicyIndex['blockOf']): readonly IpRange[] {
+function rangesIn({ peers }: NetworkPolicyRule): readonly IpRange[] {
   if (peers.length === 0) return EVERY_ADDRESS
   return peers.flatMap(({ ipBlock }) => {
-    const { cidr, except = [] } = ipBlock ? blockOf(ipBlock) : {}
-    return cidr
-      ? rangesOfCidr(
-          cidr,
-          except.flatMap(placeholder => placeholder ?? []),
-        )
-      : []
+    const { cidr, except = [] } = ipBlock ? parseBlock(ipBlock) : {}
+    const valid = except.filter(range => range !== undefined)
+    return cidr ? rangesOfCidr(cidr, valid) : []
   })
 }
 
 interface AddressBound {
   at: bigint
-  rule: NumberedRule
+  rule: number
   step: number
 }
 
 /** All addresses of a family, split wherever a range begins or ends. */
 function swept(
   family: IpRange['family'],
-  parts: readonly { rule: NumberedRule; ranges: readonly IpRange[] }[],
-): (IpRange & { rules: NumberedRule[] })[] {
+  parts: readonly { rule: number; ranges: readonly IpRange[] }[],
+): (IpRange & { rules: number[] })[] {
   const marks = parts.flatMap(({ rule, ranges }) => ranges.filter(one => one.family === family).flatMap(marksOf(rule)))
   marks.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : 0))
-  const open = new Map<NumberedRule, number>()
+  const open = new Map<number, number>()
   const end = EVERY_ADDRESS.find(one => one.family === family)?.last ?? 0n
-  const cuts: (IpRange & { rules: NumberedRule[] })[] = []
+  const cuts: (IpRange & { rules: number[] })[] = []
   let first = 0n
   for (let i = 0; first <= end; ) {
     for (let mark = marks[i]; mark?.at === first; mark = marks[++i]) count(open, mark)
     const last = (marks[i]?.at ?? end + 1n) - 1n
-    cuts.push({ family, first, last, rules: [...open.keys()].sort((a, b) => a.number - b.number) })
+    cuts.push({ family, first, last, rules: [...open.keys()].sort((a, b) => a - b) })
     first = last + 1n
   }
   return cuts
 }
 
 const marksOf =
-  (rule: NumberedRule) =>
+  (rule: number) =>
   ({ first, last }: IpRange): AddressBound[] => [
     { at: first, rule, step: 1 },
     { at: last + 1n, rule, step: -1 },
   ]
 
-function count(open: Map<NumberedRule, number>, { rule, step }: AddressBound): void {
+function count(open: Map<number, number>, { rule, step }: AddressBound): void {
   const times = (open.get(rule) ?? 0) + step
   if (times === 0) open.delete(rule)
   else open.set(rule, times)

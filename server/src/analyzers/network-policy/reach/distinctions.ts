@@ -1,14 +1,18 @@
+import { isInAnyChart } from '../../../cluster/release.ts'
+import { formatIp } from '../../../kubernetes/ip.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
-import type { PodEndpoint } from '../explain/endpoint.ts'
-import type { PolicyIndex } from '../explain/policies.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { isFilledIn, type PolicyIndex } from '../evaluate/policies.ts'
+import { selectPolicies } from '../evaluate/selection.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 
 /** What the policies of a cluster can distinguish pods by. Most labels and ports appear in no policy. */
 export interface Distinctions {
-  /** Equal for pods that every selector treats alike. */
-  labels(pod: Pick<PodEndpoint, 'labels'>): unknown
-  /** Equal for pods for which every port name in a rule refers to the same ports. */
-  ports(pod: Pick<PodEndpoint, 'ports' | 'portsKnown' | 'incomplete'>): unknown
+  /** Equal for pods that the evaluator treats alike. */
+  key(pod: PodEndpoint): string
+  /** For a pod that no file shows: the further keys of the policies that select one of its labels, and of other engines. */
+  openKeys(pod: PodEndpoint): string[]
 }
 
 export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex): Distinctions {
@@ -21,18 +25,31 @@ export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex)
     ...index.others.flatMap(({ pods }) => pods ?? []),
   ])
   const names = new Set(rules.flatMap(({ ports }) => ports.map(({ port }) => port)))
+  // All values that no selector contains are equivalent.
+  const labelsOf = ({ labels }: PodEndpoint) =>
+    [...labels]
+      .flatMap(([key, value]) => {
+        const known = values.get(key)
+        return known ? [`${key}=${known.has(value) || hasPlaceholder(value) ? value : '?'}`] : []
+      })
+      .sort()
+  const hasCharts = policies.some(({ podSelector }) => isFilledIn(podSelector))
   return {
-    // All values that no selector contains are equivalent.
-    labels: ({ labels }) =>
-      Array.from(labels)
-        .flatMap(([key, value]) => {
-          const known = values.get(key)
-          return known ? [[key, known.has(value) ? value : undefined]] : []
-        })
-        .sort(([a = ''], [b = '']) => (a < b ? -1 : 1)),
-    ports: ({ ports, portsKnown, incomplete }) => {
-      const named = ports.filter(({ name }) => names.has(name))
-      return [named.map(({ name, port, protocol }) => [name, port, protocol]), portsKnown, incomplete]
+    key(pod) {
+      const { namespace, ports, portsKnown, podIPs, hostNetwork, incomplete, workload, openKeys = [] } = pod
+      const named = ports.flatMap(({ name, port, protocol }) => (names.has(name) ? [name, port, protocol] : []))
+      // A condition names its pod.
+      const title = (workload?.mayUseHostNetwork || openKeys.some(key => values.has(key))) && pod.title
+      const isInChart = hasCharts && workload && isInAnyChart(workload.object.uri)
+      const flags = [portsKnown, hostNetwork, incomplete, isInChart]
+      return JSON.stringify([namespace, labelsOf(pod), named, podIPs.map(formatIp), title, flags])
+    },
+    openKeys(pod) {
+      const related = selectPolicies(pod, index)
+        .map(({ indexed }) => indexed.policy.podSelector)
+        .filter(({ matchLabels }) => [...pod.labels].some(([key, value]) => matchLabels.get(key) === value))
+      const keys = selectedValues([...related, ...index.others.flatMap(({ pods }) => pods ?? [])]).keys()
+      return [...keys].filter(key => !pod.labels.has(key))
     },
   }
 }

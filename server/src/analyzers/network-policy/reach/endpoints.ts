@@ -3,30 +3,24 @@ import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { titleIn } from '../../../objects/applied-to.ts'
 import type { ReachScope } from '../../reach.ts'
-import { endpointOfWorkload, type PodEndpoint } from '../explain/endpoint.ts'
-
-/** A larger matrix would be too large to use. */
-const MAX_IN_SCOPE = 1000
-const MAX_AROUND = 4000
+import { type PodEndpoint, podOf } from '../evaluate/endpoint.ts'
+import { endpointOfWorkload } from '../explain/resolve-ends.ts'
 
 /** Workloads sorted by name: first those in the scope, then the others. */
 export interface ReachEndpoints {
   workloads: Workload[]
   pods: PodEndpoint[]
   inScope: number
-  leftOut: number
 }
 
 export function endsOf(cluster: ManifestCluster, { isIn }: ReachScope): ReachEndpoints {
   const all = [...cluster.workloads].sort(byName)
   const own = all.filter(isIn)
-  const others = all.filter(workload => !isIn(workload))
-  const workloads = [...own.slice(0, MAX_IN_SCOPE), ...others.slice(0, MAX_AROUND)]
+  const workloads = [...own, ...all.filter(workload => !isIn(workload))]
   return {
     workloads,
     pods: workloads.map(workload => endpointOfWorkload(workload, cluster)),
-    inScope: Math.min(own.length, MAX_IN_SCOPE),
-    leftOut: all.length - workloads.length,
+    inScope: own.length,
   }
 }
 
@@ -37,21 +31,10 @@ const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
 /** A pod with a namespace and labels that are not in the files. */
 export const OTHER_POD: PodEndpoint = {
-  type: 'pod',
+  ...podOf({ namespace: '', namespaceLabels: withNameLabel(''), labels: new Map(), ports: [] }),
   title: 'pods of other namespaces',
-  namespace: '',
-  namespaceLabels: withNameLabel(''),
-  labels: new Map(),
-  ports: [],
   portsKnown: false,
-  podIPs: [],
-  serviceIPs: [],
-  hostIPs: [],
-  hostNetwork: false,
-  podName: undefined,
-  workload: undefined,
   unknown: true,
-  incomplete: false,
 }
 
 /** "shop/web", with the kind if several have the same name; "web" if the namespace is unknown. */

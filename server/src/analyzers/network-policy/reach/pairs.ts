@@ -1,14 +1,15 @@
 import type { ReachAddresses } from '../../../api/reach.ts'
 import { memoize } from '../../../base/memoize.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatRange } from '../../../kubernetes/ip-ranges.ts'
-import type { PolicyIndex } from '../explain/policies.ts'
-import { type AddressGroup, addressGroups, EVERY_ADDRESS } from './address-groups.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { getOrAdd } from '../evaluate/policy-set.ts'
+import type { TrafficSide } from '../evaluate/selection.ts'
+import { type AddressGroup, addressGroups } from './address-groups.ts'
 import { addressesInWords } from './address-words.ts'
 import type { PodClass } from './pod-classes.ts'
-import type { PolicySet } from './policy-sets.ts'
-import type { NumberedRule, RuleNumbering } from './rule-numbering.ts'
-import { createSelections, type Selection } from './selections.ts'
-import { createSides } from './sides.ts'
+import type { Sides } from './sides.ts'
 import { denies, type VerdictNumbers } from './verdicts.ts'
 
 /** The numbers of the verdicts for pairs of ends. */
@@ -18,47 +19,69 @@ export interface Pairs {
   isDenied(from: PodClass, to: PodClass): boolean
   /** The verdict for a pod and itself. */
   loopback(pods: PodClass): number
-  outside(pods: PodClass, direction: 'from' | 'to'): ReachAddresses[]
-  selection(side: Selection['side'], pods: PodClass): Selection
+  outside(pods: PodClass, side: TrafficSide): ReachAddresses[]
+  /** Whether a policy isolates the pods as written. */
+  isIsolated(side: TrafficSide, pods: PodClass): boolean
 }
 
-export function createPairs(index: PolicyIndex, register: RuleNumbering, verdicts: VerdictNumbers): Pairs {
-  const selection = createSelections(index, register)
-  const sides = createSides()
-  const addressesFor = openAddresses(index)
+/** For the pairs in which at least one class is among the first `inScope`. */
+export function* createPairs(
+  classes: readonly PodClass[],
+  inScope: number,
+  { evaluator, sides, verdicts }: { evaluator: Evaluator; sides: Sides; verdicts: VerdictNumbers },
+): Task<Pairs> {
+  const egress = (from: Endpoint, to: Endpoint) => sides.numberSide('egress', evaluator.side('egress', from, to))
+  const ingress = (from: Endpoint, to: Endpoint) => sides.numberSide('ingress', evaluator.side('ingress', from, to))
+  const verdictOf = (from: Endpoint, to: Endpoint) => verdicts.numberOf(egress(from, to), ingress(from, to))
+  // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
+  const own = classes.slice(0, inScope)
+  const rows = yield* flatMapTask(classes, ({ number, subject }) => {
+    const others = number < inScope ? classes : own
+    return [
+      { egress: others.map(to => egress(subject, to.pod)), ingress: others.map(from => ingress(from.pod, subject)) },
+    ]
+  })
+  const egressOf = (from: PodClass, to: PodClass) =>
+    rows[from.number]?.egress[to.number] ?? egress(from.subject, to.pod)
+  const ingressOf = (from: PodClass, to: PodClass) =>
+    rows[to.number]?.ingress[from.number] ?? ingress(from.pod, to.subject)
+  const addressesFor = createAddresses(evaluator)
   return {
-    selection,
-    between: (from, to) =>
-      verdicts.numberOf(sides.withPods(selection('egress', from), to), sides.withPods(selection('ingress', to), from)),
-    isDenied: (from, to) =>
-      denies(sides.withPods(selection('egress', from), to)) || denies(sides.withPods(selection('ingress', to), from)),
-    loopback: pods =>
-      verdicts.numberOf(sides.loopback(selection('egress', pods)), sides.loopback(selection('ingress', pods))),
-    outside(pods, direction) {
-      const own = selection(direction === 'to' ? 'egress' : 'ingress', pods)
-      return addressesFor(own).map(({ title, ranges, rules }) => {
-        const side = sides.withAddress(own, rules)
-        const [egress, ingress] = direction === 'to' ? [side, sides.address] : [sides.address, side]
-        return { title, ranges, verdict: verdicts.numberOf(egress, ingress) }
-      })
+    between: (from, to) => verdicts.numberOf(egressOf(from, to), ingressOf(from, to)),
+    isDenied: (from, to) => denies(egressOf(from, to)) || denies(ingressOf(from, to)),
+    loopback({ subject }) {
+      const named = { ...subject, podName: '' }
+      return verdictOf(named, named)
     },
+    outside: ({ subject }, side) =>
+      addressesFor(side, subject).map(({ title, ranges, example }) => ({
+        title,
+        ranges,
+        verdict: side === 'egress' ? verdictOf(subject, example) : verdictOf(example, subject),
+      })),
+    isIsolated: (side, { subject }) => sides.numberPolicies(side, evaluator.policies(side, subject)).length > 0,
   }
 }
 
 interface Addresses extends Omit<ReachAddresses, 'verdict'> {
-  rules: NumberedRule[]
+  /** All addresses of the group have the same result as this one. */
+  example: Endpoint
 }
 
-const EVERYWHERE: Addresses[] = [numberedAddresses({ ranges: [...EVERY_ADDRESS], rules: [] }, 0)]
-
-/** If no rule is evaluated, all addresses have the same result. */
-function openAddresses(index: PolicyIndex): (selection: Selection) => Addresses[] {
-  const cutBy = memoize(({ rules }: PolicySet) => addressGroups(rules, index).map(numberedAddresses))
-  return ({ set, pods }) => (set.policies.length === 0 || pods.pod.hostNetwork ? EVERYWHERE : cutBy(set))
-}
-
-/** Addresses that no rule matches are "any other address" if rules match some. */
-function numberedAddresses({ ranges, rules }: AddressGroup, i: number): Addresses {
-  const title = rules.length === 0 && i > 0 ? 'any other address' : addressesInWords(ranges)
-  return { title, ranges: ranges.map(formatRange), rules }
+/** All addresses, grouped by the rules for a pod. Pods with the same policies share the groups. */
+function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClass['pod']) => Addresses[] {
+  const examples = new Map<string, Endpoint>()
+  const describe = ({ ranges, isMatched }: AddressGroup, i: number): Addresses => {
+    const [{ family, first: value }] = ranges
+    return {
+      title: !isMatched && i > 0 ? 'any other address' : addressesInWords(ranges),
+      ranges: ranges.map(formatRange),
+      example: getOrAdd(examples, `${family} ${value}`, { type: 'address', title: '', ip: { family, value } }),
+    }
+  }
+  const groupsFor = (side: TrafficSide) =>
+    memoize((policies: ReturnType<Evaluator['policies']>) => addressGroups(policies, side).map(describe))
+  const groups = { egress: groupsFor('egress'), ingress: groupsFor('ingress') }
+  const everywhere = groups.egress([])
+  return (side, pod) => (pod.hostNetwork ? everywhere : groups[side](evaluator.policies(side, pod)))
 }

@@ -1,44 +1,29 @@
-import { formatIp } from '../../../kubernetes/ip.ts'
 import type { ReachDraft } from '../../reach.ts'
-import type { PodEndpoint } from '../explain/endpoint.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { getOrAdd } from '../evaluate/policy-set.ts'
 import type { Distinctions } from './distinctions.ts'
-import { traitsOf } from './traits.ts'
 
 /** Pods that no selector, block or port name can tell apart. */
 export interface PodClass {
+  /** Counts the classes in the order of their first pods. */
   number: number
-  /** One of the pods. It has no name, because the pods of a class are different pods. */
+  /** One of the pods, as a peer. It has no name and no node, because the pods of a class are different pods. */
   pod: PodEndpoint
-  /** Equal for pods for which every name refers to the same ports; starts at 1. */
-  names: number
-  traits: readonly string[]
+  /** The same pod, as policies select it. */
+  subject: PodEndpoint
 }
 
-/** The class of each pod, in the order of `pods`. */
+/**
+ * The class of each pod, in the order of `pods`. A pod that no file shows, and a namespace whose name is unknown, count with
+ * the labels that are known. Otherwise nearly every connection would depend on them.
+ */
 export function classesOf(pods: readonly PodEndpoint[], distinctions: Distinctions): PodClass[] {
   const known = new Map<string, PodClass>()
-  const names = new Map<string, number>()
-  return pods.map(pod => {
-    const ports = JSON.stringify(distinctions.ports(pod))
-    const number = names.get(ports) ?? names.size + 1
-    names.set(ports, number)
-    const { namespace, podIPs, hostNetwork, incomplete } = pod
-    const key = JSON.stringify([
-      namespace,
-      distinctions.labels(pod),
-      number,
-      podIPs.map(formatIp),
-      hostNetwork,
-      incomplete,
-    ])
-    const found = known.get(key) ?? {
-      number: known.size,
-      pod: { ...pod, podName: undefined },
-      names: number,
-      traits: traitsOf(pod),
-    }
-    known.set(key, found)
-    return found
+  return pods.map(({ type, ...given }) => {
+    // If a literal begins with a spread, V8 gives each object a shape of its own, and these are read millions of times.
+    const pod = { type, ...given, podName: undefined, hostIPs: [], unknown: false, isNamespaceUnknown: false }
+    const subject = given.unknown ? { ...pod, openKeys: distinctions.openKeys({ type, ...given }) } : pod
+    return getOrAdd(known, distinctions.key(subject), { number: known.size, pod, subject })
   })
 }
 

@@ -1,49 +1,46 @@
+import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { atEntry, atValue } from '../../../yaml/path.ts'
+import { atEntry } from '../../../yaml/path.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../reach.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
-import type { PodEndpoint } from '../explain/endpoint.ts'
-import type { PolicyIndex } from '../explain/policies.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { SIDES } from '../evaluate/selection.ts'
 import { distinctionsOf } from './distinctions.ts'
 import { endsOf, OTHER_POD, type ReachEndpoints, titlesOf } from './endpoints.ts'
 import { createPairs, type Pairs } from './pairs.ts'
 import { classesOf, groupPodClasses, type PodClass } from './pod-classes.ts'
-import { createRegister, type RuleNumbering } from './rule-numbering.ts'
+import { createSides } from './sides.ts'
 import { unseenPeers } from './unseen-peers.ts'
 import { createVerdicts } from './verdicts.ts'
 
-/** The number of pairs of different workloads that fit into memory and into the longest JavaScript string. */
-const MAX_PAIRS = 1_500_000
-/** The most pairs of different workloads for which denials name their policies. */
-const DETAILED_PAIRS = 100_000
-
 /** The traffic that policies allow between the workloads of a cluster, and between them and everything else. */
-export function* reachIn(cluster: ManifestCluster, index: PolicyIndex, scope: ReachScope): Task<ReachDraft> {
+export function* reachIn(cluster: ManifestCluster, evaluator: Evaluator, scope: ReachScope): Task<ReachDraft> {
+  const { index } = evaluator
   const found = endsOf(cluster, scope)
   const dns = cluster.workloads.some(isDnsWorkload) ? [] : [DNS_POD]
   const peers = yield* unseenPeers([...found.pods, ...dns, OTHER_POD], index)
   const strangers = [...peers, ...dns, OTHER_POD]
   const pods = [...found.pods, ...strangers]
   const all = classesOf(pods, distinctionsOf(pods, index))
-  const register = createRegister(index)
-  const verdicts = createVerdicts(new Set(all.slice(0, found.inScope)).size * new Set(all).size > DETAILED_PAIRS)
-  const pairs = createPairs(index, register, verdicts)
-  // Otherwise the first row of the matrix would find the policies of all pods in one step.
-  if (found.inScope > 0) yield* flatMapTask(new Set(all), pods => SIDES.map(side => pairs.selection(side, pods)))
-  const ends = yield* narrowed(found, all, pairs, scope)
-  const { inScope, leftOut } = ends
+  const fitting = Math.min(found.inScope, Math.ceil(INPUT_LIMITS.reachPairs / all.length))
+  const [distinct, ownCount] = [[...new Set(all)], new Set(all.slice(0, fitting)).size]
+  const verdicts = createVerdicts(ownCount * distinct.length > DISPLAY_LIMITS.pairsWithDenials)
+  const sides = createSides()
+  const pairs = yield* createPairs(distinct, ownCount, { evaluator, sides, verdicts })
+  const inScope = yield* countInScope(all.slice(0, fitting), distinct, pairs, scope)
+  const ends = { ...found, inScope }
   const rest = all.at(-1)
   const own = new Set(all.slice(0, inScope))
-  const isShown = (_: unknown, i: number) => {
-    const pods = all[i]
-    return i < found.pods.length || pods === rest || (pods !== undefined && isUnlikeOthers(pods, rest, own, pairs))
-  }
-  const unseen = strangers.filter((one, i) => isShown(one, found.pods.length + i))
-  const classes = all.filter(isShown)
+  const isShown = yield* flatMapTask(all.entries(), ([i, pods]) => [
+    i < found.pods.length || pods === rest || isUnlikeOthers(pods, rest, own, pairs),
+  ])
+  const unseen = strangers.filter((_, i) => isShown[found.pods.length + i])
+  const classes = all.filter((_, i) => isShown[i])
   const between = yield* matrixOf(classes, inScope, pairs)
   const described = describe(ends, unseen, classes, between, pairs)
   return {
@@ -52,19 +49,11 @@ export function* reachIn(cluster: ManifestCluster, index: PolicyIndex, scope: Re
     inScope,
     matrix: withLoopback(between, ends, classes, pairs),
     verdicts: verdicts.all,
-    policies: register.policies.map(({ title, object, policy: { path } }) => ({
-      title,
-      object,
-      at: atValue(path),
-    })),
-    rules: register.rules.map(({ policy, side, rule }) => ({
-      policy,
-      direction: side,
-      index: rule.index,
-      at: atEntry(rule.path),
-    })),
-    assumes: restsOnPodIp(ends, register) ? ['ipBlock-pod-ip'] : [],
-    leftOut,
+    policies: sides.policies,
+    rules: sides.rules,
+    // An ipBlock matches no pod whose address is unknown.
+    assumes: sides.hasBlocks() && ends.pods.some(({ podIPs }) => podIPs.length === 0) ? ['ipBlock-pod-ip'] : [],
+    leftOut: found.inScope - inScope,
   }
 }
 
@@ -78,24 +67,23 @@ const isUnlikeOthers = (
   others !== undefined &&
   [...own].some(one => between(one, pods) !== between(one, others) || between(pods, one) !== between(others, one))
 
-/** Adds workloads to the scope until there are too many different pairs. The others stay outside the scope. */
-function* narrowed(
-  ends: ReachEndpoints,
-  classes: readonly PodClass[],
+/** Adds workloads to the scope until there are too many connections. The others stay outside the scope. */
+function* countInScope(
+  wanted: readonly PodClass[],
+  all: readonly PodClass[],
   { isDenied }: Pairs,
   { mostConnections }: ReachScope,
-): Task<ReachEndpoints> {
-  const all = [...new Set(classes)]
+): Task<number> {
+  if (wanted.length * all.length <= mostConnections) return wanted.length
   const own = new Set<PodClass>()
-  let [inScope, connections] = [0, 0]
-  for (const pods of classes.slice(0, ends.inScope)) {
+  let connections = 0
+  for (const [count, pods] of wanted.entries()) {
     if (!own.has(pods)) connections += all.filter(other => !isDenied(pods, other) || !isDenied(other, pods)).length
     own.add(pods)
-    if (inScope > 0 && (own.size * all.length > MAX_PAIRS || connections > mostConnections)) break
-    inScope++
+    if (count > 0 && connections > mostConnections) return count
     yield
   }
-  return { ...ends, inScope, leftOut: ends.leftOut + ends.inScope - inScope }
+  return wanted.length
 }
 
 /** Ends of the same class have the same row. */
@@ -160,20 +148,11 @@ const workloadEnd = ({ object, kind, namespace, name, hostNetwork, metadata }: W
   at: atEntry(metadata.path),
 })
 
-const SIDES = ['egress', 'ingress'] as const
-
-const isolation = (pods: PodClass, { selection }: Pairs) => ({
-  isolated: SIDES.filter(side => selection(side, pods).set.policies.length > 0),
+const isolation = (pods: PodClass, { isIsolated }: Pairs) => ({
+  isolated: SIDES.filter(side => isIsolated(side, pods)),
 })
 
 const outsideWith = (pods: PodClass, { outside }: Pairs) => ({
-  from: outside(pods, 'from'),
-  to: outside(pods, 'to'),
+  from: outside(pods, 'ingress'),
+  to: outside(pods, 'egress'),
 })
-
-/** Whether an ipBlock is compared with pods whose addresses are unknown, so that it matches none of them. */
-const restsOnPodIp = ({ pods }: ReachEndpoints, { rules }: RuleNumbering): boolean =>
-  pods.some(({ podIPs }) => podIPs.length === 0) &&
-  rules.some(({ rule }) => rule.peers.some(({ ipBlock }) => ipBlock !== undefined))
-
-/** Shows template values as {{…}}. */

@@ -1,11 +1,12 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
-import { intersectionOf, isEvery } from './port-set.ts'
-import type { EvaluatedSide } from './sides.ts'
+import { intersectionOf } from '../evaluate/port-set.ts'
+import { combineSides, uncertainPorts } from '../evaluate/tiers.ts'
+import { amountOf, type NumberedSide, toReachPorts } from './sides.ts'
 
 /** Numbers of verdicts by their two sides. Equal verdicts have the same number. */
 export interface VerdictNumbers {
   all: ReachVerdict[]
-  numberOf(egress: EvaluatedSide, ingress: EvaluatedSide): number
+  numberOf(egress: NumberedSide, ingress: NumberedSide): number
 }
 
 /**
@@ -14,9 +15,9 @@ export interface VerdictNumbers {
  */
 export function createVerdicts(isBrief: boolean): VerdictNumbers {
   const all: ReachVerdict[] = []
-  const known: Map<EvaluatedSide, number>[] = []
-  function intern(egress: EvaluatedSide, ingress: EvaluatedSide): number {
-    const numbers = known[egress.number] ?? new Map<EvaluatedSide, number>()
+  const known: Map<NumberedSide, number>[] = []
+  function intern(egress: NumberedSide, ingress: NumberedSide): number {
+    const numbers = known[egress.number] ?? new Map<NumberedSide, number>()
     const found = numbers.get(ingress)
     if (found !== undefined) return found
     known[egress.number] = numbers.set(ingress, all.length)
@@ -31,16 +32,21 @@ export function createVerdicts(isBrief: boolean): VerdictNumbers {
   }
 }
 
-export const denies = ({ evaluated }: EvaluatedSide): boolean =>
-  evaluated.allowed === 'none' && evaluated.dependsOn === undefined
+export const denies = ({ result }: NumberedSide): boolean => result.allowed === 'none' && result.dependsOn === undefined
 
 /** Both ends must allow the connection, so one that denies it for certain decides. */
-function verdictOf(egress: EvaluatedSide, ingress: EvaluatedSide): ReachVerdict {
-  const sides = [egress.evaluated, ingress.evaluated]
-  const ports = [...intersectionOf(egress.ports, ingress.ports)]
-  const isDenied = denies(egress) || denies(ingress)
-  const isOpen = sides.some(({ allowed, dependsOn }) => allowed === 'depends' || dependsOn !== undefined)
-  const asWritten = ports.length === 0 ? 'none' : isEvery(ports) ? 'all' : 'some'
-  const allowed = isOpen && !isDenied ? 'depends' : asWritten
-  return { allowed, ports, egress: egress.evaluated, ingress: ingress.evaluated }
+function verdictOf(egress: NumberedSide, ingress: NumberedSide): ReachVerdict {
+  const ports = intersectionOf(egress.ports, ingress.ports)
+  const mayDepend = [egress, ingress].some(({ result }) => result.allowed === 'depends' || result.dependsOn)
+  const depends =
+    mayDepend &&
+    !denies(egress) &&
+    !denies(ingress) &&
+    uncertainPorts(combineSides(egress.decision, ingress.decision)).length > 0
+  return {
+    allowed: depends ? 'depends' : amountOf(ports),
+    ports: toReachPorts(ports, rules => [...rules]),
+    egress: egress.result,
+    ingress: ingress.result,
+  }
 }

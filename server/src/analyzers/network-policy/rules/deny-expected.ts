@@ -3,7 +3,6 @@ import { defineRule } from '../../rule.ts'
 import { coversSelector } from '../covers.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { MAX_COMPARED } from '../lookup.ts'
 import { rulesForDirection } from '../model.ts'
 import { DIRECTIONS, directionPlace } from '../parts.ts'
 import { hasSameNamespaceCode } from '../pod-policies.ts'
@@ -45,7 +44,7 @@ policyTypes: [Ingress]`),
     for (const type of DIRECTIONS) {
       if (!isolates(policy, type) || rulesForDirection(policy, type).length > 0) continue
       const by = lookup
-        .policies(namespaceOf(policy), policy.podSelector.matchLabels, MAX_COMPARED)
+        .policies(namespaceOf(policy), policy.podSelector.matchLabels)
         .find(
           other =>
             rulesForDirection(other.policy, type).some(

@@ -4,7 +4,6 @@ import { defineRule } from '../../rule.ts'
 import { coversSelector } from '../covers.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { MAX_COMPARED } from '../lookup.ts'
 import { isSectionGiven, sectionPath, specPath } from '../parts.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
@@ -55,7 +54,7 @@ egress:
 
 const isIsolatedAnyway = (target: PolicyContext): boolean =>
   target.lookup
-    .policies(namespaceOf(target.policy), target.policy.podSelector.matchLabels, MAX_COMPARED)
+    .policies(namespaceOf(target.policy), target.policy.podSelector.matchLabels)
     .some(
       other =>
         isOtherPolicy(target, other) &&

@@ -4,6 +4,7 @@ import { readerOf } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
+import { formatShortList, identity } from '../../quoting.ts'
 import { defineRule } from '../../rule.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
@@ -63,9 +64,10 @@ ingress:
 const shown = ({ labels }: Workload): string =>
   labels.size === 0
     ? 'no labels'
-    : Array.from(labels, ([key, value]) => `"${key}: ${value}"`)
-        .slice(0, 3)
-        .join(', ')
+    : formatShortList(
+        Array.from(labels, ([key, value]) => `"${key}: ${value}"`),
+        identity,
+      )
 
 function fixes({ path, matchExpressions }: LabelSelector, { object, labels }: Workload): FixPlan[] {
   const own = readerOf(object.root, object.path).struct('spec')?.struct('selector')?.textMap('matchLabels')

@@ -4,7 +4,6 @@ import { defineRule } from '../../rule.ts'
 import { optOutsOf } from '../coverage.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { MAX_COMPARED } from '../lookup.ts'
 import { DIRECTIONS } from '../parts.ts'
 import { isFinal, isolatingPolicies, policiesOfWorkload } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
@@ -37,17 +36,15 @@ policyTypes: [Ingress]`,
     if (policy.incomplete || !isFinal(object)) return
     const namespace = namespaceOf(policy)
     const directions = DIRECTIONS.filter(one => isolates(policy, one))
-    const condition = optOutsOf(policy)
-      .slice(0, ENOUGH)
-      .find(({ key, values: [value = 'true'] }) =>
-        directions.some(
-          one => isolatingPolicies({ namespace, labels: new Map([[key, value]]) }, one, target)?.length === 0,
-        ),
-      )
+    const condition = optOutsOf(policy).find(({ key, values: [value = 'true'] }) =>
+      directions.some(
+        one => isolatingPolicies({ namespace, labels: new Map([[key, value]]) }, one, target)?.length === 0,
+      ),
+    )
     if (!condition) return
     const users = cluster
       .workloadsIn(namespace)
-      .slice(0, MAX_COMPARED)
+      .slice(0)
       .filter(({ labels }) => !meets(labels, condition))
     const user = users.find(pod => directions.some(one => policiesOfWorkload(pod, one, target)?.length === 0))
     const data = { key: condition.key, ...(user && { kind: user.kind, name: user.name }) }
@@ -56,6 +53,3 @@ policyTypes: [Ingress]`,
     })
   },
 })
-
-/** At most this many conditions are checked. */
-const ENOUGH = 5

@@ -7,9 +7,6 @@ import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 import { DIRECTIONS, SECTIONS } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
-/** Every rule is compared with every other one, so longer lists are not checked. */
-const MAX_COMPARED = 100
-
 export default defineRule<PolicyContext>()({
   id: 'netpol/redundant-rule',
   preset: 'tidy',
@@ -82,7 +79,6 @@ function coveredIn(
   rules: readonly NetworkPolicyRule[],
   namespace: string,
 ): { rule: NetworkPolicyRule; by: NetworkPolicyRule }[] {
-  if (rules.length > MAX_COMPARED) return []
   return rules.flatMap(rule => {
     const by = rules.find(
       wide =>

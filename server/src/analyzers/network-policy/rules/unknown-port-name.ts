@@ -2,6 +2,7 @@ import { portNameProblem } from '../../../kubernetes/names.ts'
 import { nearest } from '../../../kubernetes/nearest.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
+import { formatShortList, identity } from '../../quoting.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { protocolOf } from '../defaults.ts'
 import { WEB_DEPLOYMENT, webPortPolicy } from '../example.ts'
@@ -38,7 +39,7 @@ const unknownName = defineCheck<PolicyContext>()({
       report(
         known.length > 0 ? 'known' : 'none',
         atValue(path),
-        { name, known: known.slice(0, 5).join(', ') },
+        { name, known: formatShortList(known, identity) },
         { ...(wide && { severity: 'information' }), ...(isSpare && { severity: 'hint' }), fixes },
       )
     }

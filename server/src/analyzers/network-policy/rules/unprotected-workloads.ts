@@ -1,4 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { isSameObject } from '../../../objects/object.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
@@ -8,7 +9,6 @@ import { type NamespaceCoverage, namespaceCoverage, needsPolicy, optOutsOf } fro
 import { defaultDenyFixes, type Host } from '../default-deny.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
-import { MAX_COMPARED } from '../lookup.ts'
 import type { Direction } from '../model.ts'
 import { DIRECTIONS, SECTIONS, specPath } from '../parts.ts'
 import { isFinal } from '../pod-policies.ts'
@@ -82,7 +82,7 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: 
     ([which, same]) => `${same.map(one => SECTIONS[one]).join(' or ')} for ${which}`,
   )
   const related = gaps.flatMap(one =>
-    coverage[one].slice(0, MAX_RELATED).map(({ object, metadata }) => ({
+    coverage[one].slice(0, DISPLAY_LIMITS.items).map(({ object, metadata }) => ({
       object,
       at: atKey(metadata.path),
       message: `No policy restricts its ${SECTIONS[one]}.`,
@@ -100,8 +100,6 @@ function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: 
   })
 }
 
-const MAX_RELATED = 10
-
 const namesOf = (all: readonly { name: string }[]): string =>
   [...all.slice(0, 2).map(({ name }) => name), ...(all.length > 2 ? ['…'] : [])].join(', ')
 
@@ -111,7 +109,7 @@ const serversIn = (pod: Workload) => serversOf(pod).map(({ server }) => ({ kind:
 const hasOtherCause = (target: PolicyContext): boolean =>
   target.lookup
     .policiesIn(namespaceOf(target.policy))
-    .slice(0, MAX_COMPARED)
+    .slice(0)
     .some(
       ({ policy, namespace, object }) =>
         !isFinal(object) ||

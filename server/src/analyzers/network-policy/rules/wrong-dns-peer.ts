@@ -52,13 +52,15 @@ const withOwnLabels = defineCheck<PolicyContext>()({
       if (!peer.namespaceSelector && policy.metadata.namespace !== 'kube-system') continue
       const labels = peer.podSelector?.matchLabels ?? new Map()
       const path = [...peer.path, 'podSelector', 'matchLabels']
+      const byKustomize = object.addedLabels?.filter(({ to }) => to === 'selectors') ?? []
       for (const [key, value] of labels) {
+        if (byKustomize.some(({ added }) => new Map(added).has(key))) continue
         if (DNS_LABELS.has(key) || policy.metadata.labels.get(key) !== value) continue
         const title = `Remove "${key}"`
         const fixes: FixPlan[] = [{ title, preferred: true, changes: [{ op: 'remove', path: [...path, key] }] }]
         report('written', atEntry([...path, key]), { key, value }, { fixes })
       }
-      const { added: [added] = [], folder = '' } = object.addedLabels?.find(({ to }) => to === 'selectors') ?? {}
+      const { added: [added] = [], folder = '' } = byKustomize[0] ?? {}
       if (!added) continue
       const [key, value] = added
       const place = folder.split('/').slice(-2).join('/') || 'this kustomization'

@@ -1,4 +1,5 @@
 import type { ApiRequest } from '../../../api/request.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { resourceIn } from '../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -8,10 +9,8 @@ import type { CheckContext } from '../../context.ts'
 import { accountOf, namespaceOf } from '../defaults.ts'
 import { deployedIndex } from '../deployed-index.ts'
 import { type AnyBinding, isBinding, isRole, type PolicyRule, type Subject } from '../model.ts'
-import { indexedRbac, type RbacIndex } from '../rbac-index.ts'
+import { indexedRbac } from '../rbac-index.ts'
 import { rbacObject } from './read-one.ts'
-
-const MAX = 6
 
 type Sender = Pick<ApiRequest, 'user' | 'groups'>
 
@@ -32,16 +31,12 @@ export function examples(object: KubernetesObject, context: CheckContext): ApiRe
     )
   }
   if (!isBinding(model)) return []
-  return requestsFor(givenRules(index, model, placed.namespace), whoOf(model), placed.namespace)
-}
-
-function givenRules(index: RbacIndex, { roleRef }: AnyBinding, namespace: string): PolicyRule[] {
-  const role = index.role(roleRef.kind === 'Role' ? namespace : '', roleRef.name)
-  return role ? index.rulesOf(role).map(({ rule }) => rule) : []
+  const rules = index.grantedRules({ ...placed, model }).map(({ rule }) => rule)
+  return requestsFor(rules, whoOf(model), placed.namespace)
 }
 
 const requestsFor = (rules: readonly PolicyRule[], who: Sender | undefined, namespace: string): ApiRequest[] =>
-  rules.slice(0, MAX).flatMap(rule => requestFor(rule, who ?? defaultUser(), namespace) ?? [])
+  rules.slice(0, DISPLAY_LIMITS.items).flatMap(rule => requestFor(rule, who ?? defaultUser(), namespace) ?? [])
 
 /** undefined if a pattern or a template leaves the requested object open. */
 function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiRequest | undefined {

@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { shorten } from '../../../base/wording.ts'
 import { groupsServedAt, resourceIn, resourcesServedAt } from '../../../kubernetes/resources.ts'
 import { type Minor, minorOf } from '../../../kubernetes/version.ts'
@@ -58,6 +59,4 @@ const virtualIn = (group: string, { kind }: AnyRole, version: Minor): SuggestedV
     .filter(one => one.group === group && !one.resource.includes('<'))
     .filter(({ since }) => since === undefined || minorOf(since) <= version)
     .filter(({ resource }) => kind === 'ClusterRole' || resourceIn(group, resource.split('/')[0] ?? '')?.namespaced)
-    .map(({ resource, what }) => ({ value: resource, detail: shorten(what, MAX_LENGTH) }))
-
-const MAX_LENGTH = 60
+    .map(({ resource, what }) => ({ value: resource, detail: shorten(what, DISPLAY_LIMITS.valueLength) }))

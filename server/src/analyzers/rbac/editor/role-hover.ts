@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { capital } from '../../../base/wording.ts'
 import type { EffectiveRule } from '../aggregate.ts'
@@ -5,8 +6,6 @@ import { unknownInWords } from '../explain/trace/binding-step.ts'
 import type { AnyRole, IndexedBinding, LocatedObject, PolicyRule } from '../model.ts'
 import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
 import { ruleInWords, subjectsInWords } from '../words.ts'
-
-const MAX = 10
 
 /** What a role grants in plain words, and the subjects of its bindings in the files. */
 export function roleHover(role: LocatedObject<AnyRole>, index: RbacIndex): string {
@@ -40,11 +39,11 @@ export function givenInWords(given: GrantedRole): string {
 
 function rulesInWords(rules: readonly EffectiveRule[], incomplete: boolean): string {
   if (rules.length === 0) return incomplete ? '' : 'It grants nothing.'
-  const lines = rules.slice(0, MAX).map(({ rule, from }) => {
+  const lines = rules.slice(0, DISPLAY_LIMITS.items).map(({ rule, from }) => {
     const origin = from ? ` (from ${from.title})` : ''
     return `- ${escapeMarkdown(`${ruleInWords(rule)}${origin}`)}`
   })
-  const more = rules.length > MAX ? [`- and ${rules.length - MAX} more rules`] : []
+  const more = rules.length > DISPLAY_LIMITS.items ? [`- and ${rules.length - DISPLAY_LIMITS.items} more rules`] : []
   return [...lines, ...more].join('\n')
 }
 
@@ -57,10 +56,11 @@ function aggregationInWords(role: AnyRole, rules: readonly EffectiveRule[]): str
 
 function holdersInWords(bindings: readonly IndexedBinding[]): string | undefined {
   if (bindings.length === 0) return undefined
-  const lines = bindings.slice(0, MAX).map(({ title, model, namespace }) => {
+  const lines = bindings.slice(0, DISPLAY_LIMITS.items).map(({ title, model, namespace }) => {
     return `- ${escapeMarkdown(`${title}: ${subjectsInWords(model.subjects, namespace)}`)}`
   })
-  const more = bindings.length > MAX ? [`- and ${bindings.length - MAX} more bindings`] : []
+  const more =
+    bindings.length > DISPLAY_LIMITS.items ? [`- and ${bindings.length - DISPLAY_LIMITS.items} more bindings`] : []
   return ['Granted by', ...lines, ...more].join('\n')
 }
 

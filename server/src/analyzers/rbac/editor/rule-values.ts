@@ -61,7 +61,7 @@ function resourcesByGroup(
   const names = bucketNames(bucketPermission)
   const guarded = new Set(bucketResources(names))
   const groups = new Map<string, string[]>()
-  for (const item of resources) {
+  for (const item of new Set(resources)) {
     const [plural = ''] = item.split('/')
     const served = servedNamed(plural, version)
     const known = served.length > 0 ? served : resourcesNamed(plural)

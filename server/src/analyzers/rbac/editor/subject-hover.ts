@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { code, escapeMarkdown, paragraphs } from '../../../base/markdown.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -8,44 +9,42 @@ import { type Granted, grantsOf } from '../permissions/grants.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { ruleInWords, subjectInWords } from '../words.ts'
 
-const MAX = 12
-
 /** Who a subject is, and all its permissions in the files. */
 export function subjectHover(
   subject: Subject,
   binding: IndexedBinding,
   index: RbacIndex,
-  hasAround: boolean,
+  hasDeployed: boolean,
 ): string | undefined {
   const { kind, name } = subject
   if (name === '' || hasPlaceholder(name)) return undefined
   const title = subjectInWords(subject, binding.namespace)
   if (kind === 'Group')
-    return permissionsHover(title, membersInWords(name), known(grantsOf(undefined, [name], index), hasAround))
+    return permissionsHover(title, membersInWords(name), known(grantsOf(undefined, [name], index), hasDeployed))
   const user = kind === 'ServiceAccount' ? accountOf(subject, binding.model) : name
-  return user === undefined ? undefined : userHover(title, user, index, hasAround)
+  return user === undefined ? undefined : userHover(title, user, index, hasDeployed)
 }
 
 /** The same for a service account's own object. */
-export const userHover = (title: string, user: string, index: RbacIndex, hasAround: boolean): string =>
-  permissionsHover(title, userWords(title, user), known(grantsOf(user, impliedGroups(user), index), hasAround))
+export const userHover = (title: string, user: string, index: RbacIndex, hasDeployed: boolean): string =>
+  permissionsHover(title, userWords(title, user), known(grantsOf(user, impliedGroups(user), index), hasDeployed))
 
 /** If a document is checked alone, the contents of other files are unknown. */
-const known = ({ rules, unknown }: Granted, hasAround: boolean): Granted => ({
-  rules,
-  unknown: hasAround ? unknown.filter(({ given }) => !given.complete) : [],
+const known = ({ unknown, ...granted }: Granted, hasDeployed: boolean): Granted => ({
+  ...granted,
+  unknown: hasDeployed ? unknown.filter(({ given }) => !given.complete) : [],
 })
 
 function userWords(title: string, user: string): string | undefined {
   return title.startsWith('ServiceAccount') ? `In requests it is the user ${code(user)}.` : userInWords(user)
 }
 
-function permissionsHover(title: string, who: string | undefined, { rules, unknown }: Granted): string {
-  const lines = rules.slice(0, MAX).map(({ effective, binding }) => {
+function permissionsHover(title: string, who: string | undefined, { rules, leftOut, unknown }: Granted): string {
+  const lines = rules.slice(0, DISPLAY_LIMITS.items).map(({ effective, binding }) => {
     const where = binding.namespace === '' ? '' : `in ${binding.namespace}: `
     return `- ${escapeMarkdown(`${where}${ruleInWords(effective.rule)} (${binding.title})`)}`
   })
-  const more = rules.length > MAX ? [`- and ${rules.length - MAX} more`] : []
+  const more = rules.length > DISPLAY_LIMITS.items ? [`- and ${rules.length + leftOut - lines.length} more`] : []
   const missing = [...new Set(unknown.map(({ given }) => given.title))]
   return paragraphs(
     `**${escapeMarkdown(title)}**`,

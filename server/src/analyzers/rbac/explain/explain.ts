@@ -1,48 +1,54 @@
 import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../../api/request.ts'
 import type { Task } from '../../../base/task.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { authorizedRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/user.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import type { CheckContext } from '../../context.ts'
+import type { CheckContext, ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
+import { hasConditions } from '../../truth.ts'
+import { authorize, MASTERS } from '../evaluate/decide.ts'
+import { furtherOf, grantingMore, impersonationOf, type Required } from '../evaluate/required.ts'
+import { type BindingResult, numberOf, type RbacDecision } from '../evaluate/results.ts'
 import { indexRbac, type RbacIndex } from '../rbac-index.ts'
 import { createBucketEvaluator, type EvaluateBucket } from '../sdewan/explain/evaluate.ts'
-import type { BucketResult } from '../sdewan/explain/evaluatement.ts'
 import { bucketInWords, withBucket } from '../sdewan/explain/outcome.ts'
+import type { BucketResult } from '../sdewan/explain/results.ts'
 import { isGuarded } from '../sdewan/guarded-object.ts'
-import { withCost } from './cost.ts'
-import { authorize, MASTERS } from './decide.ts'
-import { type BindingResult, numberOf, type RbacDecision } from './evaluatement.ts'
-import { furtherOf, grantingMore, impersonationOf, type Required } from './required.ts'
+import { unknownInWords } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
 import { verdictOf } from './trace/verdict.ts'
 
 /**
- * Answers API requests, one at a time: RBAC first, then the label-permission webhook if it is called. Without any
- * role or binding there is no answer.
+ * Answers API requests, one at a time: RBAC first, then the label-permission webhook if it is called. A cluster without
+ * roles and bindings denies all but what the default bindings allow. Only files without a cluster have no answer.
  */
 export function rbacExplainer(
   objects: readonly KubernetesObject[],
-  context: CheckContext,
+  context: ExplainContext,
 ): (request: Request) => Task<ExplanationDraft[]> {
   const isOfWebhook = (object: KubernetesObject) => isGuarded(object, context.bucketPermission)
   const guarded = objects.filter(isOfWebhook)
   const own = objects.filter(object => !isOfWebhook(object))
-  const { index, takeCost } = withCost(indexRbac(own, context.version))
+  const index = indexRbac(own, context.version)
   const evaluateBucket = createBucketEvaluator(index, guarded, context)
-  const fallback = index.bindings[0]?.object ?? index.roles[0]?.object
+  const fallback = index.bindings[0]?.object ?? index.roles[0]?.object ?? objects[0] ?? firstObject(context.cluster)
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
     const answer = explanationOf(request, index, evaluateBucket, fallback, context)
-    yield takeCost()
+    yield
     const { fallbackVerb } = request
     if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]
     return [explanationOf({ ...request, verb: fallbackVerb }, index, evaluateBucket, fallback, context)]
   }
 }
+
+/** An answer needs an object to point to. */
+const firstObject = ({ workloads, namespaces, services }: ManifestCluster): KubernetesObject | undefined =>
+  (workloads[0] ?? [...namespaces.values()][0] ?? services[0])?.object
 
 function explanationOf(
   request: ApiRequest,
@@ -96,13 +102,14 @@ function rejectedFor(
     if (decision.allowed) continue
     const object = answering(decision) ?? fallback
     const { allowed, dependsOn } = outcomeOf(decision)
-    const [answer, result] = dependsOn ? (['Depends', 'depends'] as const) : (['Denied', 'no-match'] as const)
+    const [answer, result] =
+      allowed === 'depends' ? (['Depends', 'depends'] as const) : (['Denied', 'no-match'] as const)
     const verdict = (condition?: string) => `${answer}: ${reason}. ${verdictOf(decision, asked, condition)}`
     return {
       kind: 'rbac',
       object,
       verdict,
-      outcome: { allowed, ...(dependsOn && { dependsOn }) },
+      outcome: { allowed, dependsOn },
       trace: () => [
         { label, result, reason, at: atEntry(object.path), object, steps: traceOf(decision, asked, object) },
       ],
@@ -120,25 +127,27 @@ function verdictInWords(rbac: string, bucket: BucketResult | undefined): string[
 
 /** The binding that allows the request, or the closest near miss. */
 function answering({ bindings, elsewhere, unbound }: RbacDecision): KubernetesObject | undefined {
-  const allowing = bindings.find(({ answer }) => answer === 'yes')
+  const allowing = bindings.find(({ answer }) => answer === true)
   return (allowing ?? bindings[0] ?? elsewhere[0])?.binding.object ?? unbound[0]?.object
 }
 
 /** The permission that decides, and the others. */
 function outcomeOf({ allowed, bypass, byDefault, bindings }: RbacDecision): RbacOutcome {
-  if (bypass) return { allowed, by: MASTERS }
-  if (byDefault) return { allowed, by: byDefault.role }
-  const open = allowed ? [] : bindings.filter(({ answer }) => answer === 'depends')
+  if (bypass) return { allowed, dependsOn: [], by: MASTERS }
+  if (byDefault) return { allowed, dependsOn: [], by: byDefault.role }
+  const open = allowed ? [] : bindings.filter(({ answer }) => hasConditions(answer))
   if (open.length > 0) return { allowed: 'depends', dependsOn: open.map(reasonOf) }
-  const [first, ...others] = bindings.filter(({ answer }) => answer === 'yes').map(grantOf)
-  return { allowed, ...first, ...(others.length > 0 && { alsoBy: others }) }
+  const [first, ...others] = bindings.filter(({ answer }) => answer === true).map(grantOf)
+  return { allowed, dependsOn: [], ...first, ...(others.length > 0 && { alsoBy: others }) }
 }
 
 /** Either the rules of the role are unknown, or who has them. */
-const reasonOf = ({ given, rule, binding }: BindingResult): string =>
-  rule || given.role
-    ? `what a template fills in for ${rule ? binding.title : given.title}`
-    : `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : 'which are not in these files'}`
+function reasonOf({ given, rule, binding }: BindingResult): string {
+  if (rule) return `what a template fills in for ${binding.title}`
+  if (given.isCut) return `the rules of ${given.title}, ${unknownInWords(given)}`
+  if (given.role) return `what a template fills in for ${given.title}`
+  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : 'which are not in these files'}`
+}
 
 function grantOf(evaluation: BindingResult): { by: string; via: string } {
   const { given, binding } = evaluation

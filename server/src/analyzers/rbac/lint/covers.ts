@@ -1,6 +1,6 @@
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { subresourceOf } from '../../access-lists/access-lists.ts'
 import { pathMatches } from '../../access-lists/url-patterns.ts'
+import { patternsForResource } from '../evaluate/match.ts'
 import type { AnyRole, PolicyRule } from '../model.ts'
 
 /** Whether a rule grants everything that another one does. Both have to be for resources, or both for URLs. */
@@ -18,33 +18,22 @@ export function roleRuleCovers(a: PolicyRule, b: PolicyRule): boolean {
   )
 }
 
-/** The number of rules in a role that are compared; handwritten roles have fewer. */
-const MAX_RULES = 300
-
 /** Whether another rule of the role allows a verb on all resources of this rule, for every name. */
 export const grantsEveryName = (role: AnyRole, rule: PolicyRule, verb: string): boolean =>
-  role.rules
-    .slice(0, MAX_RULES)
-    .some(
-      other =>
-        other !== rule &&
-        other.resourceNames.length === 0 &&
-        roleRuleCovers(other, { ...rule, verbs: [verb], resourceNames: [] }),
-    )
+  role.rules.some(
+    other =>
+      other !== rule &&
+      other.resourceNames.length === 0 &&
+      roleRuleCovers(other, { ...rule, verbs: [verb], resourceNames: [] }),
+  )
 
 function coversWords(a: readonly string[], b: readonly string[], hasWildcard = true): boolean {
   if (hasWildcard && a.includes('*')) return true
-  const words = new Set(a)
-  return b.length > 0 && b.every(word => words.has(word) && !hasPlaceholder(word))
+  return b.length > 0 && b.every(word => a.includes(word) && !hasPlaceholder(word))
 }
 
-function coversResources(a: readonly string[], b: readonly string[]): boolean {
-  if (a.includes('*')) return true
-  const words = new Set(a)
-  return b.every(
-    item => !hasPlaceholder(item) && (words.has(item) || (item.includes('/') && words.has(`*/${subresourceOf(item)}`))),
-  )
-}
+const coversResources = (a: readonly string[], b: readonly string[]): boolean =>
+  a.includes('*') || b.every(item => !hasPlaceholder(item) && patternsForResource(item).some(one => a.includes(one)))
 
 const coversUrl = (urls: readonly string[], url: string): boolean =>
   !hasPlaceholder(url) && urls.some(one => !hasPlaceholder(one) && pathMatches(one, url))

@@ -1,7 +1,7 @@
 import { normalizeRequest } from '../../../request/normalize.ts'
 import type { Finding } from '../../finding.ts'
 import { memoFor, type Rule } from '../../rule.ts'
-import { matchesItem } from '../match.ts'
+import { ruleAllows } from '../evaluate/match.ts'
 import { isRole, type PolicyRule } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import type { RbacContext } from '../rbac-context.ts'
@@ -46,8 +46,8 @@ function grantsOwnEntries({ model }: RbacContext): boolean {
   )
 }
 
+/** Whether the rules allow it for at least one name. */
 function allows(rules: readonly PolicyRule[], verb: string, resource: string): boolean {
   const request = normalizeRequest({ user: '', verb, apiGroup: RBAC_GROUP, resource })
-  const lists = ['verbs', 'apiGroups', 'resources'] as const
-  return rules.some(rule => lists.every(list => rule[list].some(item => matchesItem(list, item, request))))
+  return rules.some(rule => ruleAllows({ ...rule, resourceNames: [] }, request) === true)
 }

@@ -1,5 +1,10 @@
+/**
+ * Permissions that lead to others are one table, `escalations.json`. `escalating-grants.ts` decides where they are dangerous,
+ * and `strong-targets.ts` computes which roles and identities have them, for rules that name one.
+ */
+
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { subresourceOf } from '../../access-lists/access-lists.ts'
+import { patternsForResource } from '../evaluate/match.ts'
 import type { PolicyRule } from '../model.ts'
 import table from './escalations.json' with { type: 'json' }
 
@@ -77,7 +82,7 @@ function match(escalation: Escalation, rule: PolicyRule): Escalating | undefined
   const verb = findEntry(rule.verbs, escalation.verbs)
   if (verb === undefined || rule.incomplete || findEntry(rule.apiGroups, escalation.groups) === undefined)
     return undefined
-  const patterns = escalation.resources.flatMap(one => (one.includes('/') ? [one, `*/${subresourceOf(one)}`] : one))
+  const patterns = escalation.resources.flatMap(one => patternsForResource(one))
   const resource = findEntry(rule.resources, patterns)
   return resource === undefined ? undefined : { escalation, rule, verb, resource }
 }

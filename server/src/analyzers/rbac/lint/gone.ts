@@ -7,6 +7,7 @@ import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { AccessLists } from '../../access-lists/access-lists.ts'
 import { servedGroups } from '../../access-lists/dead-groups.ts'
 import { isOfRemovedGroup } from '../../access-lists/faulty-items.ts'
+import type { AnyRole } from '../model.ts'
 import type { RuleOfRole, RuleResources } from './resource-rules.ts'
 
 /** An entry in `resources` whose group is not served in this minor version, and which no other group of the rule has. */
@@ -21,12 +22,11 @@ export interface AbsentItem extends RuleOfRole {
 
 /** Leaves out items that another rule of the role grants in their new group: such roles are for old and new clusters. */
 export function absentItems({ resources, live }: AccessLists<RuleResources>, minor: Minor): AbsentItem[] {
-  const granted = grantedIn(resources)
   return resources.flatMap(list => {
     const { role, rule } = list
-    const gone = list.groups.filter(group => groupAbsence(group, minor))
+    const gone = [...new Set(list.groups)].filter(group => groupAbsence(group, minor))
     const living = servedGroups(list, minor)
-    if (gone.length === 0 || living.length > MAX_GROUPS) return []
+    if (gone.length === 0) return []
     return rule.resources.flatMap((item, index) => {
       if (hasPlaceholder(item) || !live.test(item) || item.startsWith('*')) return []
       // Items that only the served groups could have are reported as faults of these groups.
@@ -34,7 +34,7 @@ export function absentItems({ resources, live }: AccessLists<RuleResources>, min
       if (living.some(group => !resourceFault(group, item, minor))) return []
       const homes = gone.map(group => ({ group, home: servedHome(group, item, minor) }))
       const { group, home } = homes.find(one => one.home) ?? homes[0] ?? { group: '', home: undefined }
-      if (home && granted.has(`${home.group}/${home.resource}`)) return []
+      if (home && isListed(role, home)) return []
       return [{ role, rule, index, item, group, home }]
     })
   })
@@ -46,16 +46,5 @@ function servedHome(group: string, item: string, minor: Minor): GroupResource | 
   return home && !resourceFault(home.group, home.resource, minor) ? home : undefined
 }
 
-const MAX_GROUPS = 50
-const MAX_GRANTS = 100_000
-
-/** "apps/deployments" for every resource that a rule names. */
-function grantedIn([first]: readonly RuleResources[]): ReadonlySet<string> {
-  const granted = new Set<string>()
-  for (const { apiGroups, resources } of first?.role.rules ?? []) {
-    for (const group of apiGroups.slice(0, MAX_GROUPS)) {
-      for (const item of resources) if (granted.size < MAX_GRANTS) granted.add(`${group}/${item}`)
-    }
-  }
-  return granted
-}
+const isListed = ({ rules }: AnyRole, { group, resource }: GroupResource): boolean =>
+  rules.some(({ apiGroups, resources }) => apiGroups.includes(group) && resources.includes(resource))

@@ -13,7 +13,7 @@ export const isBuiltInRole = (name: string): boolean =>
 /** The roles in the files, by name, and the known parts of names that a template fills in. */
 export interface KnownRoles {
   byName: ReadonlyMap<string, readonly IndexedRole[]>
-  /** Names that may have been intended, limited to as many as are compared with a missing one. */
+  /** The roles that a missing name may have been intended for. */
   candidates: readonly IndexedRole[]
   /** The start and end of names that a template fills in. */
   open: readonly { kind: string; start: string; end: string }[]
@@ -22,8 +22,6 @@ export interface KnownRoles {
 /** For `cluster.memo`. These roles are not checked, but bindings can grant them. */
 export const openShiftRoleNames = ({ access }: ManifestCluster): ReadonlySet<string> =>
   new Set(access.filter(({ object }) => isOpenShiftRole(object)).map(({ name }) => name))
-
-const MAX_CANDIDATES = 500
 
 /** For `deployed.memo`. */
 export function knownRoles(deployed: DeployedObjects): KnownRoles {
@@ -37,7 +35,7 @@ export function knownRoles(deployed: DeployedObjects): KnownRoles {
     else if (ofName) ofName.push(role)
     else byName.set(name, [role])
   }
-  return { byName, candidates: [...byName.values()].flat().slice(0, MAX_CANDIDATES), open }
+  return { byName, candidates: [...byName.values()].flat(), open }
 }
 
 export const isTemplatedName = ({ open }: KnownRoles, kind: string, name: string): boolean =>

@@ -9,25 +9,21 @@ import type { RbacContext } from '../rbac-context.ts'
 import { indexedRbac, type RbacIndex } from '../rbac-index.ts'
 import { nearestBindings } from './escalating-grants.ts'
 
-const MAX = { bindings: 10, rules: 100 }
-
 /** The only service account of a role, if it has one, and the roles that this account has in all namespaces. */
 function holderOf({ object, context, model }: RbacContext) {
   if (!isRole(model)) return { account: undefined, roles: [] }
   const index = deployedIndex(object, context)
   const [account, ...others] = new Set(
-    nearestBindings(indexedRbac(object, model), index)
-      .slice(0, MAX.bindings)
-      .flatMap(({ model }) => model.subjects.slice(0, MAX.bindings).map(one => accountOf(one, model))),
+    nearestBindings(indexedRbac(object, model), index).flatMap(({ model }) =>
+      model.subjects.map(one => accountOf(one, model)),
+    ),
   )
   const bound = account === undefined || others.length > 0 ? [] : index.boundUser(account)
-  const roles = bound
-    .slice(0, MAX.bindings)
-    .map(({ binding }) => (binding.namespace === '' ? index.roleOf(binding).role : undefined))
+  const roles = bound.map(({ binding }) => (binding.namespace === '' ? index.roleOf(binding).role : undefined))
   return { account, roles }
 }
 
-const rulesOf = (role: IndexedRole | undefined): PolicyRule[] => role?.model.rules.slice(0, MAX.rules) ?? []
+const rulesOf = (role: IndexedRole | undefined): PolicyRule[] => role?.model.rules ?? []
 
 /**
  * The rules that the role's service account has in all namespaces. If they grant what a faulty entry means, the entry does no
@@ -51,7 +47,7 @@ export function clusterWideRules(target: RbacContext): PolicyRule[] {
       ? (clusterRolesByRelease(index).get(releaseOf(object.uri)) ?? [])
       : []
   const namesake = hasPlaceholder(model.metadata.name) ? undefined : index.role('', model.metadata.name)
-  return [namesake, ...roles, ...ofChart.slice(0, MAX.bindings)].flatMap(rulesOf)
+  return [namesake, ...roles, ...ofChart].flatMap(rulesOf)
 }
 
 const clusterRolesByRelease = memoizeByObject(({ roles }: RbacIndex) =>

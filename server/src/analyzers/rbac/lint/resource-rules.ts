@@ -1,3 +1,4 @@
+import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ResourceList } from '../../access-lists/access-lists.ts'
 import { type AnyRole, isRole, type PolicyRule } from '../model.ts'
@@ -23,17 +24,18 @@ export interface RuleResources extends ResourceList, RuleOfRole {}
 export const certainRules = ({ model }: RbacContext): RuleOfRole[] =>
   isRole(model) ? model.rules.filter(({ incomplete }) => !incomplete).map(rule => ({ role: model, rule })) : []
 
-/** The maximum number of pairs of a group and a resource or verb that are checked. Real rules have far fewer. */
-const MAX_PAIRS = 5_000
-
-export const hasFewPairs = ({ apiGroups, resources, verbs }: PolicyRule): boolean =>
-  apiGroups.length * Math.max(resources.length, verbs.length) <= MAX_PAIRS
+/** Each resource is looked up in each group. rbac/unknown-resource reports the rules that are too large for that. */
+export const hasTooManyPairs = ({ apiGroups, resources }: PolicyRule): boolean =>
+  apiGroups.length * resources.length > INPUT_LIMITS.resourcePairs
 
 /** The rules for resources whose groups are not filled in by a template. */
 export const resourceRules = (target: RbacContext): RuleOfRole[] =>
   certainRules(target).filter(
     ({ rule }) =>
-      rule.resources.length > 0 && hasFewPairs(rule) && !rule.apiGroups.some(hasPlaceholder) && !hasOwnSyntax(rule),
+      rule.resources.length > 0 &&
+      !hasTooManyPairs(rule) &&
+      !rule.apiGroups.some(hasPlaceholder) &&
+      !hasOwnSyntax(rule),
   )
 
 export const urlRules = (target: RbacContext): RuleOfRole[] =>

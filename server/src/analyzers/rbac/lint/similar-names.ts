@@ -9,6 +9,7 @@ const SHORTEST = 3
 export function isTypo(written: string, suggestion: string): boolean {
   if (
     written === suggestion ||
+    !sharesHalf(written, suggestion) ||
     distance(written, suggestion, 1) === undefined ||
     digits(written) !== digits(suggestion)
   )
@@ -18,6 +19,12 @@ export function isTypo(written: string, suggestion: string): boolean {
   const isTelling = (part: string, other: string | undefined) =>
     part === other || (part.length >= SHORTEST && (other ?? '').length >= SHORTEST)
   return parts.length !== others.length || parts.every((part, i) => isTelling(part, others[i]))
+}
+
+/** One typo leaves the start or the end intact. This is much faster than the distance, and all names are compared. */
+function sharesHalf(a: string, b: string): boolean {
+  const half = Math.max(0, Math.min(a.length, b.length) - 1) >> 1
+  return b.startsWith(a.slice(0, half)) || b.endsWith(a.slice(a.length - half))
 }
 
 const SEPARATOR = /[-_.:]/

@@ -54,7 +54,6 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
       !rule.verbs.some(isKnownVerb)
     )
       continue
-    if (rule.verbs.length * rule.resources.length > MAX_PAIRS) continue
     // No verb has a meaning in a group that is not served.
     if (rule.apiGroups.every(group => groupAbsence(group, version))) continue
     const items = rule.resources.flatMap((item, index) =>
@@ -92,9 +91,6 @@ function findUnsupportedVerbs({ resources, memo }: AccessLists<RuleResources>, v
   }
   return all
 }
-
-/** More pairs of verb and resource than a handwritten rule has. */
-const MAX_PAIRS = 20_000
 
 /** Many roles list them together out of habit. */
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])

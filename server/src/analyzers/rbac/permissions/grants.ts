@@ -1,3 +1,4 @@
+import { INPUT_LIMITS } from '../../../base/limits.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 
@@ -10,6 +11,8 @@ export interface GrantedRule extends MatchedSubject {
 /** The permissions of a user or group, with the bindings that grant them. */
 export interface Granted {
   rules: readonly GrantedRule[]
+  /** The number of further rules, above INPUT_LIMITS.listedPermissions. */
+  leftOut: number
   /** Bindings that may allow more: the role is missing or incomplete in the files, or a template fills in the subject. */
   unknown: readonly (MatchedSubject & { given: GrantedRole })[]
 }
@@ -26,23 +29,22 @@ export function grantsOf(user: string | undefined, groups: readonly string[], in
   const isKnown = new Set(inOrder.map(({ binding }) => binding))
   const possible = distinct(index.possiblyBound(user, groups)).filter(({ binding }) => !isKnown.has(binding))
   return {
-    rules: rulesIn(given),
+    ...rulesIn(given),
     unknown: [...given.filter(one => !one.given.complete), ...possible.map(withRole)],
   }
 }
 
-/** The maximum number of listed rules: many bindings may grant a role with many rules. */
-const MAX = 20_000
-
-function rulesIn(given: readonly (MatchedSubject & { given: GrantedRole })[]): GrantedRule[] {
+function rulesIn(given: readonly (MatchedSubject & { given: GrantedRole })[]): Pick<Granted, 'rules' | 'leftOut'> {
   const rules: GrantedRule[] = []
+  let leftOut = 0
   for (const one of given) {
     for (const effective of one.given.rules) {
-      if (rules.length === MAX) return rules
-      if (hasEffect(effective, one)) rules.push({ ...one, effective })
+      if (!hasEffect(effective, one)) continue
+      if (rules.length < INPUT_LIMITS.listedPermissions) rules.push({ ...one, effective })
+      else leftOut++
     }
   }
-  return rules
+  return { rules, leftOut }
 }
 
 /** A binding that matches the user several times grants its role once. */

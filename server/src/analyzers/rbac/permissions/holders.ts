@@ -1,20 +1,18 @@
 import type { Holder } from '../../../api/permissions.ts'
 import type { ApiRequest } from '../../../api/request.ts'
-import { memoize } from '../../../base/memoize.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { HoldersDraft, WithLocation } from '../../permissions.ts'
-import type { EffectiveRule } from '../aggregate.ts'
-import { defaultGrants, grantedFor, matchNamespace } from '../explain/decide.ts'
-import type { DefaultGrant } from '../explain/evaluatement.ts'
-import { furtherOf } from '../explain/required.ts'
-import { ruleAllows } from '../match.ts'
+import { hasConditions } from '../../truth.ts'
+import { createRoleEvaluator, defaultGrants, matchNamespace } from '../evaluate/decide.ts'
+import { furtherOf } from '../evaluate/required.ts'
+import type { DefaultGrant } from '../evaluate/results.ts'
 import type { IndexedBinding, Subject } from '../model.ts'
-import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
-import { defaultsInWords, grantedRuleTitle, unknownRole } from './permissions.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { defaultsInWords, grantedRuleTitle, unknownGrantReason } from './permissions.ts'
 
 /** Everyone who can send such a request, whatever user the request has. */
 export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
@@ -23,7 +21,8 @@ export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacI
   if (verb === undefined) return found
   const others = holdersOfAttributes(normalizeRequest({ ...first, verb }), context, index)
   const known = new Set(others.holders.map(subjectOf))
-  return { ...others, holders: [...others.holders, ...found.holders.filter(holder => !known.has(subjectOf(holder)))] }
+  const holders = [...others.holders, ...found.holders.filter(holder => !known.has(subjectOf(holder)))]
+  return { ...others, holders, dependsOn: reasonsOf(others, found) }
 }
 
 function holdersOfAttributes(request: RequestAttributes, context: CheckContext, index: RbacIndex): HoldersDraft {
@@ -33,9 +32,15 @@ function holdersOfAttributes(request: RequestAttributes, context: CheckContext, 
   }
   const further = furtherOf(request, context)
   if (!further) return found
-  const also = new Set(holdersOfVerb(further.asked, index).holders.map(subjectOf))
-  return { ...found, holders: found.holders.filter(holder => also.has(subjectOf(holder))) }
+  const second = holdersOfVerb(further.asked, index)
+  const also = new Set(second.holders.map(subjectOf))
+  const holders = found.holders.filter(holder => also.has(subjectOf(holder)))
+  return { ...found, holders, dependsOn: reasonsOf(found, second) }
 }
+
+const reasonsOf = (...all: Pick<HoldersDraft, 'dependsOn'>[]): string[] => [
+  ...new Set(all.flatMap(one => one.dependsOn)),
+]
 
 /** Whether it is not for a controller of Kubernetes, which would be a long list. */
 const isForPeople = ({ role }: DefaultGrant): boolean => !role.includes(' system:controller:')
@@ -44,21 +49,19 @@ const subjectOf = ({ kind, namespace, name }: WithLocation<Holder>): string => `
 
 function holdersOfVerb(request: RequestAttributes, index: RbacIndex): Omit<HoldersDraft, 'byDefault'> {
   const holders: WithLocation<Holder>[] = []
-  const unknown: HoldersDraft['unknown'] = []
-  const allowing = memoize((rules: readonly EffectiveRule[]) =>
-    rules.find(({ rule }) => ruleAllows(rule, request) === 'yes'),
-  )
+  const dependsOn = new Set<string>()
+  const evaluateRole = createRoleEvaluator(request, index)
   for (const binding of index.bindings) {
-    if (matchNamespace(binding, request) !== 'yes') continue
-    const given = grantedFor(request, index.roleOf(binding))
-    const found = allowing(given.rules)
-    if (found)
-      holders.push(
-        ...binding.model.subjects.flatMap(subject => holderOf(subject, binding, grantedRuleTitle(given, found))),
-      )
-    else if (!given.complete) unknown.push(...unknownFor(binding, given))
+    const scope = matchNamespace(binding, request)
+    if (scope === false) continue
+    const { given, rule, answer } = evaluateRole(binding)
+    if (answer === false) continue
+    for (const subject of binding.model.subjects) {
+      if (rule && scope === true) holders.push(...holderOf(subject, binding, grantedRuleTitle(given, rule)))
+      if (hasConditions(answer) || hasConditions(scope)) dependsOn.add(unknownGrantReason({ binding, subject, given }))
+    }
   }
-  return { holders, unknown }
+  return { holders, dependsOn: [...dependsOn] }
 }
 
 function holderOf(subject: Subject, binding: IndexedBinding, by: string): WithLocation<Holder>[] {
@@ -78,6 +81,3 @@ function holderOf(subject: Subject, binding: IndexedBinding, by: string): WithLo
     },
   ]
 }
-
-const unknownFor = (binding: IndexedBinding, given: GrantedRole): HoldersDraft['unknown'] =>
-  binding.model.subjects.map(subject => unknownRole({ binding, subject, given }))

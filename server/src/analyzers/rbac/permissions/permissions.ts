@@ -1,13 +1,16 @@
-import type { Permission, UnknownRole } from '../../../api/permissions.ts'
+import type { Permission } from '../../../api/permissions.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { listAnd } from '../../../base/wording.ts'
+import { counted, listAnd } from '../../../base/wording.ts'
+import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../../objects/applied-to.ts'
 import { atEntry } from '../../../yaml/path.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { PermissionsDraft, WithLocation } from '../../permissions.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import { defaultGrants } from '../explain/decide.ts'
-import type { DefaultGrant } from '../explain/evaluatement.ts'
+import { defaultGrants } from '../evaluate/decide.ts'
+import type { DefaultGrant } from '../evaluate/results.ts'
 import { unknownInWords } from '../explain/trace/binding-step.ts'
+import type { IndexedBinding } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { bucketNames } from '../sdewan/names.ts'
 import { type BucketLimits, createBucketLimits } from '../sdewan/writable.ts'
@@ -22,12 +25,18 @@ export function permissionsOf(
   { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
 ): PermissionsDraft {
   const limitsOf = createBucketLimits(user, groups, index, bucketNames(bucketPermission))
-  const { rules, unknown } = grantsOf(user, groups, index)
+  const { rules, leftOut, unknown } = grantsOf(user, groups, index)
   return {
     user,
     groups: [...groups],
     permissions: rules.map(rule => permissionOf(rule, limitsOf)),
-    unknown: unknown.map(unknownRole),
+    dependsOn: [
+      ...new Set([
+        ...unknown.map(unknownGrantReason),
+        ...rules.flatMap(({ binding }) => namespaceReason(binding) ?? []),
+        ...(leftOut > 0 ? [`${counted(leftOut, 'more permission')}, for which the list is too long`] : []),
+      ]),
+    ],
     byDefault: defaultsInWords(defaultGrants(index, { who: { user, groups } })),
   }
 }
@@ -47,7 +56,7 @@ function permissionOf(
   return {
     ...{ verbs, apiGroups, resources, resourceNames, nonResourceURLs },
     words: [ruleInWords(effective.rule), ...limitsOf(effective.rule, binding.namespace)].join('; '),
-    namespace: binding.namespace,
+    namespace: namespaceReason(binding) === undefined ? binding.namespace : null,
     subject: subjectInWords(subject, binding.namespace),
     by: grantedRuleTitle(given, effective),
     via: binding.title,
@@ -71,18 +80,16 @@ function standingOf({
     : { object: binding.object, at: atEntry([...binding.model.path, 'roleRef']) }
 }
 
-export function unknownRole({
-  binding,
-  subject,
-  given,
-}: MatchedSubject & { given: GrantedRole }): WithLocation<UnknownRole> {
-  return {
-    role: given.title,
-    via: binding.title,
-    subject: subjectInWords(subject, binding.namespace),
-    namespace: binding.namespace,
-    reason: given.complete ? 'if the template fills in this user' : unknownInWords(given),
-    object: binding.object,
-    at: atEntry([...binding.model.path, 'roleRef']),
-  }
+/** For `dependsOn`: either the rules of the role are unknown, or who has them. */
+export function unknownGrantReason({ binding, subject, given }: MatchedSubject & { given: GrantedRole }): string {
+  const who = subjectInWords(subject, binding.namespace)
+  return given.complete
+    ? `what a template fills in where ${binding.title} grants ${given.title} to ${who}`
+    : `what ${binding.title} grants to ${who} with ${given.title}, ${unknownInWords(given)}`
+}
+
+/** Why the namespace of a binding is unknown; undefined if it is known. */
+function namespaceReason({ namespace, title }: IndexedBinding): string | undefined {
+  if (namespace === FILES_NAMESPACE) return FILES_NAMESPACE_REASON
+  return hasPlaceholder(namespace) ? `the namespace that a template fills in for ${title}` : undefined
 }

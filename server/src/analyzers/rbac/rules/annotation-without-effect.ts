@@ -1,4 +1,4 @@
-import { POD_PLACES } from '../../../cluster/pod-places.ts'
+import { podPlaceOf } from '../../../cluster/pod-places.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { nearest } from '../../../kubernetes/nearest.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
@@ -147,7 +147,7 @@ export const annotationsOnWorkload = defineRule<Workload>()({
     found: '{key} has no effect on a {holder}. It belongs on {belongs}.',
   },
   check({ object, kind }, { report }) {
-    const steps = POD_PLACES[kind]?.path ?? []
+    const steps = podPlaceOf(object) ?? []
     let reader: StructReader | undefined = readerOf(object.root, object.path)
     for (let depth = 0; reader; depth++) {
       const step: string | undefined = steps[depth]

@@ -10,9 +10,10 @@ import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { removeItems } from '../lint/edit-rule.ts'
 import { clusterWideRules } from '../lint/other-rules.ts'
-import { hasFewPairs, type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
+import { hasTooManyPairs, type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
 import type { PolicyRule } from '../model.ts'
 import type { RbacContext } from '../rbac-context.ts'
+import { indexedRbac } from '../rbac-index.ts'
 
 const inRole = defineCheck<RbacContext>()({
   messages: {
@@ -58,13 +59,13 @@ const throughRoleBinding = defineCheck<RbacContext>()({
     all: 'This grants nothing: {what} {are} not in a namespace, and a RoleBinding covers only its own. Use a ClusterRoleBinding.',
     some: 'This RoleBinding does not grant access to {what}, which {are} not in a namespace. Use a ClusterRoleBinding.',
   },
-  check({ model, object, context, hasAround }, { report }) {
-    if (!hasAround || model.kind !== 'RoleBinding' || model.roleRef.kind !== 'ClusterRole') return
+  check({ model, object, context, hasDeployed }, { report }) {
+    if (!hasDeployed || model.kind !== 'RoleBinding' || model.roleRef.kind !== 'ClusterRole') return
     if (object.kind !== model.kind || hasPlaceholder(model.roleRef.name)) return
     const index = deployedIndex(object, context)
-    const role = index.role('', model.roleRef.name)
+    const { role, rules: effective } = index.roleOf(indexedRbac(object, model))
     if (!role || role.model.incomplete) return
-    const rules = index.rulesOf(role).map(({ rule }) => rule)
+    const rules = effective.map(({ rule }) => rule)
     const lost = rules.flatMap(rule => lostOf(rule).map(item => ({ rule, item })))
     if (lost.length === 0) return
     const isAll = rules.every(isLost)
@@ -85,7 +86,7 @@ const isLost = (rule: PolicyRule): boolean =>
 /** The resources and URLs of a rule that are not in a namespace. */
 const lostOf = (rule: PolicyRule): string[] => [
   ...rule.nonResourceURLs,
-  ...(hasFewPairs(rule) ? rule.resources : []).filter(
+  ...(hasTooManyPairs(rule) ? [] : rule.resources).filter(
     item => isClusterScoped(rule, item) && !ownNamespaceVerbs(rule, item),
   ),
 ]

@@ -16,7 +16,7 @@ const redundantRule = defineCheck<RbacContext>()({
     same: 'This rule has no effect: it repeats rule {other}.',
   },
   check({ model }, { report, memo }) {
-    if (!isRole(model) || model.incomplete || costOf(model.rules) > MAX) return
+    if (!isRole(model) || model.incomplete) return
     const faulty = memo(listsOf).memo(faultyRules)
     const gone = new Set<PolicyRule>()
     for (const rule of model.rules) {
@@ -40,16 +40,6 @@ const redundantRule = defineCheck<RbacContext>()({
   },
 })
 
-/** All pairs of rules are compared, item by item; no handwritten role needs more comparisons. */
-const MAX = 1_000_000
-
-function costOf(rules: readonly PolicyRule[]): number {
-  const items = rules.map(({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }) =>
-    Math.max(verbs.length, apiGroups.length, resources.length, resourceNames.length, nonResourceURLs.length),
-  )
-  return rules.length * items.reduce((sum, count) => sum + count, 0)
-}
-
 /** If two rules grant the same, the first one is kept. */
 const isKept = (one: PolicyRule, rule: PolicyRule): boolean => one.index < rule.index || !roleRuleCovers(rule, one)
 
@@ -58,7 +48,7 @@ const noSubjects = defineCheck<RbacContext>()({
     found: 'This binding grants nothing because it has no subjects.',
   },
   check({ model, object }, { report }) {
-    if (!isBinding(model) || model.incomplete || object.isPatched || model.subjects.length > 0) return
+    if (!isBinding(model) || model.incomplete || object.changedBy !== undefined || model.subjects.length > 0) return
     if (model.metadata.name.startsWith('system:')) return
     if (model.metadata.annotations.get('rbac.authorization.kubernetes.io/autoupdate') === 'false') return
     if (fieldOf(object.root, 'subjects')?.value?.type === 'sequence') return

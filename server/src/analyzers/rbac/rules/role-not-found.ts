@@ -115,14 +115,16 @@ function missingRole(
   if (elsewhere) return { why: 'namespace', other: elsewhere }
   const given = known.candidates.filter(role => canGive(binding, role))
   // A role that the API server rejects has to change its own name.
-  const valid = given.filter(({ model }) => isPathSegmentName(model.metadata.name))
-  const renamed = valid.filter(
+  const isValid = ({ model }: IndexedRole) => isPathSegmentName(model.metadata.name)
+  const renamed = given.filter(
     role =>
       isRenamed(name, role.model.metadata.name, role.object, object) &&
+      isValid(role) &&
       isUnbound(role, deployed.memo(indexDeployedObjects)),
   )
   // A name that is part of several others, such as "reader", does not point to one of them.
-  const near = valid.find(({ model }) => isTypo(name, model.metadata.name)) ?? (renamed.length === 1 && renamed[0])
+  const near =
+    given.find(role => isTypo(name, role.model.metadata.name) && isValid(role)) ?? (renamed.length === 1 && renamed[0])
   if (near) return { why: 'near', other: near }
   return given.length > 0 ? { why: 'none' } : undefined
 }

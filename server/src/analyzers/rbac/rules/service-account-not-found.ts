@@ -27,7 +27,7 @@ export default defineRule<RbacContext>()({
       'A binding for a missing service account, while one in another namespace or with nearly that name has no binding.',
     why: 'Kubernetes accepts any name here. Pods that use the existing service account get no permissions, and their requests are denied.',
     ignores:
-      'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; files that a patch changes; objects whose namespace is set by kubectl or differs between overlays; similar accounts that already have a binding.',
+      'Service accounts that resemble none in the files, because they may be created elsewhere; names that a template fills in; objects whose namespace is set by kubectl; similar accounts that already have a binding.',
     fixes: 'Changes the name or namespace to that of the existing service account.',
     bad: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operators, namespace: shop}')),
     good: joinDocuments(ACCOUNT, bindingExample('{kind: ServiceAccount, name: shop-operator, namespace: shop}')),
@@ -37,16 +37,15 @@ export default defineRule<RbacContext>()({
     near: 'These files have no service account {name} in {namespace}. Did you mean {other}?',
   },
   check({ model, object, context }, { report }) {
-    if (!context.deployed || !isBinding(model) || object.isPatched) return
+    if (!context.deployed || !isBinding(model) || object.changedBy !== undefined) return
     const known = context.deployed().memo(knownAccounts)
     for (const subject of model.subjects) {
       const { name, path } = subject
       const namespace = subject.namespace || model.metadata.namespace
       if (!isCertain(subject, namespace)) continue
       const same = known.named(name)
-      if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace) || one.object.isMovable))
-        continue
-      const similar = [...same.slice(0, MAX), ...findSimilar(name, known.in(namespace), object)]
+      if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace))) continue
+      const similar = [...same, ...findSimilar(name, known.in(namespace), object)]
       const [suggestion, second] = similar.filter(one => !isBound(one, deployedIndex(object, context)))
       if (!suggestion) continue
       const related = [
@@ -77,13 +76,9 @@ const isUnknownText = (text: string): boolean => text === '' || hasPlaceholder(t
 const isCertain = ({ kind, name, incomplete }: Subject, namespace: string): boolean =>
   kind === 'ServiceAccount' && !incomplete && name !== 'default' && !isUnknownText(name) && !isUnknownText(namespace)
 
-/** The number of names that are compared with a missing one. */
-const MAX = 500
-
 /** The accounts of one program often share a prefix, so that only points to the one account of a namespace. */
 const findSimilar = (written: string, accounts: readonly KnownAccount[], binding: KubernetesObject): KnownAccount[] =>
   accounts
-    .slice(0, MAX)
     .filter(
       ({ name, object }) =>
         isTypo(written, name) || (accounts.length === 1 && isRenamed(written, name, object, binding)),

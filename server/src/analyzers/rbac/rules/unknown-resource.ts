@@ -1,9 +1,10 @@
+import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { nameOfGroup } from '../../../kubernetes/api-groups.ts'
 import type { GroupResource } from '../../../kubernetes/resource-table.ts'
 import { groupGoneAt, resourceIn } from '../../../kubernetes/resources.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
-import { atValue } from '../../../yaml/path.ts'
+import { atKey, atValue } from '../../../yaml/path.ts'
 import { plainName } from '../../access-lists/access-lists.ts'
 import { deadResourcePattern } from '../../access-lists/checks/dead-resource-pattern.ts'
 import { unknownGroup } from '../../access-lists/checks/unknown-group.ts'
@@ -12,7 +13,7 @@ import { wrongGroup } from '../../access-lists/checks/wrong-group.ts'
 import { roleExample, ruleExample } from '../../access-lists/examples.ts'
 import { defineCheck, defineRule } from '../../rule.ts'
 import { type AbsentItem, absentItems } from '../lint/gone.ts'
-import { type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
+import { certainRules, hasTooManyPairs, type RuleOfRole, resourceRules } from '../lint/resource-rules.ts'
 import { moveToGroups } from '../lint/right-groups.ts'
 import { isReadVerb } from '../lint/verbs.ts'
 import { listsOf } from '../lists.ts'
@@ -87,6 +88,22 @@ function fixesFor(rule: PolicyRule): FixPlan[] {
   return [{ title: `Grant ${value.join(', ')} for every pod`, changes }]
 }
 
+const tooManyPairs = defineCheck<RbacContext>()({
+  messages: {
+    skipped:
+      'The entries of this rule are not checked: it has more than {most} pairs of an API group and a resource. Split it.',
+  },
+  check(target, { report }) {
+    for (const { rule } of certainRules(target).filter(({ rule }) => hasTooManyPairs(rule)))
+      report(
+        'skipped',
+        atKey([...rule.path, 'resources']),
+        { most: INPUT_LIMITS.resourcePairs },
+        { severity: 'information' },
+      )
+  },
+})
+
 export default defineRule<RbacContext>()({
   id: 'rbac/unknown-resource',
   severity: 'warning',
@@ -108,6 +125,7 @@ export default defineRule<RbacContext>()({
     ]),
   },
   checks: [
+    tooManyPairs,
     ...[deadResourcePattern, unknownGroup, unknownResource, wrongGroup].map(check => check('rbac', listsOf)),
     movedGroup,
     subresourceAsName,

@@ -17,7 +17,7 @@ export interface BucketCluster extends Annotated {
 interface Annotated {
   /** Whether there are any. */
   isUsed: boolean
-  /** By `Placed.title`; if several have the same name, the last one counts. */
+  /** By title; if several have the same name, the last one counts. */
   annotatedRole(title: string): AnnotatedRole | undefined
   /** The buckets of a resource that they allow by name, in the order of the files. */
   permitted(resource: string): readonly string[]

@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { nearest } from '../../../kubernetes/nearest.ts'
 import { type BucketNames, bucketResources, suggestPlural } from './names.ts'
 import { isPattern, matchesAll, matching } from './pattern.ts'
@@ -111,18 +112,15 @@ function globIn(key: string, names: BucketNames): WrongKey | undefined {
   return { type: 'glob', character, suggestion: suggestGlob(key).filter(one => works(one, names)) }
 }
 
-/** The maximum number of alternatives that become separate keys; more would be unreadable. */
-const MAX = 8
-
-/** Real keys are not longer. */
-const MAX_LENGTH = 200
+/** The name of a resource is a DNS label. */
+const MAX_RESOURCE_LENGTH = 63
 
 /**
  * Keys with supported patterns that are equivalent to a shell pattern, a filepath.Match pattern or a regular expression;
- * [] if there are none. No "*" is added: a character class becomes its letters, or "?".
+ * [] if there are none, or too many to read. No "*" is added: a character class becomes its letters, or "?".
  */
 function suggestGlob(key: string): string[] {
-  if (key.length > MAX_LENGTH) return []
+  if (key.length > DISPLAY_LIMITS.items * MAX_RESOURCE_LENGTH) return []
   const plain = key
     .toLowerCase()
     .replace(/^\^|\$$/g, '')
@@ -130,14 +128,14 @@ function suggestGlob(key: string): string[] {
     .replace(/\(([^()]*)\)/g, (_, inside: string) => `{${inside.replaceAll('|', ',')}}`)
   const alternatives = plain.split('|').flatMap(expand)
   const keys = [...new Set(alternatives.map(simplified))]
-  return keys.length > MAX || keys.some(one => /[^a-z0-9*?-]/.test(one)) ? [] : keys
+  return keys.length > DISPLAY_LIMITS.items || keys.some(one => /[^a-z0-9*?-]/.test(one)) ? [] : keys
 }
 
 /** Expands {a,b}, (a|b) and [ab], one group after the other in all texts; stops when there are too many. */
 function expand(text: string): string[] {
   let texts = [text]
-  while (texts.length <= MAX && texts.some(one => GROUP.test(one))) texts = texts.flatMap(expandFirst)
-  return texts.flatMap(one => one.split(',')).slice(0, MAX + 1)
+  while (texts.length <= DISPLAY_LIMITS.items && texts.some(one => GROUP.test(one))) texts = texts.flatMap(expandFirst)
+  return texts.flatMap(one => one.split(',')).slice(0, DISPLAY_LIMITS.items + 1)
 }
 
 const GROUP = /\{([^{}]*)\}|\[([^[\]]*)\](\*?)/
@@ -149,7 +147,7 @@ function expandFirst(text: string): string[] {
   const after = text.slice(found.index + found[0].length)
   const [, list, letters = '', star] = found
   const choices = list !== undefined ? list.split(',') : star ? ['*'] : classOf(letters)
-  return choices.length > MAX ? [] : choices.map(choice => before + choice.trim() + after)
+  return choices.length > DISPLAY_LIMITS.items ? [] : choices.map(choice => before + choice.trim() + after)
 }
 
 /** A range or a negated class becomes "?", one unknown letter. */

@@ -9,7 +9,7 @@ export type ValueFault =
   | { type: 'character'; character: string }
 
 /** The maximum length of a label value. */
-const MAX = 63
+const MAX_LABEL_LENGTH = 63
 
 /** undefined if a label value can match. Label values: letters, digits, "-_.", with a letter or digit at both ends. */
 export function valueFault(pattern: string): ValueFault | undefined {
@@ -24,7 +24,7 @@ export function valueFault(pattern: string): ValueFault | undefined {
   if (trimmed !== pattern) return { type: 'blanks' }
   const odd = [...pattern].find(character => !/[A-Za-z0-9._*?-]/.test(character))
   if (odd !== undefined) return { type: 'character', character: odd }
-  if (pattern.replaceAll('*', '').length > MAX) return { type: 'too long' }
+  if (pattern.replaceAll('*', '').length > MAX_LABEL_LENGTH) return { type: 'too long' }
   return /^[-._]|[-._]$/.test(pattern) ? { type: 'ends' } : undefined
 }
 

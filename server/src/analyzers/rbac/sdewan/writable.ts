@@ -5,7 +5,7 @@ import type { IndexedRole, PolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { annotationOf } from './annotation.ts'
 import { evaluateBinding } from './explain/evaluate-binding.ts'
-import type { EvaluatedBinding } from './explain/evaluatement.ts'
+import type { EvaluatedBinding } from './explain/results.ts'
 import type { BucketNames } from './names.ts'
 import { grantsWrites, isOfGroup } from './own-resources.ts'
 

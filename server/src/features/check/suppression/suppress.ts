@@ -2,9 +2,6 @@ import type { Comment } from '../../../yaml/tree.ts'
 import { cannotBeDisabled, isOwnLine, readSuppression, type SuppressionComment } from './comment.ts'
 import { remarksOnComment, remarksOnRule, type SuppressionEntry, type SuppressionRemark } from './remarks.ts'
 
-/** The rules in all comments of a document. One comment can name hundreds of thousands. */
-const MAX_ENTRIES = 30_000
-
 /** How to read the caller's problems. Lines are numbered as by `lineOf`. */
 export interface Suppressible<P> {
   rule(problem: P): string
@@ -28,9 +25,7 @@ export function applySuppressions<P>(
   const found = comments.map(readSuppression).filter(item => item !== undefined)
   if (found.length === 0) return { kept: [...problems], remarks: [] }
   const targetOf = nextContentLine(comments, lineOf, describe.text)
-  const entries = found
-    .flatMap(item => (item.scope === 'unknown' ? [] : entriesOf(item, lineOf, targetOf)))
-    .slice(0, MAX_ENTRIES)
+  const entries = found.flatMap(item => (item.scope === 'unknown' ? [] : entriesOf(item, lineOf, targetOf)))
   const table: EntryTable = new Map(entries.toReversed().map(entry => [suppressionKey(entry.id, entry.line), entry]))
   const kept = problems.filter(problem => !isSuppressed(problem, table, describe))
   // After a syntax error few problems are reported, so the effect of the comments is unknown.

@@ -1,6 +1,6 @@
 import type { Analyzer } from '../../../analyzers/analyzer.ts'
 import { analyzers } from '../../../analyzers/index.ts'
-import { groupOf } from '../../../cluster/read-workload.ts'
+import { groupOf } from '../../../cluster/pod-places.ts'
 import { fieldsOf } from '../../../yaml/fields.ts'
 import type { MappingNode, Node } from '../../../yaml/tree.ts'
 import { MARK } from './completion.ts'

@@ -1,29 +1,29 @@
 import type { RequestPart } from '../../../analyzers/editing.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { quoteWord } from '../../../request/words.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
-import type { TextIndex } from '../../../workspace/text-index.ts'
+import type { Snapshot } from '../../../workspace/snapshot.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { withLabels } from './follow-ups.ts'
 import { endOf, mountsOf, namesIn, portsOf } from './names.ts'
-
-/** Longer lists are narrowed by typing, not read. */
-const MAX = 30
 
 /**
  * The lines that continue a request with names from the files. Those that end with a space need more words. `kind` is the
  * kind that is asked, which tells whether a first word is the source of a connection.
  */
-export function completeRequest(typed: string, index: TextIndex, options: FeatureOptions, kind?: string): string[] {
+export function completeRequest(typed: string, snapshot: Snapshot, options: FeatureOptions, kind?: string): string[] {
   const text = typed.trimStart()
-  const cluster = index.cluster().appliedTo(options.namespace ?? FILES_NAMESPACE)
+  const cluster = snapshot.written().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE)
   const lines = (): string[] => {
     if (text.startsWith('mount ') || kind === 'csi-driver') return mounts(text, cluster)
     const isSource = kind === 'network-policy' && !text.includes(' ')
-    return isSource || ARROW.test(text) ? connections(text, cluster) : apiRequests(text, index, options)
+    return isSource || ARROW.test(text) ? connections(text, cluster) : apiRequests(text, snapshot, options)
   }
-  return text === '' ? [] : [...new Set(lines())].filter(line => line.trim() !== text.trim()).slice(0, MAX)
+  return text === ''
+    ? []
+    : [...new Set(lines())].filter(line => line.trim() !== text.trim()).slice(0, DISPLAY_LIMITS.rows)
 }
 
 const ARROW = /->|→/
@@ -68,13 +68,13 @@ const PARTS = new Map<string, RequestPart>([
   ['--namespace', 'Namespace'],
 ])
 
-function apiRequests(text: string, index: TextIndex, options: FeatureOptions): string[] {
+function apiRequests(text: string, snapshot: Snapshot, options: FeatureOptions): string[] {
   const [word = '', flag = ''] = text.split(/[ =]/).reverse()
   const part = PARTS.get(flag)
-  const names = (part ? namesIn(index, part) : [])
+  const names = (part ? namesIn(snapshot, part) : [])
     .filter(name => name !== '' && name.includes(word) && !hasPlaceholder(name))
     .map(name => `${text.slice(0, text.length - word.length)}${quoteWord(name)} `)
   const [unlabeled = '', label = ''] = text.split(/ -l(?: |$)/)
-  const labeled = withLabels(unlabeled, index, options).map(({ request }) => request)
+  const labeled = withLabels(unlabeled, snapshot, options).map(({ request }) => request)
   return [...names, ...labeled.filter(line => line.includes(label.trim(), unlabeled.length))]
 }

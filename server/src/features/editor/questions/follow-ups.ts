@@ -5,8 +5,8 @@ import { impliedGroups } from '../../../kubernetes/identities.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
 import { requestLine } from '../../../request/request-line.ts'
 import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
-import { filesOfIndex } from '../../../workspace/request-files.ts'
-import type { TextIndex } from '../../../workspace/text-index.ts'
+import { requestFilesOf } from '../../../workspace/request-files.ts'
+import type { Snapshot } from '../../../workspace/snapshot.ts'
 
 /** Another request that the user may have meant. */
 export interface FollowUp {
@@ -18,7 +18,7 @@ export interface FollowUp {
 export function followUpsOf(
   text: string,
   { request, explanations }: { request: Request; explanations: readonly Explanation[] },
-  index: TextIndex,
+  snapshot: Snapshot,
   options: FeatureOptions,
 ): FollowUp[] {
   if (!('verb' in request)) return []
@@ -26,7 +26,7 @@ export function followUpsOf(
   const isUnlabeled = explanations.some(
     ({ kind, outcome }) => kind === 'rbac' && outcome.bucketPermission?.by === 'unlabelled',
   )
-  return [...(isAudited ? asSender(request) : []), ...(isUnlabeled ? withLabels(text, index, options) : [])]
+  return [...(isAudited ? asSender(request) : []), ...(isUnlabeled ? withLabels(text, snapshot, options) : [])]
 }
 
 /** Audit rules check neither versions, kinds nor labels, and without them the request fits in a short line. */
@@ -38,16 +38,14 @@ function asSender({ actingAs, verb, apiGroup, resource, subresource, namespace, 
 }
 
 /** The request once for each label that can change the answer, unless it has labels. */
-export function withLabels(text: string, index: TextIndex, options: FeatureOptions): FollowUp[] {
-  const files = filesOfIndex(index)
+export function withLabels(text: string, snapshot: Snapshot, options: FeatureOptions): FollowUp[] {
+  const files = requestFilesOf(snapshot)
   const read = (line: string) => mainRequest(parseRequest(line, files, options.namespace))
   const labeled = (label: string) => `${text.trim()} -l ${label}`
   const request = read(text)
   // In a kubectl command, -l selects objects instead.
   if (!request || request.labels || !read(labeled('a=b'))?.labels) return []
   return analyzers
-    .flatMap(analyzer =>
-      analyzer.editing.requestLabels(request, contextOf({ ...options, deployed: index.deployed }, analyzer)),
-    )
+    .flatMap(analyzer => analyzer.editing.requestLabels(request, contextOf({ ...options, snapshot }, analyzer)))
     .map(label => ({ title: `Ask with ${label}`, request: labeled(label) }))
 }

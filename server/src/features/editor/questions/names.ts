@@ -4,7 +4,7 @@ import { podStorage } from '../../../cluster/read-pod-storage.ts'
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
 import { contextOf } from '../../../workspace/feature-options.ts'
-import type { TextIndex } from '../../../workspace/text-index.ts'
+import type { Snapshot } from '../../../workspace/snapshot.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
 /** A workload or Service as the end of a connection: "shop/web", or "web" if its namespace is unknown. */
@@ -30,11 +30,9 @@ export const mountsOf = (workload: Workload) =>
     }))
 
 /** The users, groups or namespaces in the files. */
-export function namesIn(index: TextIndex, part: RequestPart): string[] {
-  const named = analyzers.flatMap(analyzer =>
-    analyzer.editing.requestNames(part, contextOf({ deployed: index.deployed }, analyzer)),
-  )
+export function namesIn(snapshot: Snapshot, part: RequestPart): string[] {
+  const named = analyzers.flatMap(analyzer => analyzer.editing.requestNames(part, contextOf({ snapshot }, analyzer)))
   if (part !== 'Namespace') return named
-  const { namespaces, workloads } = index.cluster()
+  const { namespaces, workloads } = snapshot.written().manifests
   return [...namespaces.keys(), ...workloads.map(({ namespace }) => namespace), ...named]
 }

@@ -1,3 +1,4 @@
+import { isLevelOpen } from '../../../analyzers/audit-caveats.ts'
 import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/explanation.ts'
 
 const ACCESS = ['allowed', 'denied', 'depends']
@@ -12,12 +13,12 @@ export const ANSWER_WORDS: Readonly<Record<AnalyzerId, readonly string[]>> = {
 }
 
 /** The answer of an explanation in one of these words. */
-export function answerWord({ kind, outcome, isOpen }: ExplanationDraft): string {
+export function answerWord({ kind, outcome }: ExplanationDraft): string {
   switch (kind) {
     case 'audit-policy':
-      return isOpen ? 'depends' : outcome.level
+      return isLevelOpen(outcome) ? 'depends' : outcome.level
     case 'csi-driver':
-      return outcome.unresolved ? 'depends' : outcome.published === true ? 'mounted' : 'not mounted'
+      return outcome.published === 'depends' ? 'depends' : outcome.published ? 'mounted' : 'not mounted'
     default:
       return outcome.allowed === 'depends' ? 'depends' : outcome.allowed ? 'allowed' : 'denied'
   }

@@ -2,8 +2,8 @@ import type { StepDraft } from '../../../analyzers/explanation.ts'
 import type { ObjectPlace } from '../../../analyzers/reference.ts'
 import { runSync } from '../../../base/task.ts'
 import { type KubernetesObject, sourceOf } from '../../../objects/object.ts'
-import { readContents } from '../../../workspace/document-contents.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
+import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { createAnswers, summarizeAnswers } from './answer.ts'
 import { requestComments } from './read.ts'
@@ -15,10 +15,10 @@ export function answeringPlaces(
   line: number,
   options: FeatureOptions,
 ): ObjectPlace[] {
-  const { supported, part } = readContents(uri, document)
+  const supported = supportedObjects(uri, document)
   return requestComments(uri, document, supported).flatMap(({ comments, objects, host }) => {
     const comment = comments.find(({ request }) => host.toRange(request).start.line === line)
-    const answer = comment && runSync(createAnswers(objects, part, options)(comment.request.text))
+    const answer = comment && runSync(createAnswers(objects, { uri, document }, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
     return summarizeAnswers(answer).flatMap(({ word, explanation: { kind, object, trace } }) =>
       kind === 'network-policy' && word === 'denied'

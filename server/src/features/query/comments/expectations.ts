@@ -1,19 +1,18 @@
 import type { Finding } from '../../../analyzers/finding.ts'
 import { quoteValue } from '../../../analyzers/quoting.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
+import { formatCount } from '../../../base/wording.ts'
 import { nearest } from '../../../kubernetes/nearest.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { requestTitle } from '../../../request/format-request.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
-import { clusterPartIn } from '../../../workspace/document-contents.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { ReadSettings, SupportedObject } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import type { SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import type { Span } from '../../../yaml/tree.ts'
-import { MAX_LISTED } from '../../check/first-of-each-rule.ts'
-import { allowanceOf, deployedFor, within } from './allowance.ts'
 import { type AnswerSummary, type CommentAnswer, createAnswers, labelOfAnswer, summarizeAnswers } from './answer.ts'
 import { ANSWER_WORDS } from './answer-words.ts'
 import { hasExpectations, type RequestComment, requestComments } from './read.ts'
@@ -36,23 +35,17 @@ export function* checkExpectations(
 ): Task<ExpectationProblems[]> {
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
-  const allowance = once(() => allowanceOf(uri, document.document, deployedFor(supported, options)))
-  const part = once(() => clusterPartIn(uri, document, options))
+  let count = 0
   for (const { host, comments, objects } of requestComments(uri, document, supported)) {
     const expectations = comments.filter(({ keyword }) => keyword.text === 'expect')
-    const isKnown = objects.every(({ analyzer }) => !analyzer.partitionKey || options.deployed)
+    const isKnown = objects.every(({ analyzer }) => !analyzer.partitionKey || options.snapshot)
     if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
-    const ask = once(() => createAnswers(objects, part(), { ...options, isBrief: true }))
+    const ask = once(() => createAnswers(objects, { uri, document }, { ...options, isBrief: true }))
     const findings: Finding[] = []
     for (const comment of expectations) {
-      const found =
-        objects.length === 0
-          ? misplacedExpectation(comment)
-          : yield* within(allowance(), checkExpectation(comment, ask()))
-      findings.push(...(found ?? [invalidExpectation(comment.keyword, TOO_MANY)]))
-      if (!found) break
-      // One of the two rules has more problems than are listed.
-      if (findings.length > 2 * MAX_LISTED) break
+      if (objects.length === 0) findings.push(...misplacedExpectation(comment))
+      else if (++count <= INPUT_LIMITS.requestComments) findings.push(...(yield* checkExpectation(comment, ask())))
+      else return [...problems, { host, findings: [...findings, invalidExpectation(comment.keyword, TOO_MANY)] }]
       yield
     }
     problems.push({ host, findings })
@@ -60,8 +53,7 @@ export function* checkExpectations(
   return problems
 }
 
-const TOO_MANY =
-  'This and the later expectations of this document are not checked: the file has too many for policies of this size. Split it, or remove some.'
+const TOO_MANY = `This and the later expectations are not checked: the document has more than ${formatCount(INPUT_LIMITS.requestComments)}. Move some to other documents.`
 
 /** A comment like this in another file can mean anything, unless both of its parts are right. */
 function misplacedExpectation({ request, expected }: RequestComment): Finding[] {

@@ -1,12 +1,12 @@
 import type { Position } from '../../../api/text.ts'
+import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../../base/limits.ts'
 import { once } from '../../../base/memoize.ts'
 import type { Task } from '../../../base/task.ts'
-import { shorten } from '../../../base/wording.ts'
+import { formatCount, shorten } from '../../../base/wording.ts'
 import { requestTitle } from '../../../request/format-request.ts'
-import { readContents } from '../../../workspace/document-contents.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
+import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { deployedFor, type fileAllowance, within } from './allowance.ts'
 import { type CommentAnswer, createAnswers, labelOfAnswer, type RequestAnswers, summarizeAnswers } from './answer.ts'
 import { hasExpectations, type RequestComment, requestComments } from './read.ts'
 
@@ -26,41 +26,35 @@ export function* answeredComments(
   options: FeatureOptions,
   isAsked: (position: Position) => boolean,
   most: number,
-  allowanceFor: typeof fileAllowance,
 ): Task<AnsweredComment[]> {
   if (!document.document.text.includes('explain:') && !hasExpectations(document.document)) return []
-  const { supported, part } = readContents(uri, document)
-  const allowance = once(() => allowanceFor(deployedFor(supported, options)))
+  const supported = supportedObjects(uri, document)
   const answered: AnsweredComment[] = []
   for (const { comments, objects, host } of requestComments(uri, document, supported)) {
     if (objects.length === 0) continue
-    const answer = once(() => createAnswers(objects, part, options))
+    const answer = once(() => createAnswers(objects, { uri, document }, options))
     for (const comment of comments) {
       const position = host.toRange(comment.expected ?? comment.request).end
       if (comment.request.text === '' || !isAsked(position)) continue
-      const steps = answer()(comment.request.text)
-      const found = answered.length < most && (yield* within(allowance(), steps))
-      if (!found) return [...answered, { position, label: TOO_MANY }]
-      answered.push({ position, ...hintFor(comment, found) })
+      if (answered.length >= most) return [...answered, { position, label: TOO_MANY }]
+      answered.push({ position, ...hintFor(comment, yield* answer()(comment.request.text)) })
       yield
     }
   }
   return answered
 }
 
-const TOO_MANY = '→ not answered, because the lines above have too many requests'
-
-const MAX_LENGTH = 100
+const TOO_MANY = `→ not answered, because the lines above have ${formatCount(INPUT_LIMITS.requestComments)} requests`
 
 function hintFor({ expected }: RequestComment, answer: CommentAnswer): Pick<AnsweredComment, 'label' | 'tooltip'> {
   if ('problem' in answer)
-    return { label: `→ ${shorten(answer.problem.message, MAX_LENGTH)}`, tooltip: answer.problem.message }
+    return { label: `→ ${shorten(answer.problem.message, DISPLAY_LIMITS.hintLength)}`, tooltip: answer.problem.message }
   const { answers } = answer
   if (answers.every(({ explanations }) => explanations.length === 0))
     return { label: '→ nothing in this file applies to this request' }
   const isMet = expected !== undefined && summarizeAnswers(answer).every(({ word }) => word === expected.text)
   return {
-    label: isMet ? '✓' : shorten(`→ ${labelFor(answers)}`, MAX_LENGTH),
+    label: isMet ? '✓' : shorten(`→ ${labelFor(answers)}`, DISPLAY_LIMITS.hintLength),
     tooltip: answers.map(tooltipOf).join('\n'),
   }
 }

@@ -1,7 +1,7 @@
 import type { Position, TextEdit } from '../../../api/text.ts'
 import { runSync } from '../../../base/task.ts'
-import { readContents } from '../../../workspace/document-contents.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
+import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { hostEdits } from '../../../yaml/embedded.ts'
 import { createAnswers, summarizeAnswers } from './answer.ts'
@@ -15,12 +15,13 @@ export function toExpectation(
   options: FeatureOptions,
 ): { title: string; edits: TextEdit[] }[] {
   if (!document.document.text.includes('explain:')) return []
-  const { supported, part } = readContents(uri, document)
+  const supported = supportedObjects(uri, document)
   return requestComments(uri, document, supported).flatMap(({ host, comments, objects }) => {
     const comment = comments.find(
       ({ keyword }) => keyword.text === 'explain' && host.toRange(keyword).start.line === line,
     )
-    const answer = comment && objects.length > 0 && runSync(createAnswers(objects, part, options)(comment.request.text))
+    const answer =
+      comment && objects.length > 0 && runSync(createAnswers(objects, { uri, document }, options)(comment.request.text))
     if (!answer || 'problem' in answer) return []
     const { keyword, request } = comment
     return [...new Set(summarizeAnswers(answer).map(({ word }) => word))].flatMap(word => {

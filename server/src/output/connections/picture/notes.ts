@@ -1,3 +1,4 @@
+import { dependsOnLines, deploymentLines } from '../../../api/answer-notes.ts'
 import type { Reach, ReachSide } from '../../../api/reach.ts'
 import { dependsOn } from '../words.ts'
 
@@ -19,6 +20,7 @@ export function notesOf(reach: Reach, missing: Missing): string[] {
     ...(missing.edges > 0 ? [`${count(missing.edges, 'connection')} not shown, because there are too many.`] : []),
     ...(reach.leftOut > 0 ? narrower(reach) : []),
     ...factsAbout(reach),
+    ...deploymentLines(reach.deployments),
   ]
 }
 
@@ -66,10 +68,11 @@ function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
 }
 
 /** The assumptions. */
-function factsAbout({ assumes, verdicts, onlyIf }: Reach): string[] {
+function factsAbout(reach: Reach): string[] {
+  const { assumes, verdicts } = reach
   const open = verdicts.filter(({ allowed }) => allowed === 'depends')
   return [
-    ...(onlyIf === undefined ? [] : [`This is only right if ${onlyIf}.`]),
+    ...dependsOnLines(reach.dependsOn),
     ...(assumes.includes('ipBlock-pod-ip')
       ? ['Pods with unknown addresses are assumed to match no ipBlock. Some network plugins differ.']
       : []),

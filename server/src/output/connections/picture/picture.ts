@@ -1,4 +1,5 @@
 import type { Reach, ReachVerdict } from '../../../api/reach.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { allowedPortsInWords, dependsOn } from '../words.ts'
 import { actorsOf, type DiagramNode, isDrawn, isIsolated, type NodeContent, verdictAmong } from './actors.ts'
 import { diagramEdges } from './lines.ts'
@@ -35,11 +36,8 @@ export interface PictureLimits {
   edges: number
 }
 
-/** More would be hard to follow. */
-const READABLE: PictureLimits = { nodes: 32, edges: 64 }
-
 /** Lines are drawn only for connections that a rule allows. Workloads that no policy isolates have a mark instead. */
-export function pictureOf(reach: Reach, limits: PictureLimits = READABLE): Picture {
+export function pictureOf(reach: Reach, limits: PictureLimits = DISPLAY_LIMITS.picture): Picture {
   const actors = actorsOf(reach)
   const lines = diagramEdges(reach, actors)
   const sheet = openSheet(reach, limits.nodes)

@@ -1,15 +1,19 @@
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { shorten } from '../../../base/wording.ts'
-import type { Size } from './place.ts'
+
+export interface Size {
+  width: number
+  height: number
+}
 
 export const LINE = 16
 const CHARACTER = 6.7
-const MAX_LENGTH = 40
 
 /** An estimate that is rarely too small, because text cannot be measured here. */
 const textWidth = (text: string): number => text.length * CHARACTER
 
 /** The text of a label. */
-export const labelText = (text: string): string => shorten(text, MAX_LENGTH)
+export const labelText = (text: string): string => shorten(text, DISPLAY_LIMITS.valueLength)
 
 export function measureText(lines: readonly string[], padding: number): Size {
   const width = lines.reduce((most, line) => Math.max(most, textWidth(line)), 0)

@@ -2,10 +2,9 @@ import { formatShortList, identity } from '../../../analyzers/quoting.ts'
 import type { Reach } from '../../../api/reach.ts'
 import { type Picture, type PictureEdge, pictureOf } from '../picture/picture.ts'
 import { allowedPortsInWords, numbersOfAllowingRules, reasonInWords } from '../words.ts'
-import { ARROW, drawEdge, drawNode, textLine } from './draw.ts'
-import { type DiagramLayout, diagramLayout } from './layout.ts'
+import { ARROW, drawEdge, drawNode, round, textLine } from './draw.ts'
+import { type DiagramLayout, diagramLayout, MIN_WIDTH } from './layout.ts'
 import { LINE, labelText, wrapText } from './measure.ts'
-import { round } from './route.ts'
 import { element, escapeXml } from './xml.ts'
 
 interface SvgOptions {
@@ -18,7 +17,6 @@ interface SvgOptions {
 }
 
 const MARGIN = 20
-const LEAST_WIDTH = 640
 
 /** A picture of allowed connections with ports and policies on the arrows, for light and dark themes. */
 export function svgOf(reach: Reach, options: SvgOptions = {}): string {
@@ -26,7 +24,7 @@ export function svgOf(reach: Reach, options: SvgOptions = {}): string {
   const edgeWords = picture.edges.map(edge => labelOf(reach, edge).map(labelText))
   const nodeWords = picture.nodes.map(({ title, marks }) => [title, ...marks].map(labelText))
   const layout = diagramLayout(picture, { nodes: nodeWords, edges: edgeWords })
-  const width = Math.max(layout.width, LEAST_WIDTH)
+  const width = Math.max(layout.width, MIN_WIDTH)
   const top = MARGIN + 2 * LINE
   const notes = picture.notes.flatMap(note => wrapText(note, width))
   const drawing = [
@@ -79,7 +77,7 @@ const edgesIn = (reach: Reach, picture: Picture, layout: DiagramLayout, words: s
     return drawEdge(layout.routes[i] ?? [], {
       box: layout.labels[i] ?? NOWHERE,
       words: words[i] ?? [],
-      told: sentence(reach, picture, edge),
+      description: sentence(reach, picture, edge),
       href: rule === undefined ? undefined : ruleLink?.(rule),
     })
   })
@@ -89,7 +87,7 @@ const nodesIn = ({ nodes }: Picture, layout: DiagramLayout, words: string[][], {
     drawNode(node, {
       box: layout.nodes[i] ?? NOWHERE,
       words: words[i] ?? [],
-      told: [node.title, ...node.marks].join('; '),
+      description: [node.title, ...node.marks].join('; '),
       href: node.end === undefined ? undefined : endLink?.(node.end),
     }),
   )

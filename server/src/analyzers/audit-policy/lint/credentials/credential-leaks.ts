@@ -1,9 +1,13 @@
+import type { AuditOutcome } from '../../../../api/explanation.ts'
 import type { ApiRequest } from '../../../../api/request.ts'
+import { groupBy } from '../../../../base/group-by.ts'
 import { isBuiltInGroup } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
-import { CONDITIONS, groupMatches, resourceMatches } from '../../match/conditions.ts'
+import { toApiRequest } from '../../../../request/normalize.ts'
+import { examplesOfAction } from '../../compare/examples.ts'
+import { CONDITIONS, groupMatches, resourceMatches } from '../../evaluate/conditions.ts'
+import { outcomeFor, ruleOutcome } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../../model.ts'
-import { type ExampleRequest, witnesses } from '../../sample/example-request.ts'
 import { CREDENTIALS, type Credential } from './credentials.ts'
 
 /** A rule that logs a credential, and an example request. */
@@ -15,22 +19,24 @@ export interface Leak {
   part: 'body' | 'answer'
 }
 
-/** By rule, in the order of the rules; one for each credential. [] for a policy partly written by a template. */
-export function credentialLeaks(policy: AuditPolicy, version: Minor): Leak[][] {
-  const byRule = new Map<AuditRule, Leak[]>()
+export interface CredentialLeaks {
+  /** By rule, in the order of the rules; one for each credential. [] for a policy partly written by a template. */
+  leaks: Leak[][]
+  /** False if the policy distinguishes too many requests to search all of them. */
+  isComplete: boolean
+}
+
+export function credentialLeaks(policy: AuditPolicy, version: Minor): CredentialLeaks {
   const groups = new Set(policy.rules.flatMap(rule => rule.resources.map(({ group }) => group)))
   // Groups of custom resources count only in policies that name them: other clusters do not have them.
   const possible = CREDENTIALS.filter(({ group }) => isBuiltInGroup(group) || groups.has(group))
-  for (const leak of possible.flatMap(credential => leaksOf(policy, credential, version))) {
-    const known = byRule.get(leak.rule)
-    if (known) known.push(leak)
-    else byRule.set(leak.rule, [leak])
-  }
-  return [...byRule.values()].sort(([a], [b]) => (a?.rule.index ?? 0) - (b?.rule.index ?? 0))
+  const results = possible.map(credential => leaksOf(policy, credential, version))
+  const all = results.flatMap(({ leaks }) => leaks).sort((a, b) => a.rule.index - b.rule.index)
+  return { leaks: [...groupBy(all, ({ rule }) => rule).values()], isComplete: results.every(one => one.isComplete) }
 }
 
 /** Tries verb by verb, so that a rule that leaks is not tried again. */
-function leaksOf(policy: AuditPolicy, credential: Credential, version: Minor): Leak[] {
+function leaksOf(policy: AuditPolicy, credential: Credential, version: Minor): { leaks: Leak[]; isComplete: boolean } {
   const { group, resource, subresource, inRequest, inResponse } = credential
   const leaks = new Map<AuditRule, Leak>()
   const shield = policy.rules.find(rule => answersAll(rule, credential, version))?.index ?? policy.rules.length
@@ -40,14 +46,15 @@ function leaksOf(policy: AuditPolicy, credential: Credential, version: Minor): L
   for (const verb of new Set([...inRequest, ...inResponse])) {
     const asked = new Set(suspects.filter(rule => !leaks.has(rule) && mayLeak(rule, verb, credential)))
     if (asked.size === 0) continue
-    const shape = { apiGroup: group, resource, subresource, verbs: [verb] }
-    for (const witness of witnesses(policy, shape, version, rule => asked.has(rule))) {
-      const { rule, request } = witness
-      const part = leakingPart(witness, credential)
-      if (part) leaks.set(rule, { rule, credential, request, part })
+    const action = { apiGroup: group, resource, subresource, verb }
+    const { requests, isComplete } = examplesOfAction(policy, action, version, asked)
+    for (const [rule, request] of requests) {
+      const part = leakingPart(verb, outcomeFor(ruleOutcome(policy, rule), request), credential)
+      if (part) leaks.set(rule, { rule, credential, request: toApiRequest(request), part })
     }
+    if (!isComplete) return { leaks: [...leaks.values()], isComplete }
   }
-  return [...leaks.values()]
+  return { leaks: [...leaks.values()], isComplete: true }
 }
 
 /** Considers only the verb: at level Request the response is not logged. */
@@ -55,7 +62,7 @@ function mayLeak({ verbs, level }: AuditRule, verb: string, { inRequest }: Crede
   return (verbs.length === 0 || verbs.includes(verb)) && (level === 'RequestResponse' || inRequest.includes(verb))
 }
 
-/** Rules after such a rule never apply and are not tried. */
+/** Most policies have such a rule. The rules after it never apply, so a key press needs no search for them. */
 function answersAll(rule: AuditRule, { group, resource, subresource }: Credential, version: Minor): boolean {
   if (CONDITIONS.some(({ name, given }) => name !== 'resources' && given(rule))) return false
   const takes = ({ resources, resourceNames }: GroupResources) =>
@@ -73,9 +80,8 @@ const names = ({ resources }: AuditRule, { group, name }: Credential): boolean =
   resources.some(entry => entry.group === group && entry.resources.includes(name))
 
 /** The events show whether a body is logged at all: not if its stage is omitted. */
-function leakingPart({ request, outcome }: ExampleRequest, credential: Credential): Leak['part'] | undefined {
-  const events = outcome.events ?? []
-  if (credential.inRequest.includes(request.verb) && events.some(event => event.requestObject)) return 'body'
-  const answered = credential.inResponse.includes(request.verb) && events.some(event => event.responseObject)
+function leakingPart(verb: string, { events = [] }: AuditOutcome, credential: Credential): Leak['part'] | undefined {
+  if (credential.inRequest.includes(verb) && events.some(event => event.requestObject)) return 'body'
+  const answered = credential.inResponse.includes(verb) && events.some(event => event.responseObject)
   return answered ? 'answer' : undefined
 }

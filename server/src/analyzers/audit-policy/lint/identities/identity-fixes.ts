@@ -40,12 +40,9 @@ function inOtherList(entry: IdentityEntry, suggestion: Suggestion): Change[] | u
   ]
 }
 
-/** With longer lists, one new rule for each entry would be too many. */
-const MAX_COPIED = 100
-
 function inOwnRule(entry: IdentityEntry, suggestion: Suggestion): Change[] | undefined {
   const { rule } = entry
-  if (rule[suggestion.list].length > 0 || rule[entry.list].length > MAX_COPIED) return undefined
+  if (rule[suggestion.list].length > 0) return undefined
   const value = ruleValue({ ...rule, [entry.list]: [], [suggestion.list]: [suggestion.name] })
   if (value === undefined) return undefined
   const added: Change = { op: 'append', path: rule.path.slice(0, -1), value, index: rule.index + 1 }

@@ -2,7 +2,7 @@ import { memoize } from '../../../../base/memoize.ts'
 import { resourceFault } from '../../../../kubernetes/resource-fault.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
 import { servedGroups } from '../../../access-lists/dead-groups.ts'
-import { LIVE_PATTERN } from '../../match/conditions.ts'
+import { LIVE_PATTERN } from '../../evaluate/conditions.ts'
 import type { AuditRule, GroupResources } from '../../model.ts'
 
 /** The entries of one rule by group, collected once for all of its entries. */

@@ -3,7 +3,7 @@ import {
   LONG_RUNNING_URL_PREFIX,
   LONG_RUNNING_VERBS,
 } from '../../../../kubernetes/long-running.ts'
-import { isUrlRule } from '../../match/conditions.ts'
+import { isUrlRule } from '../../evaluate/conditions.ts'
 import type { AuditRule } from '../../model.ts'
 
 /** How many of the requests that a rule's own conditions allow are long-running. */

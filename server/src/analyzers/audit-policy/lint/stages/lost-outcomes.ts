@@ -1,5 +1,5 @@
 import type { Path } from '../../../../yaml/path.ts'
-import { ruleOutcome } from '../../match/evaluate.ts'
+import { ruleOutcome } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 import { longRunningShare } from './long-running-share.ts'
 import { isLogged, omissionPath } from './stages.ts'

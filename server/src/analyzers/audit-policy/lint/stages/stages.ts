@@ -1,6 +1,6 @@
 import type { FixPlan } from '../../../../yaml/change.ts'
 import type { Path } from '../../../../yaml/path.ts'
-import { levelOf } from '../../match/evaluate.ts'
+import { levelOf } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
 /** Whether the rule logs events at all. Unknown levels are reported elsewhere. */

@@ -3,7 +3,7 @@ import { isBuiltInGroup, isKnownGroup, resourceIn } from '../../../../kubernetes
 import type { Change, FixPlan, Json } from '../../../../yaml/change.ts'
 import { type UrlReach, urlPrefix } from '../../../access-lists/url-patterns.ts'
 import { removeItem } from '../../../lists.ts'
-import { combinedResource } from '../../match/conditions.ts'
+import { combinedResource } from '../../evaluate/conditions.ts'
 import type { AuditRule } from '../../model.ts'
 import { ruleValue } from '../rule-value.ts'
 

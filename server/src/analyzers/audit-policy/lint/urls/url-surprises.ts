@@ -6,7 +6,7 @@ import type { FixPlan } from '../../../../yaml/change.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { pathMatches, urlPrefix, urlReach, urlReaches } from '../../../access-lists/url-patterns.ts'
 import { isListed, replaceItem, type TextList } from '../../../lists.ts'
-import { isUrlRule } from '../../match/conditions.ts'
+import { isUrlRule } from '../../evaluate/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
 /** How an entry in nonResourceURLs differs from what it seems to match. */

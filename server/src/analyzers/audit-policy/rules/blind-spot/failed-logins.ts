@@ -1,8 +1,8 @@
 import type { ApiRequest } from '../../../../api/request.ts'
 import { atValue, formatPath } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
+import { compile } from '../../evaluate/evaluate.ts'
 import { omissionPath, writeStage } from '../../lint/stages/stages.ts'
-import { compile } from '../../match/evaluate.ts'
 import type { AuditPolicy } from '../../model.ts'
 
 /** Typical first requests of a client. */

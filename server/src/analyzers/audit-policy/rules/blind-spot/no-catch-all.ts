@@ -4,7 +4,7 @@ import type { FixPlan } from '../../../../yaml/change.ts'
 import { atKey, type Path } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { blindSpots } from '../../coverage/recorded.ts'
-import { compile } from '../../match/evaluate.ts'
+import { compile } from '../../evaluate/evaluate.ts'
 import type { AuditPolicy } from '../../model.ts'
 
 const ALICE = { user: 'alice', groups: ['system:authenticated'] }

@@ -6,8 +6,8 @@ import { defineCheck } from '../../../rule.ts'
 import { isAdministrator } from '../../coverage/named-scopes.ts'
 import { operations, type SenderType } from '../../coverage/operations.ts'
 import { blindSpots, droppedInScopes, droppedSystemChanges, type RecordedOperation } from '../../coverage/recorded.ts'
+import { combinedResource } from '../../evaluate/conditions.ts'
 import { addMissedVerbs } from '../../lint/missed-verbs.ts'
-import { combinedResource } from '../../match/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
 const MAY_BE_INTENDED = { preset: 'security', severity: 'information' } as const

@@ -7,9 +7,9 @@ import { atValue } from '../../../../yaml/path.ts'
 import { identity, joined } from '../../../quoting.ts'
 import { defineCheck } from '../../../rule.ts'
 import { blindSpots } from '../../coverage/recorded.ts'
+import { CONDITIONS, entryMatches, isUrlRule } from '../../evaluate/conditions.ts'
+import { compile, type Evaluate } from '../../evaluate/evaluate.ts'
 import { isLogged } from '../../lint/stages/stages.ts'
-import { CONDITIONS, entryMatches, isUrlRule } from '../../match/conditions.ts'
-import { compile, type Evaluate } from '../../match/evaluate.ts'
 import type { AuditPolicy, AuditRule, GroupResources } from '../../model.ts'
 
 export const subresources = defineCheck<AuditPolicy>()({

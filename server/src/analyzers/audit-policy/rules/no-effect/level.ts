@@ -2,7 +2,7 @@ import { listAnd } from '../../../../base/wording.ts'
 import { LONG_RUNNING_SUBRESOURCES } from '../../../../kubernetes/long-running.ts'
 import { atValue } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
-import { isUrlRule } from '../../match/conditions.ts'
+import { isUrlRule } from '../../evaluate/conditions.ts'
 import type { AuditPolicy, AuditRule } from '../../model.ts'
 
 export const levelWithoutBody = defineCheck<AuditPolicy>()({

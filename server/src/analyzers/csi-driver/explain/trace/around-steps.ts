@@ -1,5 +1,7 @@
+import { listAnd } from '../../../../base/wording.ts'
 import type { StepDraft } from '../../../explanation.ts'
-import type { Attachment, KnownBoolean } from '../lifecycle.ts'
+import { hasConditions, type Truth } from '../../../truth.ts'
+import type { Attachment } from '../lifecycle.ts'
 import type { Preview } from '../preview.ts'
 import { byDefault, deciding, elsewhere, fieldPlace, type ShownMount, type ShownMounted } from './shown-mount.ts'
 
@@ -37,7 +39,7 @@ export function aroundSteps(shown: ShownMounted): StepDraft[] {
     },
     {
       label: 'NodeStageVolume',
-      result: knownResult(stage),
+      result: resultOf(stage),
       reason: shown.facts.volume.inline ? 'inline volumes are not staged' : stageInWords(stage),
       ...elsewhere(shown, shown.facts.volume.at),
     },
@@ -57,27 +59,28 @@ function attachInWords({ why }: Attachment, shown: ShownMounted): string {
   }
 }
 
-function controllerStep(publishes: KnownBoolean, shown: ShownMounted): StepDraft {
-  const reasons = {
-    true: 'the driver has PUBLISH_UNPUBLISH_VOLUME, so its controller is called',
-    false:
-      'the driver does not have PUBLISH_UNPUBLISH_VOLUME, so the external-attacher marks the volume as attached without a call',
-    undefined: 'depends on whether the driver has PUBLISH_UNPUBLISH_VOLUME',
-  }
-  return {
-    label: 'ControllerPublishVolume',
-    result: knownResult(publishes),
-    reason: reasons[`${publishes}`],
-    ...fieldPlace(shown, 'attachRequired'),
-  }
+const controllerStep = (publishes: Truth, shown: ShownMounted): StepDraft => ({
+  label: 'ControllerPublishVolume',
+  result: resultOf(publishes),
+  reason: reasonOf(
+    publishes,
+    'the driver has PUBLISH_UNPUBLISH_VOLUME, so its controller is called',
+    'the driver does not have PUBLISH_UNPUBLISH_VOLUME, so the external-attacher marks the volume as attached without a call',
+  ),
+  ...fieldPlace(shown, 'attachRequired'),
+})
+
+const stageInWords = (stage: Truth): string =>
+  reasonOf(
+    stage,
+    'the driver has STAGE_UNSTAGE_VOLUME; it gets the volume attributes, but no pod info or tokens',
+    'the driver does not have STAGE_UNSTAGE_VOLUME',
+  )
+
+function reasonOf(isCalled: Truth, ifCalled: string, otherwise: string): string {
+  if (hasConditions(isCalled)) return `depends on ${listAnd(isCalled.map(({ on }) => on))}`
+  return isCalled ? ifCalled : otherwise
 }
 
-function stageInWords(stage: KnownBoolean): string {
-  if (stage === undefined) return 'depends on whether the driver has STAGE_UNSTAGE_VOLUME'
-  return stage
-    ? 'the driver has STAGE_UNSTAGE_VOLUME; it gets the volume attributes, but no pod info or tokens'
-    : 'the driver does not have STAGE_UNSTAGE_VOLUME'
-}
-
-const knownResult = (known: KnownBoolean): StepDraft['result'] =>
-  known === undefined ? 'depends' : known ? 'match' : 'not-reached'
+const resultOf = (isCalled: Truth): StepDraft['result'] =>
+  hasConditions(isCalled) ? 'depends' : isCalled ? 'match' : 'not-reached'

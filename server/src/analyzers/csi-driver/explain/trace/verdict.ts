@@ -39,15 +39,19 @@ const infoInWords = ({ handover }: Mounted): string =>
 const attachInWords = ({ attachment }: Mounted): string =>
   attachment.volumeAttachment ? 'attached first' : 'not attached'
 
-/** The answer for a mount whose pod or volume is not in the files. `other`: the place to show if `at` is undefined. */
-export function unresolved({ problem, at }: Unresolved, other: KubernetesObject): ExplanationDraft {
+/** The answer if the files do not lead to a CSI volume. `other`: the place to show if `at` is undefined. */
+export function unresolved({ problem, missing, at }: Unresolved, other: KubernetesObject): ExplanationDraft {
   const object = at?.object ?? other
   const place = at?.place ?? atEntry(object.path)
+  const result = missing === undefined ? 'no-match' : 'depends'
   return {
     kind: 'csi-driver',
     object,
     verdict: () => problem,
-    outcome: { unresolved: true },
-    trace: () => [{ role: 'rule', subject: 'volume', label: 'volume', result: 'depends', reason: problem, at: place }],
+    outcome:
+      missing === undefined
+        ? { published: false, dependsOn: [] }
+        : { published: 'depends', dependsOn: [`${missing}, which is not in these files`] },
+    trace: () => [{ role: 'rule', subject: 'volume', label: 'volume', result, reason: problem, at: place }],
   }
 }

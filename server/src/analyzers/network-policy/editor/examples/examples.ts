@@ -2,9 +2,9 @@ import type { Connection } from '../../../../api/request.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import type { Editing } from '../../../editing.ts'
 import { isolates, namespaceOf, protocolOf } from '../../defaults.ts'
-import { endpointsOf } from '../../explain/endpoint.ts'
-import { evaluateSide } from '../../explain/evaluate-side.ts'
-import type { TrafficSide } from '../../explain/evaluatement.ts'
+import { sideOf } from '../../evaluate/selection.ts'
+import { verdictAt } from '../../evaluate/tiers.ts'
+import { endpointsOf } from '../../explain/resolve-ends.ts'
 import { type Direction, type NetworkPolicyRule, type PolicyPort, rulesForDirection } from '../../model.ts'
 import { DIRECTIONS } from '../../parts.ts'
 import { type PolicyContext, policyContextOf } from '../../policy-context.ts'
@@ -29,39 +29,34 @@ export const examples: Editing['examples'] = (object, context) => {
   )
 }
 
-const SIDES: Readonly<Record<Direction, TrafficSide>> = { Ingress: 'ingress', Egress: 'egress' }
-
 function examplesOf(direction: Direction, target: PolicyContext): Connection[] {
-  const { policy, cluster, index } = target
+  const { policy, cluster, evaluator } = target
   const known = selectedWorkloads(target).find(hasCertainName)
   const own = known ? writableEndOf(known) : similarEndpoint(policy.podSelector, namespaceOf(policy))
   const found: { allowed?: Connection; denied?: Connection; depends?: Connection } = {}
   for (const connection of connectionsOf(direction, own, target)) {
-    const asking = endpointsOf(connection, cluster)
-    found[evaluateSide(SIDES[direction], asking, index).verdict] ??= connection
+    if (!isBetweenTwo(connection)) continue
+    const { from, to, connection: port } = endpointsOf(connection, cluster)
+    found[verdictAt(evaluator.side(sideOf(direction), from, to), port)] ??= connection
     // There can be thousands of policies to evaluate for each connection.
     if (found.allowed && found.denied) break
   }
   return [found.allowed ?? [], found.denied ?? []].flat()
 }
 
-/** At most this many rules are tried, and as many peers of each. */
-const MAX = 5
-
 /** Connections with the peers of the rules, then with other pods and addresses. */
-function connectionsOf(direction: Direction, own: WritableEnd, target: PolicyContext): Connection[] {
-  const rules = rulesForDirection(target.policy, direction).slice(0, MAX)
+function* connectionsOf(direction: Direction, own: WritableEnd, target: PolicyContext): Generator<Connection> {
+  const rules = rulesForDirection(target.policy, direction)
   const connection = (other: WritableEnd, rule: NetworkPolicyRule | undefined): Connection => {
     const [from, to] = direction === 'Ingress' ? [other, own] : [own, other]
     return { from: from.end, to: to.end, ...serviceOf(rule, to) }
   }
-  const suggestion = rules.flatMap(rule =>
-    (rule.peers.length === 0
-      ? unrelatedEndpoints(target)
-      : rule.peers.slice(0, MAX).flatMap(peer => endsOfPeer(peer, target))
-    ).map(other => connection(other, rule)),
-  )
-  return [...suggestion, ...unrelatedEndpoints(target).map(other => connection(other, rules[0]))].filter(isBetweenTwo)
+  const unrelated = unrelatedEndpoints(target)
+  for (const rule of rules) {
+    const others = rule.peers.length === 0 ? unrelated : rule.peers.flatMap(peer => endsOfPeer(peer, target))
+    for (const other of others) yield connection(other, rule)
+  }
+  for (const other of unrelated) yield connection(other, rules[0])
 }
 
 /** Between two different ends, and without template values, which a request cannot contain. */

@@ -1,4 +1,5 @@
 import type { Connection, End } from '../../../../api/request.ts'
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import type { Workload } from '../../../../cluster/workload.ts'
@@ -63,9 +64,6 @@ function addressIn({ cidr: text, except }: IPBlock): WritableEnd[] {
   return [{ end: { ip: formatIp({ family: cidr.family, value }) } }]
 }
 
-/** At most this many workloads are tried. */
-const MAX = 20
-
 /** Ends that possibly no rule allows: other workloads, a pod with another name, a documentation address (RFC 5737). */
 export function unrelatedEndpoints({ policy, cluster }: PolicyContext): WritableEnd[] {
   const namespace = namespaceOf(policy)
@@ -77,10 +75,10 @@ export function unrelatedEndpoints({ policy, cluster }: PolicyContext): Writable
   ]
 }
 
-/** Workloads in other namespaces come first. */
+/** Workloads in other namespaces come first. They only serve as examples, so some are enough. */
 function someOf({ workloads, workloadsIn }: ManifestCluster, namespace: string): Workload[] {
-  const others = workloads.slice(0, MAX).filter(one => one.namespace !== namespace)
-  return [...others, ...workloadsIn(namespace).slice(0, MAX)].filter(hasCertainName)
+  const others = workloads.slice(0, DISPLAY_LIMITS.rows).filter(one => one.namespace !== namespace)
+  return [...others, ...workloadsIn(namespace).slice(0, DISPLAY_LIMITS.rows)].filter(hasCertainName)
 }
 
 export type PortAndProtocol = Pick<Connection, 'protocol' | 'port'>

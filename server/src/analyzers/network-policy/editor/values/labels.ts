@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import { code, escapeMarkdown } from '../../../../base/markdown.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
@@ -22,9 +23,6 @@ const USUAL: Readonly<Record<SelectorPlace['of'], readonly string[]>> = {
   namespaces: [NAMESPACE_NAME_LABEL],
 }
 
-/** At most this many values are shown for a label. */
-const MAX = 20
-
 /** Keys of existing labels, the most common ones first. */
 export function keySuggestions(carriers: readonly LabeledObject[], of: SelectorPlace['of']): KeySuggestion[] {
   const byKey = new Map<string, LabeledObject[]>()
@@ -37,7 +35,7 @@ export function keySuggestions(carriers: readonly LabeledObject[], of: SelectorP
     const values = byCount(valuesOf(with_, key))
     return {
       key,
-      values: values.slice(0, MAX).map(([value]) => value),
+      values: values.slice(0, DISPLAY_LIMITS.rows).map(([value]) => value),
       detail: formatShortList(values.map(([value]) => value)),
       documentation: () => listed(values),
     }
@@ -74,7 +72,7 @@ function valuesOf(carriers: readonly LabeledObject[], key: string): Map<string, 
 
 const listed = (values: readonly [string, readonly LabeledObject[]][]): string =>
   values
-    .slice(0, MAX)
+    .slice(0, DISPLAY_LIMITS.rows)
     .map(
       ([value, carriers]) =>
         `- ${code(value)}: ${escapeMarkdown(

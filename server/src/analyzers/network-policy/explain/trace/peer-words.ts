@@ -2,9 +2,9 @@ import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
 import { type LabelSelector, selects, selectsAll } from '../../../../objects/selectors.ts'
 import { formatShortList, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
+import type { Endpoint } from '../../evaluate/endpoint.ts'
 import type { Peer } from '../../model.ts'
-import type { Endpoint } from '../endpoint.ts'
-import type { FailedRequirement, PeerResult } from '../evaluatement.ts'
+import type { FailedRequirement, PeerResult } from '../results.ts'
 
 /** Why a peer matches the end, or does not: "the pod matches, but the namespace has no label "team", expected team=ops". */
 export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endpoint): string {

@@ -1,9 +1,9 @@
 import { formatShortList, quoteIfNeeded } from '../../../quoting.ts'
 import { protocolOf } from '../../defaults.ts'
+import type { Endpoint } from '../../evaluate/endpoint.ts'
 import type { PolicyPort } from '../../model.ts'
-import type { Endpoint } from '../endpoint.ts'
-import type { RequestedPort } from '../evaluate-port.ts'
-import type { PortCause, PortResult } from '../evaluatement.ts'
+import type { RequestedPort } from '../port-result.ts'
+import type { PortCause, PortResult } from '../results.ts'
 
 /** "TCP 5432", "TCP 8000-8090", "TCP http", "every TCP port" */
 export function portInWords(port: PolicyPort): string {

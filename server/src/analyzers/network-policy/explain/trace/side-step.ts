@@ -1,14 +1,15 @@
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
+import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
-import { unmetBy } from '../evaluate-peer.ts'
-import type { ResolvedConnection } from '../evaluate-side.ts'
-import type { PolicyResult, SideResult } from '../evaluatement.ts'
 import { nearestPolicyRule } from '../outcome.ts'
-import type { IndexedPolicy } from '../policies.ts'
+import { unmetBy } from '../peer-result.ts'
+import type { PolicyResult, SideResult } from '../results.ts'
+import type { ResolvedConnection } from '../side-result.ts'
 import { unmetInWords } from './peer-words.ts'
 import { ruleStep, stepResult } from './rule-step.ts'
 import { assumptionInWords, denialInWords, policyAllows, sideInWords } from './side-words.ts'
@@ -103,13 +104,10 @@ function isolationInWords(rules: PolicyResult['rules']): string {
   return 'no rule matches the peer'
 }
 
-/** At most this many policies that do not select the pod are shown. */
-const MAX = 5
-
 function otherSteps(others: readonly IndexedPolicy[], { subject }: SideResult): StepDraft[] {
   const [first] = others
   if (!first || subject.type !== 'pod') return []
-  const steps = others.slice(0, MAX).map(({ policy, object, title }): StepDraft => {
+  const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title }): StepDraft => {
     const unmet = unmetBy(subject.labels, policy.podSelector)
     return {
       role: 'policy',

@@ -1,6 +1,6 @@
 import { formatShortList, identity, joined } from '../../../quoting.ts'
 import type { Assumption } from '../assumptions.ts'
-import type { PolicyResult, SideResult } from '../evaluatement.ts'
+import type { PolicyResult, SideResult } from '../results.ts'
 
 /** What decides on one end: "no policy isolates shop/web", "rule 2 of db/from-shop allows it". undefined: an address. */
 export function sideInWords(evaluated: SideResult): string | undefined {

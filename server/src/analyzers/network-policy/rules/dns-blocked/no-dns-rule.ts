@@ -4,9 +4,8 @@ import { atKey } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { coversSelector } from '../../covers.ts'
 import { isolates, namespaceOf } from '../../defaults.ts'
-import { allowDns, isDnsPort } from '../../dns.ts'
+import { allowDns, isDnsPort, mayReachDns } from '../../dns.ts'
 import { canReachDns } from '../../dns-reach.ts'
-import { MAX_COMPARED } from '../../lookup.ts'
 import type { NetworkPolicyRule } from '../../model.ts'
 import { sectionPath } from '../../parts.ts'
 import type { PolicyContext } from '../../policy-context.ts'
@@ -20,18 +19,18 @@ export default defineCheck<PolicyContext>()({
     tcp: 'The selected pods cannot resolve DNS names: DNS uses UDP, and port 53 without "protocol: UDP" is TCP only.',
   },
   check(target, { report }) {
-    const { policy, hasAround } = target
+    const { policy, hasDeployed } = target
     if (policy.incomplete || policy.egress.length === 0 || !isolates(policy, 'Egress')) return
     if (canReachDns(target, 'UDP')) return
     const overTcp = policy.egress.find(rule => rule.ports.some(port => isDnsPort(port, 'TCP')))
     if (!overTcp && isReportedElsewhere(target)) return
     const pods = selectedPods(target)
-    const blocked = pods.filter(pod => !target.asksDns(pod, 'UDP'))
+    const blocked = pods.filter(pod => !mayReachDns(pod, 'UDP', target))
     const pod = !overTcp && blocked.length < pods.length ? blocked[0]?.workload?.name : undefined
     // If most pods get DNS from other policies, the rest may not need it.
     const isWarning =
       blocked.length * 2 >= pods.length &&
-      hasAround &&
+      hasDeployed &&
       (overTcp !== undefined || (policy.egress.some(needsNames) && isShown(target) && !isOnlyForApi(target)))
     report(
       overTcp ? 'tcp' : pod === undefined ? 'blocked' : 'some',
@@ -48,7 +47,7 @@ export default defineCheck<PolicyContext>()({
 /** One rule for DNS is enough for the same pods, so only the first of their policies by name is reported. */
 const isReportedElsewhere = ({ policy, lookup }: PolicyContext): boolean =>
   lookup
-    .policies(namespaceOf(policy), policy.podSelector.matchLabels, MAX_COMPARED)
+    .policies(namespaceOf(policy), policy.podSelector.matchLabels)
     .some(
       ({ policy: other }) =>
         other.metadata.name < policy.metadata.name &&

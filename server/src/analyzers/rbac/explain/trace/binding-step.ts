@@ -1,25 +1,25 @@
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atKey, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
+import { stepResult } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
+import { hasConditions } from '../../../truth.ts'
+import type { BindingResult, NearRule } from '../../evaluate/results.ts'
 import { type GrantedRole, UNNAMED_ROLE } from '../../rbac-index.ts'
 import { ruleInWords, subjectInWords, subjectsInWords } from '../../words.ts'
-import type { BindingResult, NearRule } from '../evaluatement.ts'
 import { listInWords } from './list-words.ts'
 import { ruleSteps } from './rule-step.ts'
-
-const RESULTS = { yes: 'match', no: 'no-match', depends: 'depends' } as const
 
 /** A binding that matches the user: its subject, its role, and the role's rules. */
 export function bindingStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
   const { binding, answer, subject } = evaluation
   const { object, model, title } = binding
-  const near = answer === 'no' && evaluation.nearest()
+  const near = answer === false && evaluation.nearest()
   const subjectStep: StepDraft[] = subject
     ? [
         {
           // The lines of the subject decide together with those of the rule.
-          role: answer === 'yes' ? 'rule' : 'condition',
+          role: answer === true ? 'rule' : 'condition',
           label: 'subject',
           result: 'match',
           reason: subjectInWords(subject, binding.namespace),
@@ -31,7 +31,7 @@ export function bindingStep(evaluation: BindingResult, request: RequestAttribute
   return {
     role: 'policy',
     label: title,
-    result: RESULTS[answer],
+    result: stepResult(answer),
     reason: near ? `${reason} (near miss)` : reason,
     at: atEntry([...model.path, 'roleRef']),
     object,
@@ -45,9 +45,9 @@ export function bindingInWords(evaluation: BindingResult, request: RequestAttrib
   const { given, rule, scope, subject } = evaluation
   if (rule) {
     const start = `grants ${given.title}${given.role ? `: rule ${rule.index + 1} allows it` : ', which allows it'}`
-    if (scope === 'depends')
+    if (hasConditions(scope))
       return `${start}, if the namespace that the template fills in is ${quoteIfNeeded(request.namespace)}`
-    return evaluation.answer === 'yes' || !subject ? start : `${start}, if the template fills in this user`
+    return evaluation.answer === true || !subject ? start : `${start}, if the template fills in this user`
   }
   if (!given.complete) return `grants ${given.title}, ${unknownInWords(given)}`
   const near = evaluation.nearest()
@@ -61,7 +61,8 @@ const nearInWords = ({ rule, list }: NearRule, { role }: GrantedRole): string =>
   `${role ? `rule ${rule.effective.index + 1}, ` : ''}${list.list}: ${listInWords(list)}`
 
 /** What is unknown about a role. */
-export function unknownInWords({ title, role, isDefault, sameName }: GrantedRole): string {
+export function unknownInWords({ title, role, isDefault, sameName, isCut }: GrantedRole): string {
+  if (isCut) return 'which aggregates too many roles and rules to evaluate'
   if (title === UNNAMED_ROLE) return 'which is not named in these files'
   if (role) return 'which is partly filled in by a template or could not be read'
   if (isDefault) return 'a default role, to which operators can add rules for their resources'

@@ -1,10 +1,11 @@
 import { formatShortList, groupInWords, quoteIfNeeded } from '../../../quoting.ts'
-import type { ListResult } from '../evaluatement.ts'
+import { hasConditions } from '../../../truth.ts'
+import type { ListResult } from '../../evaluate/results.ts'
 
 /** Why a list of a rule does not match: "watch is not among get, list", "pods does not include pods/log". */
 export function listInWords({ list, answer, cause, wanted, had, item }: ListResult): string {
   if (item !== undefined) return groupOrText(list, item)
-  if (answer === 'depends') return 'depends on what the template fills in'
+  if (hasConditions(answer)) return 'depends on what the template fills in'
   switch (cause.type) {
     case 'other-scope':
       return list === 'nonResourceURLs'

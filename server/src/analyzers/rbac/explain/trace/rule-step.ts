@@ -1,23 +1,23 @@
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
+import { stepResult } from '../../../explanation.ts'
+import { hasConditions } from '../../../truth.ts'
 import type { EffectiveRule } from '../../aggregate.ts'
+import { evaluateRule } from '../../evaluate/evaluate-rule.ts'
+import type { ListResult, RuleResult } from '../../evaluate/results.ts'
 import type { PolicyRule } from '../../model.ts'
 import { ruleInWords } from '../../words.ts'
-import { evaluateRule } from '../evaluate-rule.ts'
-import type { ListResult, RuleResult } from '../evaluatement.ts'
 import { listInWords } from './list-words.ts'
-
-/** The number of a role's rules that are shown individually; of a longer role, the closest ones. */
-const MAX = 12
 
 /** The results of a role's rules, up to the one that allows the request. */
 export function ruleSteps(rules: readonly EffectiveRule[], request: RequestAttributes): StepDraft[] {
   const evaluated = rules.map(effective => evaluateRule(effective, request))
-  const allowing = evaluated.findIndex(({ answer }) => answer === 'yes')
+  const allowing = evaluated.findIndex(({ answer }) => answer === true)
   const asked = allowing < 0 ? evaluated : evaluated.slice(0, allowing + 1)
-  const shown = asked.length <= MAX ? asked : nearest(asked)
+  const shown = asked.length <= DISPLAY_LIMITS.items ? asked : nearest(asked)
   const rest = asked.length - shown.length
   const steps = shown.map(ruleStep)
   const [first] = asked
@@ -34,25 +34,23 @@ export function ruleSteps(rules: readonly EffectiveRule[], request: RequestAttri
 /** The rule that allows the request, near misses, and then the first rules. */
 function nearest(evaluated: readonly RuleResult[]): readonly RuleResult[] {
   const kept = new Set([
-    ...evaluated.filter(({ answer }) => answer !== 'no'),
-    ...evaluated.filter(({ near }) => near).slice(0, MAX),
-    ...evaluated.slice(0, MAX),
+    ...evaluated.filter(({ answer }) => answer !== false),
+    ...evaluated.filter(({ near }) => near).slice(0, DISPLAY_LIMITS.items),
+    ...evaluated.slice(0, DISPLAY_LIMITS.items),
   ])
-  return evaluated.filter(one => kept.has(one)).slice(-MAX)
+  return evaluated.filter(one => kept.has(one)).slice(-DISPLAY_LIMITS.items)
 }
-
-const RESULTS = { yes: 'match', no: 'no-match', depends: 'depends' } as const
 
 function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
   const { rule, index, from } = effective
-  const failed = lists.find(one => one.answer === 'no') ?? lists.find(one => one.answer === 'depends')
-  const isOpen = answer === 'depends'
+  const failed = lists.find(one => one.answer === false) ?? lists.find(one => hasConditions(one.answer))
+  const isOpen = hasConditions(answer)
   const reason = failed && !isOpen ? `${failed.list}: ${listInWords(failed)}` : grantInWords(rule, lists)
-  const steps = near || answer === 'yes' ? { steps: lists.map(listStep) } : {}
+  const steps = near || answer === true ? { steps: lists.map(listStep) } : {}
   return {
     role: 'rule',
     label: `rule ${index + 1}${from ? ` (from ${from.title})` : ''}`,
-    result: RESULTS[answer],
+    result: stepResult(answer),
     reason: isOpen
       ? 'depends on a part that a template fills in or that could not be read'
       : near
@@ -76,7 +74,7 @@ function grantInWords(rule: PolicyRule, lists: readonly ListResult[]): string {
 
 const listStep = (evaluation: ListResult): StepDraft => ({
   label: evaluation.list,
-  result: RESULTS[evaluation.answer],
+  result: stepResult(evaluation.answer),
   reason: listInWords(evaluation),
   at: atValue(evaluation.at),
 })

@@ -1,13 +1,13 @@
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
+import { counted } from '../../../../base/wording.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
+import type { BindingResult, RbacDecision } from '../../evaluate/results.ts'
+import type { IndexedRole } from '../../model.ts'
 import { subjectsInWords } from '../../words.ts'
-import type { BindingResult, RbacDecision } from '../evaluatement.ts'
 import { bindingStep, elsewhereStep } from './binding-step.ts'
-
-/** The number of steps of each type that are shown individually. */
-const MAX = 10
 
 /** One step for each binding that matches the user, then near misses; `fallback` is the object for steps without their own. */
 export function traceOf(decision: RbacDecision, request: RequestAttributes, fallback: KubernetesObject): StepDraft[] {
@@ -20,13 +20,13 @@ export function traceOf(decision: RbacDecision, request: RequestAttributes, fall
     const reason = `allows it, and every cluster grants it to ${byDefault.subject}`
     return [{ label: byDefault.role, result: 'match', reason, at, object: fallback }]
   }
-  const suggestion = allowed ? grantingFirst(bindings) : bindings
+  const own = allowed ? grantingFirst(bindings) : bindings
   return [
-    ...suggestion.slice(0, MAX).map(evaluation => bindingStep(evaluation, request)),
-    ...rest(suggestion, 'also for this user'),
-    ...elsewhere.slice(0, MAX).map(evaluation => elsewhereStep(evaluation, request)),
+    ...own.slice(0, DISPLAY_LIMITS.items).map(evaluation => bindingStep(evaluation, request)),
+    ...rest(own, 'also for this user'),
+    ...elsewhere.slice(0, DISPLAY_LIMITS.items).map(evaluation => elsewhereStep(evaluation, request)),
     ...rest(elsewhere, 'for other subjects or namespaces'),
-    ...unbound.slice(0, MAX).map(
+    ...unbound.slice(0, DISPLAY_LIMITS.items).map(
       ({ title, model, object }): StepDraft => ({
         role: 'policy',
         label: title,
@@ -37,6 +37,7 @@ export function traceOf(decision: RbacDecision, request: RequestAttributes, fall
         object,
       }),
     ),
+    ...moreRoles(unbound),
     ...(allowed ? [] : otherSteps(others)),
     ...(allowed ? [] : notesFor(request)).map(
       (reason): StepDraft => ({ label: 'note', result: 'depends', reason, at, object: fallback }),
@@ -46,17 +47,25 @@ export function traceOf(decision: RbacDecision, request: RequestAttributes, fall
 
 /** Puts the bindings that allow the request first. */
 const grantingFirst = (bindings: readonly BindingResult[]): BindingResult[] => [
-  ...bindings.filter(({ answer }) => answer === 'yes'),
-  ...bindings.filter(({ answer }) => answer !== 'yes'),
+  ...bindings.filter(({ answer }) => answer === true),
+  ...bindings.filter(({ answer }) => answer !== true),
 ]
 
 function rest(bindings: readonly BindingResult[], reason: string): StepDraft[] {
-  const first = bindings[MAX]
+  const first = bindings[DISPLAY_LIMITS.items]
   if (!first) return []
-  const count = bindings.length - MAX
+  const count = bindings.length - DISPLAY_LIMITS.items
   const { object, model } = first.binding
   const label = `${count} more ${count === 1 ? 'binding' : 'bindings'}`
   return [{ role: 'policy', label, result: 'not-reached', reason, at: atEntry([...model.path, 'roleRef']), object }]
+}
+
+function moreRoles(unbound: readonly IndexedRole[]): StepDraft[] {
+  const [first, ...more] = unbound.slice(DISPLAY_LIMITS.items)
+  if (!first) return []
+  const { object, model } = first
+  const [label, at] = [counted(more.length + 1, 'more role'), atValue([...model.metadata.path, 'name'])]
+  return [{ role: 'policy', label, result: 'not-reached', reason: 'not granted by any binding', at, object }]
 }
 
 /** Bindings that apply in the request's namespace, but to other subjects. */
@@ -72,7 +81,7 @@ function otherSteps(others: readonly BindingResult[]): StepDraft[] {
       reason: 'for other subjects, and would not allow it either',
       at: placeOf(first),
       object: first.binding.object,
-      steps: others.slice(0, MAX).map(
+      steps: others.slice(0, DISPLAY_LIMITS.items).map(
         (evaluation): StepDraft => ({
           role: 'policy',
           label: evaluation.binding.title,

@@ -1,8 +1,9 @@
 import { capital } from '../../../../base/wording.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { formatShortList, quoteIfNeeded } from '../../../quoting.ts'
+import { hasConditions } from '../../../truth.ts'
+import { type BindingResult, numberOf, type RbacDecision } from '../../evaluate/results.ts'
 import { UNNAMED_ROLE } from '../../rbac-index.ts'
-import { type BindingResult, numberOf, type RbacDecision } from '../evaluatement.ts'
 import { bindingInWords, elsewhereInWords, unknownInWords } from './binding-step.ts'
 
 /**
@@ -17,15 +18,15 @@ export function verdictOf(decision: RbacDecision, request: RequestAttributes, co
   if (request.user === undefined) return 'Denied: authentication failed, so there is no user'
   if (decision.allowed)
     return `Allowed${when}${allowedInWords(
-      decision.bindings.filter(({ answer }) => answer === 'yes'),
+      decision.bindings.filter(({ answer }) => answer === true),
       when,
     )}`
-  const open = decision.bindings.filter(({ answer }) => answer === 'depends')
+  const open = decision.bindings.filter(({ answer }) => hasConditions(answer))
   const [first] = open
   const denied = `denied${when}: ${deniedInWords(decision, request)}`
   if (!first) return capital(denied)
   const others = open.length > 1 ? `, and ${open.length - 1} more` : ''
-  if (first.rule || first.given.role)
+  if (first.rule || (first.given.role && !first.given.isCut))
     return `Depends on what a template fills in: ${first.binding.title} ${bindingInWords(first, request)}${others}`
   return `Unknown: ${first.binding.title} grants ${first.given.title}, ${unknownInWords(first.given)}${others}. Without it, ${denied}`
 }
@@ -43,14 +44,14 @@ function allowedInWords(granting: readonly BindingResult[], when: string): strin
 
 function deniedInWords(decision: RbacDecision, request: RequestAttributes): string {
   const { bindings, elsewhere, unbound } = decision
-  const near = bindings.find(evaluation => evaluation.answer === 'no' && evaluation.nearest())
+  const near = bindings.find(evaluation => evaluation.answer === false && evaluation.nearest())
   if (near) return `${near.binding.title} ${bindingInWords(near, request)}`
   const [other] = elsewhere
   if (other) return `${other.binding.title} ${elsewhereInWords(other, request)}`
   const [role, ...more] = unbound
   if (role)
     return `${role.title} allows it${more.length > 0 ? `, and ${more.length} more` : ''}, but no binding grants this role`
-  const known = bindings.filter(({ answer }) => answer === 'no')
+  const known = bindings.filter(({ answer }) => answer === false)
   if (known.length > 0) return notGiven(known)
   return bindings.length > 0 ? 'no other binding applies to this user' : `no binding applies to ${whoInWords(request)}`
 }

@@ -6,7 +6,7 @@ import type { Annotation } from '../annotation.ts'
 import { suggestFor } from '../keys.ts'
 import type { BucketNames } from '../names.ts'
 import { matches } from '../pattern.ts'
-import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './evaluatement.ts'
+import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './results.ts'
 
 /** A write that the webhook is called for. */
 export interface GuardedWrite {

@@ -8,7 +8,7 @@ import { type Annotation, annotationOf } from '../annotation.ts'
 import { type BucketNames, bucketNames, SDEWAN } from '../names.ts'
 import { allowedPatterns } from '../writable.ts'
 import { evaluateBinding, type GuardedWrite } from './evaluate-binding.ts'
-import type { BucketResult, EvaluatedBinding } from './evaluatement.ts'
+import type { BucketResult, EvaluatedBinding } from './results.ts'
 import { allowedSteps, bindingSteps, plainStep } from './steps.ts'
 import { type LabelsOf, openLabels } from './stored-labels.ts'
 

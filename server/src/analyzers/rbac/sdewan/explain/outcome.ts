@@ -1,5 +1,5 @@
 import type { RbacOutcome } from '../../../../api/explanation.ts'
-import type { BucketResult } from './evaluatement.ts'
+import type { BucketResult } from './results.ts'
 
 /** The decision of RBAC, and then of the webhook if it is called. */
 export function withBucket(outcome: RbacOutcome, evaluated: BucketResult | undefined): RbacOutcome {

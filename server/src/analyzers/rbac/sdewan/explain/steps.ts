@@ -2,7 +2,7 @@ import { atKey, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { entryAllows } from './evaluate-binding.ts'
-import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './evaluatement.ts'
+import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './results.ts'
 
 const LABEL = 'Webhook'
 

@@ -1,5 +1,4 @@
 import {
-  AHEAD,
   afterValue,
   isInObject,
   type JsonScanner,
@@ -57,7 +56,7 @@ export function readComma(s: JsonScanner): boolean {
   }
   if (s.expected === 'colon' || (s.expected === 'value' && isInObject(s))) return reportUnreadable(s, at, at + 1)
   // A comma between two objects is kept.
-  if (s.expected === 'nothing' && /^\s*\{/.test(s.text.slice(s.pos, s.pos + AHEAD))) s.comma = at
+  if (s.expected === 'nothing' && /^\s*\{/.test(s.text.slice(s.pos))) s.comma = at
   else tooMuch(s, s.expected === 'nothing' ? 'trailing comma' : 'extra comma', at, at + 1)
   return true
 }

@@ -1,7 +1,8 @@
+import { groupBy } from '../../../../base/group-by.ts'
 import { applyEdits } from '../../../../yaml/edit/span-edit.ts'
 import { parseDocument } from '../../../../yaml/parse-document.ts'
 import type { SyntaxProblem } from '../../../../yaml/tree.ts'
-import type { Fault, FaultGroup, FaultType } from './fault.ts'
+import type { Fault, FaultGroup } from './fault.ts'
 import { scanFaults } from './scan.ts'
 
 /**
@@ -39,12 +40,7 @@ function repairs(text: string, faults: readonly Fault[]): boolean {
   return parseDocument(corrected, { format: 'json' }).problems.length === 0
 }
 
-function grouped(faults: readonly Fault[]): FaultGroup[] {
-  const groups = new Map<FaultType, FaultGroup>()
-  for (const fault of faults) {
-    const group = groups.get(fault.type)
-    if (group) groups.set(fault.type, { ...group, edits: [...group.edits, ...fault.edits], count: group.count + 1 })
-    else groups.set(fault.type, { ...fault, count: 1 })
-  }
-  return [...groups.values()]
-}
+const grouped = (faults: readonly Fault[]): FaultGroup[] =>
+  [...groupBy(faults, ({ type }) => type).values()].flatMap(same =>
+    same[0] ? [{ ...same[0], edits: same.flatMap(({ edits }) => edits), count: same.length }] : [],
+  )

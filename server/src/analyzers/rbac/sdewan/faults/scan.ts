@@ -1,11 +1,9 @@
 import { atEnd, dropComma, readComma, readEnd } from './ends.ts'
 import type { Fault } from './fault.ts'
 import {
-  AHEAD,
   afterValue,
   isInObject,
   type JsonScanner,
-  MAX_FAULTS,
   reportFault,
   reportMissing,
   reportUnreadable,
@@ -20,7 +18,7 @@ const DEPTH = 50
 /** The recognized faults of the JSON, in order. */
 export function scanFaults(text: string): Fault[] {
   const s = scannerOf(text)
-  while (s.faults.length < MAX_FAULTS && step(s));
+  while (step(s));
   return s.faults
 }
 
@@ -71,7 +69,7 @@ function readColon(s: JsonScanner): boolean {
 
 /** Reads the rest as the content of the object whose braces are added. */
 function readToWrapEnd(s: JsonScanner): boolean {
-  while (s.faults.length < MAX_FAULTS) {
+  for (;;) {
     skipSpace(s)
     if (s.pos >= s.text.length && s.frames.length === 1 && s.expected !== 'colon' && s.expected !== 'value') {
       dropComma(s)
@@ -79,7 +77,6 @@ function readToWrapEnd(s: JsonScanner): boolean {
     }
     if (!step(s)) return false
   }
-  return false
 }
 
 function readKey(s: JsonScanner, character: string): boolean {
@@ -122,7 +119,7 @@ const canReadString = (s: JsonScanner): boolean =>
 
 /** The first key of an object without braces. */
 const isKey = (s: JsonScanner, word: string): boolean =>
-  s.frames.length === 0 && /^[ \t]*:/.test(s.text.slice(s.pos + word.length, s.pos + word.length + AHEAD))
+  s.frames.length === 0 && /^[ \t]*:/.test(s.text.slice(s.pos + word.length))
 
 /** Values that JSON allows without quotes. */
 const LITERAL = /^(?:true|false|null|-?(?:0|[1-9]\d{0,30})(?:\.\d{1,30})?)$/

@@ -38,12 +38,6 @@ export const scannerOf = (text: string): JsonScanner => ({
   rootEmpty: true,
 })
 
-/** The number of characters to look ahead. */
-export const AHEAD = 100
-
-/** More faults than anyone reads. */
-export const MAX_FAULTS = 200
-
 export function reportFault(
   s: JsonScanner,
   type: FaultType,

@@ -43,10 +43,7 @@ function isEnd(text: string, at: number, open: string): boolean {
   return isSloppy && endsString(text, at + 1)
 }
 
-/** The number of spaces after a quote that are skipped to see what follows. */
-const FEW = 100
-
-const endsString = (text: string, at: number): boolean => /^\s*(?:[,:\]}#]|\/[/*]|$)/.test(text.slice(at, at + FEW))
+const endsString = (text: string, at: number): boolean => /^\s*(?:[,:\]}#]|\/[/*]|$)/.test(text.slice(at))
 
 function readCharacter(s: JsonScanner, character: string, open: string, inside: SpanEdit[]): void {
   const { text } = s

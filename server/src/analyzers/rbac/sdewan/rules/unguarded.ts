@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { Change, FixPlan } from '../../../../yaml/change.ts'
 import { fieldsOf } from '../../../../yaml/fields.ts'
@@ -67,14 +68,11 @@ function nearLabel({ root, path }: KubernetesObject, label: string): Path | unde
   return found && [...path, 'metadata', 'labels', found.key]
 }
 
-/** The maximum number of suggested buckets. */
-const MAX = 5
-
 /** Offers each bucket separately, because only the author knows which one is intended. */
 function labelFixes({ root, path }: KubernetesObject, label: string, buckets: readonly string[]): FixPlan[] {
   const labels = mappingIn(mappingIn(root, 'metadata'), 'labels')
   const metadata = [...path, 'metadata']
-  return buckets.slice(0, MAX).map(bucket => {
+  return buckets.slice(0, DISPLAY_LIMITS.items).map(bucket => {
     const added: Change = labels
       ? { op: 'insert', path: [...metadata, 'labels'], key: label, value: bucket }
       : { op: 'insert', path: metadata, key: 'labels', value: { [label]: bucket } }

@@ -1,0 +1,120 @@
+import { ANONYMOUS, AUTHENTICATED, impliedGroups } from '../../../kubernetes/identities.ts'
+import { longRunning } from '../../../kubernetes/long-running.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { urlPrefix } from '../../access-lists/url-patterns.ts'
+import { AGGREGATED_GROUPS } from '../evaluate/evaluate.ts'
+import { listedIn, type MatchBox, type Part, type RequestKind } from './boxes.ts'
+import type { RequestSpace, SearchState } from './distinct-requests.ts'
+
+/** Every request that kube-apiserver can receive. */
+export const allRequests = (kind: RequestKind): RequestSpace => ({
+  start: {
+    ...{ user: undefined, groups: [], verb: '', resourceRequest: kind === 'resource', path: '' },
+    ...{ apiGroup: '', apiVersion: '', resource: '', subresource: '', namespace: '', name: '' },
+  },
+  parts:
+    kind === 'url'
+      ? ['user', 'groups', 'path', 'verb']
+      : ['user', 'groups', 'apiGroup', 'resource', 'subresource', 'verb', 'namespace', 'name'],
+  choices: (part, state) => choicesOf(part, state),
+  contains(part, { resourceRequest, verb, subresource, name, path }) {
+    if (part === 'verb') return !resourceRequest || VERBS.includes(verb)
+    if (part === 'path') return path.startsWith('/')
+    return part !== 'name' || name === '' || subresource !== '' || (verb !== 'create' && verb !== 'deletecollection')
+  },
+  keyOf: request =>
+    [
+      ...[request.user === undefined, longRunning(request), request.resourceRequest && request.verb],
+      ...[AGGREGATED_GROUPS.has(request.apiGroup), request.subresource === ''],
+    ].join(),
+})
+
+/** An OPTIONS request has the verb "". */
+const VERBS = ['get', 'list', 'create', 'update', 'patch', 'delete', 'watch', 'deletecollection', '']
+
+/** The request with each of the `preferred` values of a part, and then with one value of each class. */
+export function* choicesOf(part: Part, state: SearchState, preferred: readonly string[] = []) {
+  const { request } = state
+  if (part === 'groups') return yield* withGroups(state)
+  const choose = (value: string) =>
+    part === 'user' ? { ...request, user: value, groups: impliedGroups(value) } : { ...request, [part]: value }
+  const first = new Set(preferred)
+  for (const value of first) yield choose(value)
+  for (const value of new Set(valuesOf(part, state.alive.flat(), request))) if (!first.has(value)) yield choose(value)
+  // Authentication failed.
+  if (part === 'user') yield request
+}
+
+/** The values that the boxes list, those for which other events are logged, and one that represents all others. */
+function valuesOf(part: Exclude<Part, 'groups'>, boxes: readonly MatchBox[], request: RequestAttributes): string[] {
+  const listed = listedIn(boxes, part)
+  const taken = new Set(listed)
+  const other = (example: string) => unlisted(example, taken)
+  switch (part) {
+    case 'user':
+      return [other('alice'), ...usersWithGroups(boxes).map(other), ...listed, ANONYMOUS]
+    case 'apiGroup':
+      return [...listed, other('example.com')]
+    case 'resource':
+      return [...listed, other('widgets')]
+    case 'subresource':
+      return ['', ...listed, 'exec', other('status')]
+    case 'verb':
+      return request.resourceRequest ? VERBS : ['get', 'post', ...listed, other('options')]
+    case 'namespace':
+      return [...listed, other('elsewhere')]
+    case 'name':
+      return ['', ...listed, other('other')]
+    case 'path':
+      return [...listed, '/*', '/debug/pprof/*'].flatMap(url => pathsOf(url, taken))
+  }
+}
+
+/** A value like the example that no rule lists, even if a rule lists the example. */
+function unlisted(example: string, taken: ReadonlySet<string>): string {
+  let value = example
+  for (let number = 2; taken.has(value); number++) value = `${example}${number}`
+  return value
+}
+
+/** Paths that a pattern matches. The last one represents those below a prefix that no rule lists. */
+export function pathsOf(url: string, taken: ReadonlySet<string> = new Set()): string[] {
+  const prefix = urlPrefix(url)
+  if (prefix === undefined) return [url]
+  const known = prefix.endsWith('/') ? [`${prefix}status`, prefix] : [prefix, `${prefix}/status`]
+  return [...known, `${prefix}x`, unlisted(`${prefix}~`, taken)]
+}
+
+/** One user of each kind that is in groups because of its name. */
+function usersWithGroups(boxes: readonly MatchBox[]): string[] {
+  const namespaces = listedIn(boxes, 'groups').flatMap(group => /^system:serviceaccounts:(.+)$/.exec(group)?.[1] ?? [])
+  const accounts = [...namespaces, unlisted('shop', new Set(namespaces))]
+  return [
+    ...accounts.map(name => `system:serviceaccount:${name}:default`),
+    'system:node:node-1',
+    'system:bootstrap:abcdef',
+  ]
+}
+
+/** Groups that a user has because of its name. Other users are only assumed to be in them if a rule names both. */
+const IMPLIED = /^system:(?:authenticated|unauthenticated|serviceaccounts(?::.+)?|nodes|bootstrappers)$/
+
+/**
+ * The user with further groups. One for the deciding rule of each policy is enough: without the others, no earlier rule
+ * starts to match. Service accounts and nodes have no further groups, unless a rule names them.
+ */
+function* withGroups({ request, alive, wanted }: SearchState): Generator<RequestAttributes> {
+  yield request
+  const isPerson = request.groups[0] === AUTHENTICATED
+  if (!isPerson && !alive.flat().some(({ user }) => user)) return
+  const groupsIn = (boxes: readonly MatchBox[]) => {
+    const withUser = boxes.filter(({ user }) => user)
+    const groups = [...listedIn(boxes, 'groups').filter(group => !IMPLIED.test(group)), ...listedIn(withUser, 'groups')]
+    return [...new Set(groups)].filter(group => !request.groups.includes(group))
+  }
+  const all = groupsIn(alive.flat())
+  const adding = (...groups: string[]) => ({ ...request, groups: [...groups, ...request.groups] })
+  for (const group of all) yield adding(group)
+  if (alive.length < 2) return
+  for (const group of groupsIn(wanted)) for (const other of all) if (other !== group) yield adding(group, other)
+}

@@ -1,0 +1,102 @@
+/** Which requests are good examples: those that clients send, the best known first. */
+import { ANONYMOUS } from '../../../kubernetes/identities.ts'
+import { isBuiltInGroup, resourceIn, resourcesInGroup, servedAt } from '../../../kubernetes/resources.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { allRequests, choicesOf, pathsOf } from './all-requests.ts'
+import { listedIn, type Part, type RequestKind } from './boxes.ts'
+import type { RequestSpace, SearchState } from './distinct-requests.ts'
+import { NO_NAMES, type OwnNames } from './own-names.ts'
+
+export function commonRequests(kind: RequestKind, version: Minor, own: OwnNames = NO_NAMES): RequestSpace {
+  const all = allRequests(kind)
+  return {
+    ...all,
+    choices: (part, state) => choicesOf(part, state, [...ownValues(part, state), ...common(part, state, version, own)]),
+    contains: (part, request) => all.contains(part, request) && isPlain(part, request) && isSent(part, request),
+    keyOf: request => {
+      const { apiGroup, resource, subresource, verb, namespace } = request
+      return [all.keyOf(request), apiGroup, resource, subresource, verb, isNamespace(request) && namespace].join(' ')
+    },
+  }
+}
+
+/** A rule's own values come first, in its order. */
+function ownValues(part: Part, { wanted }: SearchState): string[] {
+  if (wanted.some(box => box[part] === undefined)) return []
+  const listed = listedIn(wanted, part)
+  return part === 'path' ? listed.flatMap(url => (/^\/?\*+$/.test(url) ? [] : pathsOf(url))) : listed
+}
+
+function common(part: Part, { request, alive }: SearchState, version: Minor, own: OwnNames): readonly string[] {
+  const { apiGroup, resource, verb, namespace } = request
+  switch (part) {
+    case 'user':
+      return [...own.users, ...USERS]
+    case 'apiGroup':
+      return GROUPS
+    case 'resource': {
+      const served = resourcesInGroup(apiGroup).flatMap(one => (servedAt(one, version) ? [one.resource] : []))
+      return served.length === 0 ? ['widgets'] : [...RESOURCES.filter(name => served.includes(name)), ...served]
+    }
+    case 'subresource': {
+      const subresources = [...(resourceIn(apiGroup, resource)?.subresources.values() ?? [])]
+      return ['', ...subresources.flatMap(one => (servedAt(one, version) ? [one.name] : []))]
+    }
+    case 'namespace':
+      return [...own.namespaces, ...NAMESPACES, ...(isNamespace(request) ? listedIn(alive.flat(), 'name') : []), '']
+    case 'name':
+      if (isNamespace(request)) return [namespace]
+      return verb === 'list' || verb === 'watch' ? [''] : [NAMES.get(resource) ?? 'web']
+    default:
+      return part === 'path' ? PATHS : []
+  }
+}
+
+/** People first, as readers of an example expect, then the users of the cluster itself. */
+const USERS = ['alice', 'bob', 'system:serviceaccount:shop:web', 'system:node:node-1', ANONYMOUS]
+const GROUPS = ['', 'apps', 'batch', 'rbac.authorization.k8s.io', 'coordination.k8s.io', 'example.com']
+const RESOURCES = ['pods', 'configmaps', 'services', 'secrets', 'nodes', 'deployments', 'jobs', 'roles', 'ingresses']
+const NAMESPACES = ['shop', 'dev', 'team-a', 'kube-system']
+const PATHS = ['/version', '/healthz', '/readyz', '/metrics', '/api', '/openapi/v2', '/login']
+const NAMES: ReadonlyMap<string, string> = new Map([
+  ['pods', 'web-0'],
+  ['nodes', 'node-1'],
+  ['secrets', 'db'],
+  ['configmaps', 'settings'],
+  ['widgets', 'gear'],
+])
+
+/** Rules can list values that no request has: a star that was meant as a wildcard. */
+const isPlain = (part: Part, request: RequestAttributes): boolean =>
+  part === 'groups' ? request.groups.every(isPlainValue) : isPlainValue(request[part])
+
+const isPlainValue = (value: string | undefined): boolean => value !== undefined && !value.includes('*')
+
+const isNamespace = ({ apiGroup, resource }: RequestAttributes): boolean => apiGroup === '' && resource === 'namespaces'
+
+/** Whether clients send such a request. Unknown custom resources are assumed to be namespaced, with all verbs. */
+function isSent(part: Part, request: RequestAttributes): boolean {
+  const { apiGroup, resource, subresource, verb, namespace, name } = request
+  if (!request.resourceRequest) return true
+  const known = resourceIn(apiGroup, resource)
+  const target = subresource === '' ? known : known?.subresources.get(subresource)
+  const isList = subresource === '' && (verb === 'list' || verb === 'watch')
+  const isNameless = subresource === '' && (verb === 'create' || verb === 'deletecollection')
+  switch (part) {
+    case 'resource':
+    case 'subresource':
+      return target !== undefined || !isBuiltInGroup(apiGroup)
+    case 'verb':
+      return target?.verbs?.includes(verb) ?? verb !== ''
+    case 'namespace':
+      // A Namespace is in the namespace of its name.
+      if (isNamespace(request)) return (namespace === '') === (isList || isNameless)
+      return known?.namespaced === false ? namespace === '' : namespace !== '' || isList
+    case 'name':
+      if (isNamespace(request) && namespace !== '') return name === namespace
+      return name !== '' || isList || isNameless
+    default:
+      return true
+  }
+}

@@ -1,0 +1,23 @@
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { isDns1123Label } from '../../../kubernetes/names.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+
+/** Names from the user's files. Examples try them before invented ones, where a rule leaves the choice. */
+export interface OwnNames {
+  users: readonly string[]
+  namespaces: readonly string[]
+}
+
+export const NO_NAMES: OwnNames = { users: [], namespaces: [] }
+
+/** Without those of Kubernetes itself, because users rarely ask about them. */
+export function ownNamesIn({ access, workloads, namespaces }: ManifestCluster): OwnNames {
+  const users = access.flatMap(one => ('users' in one ? one.users : []))
+  const places = [...[...workloads, ...access].map(({ namespace }) => namespace), ...namespaces.keys()]
+  return {
+    users: distinct(users.filter(name => /^(?!system:)[^*]+$/.test(name))),
+    namespaces: distinct(places.filter(name => isDns1123Label(name) && !name.startsWith('kube-'))),
+  }
+}
+
+const distinct = (names: readonly string[]): string[] => [...new Set(names)].filter(name => !hasPlaceholder(name))

@@ -1,0 +1,50 @@
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { IF_FILLED_IN, type Truth } from '../../truth.ts'
+import type { AuditRule } from '../model.ts'
+import { CONDITIONS, type ConditionName, type RuleCondition, ruleMatches } from './conditions.ts'
+
+/** Whether a rule matches a request, as far as the file shows. */
+export function ruleAnswer(rule: AuditRule, request: RequestAttributes, version: Minor): Truth {
+  if (rule.incomplete) return IF_FILLED_IN
+  if (ruleMatches(rule, request, version)) return true
+  return CONDITIONS.some(condition => conditionAnswer(condition, rule, request, version) === false)
+    ? false
+    : IF_FILLED_IN
+}
+
+/** Whether one condition matches; if it matches without the template values, it also matches with them. */
+export function conditionAnswer(
+  condition: RuleCondition,
+  rule: AuditRule,
+  request: RequestAttributes,
+  version: Minor,
+): Truth {
+  if (condition.holds(rule, request, version)) return true
+  if (cannotHold(condition.name, request)) return false
+  return conditionValues(rule, condition.name).some(hasPlaceholder) ? IF_FILLED_IN : false
+}
+
+/** No value could make the condition match: there is no user, or the condition is for the other kind of request. */
+function cannotHold(name: ConditionName, request: RequestAttributes): boolean {
+  if (name === 'users' || name === 'userGroups') return request.user === undefined
+  return isScopeMismatch(name, request)
+}
+
+/** A condition on resources for a non-resource request, or the other way round. */
+export function isScopeMismatch(name: ConditionName, request: RequestAttributes): boolean {
+  if (name === 'nonResourceURLs') return request.resourceRequest
+  return (name === 'namespaces' || name === 'resources') && !request.resourceRequest
+}
+
+/** Every string of the rule that a condition compares. */
+export function conditionValues(rule: AuditRule, name: ConditionName): readonly string[] {
+  if (name !== 'resources') return rule[name]
+  return rule.resources.flatMap(entry => [entry.group, ...entry.resources, ...entry.resourceNames])
+}
+
+/** What the rule matches depends on template values. */
+export function isUncertain(rule: AuditRule): boolean {
+  return rule.incomplete || CONDITIONS.some(({ name }) => conditionValues(rule, name).some(hasPlaceholder))
+}

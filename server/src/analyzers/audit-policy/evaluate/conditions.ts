@@ -1,0 +1,124 @@
+import type { Minor } from '../../../kubernetes/version.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { pathMatches } from '../../access-lists/url-patterns.ts'
+import type { AuditRule, GroupResources } from '../model.ts'
+
+/**
+ * The conditions of a rule, as k8s.io/apiserver/pkg/audit/policy/checker.go tests them: exact, case-sensitive string
+ * equality except for the few forms named here. An empty list sets no condition.
+ */
+export type ConditionName = 'users' | 'userGroups' | 'verbs' | 'namespaces' | 'resources' | 'nonResourceURLs'
+
+export interface RuleCondition {
+  name: ConditionName
+  given(rule: AuditRule): boolean
+  /** Also true if the rule does not have the condition. */
+  holds(rule: AuditRule, request: RequestAttributes, version: Minor): boolean
+}
+
+/** In this version and later, the group "*" means every group. Earlier versions reject the policy. */
+export const ANY_GROUP_SINCE: Minor = 36
+
+/** In the order in which ruleMatches tries them. */
+export const CONDITIONS: readonly RuleCondition[] = [
+  { name: 'users', given: rule => rule.users.length > 0, holds: usersHold },
+  { name: 'userGroups', given: rule => rule.userGroups.length > 0, holds: userGroupsHold },
+  { name: 'verbs', given: rule => rule.verbs.length > 0, holds: verbsHold },
+  { name: 'namespaces', given: rule => rule.namespaces.length > 0, holds: namespacesHold },
+  { name: 'resources', given: rule => rule.resources.length > 0, holds: resourcesHold },
+  { name: 'nonResourceURLs', given: isUrlRule, holds: nonResourceURLsHold },
+]
+
+/** ruleMatches of checker.go. A value that a template fills in matches nothing here: see answer.ts. */
+export function ruleMatches(rule: AuditRule, request: RequestAttributes, version: Minor): boolean {
+  return (
+    senderMatches(rule, request) &&
+    verbsHold(rule, request) &&
+    namespacesHold(rule, request) &&
+    resourcesHold(rule, request, version) &&
+    nonResourceURLsHold(rule, request)
+  )
+}
+
+export const senderMatches = (rule: AuditRule, request: RequestAttributes): boolean =>
+  usersHold(rule, request) && userGroupsHold(rule, request)
+
+/** Never matches a non-resource request. */
+export const isResourceRule = (rule: AuditRule): boolean => rule.namespaces.length > 0 || rule.resources.length > 0
+
+/** Never matches a resource request. If the rule also has namespaces or resources, the URLs are ignored. */
+export function isUrlRule(rule: AuditRule): boolean {
+  return rule.nonResourceURLs.length > 0 && !isResourceRule(rule)
+}
+
+function usersHold(rule: AuditRule, request: RequestAttributes): boolean {
+  return rule.users.length === 0 || (request.user !== undefined && rule.users.includes(request.user))
+}
+
+function userGroupsHold({ userGroups }: AuditRule, request: RequestAttributes): boolean {
+  if (userGroups.length === 0) return true
+  if (request.user === undefined) return false
+  return sharesOne(userGroups, request.groups)
+}
+
+/** Two long lists are compared through a set, so that the work stays in proportion to their lengths. */
+function sharesOne(some: readonly string[], others: readonly string[]): boolean {
+  if (Math.min(some.length, others.length) <= 8) return some.some(one => others.includes(one))
+  const known = new Set(some)
+  return others.some(other => known.has(other))
+}
+
+function verbsHold(rule: AuditRule, request: RequestAttributes): boolean {
+  return rule.verbs.length === 0 || rule.verbs.includes(request.verb)
+}
+
+/** First half of ruleMatchesResource; requests without a namespace have "". */
+function namespacesHold(rule: AuditRule, request: RequestAttributes): boolean {
+  return rule.namespaces.length === 0 || (request.resourceRequest && rule.namespaces.includes(request.namespace))
+}
+
+/** Second half of ruleMatchesResource. */
+function resourcesHold(rule: AuditRule, request: RequestAttributes, version: Minor): boolean {
+  if (rule.resources.length === 0) return true
+  return request.resourceRequest && rule.resources.some(entry => entryMatches(entry, request, version))
+}
+
+/** An entry without resources matches its whole group, and its resourceNames are ignored. */
+export function entryMatches(entry: GroupResources, request: RequestAttributes, version: Minor): boolean {
+  if (!groupMatches(entry.group, request.apiGroup, version)) return false
+  if (entry.resources.length === 0) return true
+  if (!nameMatches(entry, request.name)) return false
+  return entry.resources.some(pattern => resourceMatches(pattern, request.resource, request.subresource))
+}
+
+export function groupMatches(group: string, apiGroup: string, version: Minor): boolean {
+  return group === apiGroup || (group === '*' && version >= ANY_GROUP_SINCE)
+}
+
+export function nameMatches(entry: GroupResources, name: string): boolean {
+  return entry.resourceNames.length === 0 || entry.resourceNames.includes(name)
+}
+
+/**
+ * A star alone, "pods", "pods/log", a subresource after a star and a slash, and "pods/*", which also matches pods
+ * itself.
+ */
+export function resourceMatches(pattern: string, resource: string, subresource: string): boolean {
+  if (pattern === '*' || pattern === combinedResource(resource, subresource)) return true
+  if (subresource !== '' && pattern.startsWith('*/') && pattern.slice(2) === subresource) return true
+  return pattern.endsWith('/*') && pattern.slice(0, -2) === resource
+}
+
+/** The patterns that can match. Everything else is compared literally with names, which have neither star nor slash. */
+export const LIVE_PATTERN = /^(?:\*|(?:\*|[A-Za-z0-9._-]+)\/[A-Za-z0-9._-]+|[A-Za-z0-9._-]+(?:\/\*)?)$/
+
+/** "pods", or "pods/log" with a subresource. */
+export function combinedResource(resource: string, subresource: string): string {
+  return subresource === '' ? resource : `${resource}/${subresource}`
+}
+
+/** ruleMatchesNonResource */
+function nonResourceURLsHold(rule: AuditRule, request: RequestAttributes): boolean {
+  if (!isUrlRule(rule)) return true
+  return !request.resourceRequest && rule.nonResourceURLs.some(url => pathMatches(url, request.path))
+}

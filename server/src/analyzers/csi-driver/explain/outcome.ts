@@ -1,0 +1,80 @@
+import type { MountOutcome, PublishedVolume, PublishValue } from '../../../api/explanation.ts'
+import { quoteIfNeeded } from '../../quoting.ts'
+import { FILLED_IN, hasConditions, type Truth } from '../../truth.ts'
+import type { AdmissionResult } from './admission.ts'
+import type { MountFacts } from './facts.ts'
+import type { FsGroup } from './fs-group.ts'
+import type { Mounted, Preview } from './preview.ts'
+import type { PublishKey } from './publish-parameters.ts'
+import { fsGroupReason, seLinuxReason } from './reasons.ts'
+import type { SeLinux } from './selinux.ts'
+
+/** The public form of a preview. */
+export function outcomeOf(
+  taken: Omit<AdmissionResult, 'stored'>,
+  preview: Preview | undefined,
+  facts: MountFacts,
+): MountOutcome {
+  const { accepted, errors, dropped, warnings } = taken
+  const apiServer = { accepted, errors, dropped, warnings }
+  const dependsOn = taken.incomplete ? [FILLED_IN.on] : []
+  if (!preview) return { apiServer, published: false, dependsOn }
+  const { lifecycle, mounted } = preview
+  if (!mounted) return { apiServer, lifecycleMode: lifecycle.mode, published: false, dependsOn, error: lifecycle.error }
+  dependsOn.push(...openReasons(mounted, facts))
+  return { apiServer, lifecycleMode: lifecycle.mode, published: true, dependsOn, ...mountedOutcome(mounted) }
+}
+
+/** What the steps and parameters of a mount depend on, in their order. */
+function openReasons({ attachment, stage, fsGroup, selinux }: Mounted, { volume }: MountFacts): string[] {
+  const { secret, dynamic } = volume
+  const reasonsOf = (...truths: Truth[]) =>
+    truths
+      .filter(hasConditions)
+      .flat()
+      .map(({ on }) => on)
+  return [
+    ...reasonsOf(attachment.controllerPublish, stage),
+    ...(dynamic ? ['the attributes that the driver returns when it creates the volume'] : []),
+    ...(secret?.data.size === 0 ? [`the keys of Secret ${quoteIfNeeded(secret.name)}`] : []),
+    ...reasonsOf(fsGroup.unlessDriver, fsGroup.unlessFsType),
+    ...(selinux.why === 'node-unknown' ? ['whether the node has SELinux'] : []),
+  ]
+}
+
+function mountedOutcome(mounted: Mounted): PublishedVolume {
+  const { attachment, handover, fsGroup, selinux, mountFlags, readOnly, republish } = mounted
+  return {
+    attach: {
+      volumeAttachment: attachment.volumeAttachment,
+      controllerPublish: orDepends(attachment.controllerPublish),
+    },
+    nodeStage: orDepends(mounted.stage),
+    volumeId: mounted.volumeId,
+    targetPath: mounted.targetPath,
+    volumeContext: valuesOf(handover.volumeContext),
+    secrets: valuesOf(handover.secrets),
+    fsGroup: fsGroupOutcome(fsGroup),
+    selinux: seLinuxOutcome(selinux),
+    mountFlags,
+    readOnly,
+    republish: republish ?? null,
+  }
+}
+
+const orDepends = (truth: Truth): boolean | 'depends' => (hasConditions(truth) ? 'depends' : truth)
+
+const fsGroupOutcome = (fsGroup: FsGroup): PublishedVolume['fsGroup'] => ({
+  by: fsGroup.unlessDriver || fsGroup.unlessFsType ? 'depends' : fsGroup.by,
+  reason: fsGroupReason(fsGroup),
+})
+
+const seLinuxOutcome = ({ option, why }: SeLinux) => ({
+  mountOption: why === 'node-unknown' ? 'depends' : (option ?? null),
+  reason: seLinuxReason(why),
+})
+
+const valuesOf = (keys: readonly PublishKey[]): Record<string, PublishValue> =>
+  Object.fromEntries(
+    keys.map(({ key, value }) => [key, typeof value === 'string' ? value : { $tokens: Object.fromEntries(value) }]),
+  )

@@ -1,0 +1,79 @@
+import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
+import type { IpAddress } from '../../../kubernetes/ip.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import type { Labels } from '../../../objects/selectors.ts'
+import type { Labeled } from './selector.ts'
+
+/** An end of a connection with everything that is known about it. */
+export type Endpoint = PodEndpoint | AddressEndpoint
+
+export interface PodEndpoint extends Labeled {
+  type: 'pod'
+  /** "shop/web", "shop/(app=web)". */
+  title: string
+  namespace: string
+  namespaceLabels: Labels
+  /** It is unknown which namespace this is, so it may also have other labels. */
+  isNamespaceUnknown?: boolean
+  /** A template may add labels to its namespace. */
+  isNamespaceIncomplete?: boolean
+  ports: readonly ContainerPort[]
+  /** False if its ports are unknown. */
+  portsKnown: boolean
+  /**
+   * The request names the port of a Service, and no file shows which one this is on the pods: the name of their port, or
+   * "" if that is also unknown.
+   */
+  targetPort?: string
+  podIPs: readonly IpAddress[]
+  /** If the request names the address of a Service, whose pods these are. */
+  serviceIPs: readonly IpAddress[]
+  hostIPs: readonly IpAddress[]
+  hostNetwork: boolean
+  /** The pod with this name, not another replica. */
+  podName: string | undefined
+  workload: Workload | undefined
+}
+
+export interface AddressEndpoint {
+  type: 'address'
+  title: string
+  /** undefined: the text is not an address. */
+  ip: IpAddress | undefined
+  /** It is an address, but no file shows which one. */
+  unknown?: boolean
+}
+
+/** A pod that has exactly these labels and ports. */
+export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>): PodEndpoint => ({
+  type: 'pod',
+  title: known.namespace,
+  isNamespaceUnknown: known.namespace === FILES_NAMESPACE,
+  portsKnown: true,
+  podIPs: [],
+  serviceIPs: [],
+  hostIPs: [],
+  hostNetwork: false,
+  podName: undefined,
+  workload: undefined,
+  unknown: false,
+  incomplete: false,
+  ...known,
+})
+
+export const namespaceOfPod = (pod: PodEndpoint): Labeled => ({
+  title: pod.namespace === FILES_NAMESPACE ? pod.namespace : `namespace ${pod.namespace}`,
+  labels: pod.namespaceLabels,
+  unknown: pod.isNamespaceUnknown ?? false,
+  incomplete: pod.isNamespaceIncomplete ?? false,
+})
+
+export function addressesOf(end: Endpoint): readonly IpAddress[] {
+  if (end.type === 'address') return end.ip ? [end.ip] : []
+  return end.serviceIPs.length === 0 ? end.podIPs : [...end.podIPs, ...end.serviceIPs]
+}
+
+export const isSameAddress =
+  (ip: IpAddress) =>
+  (other: IpAddress): boolean =>
+    ip.family === other.family && ip.value === other.value

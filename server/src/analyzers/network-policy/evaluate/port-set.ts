@@ -1,0 +1,98 @@
+import type { ReachPorts } from '../../../api/reach.ts'
+
+export type Protocol = ReachPorts['protocol']
+
+/** Ports of one protocol, both ends included, and why they are in a set. */
+export interface PortRange<Reason> {
+  protocol: Protocol
+  first: number
+  last: number
+  reasons: readonly Reason[]
+}
+
+/** Sorted and without overlaps. Adjacent ranges have different reasons, which are compared by identity. */
+export type PortSet<Reason> = readonly PortRange<Reason>[]
+
+export interface Port {
+  protocol: string
+  port: number
+}
+
+export const LOWEST = 1
+export const HIGHEST = 65535
+
+export const PROTOCOLS: readonly Protocol[] = ['TCP', 'UDP', 'SCTP']
+
+export const everyPort = <Reason = never>(...reasons: Reason[]): PortSet<Reason> =>
+  PROTOCOLS.map(protocol => ({ protocol, first: LOWEST, last: HIGHEST, reasons }))
+
+export const EVERY_PORT = everyPort()
+
+export const includesPort = ({ protocol, first, last }: PortRange<unknown>, asked: Port): boolean =>
+  protocol === asked.protocol && first <= asked.port && asked.port <= last
+
+/** Why some ranges contain a port. */
+export const reasonsAt = <Reason>(ranges: readonly PortRange<Reason>[], port: Port): Reason[] =>
+  ranges.flatMap(range => (includesPort(range, port) ? range.reasons : []))
+
+/** The ports of all ranges, which may overlap. Each port has the reasons of its ranges, in their order. */
+export function unionOf<Reason>(ranges: readonly PortRange<Reason>[]): PortSet<Reason> {
+  const set: PortRange<Reason>[] = []
+  for (const protocol of PROTOCOLS) {
+    const own = ranges.filter(range => range.protocol === protocol)
+    const bounds = own.flatMap(({ first, last }, i) => [first, last + 1].map(at => ({ at, i })))
+    bounds.sort((a, b) => a.at - b.at)
+    const open = new Set<number>()
+    bounds.forEach(({ at, i }, position) => {
+      if (!open.delete(i)) open.add(i)
+      const next = bounds[position + 1]?.at ?? at
+      if (next === at || open.size === 0) return
+      const reasons = new Set([...open].sort((a, b) => a - b).flatMap(one => own[one]?.reasons ?? []))
+      append(set, { protocol, first: at, last: next - 1, reasons: [...reasons] })
+    })
+  }
+  return set
+}
+
+/** The ports in both sets, with the reasons of both. */
+export function intersectionOf<A, B>(a: PortSet<A>, b: PortSet<B>): PortSet<A | B> {
+  const set: PortRange<A | B>[] = []
+  for (let i = 0, j = 0, one = a[0], other = b[0]; one && other; one = a[i], other = b[j]) {
+    const first = Math.max(one.first, other.first)
+    const last = Math.min(one.last, other.last)
+    const order = PROTOCOLS.indexOf(one.protocol) - PROTOCOLS.indexOf(other.protocol)
+    if (order === 0 && first <= last)
+      append(set, { protocol: one.protocol, first, last, reasons: [...one.reasons, ...other.reasons] })
+    if ((order || one.last - other.last) < 0) i++
+    else j++
+  }
+  return set
+}
+
+/** The ports of `a` that are not in `b`, with the reasons of `a`. */
+export const differenceOf = <Reason>(a: PortSet<Reason>, b: PortSet<unknown>): PortSet<Reason> =>
+  intersectionOf(a, complementOf(b))
+
+function complementOf(set: PortSet<unknown>): PortSet<never> {
+  return PROTOCOLS.flatMap(protocol => {
+    const own = set.filter(range => range.protocol === protocol)
+    return [LOWEST, ...own.map(({ last }) => last + 1)]
+      .map((first, i) => ({ protocol, first, last: (own[i]?.first ?? HIGHEST + 1) - 1, reasons: [] }))
+      .filter(({ first, last }) => first <= last)
+  })
+}
+
+/** Whether the set contains all ports of all protocols. */
+export const isEvery = (set: PortSet<unknown>): boolean => complementOf(set).length === 0
+
+/** Joins adjacent ranges with the same reasons. */
+function append<Reason>(set: PortRange<Reason>[], next: PortRange<Reason>): void {
+  const last = set.at(-1)
+  const joins =
+    last?.protocol === next.protocol &&
+    last.last + 1 === next.first &&
+    last.reasons.length === next.reasons.length &&
+    last.reasons.every((reason, i) => reason === next.reasons[i])
+  if (joins) set[set.length - 1] = { ...last, last: next.last }
+  else set.push(next)
+}

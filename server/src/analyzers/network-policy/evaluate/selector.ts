@@ -1,0 +1,83 @@
+import { memoizeByObject } from '../../../base/memoize.ts'
+import {
+  type LabelSelector,
+  type Labels,
+  meets,
+  type SelectorRequirement,
+  selects,
+} from '../../../objects/selectors.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { quoteValue } from '../../quoting.ts'
+import { type Condition, filledIn, type Truth } from '../../truth.ts'
+
+/** Labels of a pod or namespace, and what is unknown about them. */
+export interface Labeled {
+  title: string
+  labels: Labels
+  /** No file shows it, so it may also have other labels. */
+  unknown: boolean
+  /** A template may add labels. */
+  incomplete: boolean
+  /** The labels that it may have or lack, whatever `labels` says. */
+  openKeys?: readonly string[]
+}
+
+/** Whether a selector matches, whatever the labels are that the files do not show. A template may add conditions to it. */
+export function matchSelector(selector: LabelSelector, labeled: Labeled, isTemplate = false): Truth {
+  // Most pairs of a pod and a selector end here.
+  for (const [key, value] of selector.matchLabels) {
+    const had = labeled.labels.get(key)
+    if (had === undefined || had === value || hasPlaceholder(had) || hasPlaceholder(value)) break
+    if (!labeled.openKeys?.includes(key)) return false
+  }
+  const needed: SelectorRequirement[] = []
+  let isFilledIn = isTemplate && selector.incomplete
+  for (const condition of conditionsOf(selector)) {
+    const had = labeled.labels.get(condition.key)
+    const isOpenLabel = had === undefined && (labeled.unknown || labeled.incomplete)
+    if (
+      (had !== undefined && hasPlaceholder(had)) ||
+      condition.values.some(hasPlaceholder) ||
+      (isTemplate && condition.incomplete)
+    )
+      isFilledIn = true
+    else if (labeled.openKeys?.includes(condition.key)) needed.push(condition)
+    else if (isOpenLabel && labeled.unknown) needed.push(condition)
+    else if (isOpenLabel) isFilledIn = true
+    else if (!meets(labeled.labels, condition)) return false
+  }
+  if (needed.length === 0 && !isFilledIn) return true
+  const isAsWritten = selects(selector, labeled.labels)
+  return [
+    ...(needed.length > 0 ? [conditionOn(labeled, needed, isAsWritten)] : []),
+    ...(isFilledIn ? filledIn(isAsWritten) : []),
+  ]
+}
+
+const conditionsOf = memoizeByObject(
+  ({ matchLabels, matchExpressions }: LabelSelector): Requirements => [
+    ...Array.from(matchLabels, ([key, value]) => equalTo(key, value)),
+    ...matchExpressions,
+  ],
+)
+
+const equalTo = (key: string, value: string): SelectorRequirement => ({
+  path: [],
+  key,
+  operator: 'In',
+  values: [value],
+  incomplete: false,
+})
+
+function neededInWords({ key, operator, values }: SelectorRequirement): string {
+  if (operator === 'In') return `${key}=${values[0] ?? ''}`
+  if (operator === 'NotIn') return `no ${key}=${values[0] ?? ''}`
+  return operator === 'Exists' ? `a label ${quoteValue(key)}` : `no label ${quoteValue(key)}`
+}
+
+type Requirements = readonly SelectorRequirement[]
+
+function conditionOn({ title }: Labeled, needed: Requirements, isAsWritten: boolean): Condition {
+  const holds = () => `${title} has ${needed.map(neededInWords).join(', ')}`
+  return { on: `the labels of ${title}`, holds, isAsWritten }
+}

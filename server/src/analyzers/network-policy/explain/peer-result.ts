@@ -1,0 +1,72 @@
+import { containsIp } from '../../../kubernetes/cidr.ts'
+import { formatIp } from '../../../kubernetes/ip.ts'
+import { type LabelSelector, type Labels, meets, type SelectorRequirement } from '../../../objects/selectors.ts'
+import type { Path } from '../../../yaml/path.ts'
+import { addressesOf, type Endpoint } from '../evaluate/endpoint.ts'
+import { isInBlock, matchPeer, type PeerContext, parseBlock } from '../evaluate/peer.ts'
+import type { IPBlock, Peer } from '../model.ts'
+import type { FailedRequirement, PeerResult } from './results.ts'
+
+type Cause = Pick<PeerResult, 'at' | 'cause'>
+
+/** What the evaluator says about a peer, and which part of the peer is the cause. */
+export function describePeer(peer: Peer, end: Endpoint, context: PeerContext): PeerResult {
+  const { ipBlock } = peer
+  const matches = matchPeer(peer, end, context)
+  const cause = ipBlock ? blockCause(ipBlock, end) : selectorCause(peer, matches !== false, end, context)
+  return { peer, matches, onPodIp: ipBlock !== undefined && end.type === 'pod', ...cause }
+}
+
+function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: PeerContext): Cause {
+  const { podSelector, namespaceSelector, path } = peer
+  if (!podSelector && !namespaceSelector) return { at: path, cause: { type: 'empty' } }
+  if (end.type === 'address') return { at: path, cause: { type: 'not-a-pod' } }
+  if (!namespaceSelector && end.namespace !== context.namespace) {
+    const cause = { type: 'other-namespace', wanted: context.namespace, had: end.namespace } as const
+    return { at: [...path, 'podSelector'], cause }
+  }
+  const isElsewhere = namespaceSelector && matchPeer({ ...peer, podSelector: undefined }, end, context) === false
+  const unmet = isElsewhere
+    ? unmetBy(end.namespaceLabels, namespaceSelector)
+    : podSelector && unmetBy(end.labels, podSelector)
+  if (mayMatch || !unmet) return { at: path, cause: { type: 'selected' } }
+  return { at: unmet.at, cause: { type: isElsewhere ? 'namespace-labels' : 'pod-labels', unmet } }
+}
+
+function blockCause(block: IPBlock, end: Endpoint): Cause {
+  const { cidr, except } = parseBlock(block)
+  const at = [...block.path, 'cidr']
+  if (!cidr) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
+  if (end.type === 'address' && !end.ip) return { at, cause: { type: 'not-an-address', address: end.title } }
+  const addresses = addressesOf(end)
+  if (addresses.length === 0) return { at, cause: { type: 'no-pod-ip', cidr: block.cidr } }
+  const matching = addresses.find(ip => isInBlock(block, ip))
+  if (matching) return { at, cause: { type: 'in-block', cidr: block.cidr, address: formatIp(matching) } }
+  const inside = addresses.find(ip => containsIp(cidr, ip))
+  if (!inside) return { at, cause: { type: 'outside', cidr: block.cidr, address: addresses.map(formatIp).join(', ') } }
+  const item = except.findIndex(one => one && containsIp(one, inside))
+  const cause = { type: 'excepted', except: block.except[item] ?? '', address: formatIp(inside) } as const
+  return { at: [...block.path, 'except', item], cause }
+}
+
+/** The first condition of a selector that these labels do not meet; undefined if they meet all. */
+export function unmetBy(labels: Labels, selector: LabelSelector): FailedRequirement | undefined {
+  const { matchLabels, matchExpressions, path } = selector
+  let first: Omit<FailedRequirement, 'single' | 'only'> | undefined
+  let failures = 0
+  for (const [key, value] of matchLabels) {
+    const had = labels.get(key)
+    if (had === value) continue
+    failures++
+    first ??= { at: [...path, 'matchLabels', key], wanted: { key, value }, had }
+  }
+  for (const wanted of matchExpressions) {
+    if (meets(labels, wanted)) continue
+    failures++
+    first ??= { at: placeIn(wanted), wanted, had: labels.get(wanted.key) }
+  }
+  const single = failures === 1
+  return first && { ...first, single, only: single && matchLabels.size + matchExpressions.length > 1 }
+}
+
+const placeIn = ({ path, values }: SelectorRequirement): Path => (values.length > 0 ? [...path, 'values'] : path)

@@ -1,0 +1,73 @@
+import type { Connection } from '../../../api/request.ts'
+import { any } from '../../truth.ts'
+import { protocolOf } from '../defaults.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import { reasonsAt } from '../evaluate/port-set.ts'
+import { portsOf } from '../evaluate/ports.ts'
+import type { PolicyPort } from '../model.ts'
+import type { PortCause, PortResult } from './results.ts'
+
+export type RequestedPort = Pick<Connection, 'protocol' | 'port'>
+
+/** What the evaluator says about a port of a rule, and how it differs from the requested one. */
+export function describePort(
+  port: PolicyPort,
+  asked: RequestedPort,
+  destination: Endpoint,
+  isTemplate = false,
+): PortResult {
+  const cause = causeOf(port, asked, destination)
+  const matches = any(reasonsAt(portsOf(port, destination, isTemplate), asked))
+  return { port, matches, at: portPlace(port, cause), cause }
+}
+
+const MATCHES: ReadonlySet<PortCause['type']> = new Set(['same', 'every', 'within', 'named'])
+
+function causeOf(port: PolicyPort, asked: RequestedPort, destination: Endpoint): PortCause {
+  const { port: wanted, endPort } = port
+  if (typeof wanted === 'string') return namedCause(wanted, protocolOf(port), asked, destination)
+  const cause = numberCause(wanted, endPort, asked.port)
+  if (protocolOf(port) !== asked.protocol) return { type: 'protocol', numberFits: MATCHES.has(cause.type) }
+  return cause
+}
+
+function numberCause(wanted: number | undefined, endPort: number | undefined, asked: number): PortCause {
+  if (wanted === undefined) return { type: 'every' }
+  if (endPort === undefined) return { type: wanted === asked ? 'same' : 'number' }
+  if (wanted <= asked && asked <= endPort) return { type: 'within' }
+  return { type: 'number', missedBy: asked < wanted ? asked - wanted : asked - endPort }
+}
+
+/** A name refers to the destination's container ports with that name and protocol. */
+function namedCause(name: string, protocol: string, asked: RequestedPort, destination: Endpoint): PortCause {
+  if (destination.type === 'address') return { type: 'name-of-address' }
+  if (!destination.portsKnown) return { type: 'names-unknown' }
+  const ofName = destination.ports.filter(port => port.name === name)
+  const fitting = ofName.filter(port => port.protocol === protocol)
+  const numbers = fitting.map(({ port }) => port)
+  if (ofName.length === 0) return { type: 'no-such-name', known: portNames(destination.ports) }
+  if (fitting.length === 0) return { type: 'other-protocol', protocols: ofName.map(port => port.protocol) }
+  if (protocol !== asked.protocol) return { type: 'protocol', numberFits: numbers.includes(asked.port) }
+  return { type: numbers.includes(asked.port) ? 'named' : 'other-number', numbers }
+}
+
+const portNames = (ports: readonly { name: string }[]): string[] => [
+  ...new Set(ports.flatMap(({ name }) => (name === '' ? [] : [name]))),
+]
+
+/** The value to change: the protocol, the end of a range that is too low, or else the port. */
+function portPlace({ path, port, protocol }: PolicyPort, cause: PortCause): PortResult['at'] {
+  if (cause.type === 'protocol') return protocol === undefined ? path : [...path, 'protocol']
+  if (cause.type === 'number' && (cause.missedBy ?? 0) > 0) return [...path, 'endPort']
+  return port === undefined ? path : [...path, 'port']
+}
+
+/** Whether the name refers to no port of the destination. */
+export const isUnresolved = ({ type }: PortCause): boolean => UNRESOLVED.has(type)
+
+const UNRESOLVED: ReadonlySet<PortCause['type']> = new Set([
+  'name-of-address',
+  'names-unknown',
+  'no-such-name',
+  'other-protocol',
+])

@@ -1,0 +1,187 @@
+import type { Connection, End } from '../../../api/request.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { likeWorkload, namedWorkload, workloadAt } from '../../../cluster/find-workload.ts'
+import { runningLabels } from '../../../cluster/pod-labels.ts'
+import { withNameLabel } from '../../../cluster/read-namespace.ts'
+import type { ContainerPort, Service, Workload } from '../../../cluster/workload.ts'
+import { parseIp } from '../../../kubernetes/ip.ts'
+import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
+import { canDiffer } from '../../../objects/object.ts'
+import { type Labels, selects } from '../../../objects/selectors.ts'
+import { DNS_POD } from '../dns-pod.ts'
+import { type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
+
+/** The ends, and the connection with the port of the pods if the request names that of their Service. */
+export function endpointsOf(
+  connection: Connection,
+  cluster: ManifestCluster,
+): { connection: Connection; from: Endpoint; to: Endpoint } {
+  const { protocol, port } = connection
+  const [from, to] = [endpointOf(connection.from, cluster), endpointOf(connection.to, cluster, connection.port)]
+  if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
+  const target = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
+  if (typeof target === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: target } }
+  return { connection: { ...connection, port: target }, from: from.end, to: to.end }
+}
+
+/** `isService` if the request names a Service, which no file may show. */
+interface ResolvedEnd {
+  end: Endpoint
+  isService?: boolean
+  service?: Service
+}
+
+function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
+  if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
+  if ('service' in end) return serviceEndpoint(end.namespace, end.service, cluster)
+  // Only a host outside the cluster has no namespace here.
+  if ('podName' in end && end.namespace === undefined)
+    return { end: { type: 'address', title: end.podName, ip: undefined, unknown: true } }
+  const { namespace = cluster.namespace } = end
+  const { podLabels } = end
+  const given = podLabels && new Map(Object.entries(podLabels))
+  if ('workload' in end) {
+    const { kind, name } = end.workload
+    const workload = namedWorkload(cluster.workloadsIn(namespace), kind, name)
+    return { end: podEndpoint({ title: titleIn(namespace, name), namespace, workload, given }, cluster) }
+  }
+  if ('podName' in end) return namedEnd(namespace, end.podName, given, cluster)
+  const labels = given ?? new Map<string, string>()
+  const workload = likeWorkload(cluster.workloadsIn(namespace), labels)
+  const title = titleIn(namespace, `(${formatLabels(labels)})`)
+  const pod = podEndpoint({ title, namespace, workload, given: labels }, cluster)
+  const { namespaceLabels } = end
+  if (!namespaceLabels) return { end: pod }
+  return {
+    end: {
+      ...pod,
+      isNamespaceIncomplete: false,
+      namespaceLabels: withNameLabel(namespace, new Map(Object.entries(namespaceLabels))),
+    },
+  }
+}
+
+/** A pod or workload with this name; a Service if there is none. */
+function namedEnd(namespace: string, name: string, given: Labels | undefined, cluster: ManifestCluster): ResolvedEnd {
+  const replica = cluster.replicas.find(pod => pod.name === name && pod.namespace === namespace)
+  const found = replica
+    ? { workload: replica, isWholeWorkload: false }
+    : workloadAt(cluster.workloadsIn(namespace), name)
+  if (!found && !given) {
+    const isService = cluster.servicesIn(namespace).some(one => one.name === name) || isDns(namespace, name)
+    if (isService) return serviceEndpoint(namespace, name, cluster)
+  }
+  const title = titleIn(namespace, name)
+  const podName = found?.isWholeWorkload ? undefined : name
+  return { end: podEndpoint({ title, namespace, workload: found?.workload, given, podName }, cluster) }
+}
+
+const isDns = (namespace: string, name: string): boolean => namespace === 'kube-system' && name === 'kube-dns'
+
+/** The pods of a Service. The Service of the API server, and others without a selector, have addresses instead. */
+function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
+  const service = cluster.servicesIn(namespace).find(one => one.name === name)
+  const title = titleIn(namespace, name)
+  if (!service && isDns(namespace, name)) return { end: { ...DNS_POD, title } }
+  const isApiServer = namespace === 'default' && name === 'kubernetes'
+  if (service ? service.selector.size === 0 && !service.incomplete : isApiServer)
+    return { end: { type: 'address', title, ip: undefined, unknown: true } }
+  const isService = true
+  if (!service)
+    return { end: podEndpoint({ title, namespace, workload: undefined, given: undefined }, cluster), isService }
+  const selected = { path: [], matchLabels: service.selector, matchExpressions: [], incomplete: false }
+  const workloads = cluster.workloadsIn(namespace).filter(({ labels }) => selects(selected, labels))
+  const [workload, ...more] = workloads
+  if (workload && more.length === 0)
+    return { end: podEndpoint({ title, namespace, workload, given: undefined }, cluster), isService, service }
+  // No file shows the pods, or several workloads do: they have the labels that the Service selects, and others.
+  const pod = podEndpoint({ title, namespace, workload: undefined, given: service.selector }, cluster)
+  const ports =
+    workload?.ports.filter(port => more.every(other => other.ports.some(one => isSamePort(one, port)))) ?? []
+  const portsKnown = workloads.length > 0 && workloads.every(one => one.ports.length === ports.length)
+  return { end: { ...pod, ports, portsKnown, unknown: true, incomplete: service.incomplete }, isService, service }
+}
+
+/** The pods of a workload in the files; for a Pod, the pod itself. */
+export function endpointOfWorkload(workload: Workload, cluster: ManifestCluster): PodEndpoint {
+  const { kind, namespace, name } = workload
+  const pod = podEndpoint({ title: titleIn(namespace, name), namespace, workload, given: undefined }, cluster)
+  return kind === 'Pod' ? { ...pod, podName: name } : pod
+}
+
+interface KnownPod {
+  title: string
+  namespace: string
+  workload: Workload | undefined
+  /** Labels in the request, which override those in the file. */
+  given: Labels | undefined
+  podName?: string | undefined
+}
+
+function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, cluster: ManifestCluster): PodEndpoint {
+  const running = workload && !given ? runningLabels(workload, podName) : undefined
+  const written = cluster.namespaces.get(namespace)
+  return {
+    type: 'pod',
+    title,
+    namespace,
+    namespaceLabels: cluster.namespaceLabels(namespace),
+    isNamespaceUnknown: namespace === FILES_NAMESPACE,
+    isNamespaceIncomplete: written?.incomplete === true && canDiffer(written.object),
+    labels: given ?? running?.labels ?? new Map(),
+    openKeys: running?.openKeys ?? [],
+    ports: workload?.ports ?? [],
+    portsKnown: workload !== undefined,
+    podIPs: workload?.podIPs ?? [],
+    serviceIPs: [],
+    hostIPs: workload?.hostIPs ?? [],
+    hostNetwork: workload?.hostNetwork ?? false,
+    podName,
+    workload,
+    unknown: workload === undefined && given === undefined,
+    incomplete: given === undefined && workload !== undefined && workload.incomplete && canDiffer(workload.object),
+  }
+}
+
+/**
+ * The address of a pod in the files means that pod, unless it uses hostNetwork and so has its node's address. The address
+ * of a Service means its pods; an external one only on the Service's ports, because nodes and other Services can share it.
+ */
+function addressEndpoint(text: string, cluster: ManifestCluster, port: number | undefined): ResolvedEnd {
+  const ip = parseIp(text)
+  const pods = [...cluster.workloads, ...cluster.replicas]
+  const pod = ip && pods.find(({ podIPs, hostNetwork }) => !hostNetwork && podIPs.some(isSameAddress(ip)))
+  if (pod) {
+    const { namespace, name } = pod
+    const title = `${text} (${titleIn(namespace, name)})`
+    return { end: { ...podEndpoint({ title, namespace, workload: pod, given: undefined }, cluster), podName: name } }
+  }
+  const service =
+    ip &&
+    cluster.services.find(one =>
+      (one.ports.some(entry => entry.port === port) ? one.addresses : one.clusterIPs).some(isSameAddress(ip)),
+    )
+  const found = service && serviceEndpoint(service.namespace, service.name, cluster)
+  if (ip && found?.end.type === 'pod') {
+    return { ...found, end: { ...found.end, title: `${text} (${found.end.title})`, serviceIPs: [ip] } }
+  }
+  return { end: { type: 'address', title: text, ip } }
+}
+
+const formatLabels = (labels: Labels): string => Array.from(labels, ([key, value]) => `${key}=${value}`).join(',')
+
+const isSamePort = (a: ContainerPort, b: ContainerPort): boolean =>
+  a.name === b.name && a.port === b.port && a.protocol === b.protocol
+
+/** The port of the pods for a port of their Service, or what is known of it. Other ports are those of the pods. */
+function serviceTarget(
+  { ports, incomplete }: Service,
+  pods: PodEndpoint,
+  { protocol, port }: Pick<Connection, 'protocol' | 'port'>,
+): number | string {
+  const entry = ports.find(one => one.port === port && one.protocol === protocol)
+  if (!entry) return incomplete ? '' : port
+  const target = entry.targetPort ?? port
+  if (typeof target === 'number') return target
+  return pods.ports.find(one => one.name === target && one.protocol === protocol)?.port ?? target
+}

@@ -1,0 +1,109 @@
+import type { SelectorRequirement } from '../../../objects/selectors.ts'
+import type { Path } from '../../../yaml/path.ts'
+import type { Condition, Truth } from '../../truth.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import type { SideDecision } from '../evaluate/evaluator.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
+import type { Verdict } from '../evaluate/tiers.ts'
+import type { NetworkPolicyRule, Peer, PolicyPort } from '../model.ts'
+
+/** The result for each part of the policies, as data. */
+export interface PeerResult {
+  peer: Peer
+  matches: Truth
+  /** The peer's ipBlock was compared with a pod. */
+  onPodIp: boolean
+  /** The part that decides. */
+  at: Path
+  /** For the files as written. */
+  cause: PeerCause
+}
+
+export type PeerCause =
+  /** The reasons for a match. */
+  | { type: 'selected' }
+  | { type: 'in-block'; cidr: string; address: string }
+  /** Selectors match pods, and this is an address. */
+  | { type: 'not-a-pod' }
+  /** A podSelector alone selects pods in the policy's own namespace. */
+  | { type: 'other-namespace'; wanted: string; had: string }
+  | { type: 'namespace-labels'; unmet: FailedRequirement }
+  | { type: 'pod-labels'; unmet: FailedRequirement }
+  | { type: 'outside'; cidr: string; address: string }
+  | { type: 'excepted'; except: string; address: string }
+  /** The address of a pod is unknown until it runs. */
+  | { type: 'no-pod-ip'; cidr: string }
+  | { type: 'not-a-cidr'; cidr: string }
+  | { type: 'not-an-address'; address: string }
+  | { type: 'empty' }
+
+/** The first condition of a selector that the labels do not meet. */
+export interface FailedRequirement {
+  at: Path
+  wanted: { key: string; value: string } | SelectorRequirement
+  /** undefined: no such label. */
+  had: string | undefined
+  /** The labels meet all other conditions. */
+  single: boolean
+  /** …and there are others. */
+  only: boolean
+}
+
+export interface PortResult {
+  port: PolicyPort
+  matches: Truth
+  at: Path
+  cause: PortCause
+}
+
+export type PortCause =
+  | { type: 'same' }
+  | { type: 'every' }
+  | { type: 'within' }
+  | { type: 'named'; numbers: number[] }
+  | { type: 'protocol'; numberFits: boolean }
+  /** `missedBy`: how far the port is above the range, or below it if negative. */
+  | { type: 'number'; missedBy?: number }
+  /** The destination has a port with that name, but another number. */
+  | { type: 'other-number'; numbers: number[] }
+  /** …but another protocol. */
+  | { type: 'other-protocol'; protocols: string[] }
+  | { type: 'no-such-name'; known: string[] }
+  | { type: 'names-unknown' }
+  /** Addresses have no named ports. */
+  | { type: 'name-of-address' }
+
+export interface NetworkPolicyRuleResult {
+  rule: NetworkPolicyRule
+  /** Empty: every peer, every port. */
+  peers: PeerResult[]
+  ports: PortResult[]
+  peerMatches: Truth
+  portMatches: Truth
+  matches: Truth
+}
+
+export interface PolicyResult extends SelectedPolicy {
+  rules: NetworkPolicyRuleResult[]
+  /** Whether one of the rules matches. */
+  allows: Truth
+}
+
+/** What the policies of one end say about the connection. */
+export interface SideResult {
+  side: TrafficSide
+  subject: Endpoint
+  other: Endpoint
+  verdict: Verdict
+  why: SideDecision['why'] | 'other-engine'
+  /** If it depends: what has to be true for `likely`. */
+  conditions: readonly Condition[]
+  likely: 'allowed' | 'denied'
+  /** The policy for which they have to be true. */
+  by?: PolicyResult
+  /** Policies that select the pod for this direction, or may select it. */
+  policies: PolicyResult[]
+  /** Other policies for this direction in its namespace. */
+  others(): IndexedPolicy[]
+}

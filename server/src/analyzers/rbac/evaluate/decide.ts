@@ -1,0 +1,199 @@
+/**
+ * The RBAC evaluator. `match.ts` decides whether a rule matches a request, `RbacIndex.roleOf` resolves the rules of a binding,
+ * and this file combines them. `evaluate-rule.ts` only adds why a rule does not match.
+ */
+import { memoize, once } from '../../../base/memoize.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { hasConditions, IF_FILLED_IN, type Truth } from '../../truth.ts'
+import type { EffectiveRule } from '../aggregate.ts'
+import { type DefaultRole, mayBeExtended } from '../default-roles.ts'
+import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
+import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
+import { evaluateRule } from './evaluate-rule.ts'
+import { ruleAllows } from './match.ts'
+import type { BindingResult, DefaultGrant, ListResult, NearRule, RbacDecision } from './results.ts'
+
+/** Its members bypass authorization (k8s.io/apiserver, privilegedGroupAuthorizer). */
+export const MASTERS = 'system:masters'
+
+/**
+ * The decision of RBAC: all ClusterRoleBindings, then the RoleBindings in the request's namespace. Near misses are
+ * searched only if nothing allows the request.
+ */
+export function authorize(request: RequestAttributes, index: RbacIndex): RbacDecision {
+  const none = { bindings: [], elsewhere: [], others: [], unbound: [] }
+  if (request.groups.includes(MASTERS)) return { allowed: true, bypass: true, ...none }
+  const evaluate = createBindingEvaluator(request, index)
+  const subjects = subjectsOf(request, index)
+  const reachable = [...subjects].map(([binding, subject]) => evaluate(binding, subject))
+  const bindings = reachable
+    .filter(({ scope }) => scope !== false)
+    .sort((a, b) => orderOf(index, a) - orderOf(index, b))
+  const allowed = bindings.some(({ answer }) => answer === true)
+  if (allowed) return { ...none, allowed, bypass: false, bindings }
+  const [byDefault] = defaultGrants(index, { who: request, request })
+  if (byDefault) return { ...none, allowed: true, bypass: false, byDefault }
+  return { allowed, bypass: false, bindings, ...nearMisses(request, index, evaluate, subjects, reachable) }
+}
+
+/**
+ * What every cluster grants with its own bindings, to one user or all, and for one request or all. kube-apiserver restores
+ * these bindings when it starts, whatever the files contain.
+ */
+export function defaultGrants(
+  index: RbacIndex,
+  { who, request }: { who?: Pick<RequestAttributes, 'user' | 'groups'>; request?: RequestAttributes },
+): DefaultGrant[] {
+  const names = who && [`User ${who.user}`, ...who.groups.map(group => `Group ${group}`)]
+  const isAllowing = ({ model }: DefaultRole): boolean =>
+    !request ||
+    ((model.kind === 'ClusterRole' || model.metadata.namespace === request.namespace) &&
+      firstAllowing(index.rulesOf({ model }), request).rule !== undefined)
+  return [...index.defaults].flatMap(([role, known]) => {
+    const subjects = known.subjects.filter(subject => !names || names.includes(subject))
+    return subjects.length > 0 && isAllowing(known) ? subjects.map(subject => ({ role, subject })) : []
+  })
+}
+
+type EvaluateBinding = (binding: IndexedBinding, subject: Subject | undefined) => BindingResult
+
+function nearMisses(
+  request: RequestAttributes,
+  index: RbacIndex,
+  evaluate: EvaluateBinding,
+  subjects: ReadonlyMap<IndexedBinding, Subject>,
+  reachable: readonly BindingResult[],
+): Pick<RbacDecision, 'elsewhere' | 'others' | 'unbound'> {
+  const outside = reachable.filter(({ scope, rule }) => scope === false && rule)
+  const inScope = index.bindings.filter(binding => !subjects.has(binding) && matchNamespace(binding, request) !== false)
+  const strangers = inScope.map(binding => evaluate(binding, undefined))
+  const forOthers = strangers.filter(({ rule }) => rule)
+  const isBound = (role: IndexedRole): boolean => index.bindingsOf(role).length > 0
+  const unbound = index.roles.filter(
+    role =>
+      (role.namespace === '' || role.namespace === request.namespace) &&
+      !isBound(role) &&
+      firstAllowing(index.rulesOf(role), request).rule !== undefined,
+  )
+  return {
+    elsewhere: [...outside, ...forOthers],
+    others: strangers.filter(({ rule }) => !rule),
+    unbound,
+  }
+}
+
+type BindingOutcome = Pick<BindingResult, 'given' | 'answer' | 'rule' | 'nearest'>
+
+/** Whether the role of a binding allows the request. Each role is evaluated once, however many bindings grant it. */
+export function createRoleEvaluator(
+  request: RequestAttributes,
+  index: RbacIndex,
+): (binding: IndexedBinding) => BindingOutcome {
+  const known = new Map<IndexedRole | string, BindingOutcome>()
+  const answerOf = memoize((role: IndexedRole): Truth => {
+    const { answer } = firstAllowing(index.rulesOf(role), request)
+    return answer === false && role.model.incomplete ? IF_FILLED_IN : answer
+  })
+  /** A name that a template fills in can mean any role, unless the same code names roles of the chart. */
+  const isCertain = (binding: IndexedBinding, { given, answer }: BindingOutcome): boolean => {
+    if (!hasPlaceholder(binding.model.roleRef.name)) return answer !== false || given.complete
+    const roles = index.rolesNamedLike(binding)
+    return roles.length > 0 && roles.every(role => answerOf(role) === answer)
+  }
+  const ask = (binding: IndexedBinding) => {
+    const given = grantedFor(request, index.roleOf(binding))
+    const role = given.role ?? given.title
+    const found = known.get(role)
+    if (found) return found
+    const { answer, rule } = firstAllowing(given.rules, request)
+    const nearest = once(() => (rule ? undefined : nearestRule(given.rules, request)))
+    const asked: BindingOutcome = { given, rule, nearest, answer }
+    known.set(role, asked)
+    return asked
+  }
+  return binding => {
+    const asked = ask(binding)
+    return isCertain(binding, asked) ? asked : { ...asked, answer: IF_FILLED_IN }
+  }
+}
+
+function createBindingEvaluator(request: RequestAttributes, index: RbacIndex): EvaluateBinding {
+  const evaluateRole = createRoleEvaluator(request, index)
+  return (binding, subject) => {
+    const { answer, ...asked } = evaluateRole(binding)
+    const scope = matchNamespace(binding, request)
+    const isSure = scope === true && subject !== undefined && !isOpen(subject)
+    return { ...asked, binding, subject, scope, answer: answer === true && !isSure ? IF_FILLED_IN : answer }
+  }
+}
+
+/**
+ * Operators add rules for their own resources to admin, edit and view. Unless the files have such rules for the group, these
+ * roles are incomplete for the request.
+ */
+function grantedFor(request: RequestAttributes, given: GrantedRole): GrantedRole {
+  if (!given.isDefault || !mayBeExtended(given.title, request)) return given
+  const isExtended = given.rules.some(({ rule }) => rule.apiGroups.includes(request.apiGroup))
+  return isExtended ? given : { ...given, complete: false }
+}
+
+const isOpen = ({ name, kind, namespace }: Subject): boolean =>
+  hasPlaceholder(name) || hasPlaceholder(kind) || hasPlaceholder(namespace)
+
+function firstAllowing(
+  rules: readonly EffectiveRule[],
+  request: RequestAttributes,
+): { answer: Truth; rule: EffectiveRule | undefined } {
+  let answer: Truth = false
+  for (const effective of rules) {
+    const one = ruleAllows(effective.rule, request)
+    if (one === true) return { answer: one, rule: effective }
+    if (hasConditions(one)) answer = one
+  }
+  return { answer, rule: undefined }
+}
+
+/** The bindings that match the user, each with its first matching subject. */
+function subjectsOf({ user, groups }: RequestAttributes, index: RbacIndex): ReadonlyMap<IndexedBinding, Subject> {
+  const found = new Map<IndexedBinding, Subject>()
+  const take = (bound: readonly MatchedSubject[]): void => {
+    for (const { binding, subject } of bound) {
+      const known = found.get(binding)
+      if (!known || subject.index < known.index) found.set(binding, subject)
+    }
+  }
+  if (user === undefined) return found
+  take(index.boundUser(user))
+  for (const group of groups) take(index.boundGroup(group))
+  for (const { binding, subject } of index.possiblyBound(user, groups)) {
+    if (!found.has(binding)) found.set(binding, subject)
+  }
+  return found
+}
+
+/** A RoleBinding applies only to requests in its namespace, never to requests without one. */
+export function matchNamespace({ namespace, model, object }: IndexedBinding, request: RequestAttributes): Truth {
+  if (hasPlaceholder(object.kind ?? '') && (namespace === '' || namespace !== request.namespace)) return IF_FILLED_IN
+  if (model.kind === 'ClusterRoleBinding' || namespace === request.namespace) return true
+  return hasPlaceholder(namespace) && request.namespace !== '' ? IF_FILLED_IN : false
+}
+
+const orderOf = ({ order }: RbacIndex, { binding }: BindingResult): number => order.get(binding) ?? 0
+
+/** The rule that fails because of only one list, with that list; of several, the most informative one. */
+function nearestRule(rules: readonly EffectiveRule[], request: RequestAttributes): NearRule | undefined {
+  let best: (NearRule & { rank: number }) | undefined
+  for (const effective of rules) {
+    const evaluated = evaluateRule(effective, request)
+    const list = evaluated.near ? evaluated.lists.find(({ answer }) => answer === false) : undefined
+    if (list && (!best || rankOf(list) > best.rank)) best = { rule: evaluated, list, rank: rankOf(list) }
+  }
+  return best
+}
+
+/** A wrong verb on the right resource is more informative than the right verb on another resource. */
+function rankOf({ list, cause }: ListResult): number {
+  const isTelling = cause.type !== 'plain' ? 4 : 0
+  return isTelling + { resourceNames: 3, verbs: 2, nonResourceURLs: 1, apiGroups: 1, resources: 0 }[list]
+}

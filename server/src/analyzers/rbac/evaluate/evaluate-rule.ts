@@ -1,0 +1,107 @@
+import { nearest } from '../../../kubernetes/nearest.ts'
+import { namelessInWords, type RequestAttributes } from '../../../request/normalize.ts'
+import type { EffectiveRule } from '../aggregate.ts'
+import { itemPath, type PolicyRule, type RuleList } from '../model.ts'
+import { combined, listsFor, matchesItem, matchList, ruleAllows } from './match.ts'
+import type { ListResult, MismatchCause, RuleResult } from './results.ts'
+
+/** Compares each list of a rule with the request. */
+export function evaluateRule(effective: EffectiveRule, request: RequestAttributes): RuleResult {
+  const { rule } = effective
+  const lists = listsFor(rule, request).map(list => evaluateList(rule, list, request))
+  const failed = lists.filter(({ answer }) => answer !== true)
+  const [only, ...more] = failed
+  const near = only?.answer === false && more.length === 0 && isSameTarget(only, lists)
+  return { effective, lists, near, answer: ruleAllows(rule, request) }
+}
+
+/** A rule for other resources or URLs is about something else, even if its verbs match. A typo is not. */
+function isSameTarget({ list, cause, had, wanted }: ListResult, lists: readonly ListResult[]): boolean {
+  if (cause.type !== 'plain') return cause.type !== 'other-scope'
+  if (list === 'verbs' || list === 'resourceNames') return true
+  const namesResource = lists.some(one => one.list === 'resources' && one.item === one.had)
+  return namesResource || nearest(had, wanted) !== undefined
+}
+
+function evaluateList(rule: PolicyRule, list: RuleList, request: RequestAttributes): ListResult {
+  const wanted = rule[list]
+  const answer = matchList(rule, list, request)
+  const had = hadOf(list, request)
+  const fitting = wanted.findIndex(item => matchesItem(list, item, request))
+  if (fitting >= 0) {
+    const at = itemPath(rule, list, fitting)
+    return { list, answer, at, wanted, had, item: wanted[fitting], cause: { type: 'plain' } }
+  }
+  const cause = causeOf(rule, list, request)
+  const near = 'item' in cause ? wanted.indexOf(cause.item) : -1
+  const at = near < 0 ? [...rule.path, list] : itemPath(rule, list, near)
+  return { list, answer, at, wanted, had, item: undefined, cause }
+}
+
+/** The part of the request that is compared with the list. */
+function hadOf(list: RuleList, request: RequestAttributes): string {
+  switch (list) {
+    case 'verbs':
+      return request.verb
+    case 'apiGroups':
+      return request.apiGroup
+    case 'resources':
+      return combined(request.resource, request.subresource)
+    case 'resourceNames':
+      return request.name
+    case 'nonResourceURLs':
+      return request.path
+  }
+}
+
+function causeOf(rule: PolicyRule, list: RuleList, request: RequestAttributes): MismatchCause {
+  const wanted = rule[list]
+  if (list === 'resourceNames')
+    return request.name === '' ? { type: 'nameless', why: namelessInWords(request) } : { type: 'plain' }
+  if (wanted.length === 0 && !rule.incomplete && list !== 'verbs') return { type: 'other-scope' }
+  const had = hadOf(list, request)
+  const cased = wanted.find(item => item.toLowerCase() === had.toLowerCase())
+  if (cased !== undefined) return { type: 'case', item: cased }
+  if (list === 'apiGroups') return groupCause(wanted, had)
+  if (list === 'resources') return resourceCause(wanted, request)
+  return list === 'nonResourceURLs' ? urlCause(wanted, had) : { type: 'plain' }
+}
+
+function groupCause(wanted: readonly string[], had: string): MismatchCause {
+  const item = wanted.find(text => withoutVersion(text) === had)
+  return item === undefined ? { type: 'plain' } : { type: 'group-spelling', item }
+}
+
+/** The group for common misspellings: "apps/v1", "core", "v1". */
+function withoutVersion(text: string): string {
+  const [group = '', version] = text.split('/')
+  if (version !== undefined) return group === 'core' ? '' : group
+  return text === 'core' || text === 'v1' ? '' : text
+}
+
+function resourceCause(wanted: readonly string[], { resource, subresource }: RequestAttributes): MismatchCause {
+  const full = combined(resource, subresource)
+  const pattern = wanted.find(item => isPatternFor(item, full) && !isPattern(item))
+  if (pattern !== undefined) return { type: 'no-pattern', item: pattern }
+  const part = wanted.find(item => item.split('/')[0] === resource || isPattern(item))
+  return part === undefined ? { type: 'plain' } : { type: 'subresource', item: part }
+}
+
+// "*" is a wildcard only alone and before a slash: "pods/*", "pod*" and "*/*" are compared literally.
+const isPattern = (item: string): boolean => item.startsWith('*/') && !item.includes('*', 1)
+
+/** Whether it would match as a shell pattern. */
+function isPatternFor(item: string, full: string): boolean {
+  const star = item.indexOf('*')
+  if (star < 0) return false
+  const start = item.slice(0, star)
+  return full.startsWith(start) || full === start.replace(/\/$/, '')
+}
+
+function urlCause(wanted: readonly string[], path: string): MismatchCause {
+  const item = wanted.find(url => {
+    const start = url.slice(0, url.indexOf('*'))
+    return url.includes('*') && (path.startsWith(start) || `${path}/` === start)
+  })
+  return item === undefined ? { type: 'plain' } : { type: 'no-pattern', item }
+}

@@ -1,0 +1,88 @@
+import type { Path } from '../../../yaml/path.ts'
+import type { Truth } from '../../truth.ts'
+import type { EffectiveRule } from '../aggregate.ts'
+import type { IndexedBinding, IndexedRole, RuleList, Subject } from '../model.ts'
+import type { GrantedRole } from '../rbac-index.ts'
+
+/** The result of comparing one list of a rule. */
+export interface ListResult {
+  list: RuleList
+  answer: Truth
+  /** The item that matches or nearly matches, otherwise the list. */
+  at: Path
+  wanted: readonly string[]
+  had: string
+  /** The item that matches. */
+  item: string | undefined
+  cause: MismatchCause
+}
+
+/** Why a list does not match. */
+export type MismatchCause =
+  /** It matches, or there is no specific reason. */
+  | { type: 'plain' }
+  /** The rule is for URLs and the request for a resource, or the other way round. */
+  | { type: 'other-scope' }
+  /** An item differs only in case. */
+  | { type: 'case'; item: string }
+  /** The resource is listed but not its subresource, or the other way round. */
+  | { type: 'subresource'; item: string }
+  /** An item looks like a wildcard but is not one here: "pods/*", "pod*", "/metrics/*" for "/metrics". */
+  | { type: 'no-pattern'; item: string }
+  /** "apps/v1", "core", "v1" */
+  | { type: 'group-spelling'; item: string }
+  /** The request has no object name. */
+  | { type: 'nameless'; why: string }
+
+export interface RuleResult {
+  effective: EffectiveRule
+  answer: Truth
+  lists: readonly ListResult[]
+  /** Whether only one list does not match, and the rule is about the same resource or URL. */
+  near: boolean
+}
+
+/** A rule that nearly allows the request, and the list that does not match. */
+export interface NearRule {
+  rule: RuleResult
+  list: ListResult
+}
+
+export interface BindingResult {
+  binding: IndexedBinding
+  given: GrantedRole
+  /** The subject that matches the user; undefined if none does. */
+  subject: Subject | undefined
+  /** False if the binding applies in another namespace. */
+  scope: Truth
+  answer: Truth
+  /** The first rule that allows the request; undefined if none does for certain. */
+  rule: EffectiveRule | undefined
+  /** If no rule allows the request, the closest one. Computed on demand. */
+  nearest(): NearRule | undefined
+}
+
+/** The index of the rule in the role; undefined for a default role that is not in the files. */
+export const numberOf = ({ given, rule }: BindingResult): number | undefined => given.role && rule?.index
+
+/** A default role that every cluster grants: "ClusterRole system:discovery", "Group system:authenticated". */
+export interface DefaultGrant {
+  role: string
+  subject: string
+}
+
+/** The decision of RBAC for a request. */
+export interface RbacDecision {
+  allowed: boolean
+  /** Whether the user bypasses RBAC as a member of system:masters. */
+  bypass: boolean
+  /** The role that every cluster grants to the user, if no binding in the files allows the request. */
+  byDefault?: DefaultGrant | undefined
+  /** The bindings that match the user and the request's namespace, in the order of the index. */
+  bindings: readonly BindingResult[]
+  /** Bindings that would allow the request for another namespace or subject. */
+  elsewhere: readonly BindingResult[]
+  others: readonly BindingResult[]
+  /** Roles that would allow it, but that no binding grants. */
+  unbound: readonly IndexedRole[]
+}

@@ -1,0 +1,51 @@
+import type { Finding } from '../../analyzers/finding.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import type { Position } from '../../api/text.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { formatCount } from '../../base/wording.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { withSeverity } from '../../rules/severity.ts'
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import { atValue } from '../../yaml/path.ts'
+import type { AnalyzerFinding } from './object-findings.ts'
+import type { LocatedFinding } from './problems.ts'
+
+/**
+ * The problems in the order of the text. Advice is listed once for each place: the content of an anchor is checked again at
+ * each alias, with the same result. Problems from the API server are kept, because it reports each path separately.
+ */
+export function removeDuplicates(found: readonly LocatedFinding[]): LocatedFinding[] {
+  const known = new Set<string>()
+  return found
+    .toSorted((a, b) => compare(a.range.start, b.range.start))
+    .filter(({ finding: { rule, message, apiServer }, range: { start }, versions }) => {
+      if (apiServer) return true
+      const key = `${start.line}:${start.character} ${rule} ${versions} ${message}`
+      return !known.has(key) && known.add(key)
+    })
+}
+
+const compare = (a: Position, b: Position): number => a.line - b.line || a.character - b.character
+
+/** Runs the check of an object, unless the earlier objects of its document already have too many problems. */
+export type ProblemLimit = (policy: SupportedObject, find: () => AnalyzerFinding[]) => AnalyzerFinding[]
+
+export function createProblemLimit(options: CheckOptions): ProblemLimit {
+  let count = 0
+  const isReached = () => count > INPUT_LIMITS.documentProblems
+  return ({ object, analyzer }, find) => {
+    if (isReached()) return []
+    const found = find()
+    // A rule can be switched off.
+    count += found.flatMap(({ finding }) => withSeverity(finding, options)).length
+    return isReached() ? [...found, { analyzer, finding: tooManyProblems(object) }] : found
+  }
+}
+
+/** For the last object of a document that is checked. */
+const tooManyProblems = ({ path }: KubernetesObject): Finding => ({
+  rule: 'yaml/too-many-problems',
+  severity: 'error',
+  message: `Checking stops in this object, because the document has more than ${formatCount(INPUT_LIMITS.documentProblems)} problems. Fix them to see the others.`,
+  at: atValue(path),
+})

@@ -1,0 +1,88 @@
+import type { Analyzer } from '../../analyzers/analyzer.ts'
+import type { CheckContext } from '../../analyzers/context.ts'
+import type { Finding } from '../../analyzers/finding.ts'
+import { analyzers } from '../../analyzers/index.ts'
+import type { CheckOptions } from '../../api/problem.ts'
+import { groupBy } from '../../base/group-by.ts'
+import type { Minor } from '../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { FindOld } from '../../workspace/baseline.ts'
+import { type Cluster, partOf } from '../../workspace/cluster.ts'
+import { formatMinors, minorsOf, versionsOf } from '../../workspace/options.ts'
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import { withAssumedVersion } from './assumed-version.ts'
+import { withoutTemplateArtifacts } from './template-findings.ts'
+
+/** A finding with the analyzer that reported it. */
+export interface AnalyzerFinding {
+  analyzer: Analyzer
+  finding: Finding
+  /** The versions with the problem, if not all have it. */
+  versions?: string | undefined
+}
+
+/** What an object is compared with. */
+export interface Surroundings {
+  /** Called when a rule asks for other objects; absent if they are not known. */
+  cluster?: (() => Cluster) | undefined
+  findOld?: FindOld | undefined
+}
+
+/** The problems in every version of the range. */
+export function policyFindings(
+  { object, analyzer }: SupportedObject,
+  { kubernetesVersion, featureGates: gates = {}, bucketPermission }: CheckOptions,
+  { cluster, findOld }: Surroundings,
+): AnalyzerFinding[] {
+  const context: Omit<CheckContext, 'version'> = {
+    gates,
+    isVersionAssumed: (kubernetesVersion ?? object.clusterVersion) === undefined,
+    bucketPermission,
+    old: findOld?.(object, analyzer),
+    before: findOld?.other,
+    deployed: cluster && (() => cluster().deployed(analyzer)),
+  }
+  const check = (version: Minor) => analyzer.check(object, { ...context, version })
+  const findingsIn = (version: Minor) =>
+    withoutTemplateArtifacts(check(version), object, one =>
+      analyzer.check(one, { ...context, version, deployed: undefined }),
+    )
+  const minors = minorsOf(versionsOf(kubernetesVersion, object))
+  if (minors.length === 1) {
+    const findings = minors.flatMap(findingsIn)
+    return (context.isVersionAssumed ? withAssumedVersion(findings, check) : findings).map(finding => ({
+      analyzer,
+      finding,
+    }))
+  }
+  const all = minors.flatMap(version => findingsIn(version).map(finding => ({ version, finding })))
+  const same = groupBy(all, ({ finding: { rule, at, apiServer, message } }) =>
+    JSON.stringify([rule, at, apiServer?.path, message]),
+  )
+  return [...same.values()].flatMap(some => {
+    const own = [...new Set(some.map(({ version }) => version))]
+    const versions = own.length < minors.length ? formatMinors(own) : undefined
+    return some.slice(0, 1).map(({ finding }) => ({ analyzer, finding, versions }))
+  })
+}
+
+/** The problems that are reported at a workload, such as a namespace without policies. */
+export function workloadFindings(
+  object: KubernetesObject,
+  options: CheckOptions,
+  { cluster }: Surroundings,
+): AnalyzerFinding[] {
+  const { to: version } = versionsOf(options.kubernetesVersion)
+  return partOf(object).workloads.flatMap(workload =>
+    analyzers.flatMap(analyzer => {
+      // After a syntax error the content is partly guessed.
+      const own = object.document.problems.length > 0 ? [] : analyzer.checkWorkloadAlone?.(workload, version)
+      const related = cluster && analyzer.checkWorkload?.(workload, cluster().deployed(analyzer), version)
+      return [...(own ?? []), ...(related ?? [])].map(finding => ({ analyzer, finding }))
+    }),
+  )
+}
+
+/** The same for a finding about the same thing, even if its message has other names. */
+export const placeKeyOf = ({ finding: { rule, at } }: Pick<AnalyzerFinding, 'finding'>): string =>
+  JSON.stringify([rule, at.path, at.part, at.inside, at.span?.start])

@@ -1,0 +1,67 @@
+/** Adds to an answer what it depends on, and what kube-apiserver rejects. */
+import type { ExplanationDraft } from '../../analyzers/explanation.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { nameOf } from '../../workspace/kustomize/resource.ts'
+import type { Assumption } from '../../workspace/scenarios/scenario.ts'
+import { atValue } from '../../yaml/path.ts'
+
+export const allowedBy = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
+  answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
+
+/** The reasons of the assumptions, and then those that an evaluator has given. */
+export const listReasons = (assumptions: readonly Assumption[], own: readonly string[] = []): string[] => [
+  ...new Set([...assumptions.map(({ reason }) => reason), ...own]),
+]
+
+export function underAssumptions(answer: ExplanationDraft, assumptions: readonly Assumption[]): ExplanationDraft {
+  if (assumptions.length === 0 || answer.kind === 'audit-policy') return answer
+  const dependsOn = listReasons(assumptions, answer.outcome.dependsOn)
+  const condition = assumptions.map(one => one.condition).join(' and ')
+  if (answer.kind === 'csi-driver') {
+    const verdict = () => `If ${condition}: ${answer.verdict()}`
+    return { ...answer, verdict, outcome: { ...answer.outcome, published: 'depends', dependsOn } }
+  }
+  const changed = { allowed: 'depends' as const, dependsOn }
+  const verdict = () => answer.verdict(condition)
+  return answer.kind === 'rbac'
+    ? { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
+    : { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
+}
+
+/** "NetworkPolicy db" */
+const titleOf = (object: KubernetesObject): string => `${object.kind} ${nameOf(object).name}`.trim()
+
+export const describeRejection = (object: KubernetesObject): string => `kube-apiserver rejects ${titleOf(object)}`
+
+/** The answers with a note on the rejected object that would change them. `value` is the answer if it were accepted. */
+export function withRejection(
+  answers: readonly ExplanationDraft[],
+  { object, value }: { object: KubernetesObject; value: readonly ExplanationDraft[] },
+): ExplanationDraft[] {
+  const note = {
+    label: titleOf(object),
+    result: 'not-reached' as const,
+    reason: 'would change the answer, but kube-apiserver rejects it',
+    at: atValue(object.path),
+    object,
+  }
+  return (answers.length > 0 ? answers : value.flatMap(withoutPolicies)).map(answer => ({
+    ...answer,
+    verdict: () => `${answer.verdict()} (${describeRejection(object)})`,
+    trace: () => [note, ...answer.trace()],
+  }))
+}
+
+/** The answer if the rejected objects are the only ones. */
+function withoutPolicies({ kind, object }: ExplanationDraft): ExplanationDraft[] {
+  const common = { object, trace: () => [] }
+  if (kind === 'rbac')
+    return [
+      { ...common, kind, verdict: () => 'Denied: no binding grants it', outcome: { allowed: false, dependsOn: [] } },
+    ]
+  if (kind !== 'network-policy') return []
+  const open = { egress: 'allowed', ingress: 'allowed' } as const
+  const outcome = { allowed: true, dependsOn: [], ...open, byPolicies: [], assumes: [] }
+  const verdict = () => 'Allowed: no policy selects the pods'
+  return [{ ...common, kind, verdict, outcome: { ...outcome, defaultAllow: ['egress', 'ingress'] } }]
+}

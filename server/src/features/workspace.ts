@@ -1,0 +1,100 @@
+/** The functions of the library that are about several files. */
+import type { ExplainOptions, Explanations } from '../api/explanation.ts'
+import type { HoldersResult, Permissions, Who } from '../api/permissions.ts'
+import type { CheckOptions, Problem } from '../api/problem.ts'
+import type { Reach, ReachOptions } from '../api/reach.ts'
+import type { ApiRequest, Request } from '../api/request.ts'
+import type { SourceText } from '../api/text.ts'
+import type { Workspace, WorkspaceOptions } from '../api/workspace.ts'
+import { runSync } from '../base/task.ts'
+import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import { fileOfText } from '../workspace/source-file.ts'
+import { checkSnapshot } from './check/diagnostics.ts'
+import { explainInput } from './query/explain.ts'
+import { listHoldersOfInput, listPermissions } from './query/permissions.ts'
+import { listConnections } from './query/reach.ts'
+
+/**
+ * Opens files for any number of questions. Each file is read when a question first needs it, and only once. Of several files
+ * with the same URI, the last one counts. It never throws, and neither do its methods.
+ *
+ * @param options The defaults for all questions.
+ * @example
+ * const workspace = openWorkspace([{ uri: 'policies.yaml', text }], { namespace: 'shop' })
+ * workspace.explain('shop/web -> shop/db 5432')[0]?.verdict // 'Denied at ingress by shop/default-deny'
+ * workspace.withFile('policies.yaml', edited).check() // the problems after an edit
+ */
+export const openWorkspace = (files: readonly SourceText[], options: WorkspaceOptions = {}): Workspace =>
+  workspaceOf(
+    createSnapshot(
+      files.map(file => fileOfText(file, options)),
+      options,
+    ),
+    options,
+  )
+
+function workspaceOf(snapshot: Snapshot, defaults: WorkspaceOptions): Workspace {
+  return {
+    withFile(uri, text) {
+      const file = text === undefined ? undefined : fileOfText({ uri, text }, defaults)
+      return workspaceOf(snapshot.withFiles([[uri, file]]), defaults)
+    },
+    check: options => checkSnapshot(snapshot, { ...defaults, ...options }),
+    explain: (request, options) => explainInput(request, snapshot, { ...defaults, ...options }),
+    permissions: (who, options) => runSync(listPermissions(who, snapshot, { ...defaults, ...options })),
+    whoMay: (request, options) => listHoldersOfInput(request, snapshot, { ...defaults, ...options }),
+    reach: options => runSync(listConnections(snapshot, { ...defaults, ...options })),
+  }
+}
+
+/**
+ * A shortcut for {@link Workspace.check}: the problems of the files. Lines and characters count from 0, in UTF-16 units.
+ *
+ * @example
+ * check([{ uri: 'role.yaml', text }], { presets: ['security'] }).map(({ rule }) => rule) // ['rbac/escalating-grant']
+ */
+export const check = (files: readonly SourceText[], options: CheckOptions = {}): Problem[] =>
+  openWorkspace(files, options).check()
+
+/**
+ * A shortcut for {@link Workspace.explain}: which rule decides a request. An invalid request gives an empty list with `problem`.
+ *
+ * @example
+ * explain(files, 'get secrets db -n shop --as alice')[0]?.outcome // { allowed: false, dependsOn: [] }
+ */
+export const explain = (
+  files: readonly SourceText[],
+  request: Request | string,
+  options: ExplainOptions = {},
+): Explanations => openWorkspace(files, options).explain(request)
+
+/**
+ * A shortcut for {@link Workspace.permissions}: what a user can do.
+ *
+ * @example
+ * permissions(files, { user: 'system:serviceaccount:shop:web' }).permissions[0]?.verbs // ['get', 'list']
+ */
+export const permissions = (files: readonly SourceText[], who: Who, options: ExplainOptions = {}): Permissions =>
+  openWorkspace(files, options).permissions(who)
+
+/**
+ * A shortcut for {@link Workspace.whoMay}: who can send a request. An invalid request gives empty lists and `problem`.
+ *
+ * @example
+ * whoMay(files, 'get secrets db -n shop').holders.map(({ name }) => name) // ['alice', 'web']
+ */
+export const whoMay = (
+  files: readonly SourceText[],
+  request: ApiRequest | string,
+  options: ExplainOptions = {},
+): HoldersResult => openWorkspace(files, options).whoMay(request)
+
+/**
+ * A shortcut for {@link Workspace.reach}: the connections that are allowed between workloads.
+ *
+ * @example
+ * const { matrix, verdicts } = reach(files, { workload: 'shop/db' })
+ * verdicts[matrix[1]?.[0] ?? -1]?.allowed // whether the second end reaches shop/db
+ */
+export const reach = (files: readonly SourceText[], options: ReachOptions = {}): Reach =>
+  openWorkspace(files, options).reach()

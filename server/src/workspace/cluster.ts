@@ -1,0 +1,99 @@
+import type { Analyzer } from '../analyzers/analyzer.ts'
+import { createDeployedObjects, type DeployedObjects } from '../analyzers/deployed-objects.ts'
+import { type DetectionSettings, findAnalyzer } from '../analyzers/find-analyzer.ts'
+import { analyzers } from '../analyzers/index.ts'
+import { groupBy } from '../base/group-by.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { createMemo, memoize, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
+import type { Reuse } from '../base/reuse.ts'
+import { type ClusterPart, clusterOf, clusterPart, EMPTY_PART, type ManifestCluster } from '../cluster/cluster.ts'
+import { appliedTo, dependsOnTargetNamespace } from '../objects/applied-to.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import type { SupportedObject } from './supported-objects.ts'
+
+/** Objects that are in one cluster. Rules and evaluators get nothing else. */
+export interface Cluster {
+  /** The objects that an analyzer supports. */
+  policies: readonly SupportedObject[]
+  /** What policies are about: workloads, Namespaces, Services and others. */
+  manifests: ManifestCluster
+  /** The view of one analyzer. */
+  deployed(analyzer: Analyzer): DeployedObjects
+  /** The cluster after its files are applied to a namespace. */
+  appliedTo(namespace: string): Cluster
+  /** Computes a value once for this cluster. */
+  memo<T>(work: (cluster: Cluster) => T): T
+}
+
+export function createCluster(policies: readonly SupportedObject[], manifests: ManifestCluster): Cluster {
+  const size = policies.length + manifests.workloads.length + manifests.services.length + 1
+  const cluster: Cluster = {
+    policies,
+    manifests,
+    deployed: memoize(analyzer => viewOf(cluster, analyzer)),
+    // A file of requests can name any number of namespaces.
+    appliedTo: memoizeLast(
+      namespace =>
+        createCluster(
+          policies.map(({ object, analyzer }) => ({ object: object.memo(objectIn)(namespace), analyzer })),
+          manifests.memo(manifestsIn)(namespace),
+        ),
+      Math.max(2, INPUT_LIMITS.builtObjects / size),
+    ),
+    memo: work => memo(work),
+  }
+  const memo = createMemo(cluster)
+  return cluster
+}
+
+/** Scenarios have most of their objects in common, and so share what is read from them. */
+const objectIn = (object: KubernetesObject): ((namespace: string) => KubernetesObject) =>
+  dependsOnTargetNamespace(object) ? memoizeLast(name => appliedTo(object, name)) : () => object
+
+const manifestsIn = (manifests: ManifestCluster) => memoizeLast(manifests.appliedTo)
+
+/** The object as it is in `Cluster.appliedTo`. */
+export const inNamespace = (object: KubernetesObject, namespace: string | undefined): KubernetesObject =>
+  namespace === undefined ? object : object.memo(objectIn)(namespace)
+
+function viewOf({ policies, manifests }: Cluster, analyzer: Analyzer): DeployedObjects {
+  const objects = policies.filter(one => one.analyzer === analyzer).map(({ object }) => object)
+  const partitions = once(() => groupBy(objects, object => partitionOf({ object, analyzer })))
+  return createDeployedObjects({
+    cluster: manifests,
+    objects,
+    partition: key => partitions().get(key) ?? [],
+    keys: () => [...partitions().keys()],
+  })
+}
+
+export const partitionOf = ({ object, analyzer: { partitionKey } }: SupportedObject): string =>
+  partitionKey ? object.memo(partitionKey) : ''
+
+/** What an object contributes to the manifests of a cluster. */
+export const partOf = (object: KubernetesObject): ClusterPart => object.memo(readPart)
+
+const readPart = (object: KubernetesObject): ClusterPart => clusterPart([object])
+
+/** Reads objects into clusters. What is read from an object is kept with it. */
+export interface ClusterReader {
+  policyOf(object: KubernetesObject): SupportedObject | undefined
+  /** The last cluster with this key is kept if its objects are the same, and its manifests if only policies differ. */
+  read(objects: readonly KubernetesObject[], key: string, reuse: Reuse): Cluster
+}
+
+export function createClusterReader(settings: DetectionSettings): ClusterReader {
+  const policyOf = memoizeByObject((object: KubernetesObject) => {
+    const analyzer = findAnalyzer(object, analyzers, settings)
+    return analyzer && { object, analyzer }
+  })
+  return {
+    policyOf,
+    read(objects, key, reuse) {
+      const policies = objects.map(policyOf).filter(one => one !== undefined)
+      const parts = objects.map(partOf).filter(part => part !== EMPTY_PART)
+      const manifests = reuse(`manifests ${key}`, parts, () => clusterOf(parts))
+      return reuse(`cluster ${key}`, [manifests, ...policies], () => createCluster(policies, manifests))
+    },
+  }
+}

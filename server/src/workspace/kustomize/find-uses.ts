@@ -1,0 +1,52 @@
+/** Finds on what all overlays agree about each file. */
+import { groupBy } from '../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import type { Deployments } from '../deployments.ts'
+import type { SourceFile } from '../source-file.ts'
+import { pathOf } from './kustomization.ts'
+import { type FindKustomizeUse, type KustomizeUse, kustomized } from './kustomize-use.ts'
+import { withLabels } from './labels.ts'
+import type { Project } from './project.ts'
+
+export function findKustomizeUses(project: Project, { all }: Deployments): FindKustomizeUse {
+  const ways = all.flatMap(({ source, resources }) => {
+    if (source !== 'kustomization') return []
+    const written = resources.flatMap(({ object, names }) =>
+      object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
+    )
+    const accounts = new Set(written.map(({ namespace, name }) => `${namespace || 'default'}/${name}`))
+    return resources.flatMap(({ object, namespace, labels }) => {
+      const uris = new Set([object.uri, ...(object.patches ?? []).map(patch => patch.object.uri)])
+      return Array.from(uris, uri => ({ uri, namespace, labels, accounts }))
+    })
+  })
+  const waysTo = groupBy(ways, ({ uri }) => uri)
+  return memoize(uri => {
+    const own = waysTo.get(uri) ?? []
+    if (own.length === 0 && !project.isTaken(pathOf(uri))) return undefined
+    const [first = '', ...others] = new Set(own.map(one => one.namespace))
+    return {
+      isPatch: project.isPatch(pathOf(uri)),
+      namespace: others.length === 0 ? first : '',
+      labels: own[0]?.labels.filter(added => own.every(({ labels }) => labels.includes(added))) ?? [],
+      accounts: [...new Set(own.map(one => one.accounts))],
+    }
+  })
+}
+
+/** The objects of a file for the cluster of editor features. Policies keep their selectors, because edits are made to them. */
+export function withKustomizeUse(file: SourceFile, use: KustomizeUse | undefined, reuse: Reuse) {
+  if (!use) return file.objects().map(object => object.memo(withoutUse))
+  const change = reuse(`use ${file.uri}`, [use], () =>
+    memoizeByObject((written: KubernetesObject) => {
+      const object = kustomized(written, use)
+      const isLabeled = use.labels.length > 0 && object.kind !== 'NetworkPolicy'
+      return isLabeled ? createObject({ ...object, root: withLabels(object.root, object.kind, use.labels) }) : object
+    }),
+  )
+  return file.objects().map(change)
+}
+
+const withoutUse = (object: KubernetesObject): KubernetesObject => kustomized(object, undefined)

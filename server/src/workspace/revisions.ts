@@ -1,0 +1,111 @@
+/**
+ * Counts the changes that lead to a snapshot, so that an editor only checks a document again if something has changed that
+ * its problems can depend on. Without this, a keystroke in a file of 1,000 policies takes more than ten times as long.
+ */
+import type { Analyzer } from '../analyzers/analyzer.ts'
+import { analyzers } from '../analyzers/index.ts'
+import { memoizeByObject } from '../base/memoize.ts'
+import { EMPTY_PART } from '../cluster/cluster.ts'
+import { canDiffer } from '../objects/object.ts'
+import type { SourceDocument } from '../objects/source-documents.ts'
+import { PLACEHOLDER } from '../yaml/placeholder.ts'
+import { hasSameContent } from '../yaml/same-content.ts'
+import { type Cluster, type ClusterReader, partitionOf, partOf } from './cluster.ts'
+import { labelsOf } from './combinations.ts'
+import { mayHaveDeployer } from './kustomize/deployers.ts'
+import { isKustomization } from './kustomize/kustomization.ts'
+import type { Project } from './kustomize/project.ts'
+import { nameOf } from './kustomize/resource.ts'
+import { objectsIn, type SourceFile } from './source-file.ts'
+
+export interface Revisions {
+  /** The number of changes of values. Comments and formatting do not count. */
+  latest: number
+  /** The latest change that can affect every object: of a workload or Service, or of what kustomize builds. */
+  ofAll: number
+  /** The latest change of a policy, by its analyzer and partition. */
+  ofPartition: ReadonlyMap<string, number>
+  /** The same object as long as no object is added, removed or renamed, and no kustomization or patch changes. */
+  structure: object
+}
+
+export const firstRevisions = (): Revisions => ({ latest: 0, ofAll: 0, ofPartition: new Map(), structure: {} })
+
+export interface FileChange {
+  before: SourceFile | undefined
+  after: SourceFile | undefined
+}
+
+/** `project` is that before the change. */
+export function revise(old: Revisions, change: FileChange, project: () => Project, reader: ClusterReader): Revisions {
+  const latest = old.latest + 1
+  const { before, after } = change
+  if (!before || !after) return { ...old, latest, ofAll: latest, structure: {} }
+  const { gone, come } = changedDocuments(before.documents(), after.documents())
+  const isPatch = project().isPatch(after.path)
+  const structureOf = (all: readonly SourceDocument[]) =>
+    all.map(one => (isPatch ? textOf(one) : outlineOf(one))).join()
+  const structure = structureOf(gone) === structureOf(come) ? old.structure : {}
+  const isSame = gone.length === come.length && gone.every((one, i) => haveSameValues(one, come[i]))
+  if (isSame && structure === old.structure) return old
+  const changed = [...gone, ...come]
+  const objects = changed.flatMap(objectsIn)
+  const concernsAll =
+    !project().isPlain(after.path) ||
+    changed.some(one => mayHaveDeployer(textOf(one))) ||
+    objects.some(object => partOf(object) !== EMPTY_PART)
+  const partitions = objects.flatMap(object => {
+    const policy = reader.policyOf(object)
+    return policy ? [[partitionName(policy.analyzer, partitionOf(policy)), latest] as const] : []
+  })
+  const ofPartition = new Map([...old.ofPartition, ...partitions])
+  return { latest, ofAll: concernsAll ? latest : old.ofAll, ofPartition, structure }
+}
+
+const textOf = ({ document }: SourceDocument): string => document.document.text
+
+const haveSameValues = (a: SourceDocument, b: SourceDocument | undefined): boolean =>
+  b !== undefined && hasSameContent(a.document.document, b.document.document)
+
+/** What decides which deployments there are, and which can share a cluster. */
+const outlineOf = memoizeByObject((source: SourceDocument): string =>
+  isKustomization(source.uri) || mayHaveDeployer(textOf(source))
+    ? textOf(source)
+    : JSON.stringify(
+        objectsIn(source).map(one => [one.apiVersion, one.kind, nameOf(one), labelsOf(one), canDiffer(one)]),
+      ),
+)
+
+/** The changed documents between the unchanged ones at the start and the end. */
+function changedDocuments(before: readonly SourceDocument[], after: readonly SourceDocument[]) {
+  const shorter = Math.min(before.length, after.length)
+  let head = 0
+  while (head < shorter && before[head] === after[head]) head++
+  let tail = 0
+  while (tail < shorter - head && before.at(-1 - tail) === after.at(-1 - tail)) tail++
+  return { gone: before.slice(head, before.length - tail), come: after.slice(head, after.length - tail) }
+}
+
+const partitionName = ({ id }: Analyzer, key: string): string => `${id} ${key}`
+
+/** Returns a function that gives the latest change that can affect the problems of a document in a plain file. */
+export function createRevisionFinder(reader: ClusterReader) {
+  const dependenciesOf = memoizeByObject((source: SourceDocument) => {
+    const objects = objectsIn(source)
+    const own = objects.flatMap(object => reader.policyOf(object) ?? []).map(one => ({ ...one, key: partitionOf(one) }))
+    const ofWorkloads = objects
+      .flatMap(object => partOf(object).workloads)
+      .flatMap(({ namespace: key }) => analyzers.flatMap(analyzer => (analyzer.checkWorkload ? { analyzer, key } : [])))
+    // An object whose namespace is missing or a template value can be in any partition.
+    const names = [...own, ...ofWorkloads].flatMap(({ analyzer, key }) =>
+      [key, 'default', PLACEHOLDER].map(one => partitionName(analyzer, one)),
+    )
+    return { partitions: [...new Set(names)], ofWorkloads }
+  })
+  return (source: SourceDocument, { latest, ofAll, ofPartition }: Revisions, written: () => Cluster): number => {
+    const { partitions, ofWorkloads } = dependenciesOf(source)
+    // That a namespace has no policy is only reported if others have one.
+    if (ofWorkloads.some(({ analyzer, key }) => written().deployed(analyzer).partition(key).length === 0)) return latest
+    return partitions.reduce((most, name) => Math.max(most, ofPartition.get(name) ?? 0), ofAll)
+  }
+}

@@ -1,0 +1,51 @@
+import { mapTask, type Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Assumption, Scenario } from './scenario.ts'
+
+/** Something to ask each cluster. */
+export interface Question<T> {
+  ask(cluster: Cluster): Task<T>
+  isSame(a: T, b: T): boolean
+  /** How much an answer tells: one for which a policy decides weighs more than a default. */
+  weightOf(value: T): number
+  decidingObjects(value: T): readonly KubernetesObject[]
+}
+
+export interface Answer<T> {
+  value: T
+  /** Under which the value is right; none if all clusters agree. */
+  assumptions: readonly Assumption[]
+  /** The different answers of cases that are equally likely, each with its own assumptions. */
+  alternatives: readonly Answer<T>[]
+  /** The values of all clusters. */
+  values: readonly T[]
+}
+
+/** Asks every cluster of a scenario. This is the only function that compares their answers. */
+export function* across<T>(scenario: Scenario, question: Question<T>): Task<Answer<T>> {
+  if ('cluster' in scenario) {
+    const value = yield* question.ask(scenario.cluster)
+    return { value, assumptions: [], alternatives: [], values: [value] }
+  }
+  const { cases, isRanked, untried } = scenario
+  const answers = yield* mapTask(cases, one => across(one.scenario(), question))
+  const isSame = (a: Answer<T>, b: Answer<T>) =>
+    a === b || (isDefinite(a) === isDefinite(b) && question.isSame(a.value, b.value))
+  const assumed = (answer: Answer<T>): Answer<T> => {
+    const other = answers.findIndex(one => !isSame(one, answer))
+    const added =
+      other < 0 ? untried : cases[answers.indexOf(answer)]?.assume(other, () => question.decidingObjects(answer.value))
+    return { ...answer, assumptions: [added ?? [], answer.assumptions].flat() }
+  }
+  const [first, last] = [answers[0], answers.at(-1)] as [Answer<T>, Answer<T>]
+  const weightOf = (answer: Answer<T>) => question.weightOf(answer.value) + (isDefinite(answer) ? 0.5 : 0)
+  const shown = isRanked
+    ? answers.reduce((best, one) => (weightOf(one) > weightOf(best) ? one : best))
+    : (answers.find(one => !isSame(one, last)) ?? first)
+  const distinct = [shown]
+  for (const one of isRanked ? answers : []) if (!distinct.some(known => isSame(known, one))) distinct.push(one)
+  return { ...assumed(shown), alternatives: distinct.slice(1).map(assumed), values: answers.flatMap(one => one.values) }
+}
+
+const isDefinite = ({ assumptions }: Answer<unknown>): boolean => assumptions.length === 0

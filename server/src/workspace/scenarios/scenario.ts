@@ -1,0 +1,28 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { Cluster } from '../cluster.ts'
+
+/** Something that the files do not decide. */
+export interface Assumption {
+  /** What an answer depends on: "whether overlays/prod is applied". */
+  reason: string
+  /** The case in which the answer is right: "overlays/prod is applied". */
+  condition: string
+}
+
+/** One cluster that the files can describe, or a choice between several. */
+export type Scenario = { cluster: Cluster } | Choice
+
+export interface Choice {
+  /** Without `isRanked`, the most likely case comes first, and the last one is what is left if nothing is assumed. */
+  cases: readonly Case[]
+  /** No case is more likely than another, so the answer with the highest weight is shown. */
+  isRanked?: boolean
+  /** There are too many cases to list, so even an answer on which these agree is only right under this assumption. */
+  untried?: Assumption
+}
+
+export interface Case {
+  scenario(): Scenario
+  /** What leads to this case and not to the other one, which is given by its index. */
+  assume(other: number, deciding: () => readonly KubernetesObject[]): Assumption
+}

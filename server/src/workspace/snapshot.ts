@@ -1,0 +1,115 @@
+import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
+import { createMemo, memoizeByObject, once } from '../base/memoize.ts'
+import { createReuse, type Reuse } from '../base/reuse.ts'
+import { onceTask, runSync, type Task } from '../base/task.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import type { SourceDocument } from '../objects/source-documents.ts'
+import type { YamlDocument } from '../yaml/document.ts'
+import { type Cluster, type ClusterReader, createClusterReader } from './cluster.ts'
+import { createNamer, type Deployments, findDeployments } from './deployments.ts'
+import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
+import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
+import { type Project, readProject } from './kustomize/project.ts'
+import { createRevisionFinder, firstRevisions, type Revisions, revise } from './revisions.ts'
+import type { SourceFile } from './source-file.ts'
+
+/** The files at one moment. It is immutable, and the only way to get the objects of several files. */
+export interface Snapshot {
+  /** By URI. */
+  files: ReadonlyMap<string, SourceFile>
+  /** The snapshot with other files; undefined removes one. It shares everything that they do not affect. */
+  withFiles(changed: Iterable<readonly [uri: string, file: SourceFile | undefined]>): Snapshot
+  /** What is applied. Problems and answers are about these. */
+  deployments(): Task<Deployments>
+  /**
+   * All objects with the names in their files, for features that edit or navigate text, and for files that are not
+   * applied to a cluster. They have the namespace and the labels on which all overlays agree.
+   */
+  written(): Cluster
+  writtenObjects(): readonly KubernetesObject[]
+  findKustomizeUse: FindKustomizeUse
+  project(): Project
+  /** The name of a deployment, or of a part of one, by its path. */
+  nameOf(path: string): string
+  /** undefined if the file does not have this document (any more). */
+  sourceDocument(uri: string, document: YamlDocument): SourceDocument | undefined
+  revisions: Revisions
+  /** The latest change that can affect the problems that depend on other objects. */
+  revisionOf(source: SourceDocument): number
+  reader: ClusterReader
+  /** Computes a value once for this snapshot. */
+  memo<T>(work: (snapshot: Snapshot) => T): T
+}
+
+export interface SnapshotSettings extends DetectionSettings {
+  /** The folders of the kustomizations that are deployed. Default: those that no other one takes in. */
+  overlays?: readonly string[] | undefined
+}
+
+/** What all snapshots share that follow from one another. */
+interface Lineage {
+  settings: SnapshotSettings
+  reader: ClusterReader
+  reuse: Reuse
+  findRevision: ReturnType<typeof createRevisionFinder>
+}
+
+export function createSnapshot(files: readonly SourceFile[], settings: SnapshotSettings = {}): Snapshot {
+  const reader = createClusterReader(settings)
+  const lineage = { settings, reader, reuse: createReuse(), findRevision: createRevisionFinder(reader) }
+  return snapshotOf(new Map(files.map(file => [file.uri, file])), firstRevisions(), lineage)
+}
+
+const sourcesByDocument = memoizeByObject(
+  (file: SourceFile) => new Map(file.documents().map(source => [source.document.document, source])),
+)
+
+function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
+  const { settings, reader, reuse, findRevision } = lineage
+  const project = once(() => readProject([...files.values()], settings.overlays))
+  const deployments = onceTask(() => findDeployments(project(), revisions.structure, reuse))
+  const uses = once(() =>
+    reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(deployments()))),
+  )
+  const writtenObjects = once(() =>
+    [...files.values()].flatMap(file => withKustomizeUse(file, uses()(file.uri), reuse)),
+  )
+  const namer = once(() => createNamer(Array.from(files.values(), ({ path }) => path)))
+  const snapshot: Snapshot = {
+    files,
+    withFiles: changed => withFiles(snapshot, changed, lineage),
+    deployments,
+    written: once(() => reader.read(writtenObjects(), 'written', reuse)),
+    writtenObjects,
+    findKustomizeUse: uri => uses()(uri),
+    project,
+    nameOf: path => namer()(path),
+    sourceDocument(uri, document) {
+      const file = files.get(uri)
+      return file && sourcesByDocument(file).get(document)
+    },
+    revisions,
+    revisionOf: source =>
+      project().isPlain(files.get(source.uri)?.path ?? '')
+        ? findRevision(source, revisions, snapshot.written)
+        : revisions.latest,
+    reader,
+    memo: work => memo(work),
+  }
+  const memo = createMemo(snapshot)
+  return snapshot
+}
+
+function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']>[0], lineage: Lineage): Snapshot {
+  const files = new Map(snapshot.files)
+  let { revisions } = snapshot
+  for (const [uri, after] of changed) {
+    const before = files.get(uri)
+    if (before !== after) revisions = revise(revisions, { before, after }, snapshot.project, lineage.reader)
+    if (after) files.set(uri, after)
+    else files.delete(uri)
+  }
+  // The order of the files decides between equal objects, and must not depend on the order of the changes.
+  const isAdded = [...files.keys()].some(uri => !snapshot.files.has(uri))
+  return snapshotOf(isAdded ? new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1))) : files, revisions, lineage)
+}

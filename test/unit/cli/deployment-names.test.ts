@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import { explained } from '../../../client/src/explain/explained.ts'
+import { treeRowsOf } from '../../../client/src/explain/nodes.ts'
+import { holdersPage, permissionsPage } from '../../../client/src/permissions/page.ts'
+import { explanationFormats } from '../../../server/src/cli/formats/explanation.ts'
+import { holdersText, permissionsText } from '../../../server/src/cli/formats/permissions.ts'
+import type { View } from '../../../server/src/cli/report.ts'
+import { explain, permissions, reach, whoMay } from '../../../server/src/index.ts'
+import { formatReach } from '../../../server/src/output/connections/formats.ts'
+
+const text = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: admins}
+roleRef: {kind: ClusterRole, name: cluster-admin}
+subjects: [{kind: User, name: alice}]
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: web, namespace: shop}
+`
+const files = [{ uri: 'all.yaml', text }]
+const request = { user: 'alice', verb: 'list', resource: 'pods' }
+const view = { color: true } as View
+const dim = (line: string) => `\u001b[2m${line}\u001b[22m`
+
+function textsFor(deployments: string[]): string[] {
+  const explanations = explain(files, request).map(one => ({ ...one, deployments }))
+  return [
+    explanationFormats.text({ request, explanations }, view),
+    permissionsText({ ...permissions(files, request), deployments }, view),
+    holdersText({ ...whoMay(files, request), deployments }, request, view),
+    formatReach({ ...reach(files), deployments }, 'text', dim),
+  ]
+}
+
+test('texts end with one dimmed line that names the deployments, if there are any', () => {
+  for (const text of textsFor(['dev', 'prod'])) assert(text.endsWith(`${dim('Deployments: dev, prod')}\n`), text)
+  for (const text of textsFor([])) assert.doesNotMatch(text, /Deployment/)
+})
+
+test('pages and the tree name the deployment', () => {
+  const deployments = ['<prod>']
+  const note = /<li>Deployment: &lt;prod&gt;<\/li>/
+  assert.match(permissionsPage('', { ...permissions(files, request), deployments }, 'n'), note)
+  assert.match(holdersPage('', { ...whoMay(files, request), deployments }, 'n'), note)
+  const explanations = explain(files, request).map(one => ({ ...one, deployments, engine: 'RBAC' }))
+  const result = { deciding: 0, request: [], answers: [{ title: '', explanations }] }
+  const [root] = treeRowsOf(explained({ request: '', uri: 'all.yaml' }, result))
+  assert.equal(root?.children[0]?.children.at(-1)?.description, 'Deployment: <prod>')
+})

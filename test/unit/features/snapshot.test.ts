@@ -1,0 +1,160 @@
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
+import { check } from '../../../server/src/index.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
+import { editedFile } from '../../../server/src/workspace/source-file.ts'
+import type { StreamDocument, YamlDocument, YamlStream } from '../../../server/src/yaml/document.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { randomFrom } from '../../random.ts'
+import { editStream, streamText } from '../../stream.ts'
+
+const policy = (name: string, namespace: string, app: string, ingress: string) =>
+  `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: ${name}, namespace: ${namespace}}\nspec:\n  podSelector: {matchLabels: {app: ${app}}}\n  policyTypes: [Ingress]\n  ingress: ${ingress}\n`
+
+const pod = (namespace: string, app: string) =>
+  `apiVersion: v1\nkind: Pod\nmetadata: {name: ${app}, namespace: ${namespace}, labels: {app: ${app}}}\nspec: {containers: [{name: main, ports: [{containerPort: 80}]}]}\n`
+
+const APPS = ['web', 'api']
+const NAMESPACES = ['shop', 'db']
+
+/** Documents that change what is said about one another. */
+const DOCUMENTS = [
+  ...NAMESPACES.flatMap(namespace => APPS.map(app => pod(namespace, app))),
+  ...NAMESPACES.flatMap(namespace =>
+    APPS.flatMap(app => ['[]', '[{}]'].map(rules => policy(`p-${app}`, namespace, app, rules))),
+  ),
+  'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: x}\n',
+  '# nothing\n',
+]
+
+/** What they say depends on the namespace of others, and on whether they are patches. */
+const BOUND = [
+  'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web}\n',
+  'apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRoleBinding\nmetadata: {name: web}\nsubjects: [{kind: ServiceAccount, name: web, namespace: shop}]\n',
+]
+const KUSTOMIZATIONS = [
+  '',
+  'resources: [0.yaml, 1.yaml]\nnamespace: shop\n',
+  'resources: [0.yaml]\nnamespace: db\npatches: [{path: 1.yaml}, {path: 2.yaml}]\n',
+]
+
+/** What is said of a text, in words that do not depend on the place of a document. */
+const said = (problems: readonly { rule: string; path: string; message: string }[]) =>
+  problems.map(({ rule, path, message }) => `${rule} ${path} ${message}`)
+
+/** The latest snapshot of a series of edits. */
+function openEditor() {
+  let snapshot = createSnapshot([])
+  return {
+    put(uri: string, stream: YamlStream | undefined) {
+      snapshot = snapshot.withFiles([[uri, stream && editedFile(uri, stream)]])
+    },
+    problemsOf: (uri: string, at: StreamDocument) => checkDocument(uri, at, { snapshot }),
+    stateOf(document: YamlDocument): number {
+      const [source] = [...snapshot.files.keys()].flatMap(uri => snapshot.sourceDocument(uri, document) ?? [])
+      assert.ok(source)
+      return snapshot.revisionOf(source)
+    },
+  }
+}
+
+const saidInEditor = (editor: ReturnType<typeof openEditor>, streams: ReadonlyMap<string, YamlStream>) =>
+  [...streams].flatMap(([uri, { documents }]) => documents.flatMap(at => said(editor.problemsOf(uri, at))))
+
+const saidAfresh = (streams: ReadonlyMap<string, YamlStream>) =>
+  said(check([...streams].map(([uri, stream]) => ({ uri, text: streamText(stream) }))))
+
+test('After any changes of any texts, the problems are the same as when all files are read again', () => {
+  const random = randomFrom(7)
+  const editor = openEditor()
+  const streams = new Map<string, YamlStream>()
+  for (let round = 0; round < 150; round++) {
+    const uri = `file:///${random(4)}.yaml`
+    const text = Array.from({ length: random(4) }, () => DOCUMENTS[random(DOCUMENTS.length)]).join('---\n')
+    const stream = text === '' ? undefined : parseStream(text)
+    editor.put(uri, stream)
+    if (stream) streams.set(uri, stream)
+    else streams.delete(uri)
+    const inOrder = new Map([...streams].sort(([a], [b]) => (a < b ? -1 : 1)))
+    assert.deepEqual(saidInEditor(editor, inOrder), saidAfresh(inOrder))
+  }
+})
+
+test('The same holds for files that kustomizations take in', () => {
+  const random = randomFrom(5)
+  const editor = openEditor()
+  const streams = new Map<string, YamlStream>()
+  const documents = [...DOCUMENTS, ...BOUND, ...BOUND, ...BOUND]
+  for (let round = 0; round < 150; round++) {
+    const isOther = random(4) === 0
+    const uri = `file:///${isOther ? 'kustomization' : random(3)}.yaml`
+    const texts = isOther ? KUSTOMIZATIONS : documents
+    const stream = parseStream(texts[random(texts.length)] ?? '')
+    editor.put(uri, stream)
+    streams.set(uri, stream)
+    const inOrder = new Map([...streams].sort(([a], [b]) => (a < b ? -1 : 1)))
+    assert.deepEqual(saidInEditor(editor, inOrder), saidAfresh(inOrder))
+  }
+})
+
+test('As long as the state of a document stays the same, the same is said about it', () => {
+  const random = randomFrom(11)
+  const editor = openEditor()
+  const streams = new Map(['a', 'b', 'c'].map(uri => [uri, parseStream('')]))
+  for (const [uri, stream] of streams) editor.put(uri, stream)
+  const before = new Map<YamlDocument, { state: number; said: string[] }>()
+  let kept = 0
+  for (let round = 0; round < 150; round++) {
+    const uri = 'abc'[random(3)] ?? ''
+    const text = DOCUMENTS[random(DOCUMENTS.length)] ?? ''
+    const old = streams.get(uri) ?? parseStream('')
+    const length = streamText(old).length
+    const isLong = old.documents.length > 4
+    const stream = editStream(old, { start: isLong ? 0 : length, end: length, newText: isLong ? text : `---\n${text}` })
+    streams.set(uri, stream)
+    editor.put(uri, stream)
+    for (const [uri, { documents }] of streams) {
+      for (const at of documents) {
+        const now = {
+          state: editor.stateOf(at.document),
+          said: said(editor.problemsOf(uri, at)),
+        }
+        const then = before.get(at.document)
+        if (then?.state === now.state) {
+          assert.deepEqual(now.said, then.said)
+          kept++
+        }
+        before.set(at.document, now)
+      }
+    }
+  }
+  assert.ok(kept > 100)
+})
+
+test('A comment or other formatting does not change the state of related documents, and a value does', () => {
+  const editor = openEditor()
+  const [web = '', api = ''] = APPS.map(app => policy(app, 'shop', app, '[]'))
+  const stream = parseStream(`${web}---\n${api}`)
+  const neighbour = stream.documents[1]?.document as YamlDocument
+  const stateAfter = (newWeb: string): number => {
+    editor.put('file:///a.yaml', editStream(stream, { start: 0, end: web.length, newText: newWeb }))
+    return editor.stateOf(neighbour)
+  }
+  const state = stateAfter(web)
+  assert.equal(stateAfter(`# why\n${web.replace('name: web', 'name:   "web"')}`), state)
+  assert.notEqual(stateAfter(web.replace('name: web', 'name: other')), state)
+})
+
+test('A policy is checked again after a change of one without a namespace, which may be applied next to it', () => {
+  const editor = openEditor()
+  const own = parseStream(policy('a', 'shop', 'web', '[]'))
+  editor.put('own.yaml', own)
+  const stateAfter = (namespace: string) => {
+    editor.put('other.yaml', parseStream(policy('b', namespace, 'api', '[]')))
+    return own.documents.map(({ document }) => editor.stateOf(document))
+  }
+  const before = stateAfter('db')
+  assert.deepEqual(stateAfter('ci'), before)
+  assert.notDeepEqual(stateAfter('""'), before)
+})

@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict'
+import { it } from 'vitest'
+import { runSync } from '../../../server/src/base/task.ts'
+import { explainInput } from '../../../server/src/features/query/explain.ts'
+import { listConnections } from '../../../server/src/features/query/reach.ts'
+import { openWorkspace } from '../../../server/src/index.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
+import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+
+const REQUEST = 'shop/web -> shop/db 5432'
+const policy = (ingress: string) =>
+  `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: db, namespace: shop}\nspec: {podSelector: {}, ingress: ${ingress}}\n`
+const DENY = { uri: 'base/policy.yaml', text: policy('[]') }
+
+it('withFile changes, adds and removes a file, and leaves the workspace as it is', () => {
+  const workspace = openWorkspace([DENY])
+  const all = [
+    workspace.withFile(DENY.uri, policy('[{}]')),
+    workspace.withFile('base/other.yaml', policy('[{}]').replace('name: db', 'name: other')),
+    workspace.withFile(DENY.uri, undefined),
+    workspace,
+  ]
+  assert.deepEqual(
+    all.map(one => one.explain(REQUEST)[0]?.verdict.split(' ')[0]),
+    ['Allowed', 'Allowed', undefined, 'Denied'],
+  )
+})
+
+it('An invalid request has a problem, and one to which no policy applies does not', () => {
+  const workspace = openWorkspace([])
+  const [invalid, unanswered] = [workspace.explain('shop/web -> shop/db 99999'), workspace.explain(REQUEST)]
+  assert.deepEqual([invalid.length, unanswered.length, unanswered.problem], [0, 0, undefined])
+  assert.match(invalid.problem?.message ?? '', /65535/)
+})
+
+it('An answer names its deployments, and a problem the overlays that have it', () => {
+  const patch = `patches: [{target: {name: db}, patch: '[{op: add, path: /spec/ingress/-, value: {ports: [{port: 0}]}}]'}]`
+  const files = [
+    DENY,
+    { uri: 'base/kustomization.yaml', text: 'resources: [policy.yaml]' },
+    { uri: 'prod/kustomization.yaml', text: 'resources: [../base]' },
+    { uri: 'test/kustomization.yaml', text: `resources: [../base]\n${patch}` },
+  ]
+  assert.deepEqual(openWorkspace(files, { overlays: ['prod'] }).explain(REQUEST)[0]?.deployments, ['prod'])
+  const [problem, ...others] = openWorkspace(files).check()
+  assert.deepEqual([problem?.uri, problem?.range.start.line, others], ['test/kustomization.yaml', 1, []])
+  const broken = openWorkspace(files).withFile(DENY.uri, policy('{}').replace('ingress: {}', 'policyTypes: [In]'))
+  const repaired = `resources: [../base]\npatches: [{target: {name: db}, patch: '[{op: remove, path: /spec/policyTypes}]'}]`
+  assert.match(broken.withFile('prod/kustomization.yaml', repaired).check()[0]?.message ?? '', /Only in test\.$/)
+})
+
+it('A question does not parse a file that cannot matter to it', () => {
+  const dashboard = fileOfText({ uri: 'base/dashboard.json', text: '{"title": "Pods", "panels": []}' })
+  const unparsed = { ...dashboard, stream: () => assert.fail('parsed'), documents: () => assert.fail('parsed') }
+  const snapshot = createSnapshot([fileOfText(DENY), unparsed])
+  assert.equal(explainInput(REQUEST, snapshot, {}).length, 1)
+  runSync(listConnections(snapshot, {}))
+  assert.deepEqual(dashboard.objects(), [])
+})
+
+it('An overlay can end with a slash, and an unknown one is a problem', () => {
+  const files = [DENY, { uri: 'base/kustomization.yaml', text: 'resources: [policy.yaml]' }]
+  assert.deepEqual(openWorkspace(files, { overlays: ['base/'] }).explain(REQUEST)[0]?.deployments, ['base'])
+  assert.match(openWorkspace(files, { overlays: ['bsae'] }).check()[0]?.message ?? '', /"bsae" has no kustomization/)
+})
+
+it('An answer is not definite if a kustomization takes in itself', () => {
+  const [answer] = openWorkspace([
+    DENY,
+    { uri: 'base/kustomization.yaml', text: 'resources: [policy.yaml, ../base]' },
+  ]).explain(REQUEST)
+  assert.match(answer?.verdict ?? '', /^Denied if .*takes in itself/)
+})

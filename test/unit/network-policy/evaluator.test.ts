@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict'
+import { readdirSync, readFileSync } from 'node:fs'
+import fc from 'fast-check'
+import { describe, it } from 'vitest'
+import {
+  differenceOf,
+  EVERY_PORT,
+  everyPort,
+  includesPort,
+  intersectionOf,
+  type PortSet,
+  PROTOCOLS,
+  reasonsAt,
+  unionOf,
+} from '../../../server/src/analyzers/network-policy/evaluate/port-set.ts'
+import { decideByTiers, type Tier, verdictAt } from '../../../server/src/analyzers/network-policy/evaluate/tiers.ts'
+
+describe('There is one evaluator of connections', () => {
+  const folder = new URL('../../../server/src/analyzers/network-policy/', import.meta.url)
+  const filesWith = (pattern: RegExp): string[] =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .map(name => name.replaceAll('\\', '/'))
+      .filter(name => name.endsWith('.ts') && pattern.test(readFileSync(new URL(name, folder), 'utf8')))
+      .sort()
+
+  it('one function decides which policies select a pod', () => {
+    assert.deepEqual(filesWith(/\b(?:selects|matchSelector)\([\w.]*policy\.podSelector/), ['evaluate/selection.ts'])
+    assert.deepEqual(filesWith(/\.candidates\(/), ['evaluate/selection.ts'])
+  })
+
+  it('one function decides whether a peer matches', () => {
+    assert.deepEqual(filesWith(/(?<!function )\bmatchSelector\(/), ['evaluate/peer.ts', 'evaluate/selection.ts'])
+  })
+
+  it('explain and reach compare no labels themselves, except to word a cause and to find the pods of a Service', () => {
+    const own = filesWith(/\b(?:selects|meets)\(/).filter(name => /^(?:explain|reach)\//.test(name))
+    assert.deepEqual(own, ['explain/peer-result.ts', 'explain/resolve-ends.ts', 'explain/trace/peer-words.ts'])
+  })
+})
+
+it('Union, intersection and difference of port sets are right for each port, with its reasons', () => {
+  const number = fc.constantFrom(1, 2, 80, 81, 65535)
+  const range = fc
+    .tuple(fc.constantFrom(...PROTOCOLS), number, number, fc.nat(2))
+    .map(([protocol, a, b, reason]) => ({ protocol, first: Math.min(a, b), last: Math.max(a, b), reasons: [reason] }))
+  const ports = PROTOCOLS.flatMap(protocol => [1, 2, 3, 79, 80, 81, 82, 65535].map(port => ({ protocol, port })))
+  fc.assert(
+    fc.property(fc.array(range), fc.array(range), (first, second) => {
+      const [a, b] = [unionOf(first), unionOf(second)]
+      for (const port of ports) {
+        const [inA, inB] = [reasonsAt(a, port), reasonsAt(b, port)]
+        assert.deepEqual(inA, [...new Set(reasonsAt(first, port))])
+        assert.deepEqual(reasonsAt(intersectionOf(a, b), port), inA.length && inB.length ? [...inA, ...inB] : [])
+        assert.deepEqual(reasonsAt(differenceOf(a, b), port), inB.length ? [] : inA)
+        assert(a.filter(one => includesPort(one, port)).length <= 1)
+      }
+    }),
+  )
+})
+
+it('A tier decides only about the ports that the tiers before it pass on', () => {
+  const tcp = (port: number): PortSet<never> => [{ protocol: 'TCP', first: port, last: port, reasons: [] }]
+  const tierOf = (mayAllow: PortSet<never>, mayDeny: PortSet<never>): Tier => ({
+    select: () => [],
+    decide: () => ({ mayAllow, mayDeny, mayPass: differenceOf(EVERY_PORT, unionOf([...mayAllow, ...mayDeny])) }),
+  })
+  const verdicts = (...tiers: Tier[]) => {
+    const decision = decideByTiers(tiers.map(tier => ({ tier, policies: [], matched: [] })))
+    return [1, 2, 3, 4].map(port => verdictAt(decision, { protocol: 'TCP', port }))
+  }
+  const [first, second] = [tierOf(tcp(1), tcp(2)), tierOf(unionOf([...tcp(2), ...tcp(3)]), tcp(1))]
+  assert.deepEqual(verdicts(first, second), ['allowed', 'denied', 'allowed', 'allowed'])
+  assert.deepEqual(verdicts(first, second, tierOf([], everyPort())), ['allowed', 'denied', 'allowed', 'denied'])
+})
