@@ -8,11 +8,13 @@ import {
   type TraceStep,
 } from '../../server/src/index.ts'
 import { requestTitle } from '../../server/src/request/format-request.ts'
-import { filesOf } from '../../server/src/workspace/request-files.ts'
+import { requestFilesOf } from '../../server/src/workspace/request-files.ts'
+import { createSnapshot } from '../../server/src/workspace/snapshot.ts'
+import { fileOfText } from '../../server/src/workspace/source-file.ts'
 
 /** A line for each answer, and their steps. A kubectl command can send several requests. */
 export function answerTo(request: string, file: SourceText): { verdicts: string[]; steps: TraceStep[] } {
-  const parsed = parseRequest(request, filesOf([file]))
+  const parsed = parseRequest(request, requestFilesOf(createSnapshot([fileOfText(file)])))
   if ('problem' in parsed) return { verdicts: [parsed.problem.message], steps: [] }
   const answers = parsed.requests.map(one => ({ request: one, explanations: explain([file], one) }))
   const { deciding, text } = overall(answers, parsed.main)

@@ -6,6 +6,7 @@ import type { Analyzer } from '../analyzers/analyzer.ts'
 import { analyzers } from '../analyzers/index.ts'
 import { memoizeByObject } from '../base/memoize.ts'
 import { EMPTY_PART } from '../cluster/cluster.ts'
+import { isWorkload } from '../cluster/pod-places.ts'
 import { canDiffer } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
@@ -72,7 +73,13 @@ const outlineOf = memoizeByObject((source: SourceDocument): string =>
   isKustomization(source.uri) || mayHaveDeployer(textOf(source))
     ? textOf(source)
     : JSON.stringify(
-        objectsIn(source).map(one => [one.apiVersion, one.kind, nameOf(one), labelsOf(one), canDiffer(one)]),
+        objectsIn(source).map(one => [
+          one.apiVersion,
+          one.kind,
+          nameOf(one),
+          one.kind === 'Namespace' ? labelsOf(one) : isWorkload(one),
+          canDiffer(one),
+        ]),
       ),
 )
 
