@@ -93,7 +93,7 @@ export function readProject(all: readonly SourceFile[], chosen?: readonly string
   }
 }
 
-/** Kustomizations that only take in each other have no root, so one of them stands for it. */
+/** Kustomizations that only take in each other have no root, so the first one is used as the root. */
 function withCycles(roots: readonly Kustomization[], byFolder: ReadonlyMap<string, Kustomization>): Kustomization[] {
   const reached = new Set<Kustomization>()
   return [...roots, ...byFolder.values()].filter(root => {
