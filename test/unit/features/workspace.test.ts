@@ -71,3 +71,12 @@ it('An answer is not definite if a kustomization takes in itself', () => {
   ]).explain(REQUEST)
   assert.match(answer?.verdict ?? '', /^Denied if .*takes in itself/)
 })
+
+it('Files without roles get an RBAC answer, unless an audit policy answers', () => {
+  const workspace = openWorkspace([
+    { uri: 'shop.yaml', text: 'apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}' },
+  ])
+  const audited = workspace.withFile('audit.yaml', 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None}]')
+  const kinds = [workspace, audited].map(one => one.explain('get pods -n shop').map(({ kind }) => kind))
+  assert.deepEqual(kinds, [['rbac'], ['audit-policy']])
+})

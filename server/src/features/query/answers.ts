@@ -43,7 +43,12 @@ export function* answersTo(request: Request, snapshot: Snapshot, options: Answer
   const found = yield* mapTask(asked, analyzer =>
     (analyzer.partitionKey ? askDeployments : askAlone)(request, analyzer, snapshot, options),
   )
-  return found.flat()
+  // Next to an audit policy, "denied" is only of interest if the files have anything about RBAC.
+  const isAudited = found.some(([first]) => first?.kind === 'audit-policy')
+  const hasObjects = (analyzer: Analyzer) => snapshot.written().deployed(analyzer).objects.length > 0
+  return asked.flatMap((analyzer, i) =>
+    isAudited && analyzer.partitionKey && !hasObjects(analyzer) ? [] : (found[i] ?? []),
+  )
 }
 
 function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
