@@ -44,9 +44,10 @@ export function assertFixes(text: string, before: readonly Problem[], problem: P
   const after = problemsOf(fixed)
   assertReadable(text, fixed, name)
   assert.ok(!remains(problem, before, after), `${name}: the problem remains`)
-  // A syntax error hides what the API server rejects elsewhere, so only the changed lines have to be right.
+  // A syntax error or a missing "---" hides what the API server rejects elsewhere, so only the changed lines have to be right.
   const isCaused = ({ range }: Problem) =>
-    problem.rule !== 'yaml/syntax' || fix.edits.some(edit => edit.range.start.line === range.start.line)
+    !['yaml/syntax', 'yaml/duplicate-key'].includes(problem.rule) ||
+    fix.edits.some(edit => edit.range.start.line === range.start.line)
   const isRejected = after.some(one => isServerError(one) && isCaused(one))
   assert.ok(before.some(isServerError) || !isRejected, `${name}: the API server rejects the fixed text`)
 }

@@ -1,3 +1,4 @@
+import { memoizeByObject } from '../../base/memoize.ts'
 import { selectsAllNamespaces, withNameLabel } from '../../cluster/read-namespace.ts'
 import { type Cidr, parseCidr } from '../../kubernetes/cidr.ts'
 import { cidrSet, contains } from '../../kubernetes/cidr-set.ts'
@@ -70,15 +71,18 @@ export function coversSelector(wide: LabelSelector, narrow: LabelSelector): bool
 const signature = ({ key, operator, values }: LabelSelector['matchExpressions'][number]): string =>
   JSON.stringify([key, operator, [...values].sort()])
 
+/** Each rule is compared with every other one, so 700 rules would take many seconds without this. */
+const rangesOf = memoizeByObject(({ cidr, except }: IPBlock) => {
+  const exceptions = except.map(text => parseCidr(text))
+  return { network: parseCidr(cidr), exceptions, excepted: cidrSet(exceptions.filter(one => one !== undefined)) }
+})
+
 function coversBlock(wide: IPBlock, narrow: IPBlock): boolean {
-  const [outer, inner] = [parseCidr(wide.cidr), parseCidr(narrow.cidr)]
+  const { network: outer, exceptions } = rangesOf(wide)
+  const { network: inner, excepted } = rangesOf(narrow)
   if (!outer || !inner || !contains(outer, inner)) return false
-  const network = cidrSet([inner])
-  const excepted = cidrSet(narrow.except.flatMap(text => parseCidr(text) ?? []))
-  return wide.except.every(text => {
-    const exception = parseCidr(text)
-    return exception !== undefined && (!network.overlaps(exception) || excepted.containsCidr(exception))
-  })
+  // Two networks only overlap if one contains the other.
+  return exceptions.every(one => one && (!(contains(inner, one) || contains(one, inner)) || excepted.containsCidr(one)))
 }
 
 /** Tells whether an ipBlock includes a whole range. The block is read once, for as many ranges as are asked about. */

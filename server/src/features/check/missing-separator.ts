@@ -10,9 +10,7 @@ import type { Entry } from '../../yaml/tree.ts'
 export function missingSeparatorFindings(document: YamlDocument): Finding[] {
   const root = deref(document.root)
   if (root?.type !== 'mapping' || root.flow) return []
-  const objects = splitAtRepeatedKey(root.entries).filter(
-    keys => hasText(keys.get('apiVersion')) && hasText(keys.get('kind')),
-  )
+  const objects = splitAtRepeatedKey(root.entries).filter(keys => keys.has('apiVersion') && keys.has('kind'))
   if (objects.length < 2) return []
   // The document can start within a condition, so that it only has the "else".
   const branchAt = branchesIn(document.template ? document.text : '', ['if'])
@@ -26,8 +24,6 @@ export function missingSeparatorFindings(document: YamlDocument): Finding[] {
       : []
   })
 }
-
-const hasText = (entry: Entry | undefined): boolean => entry?.value.type === 'scalar' && entry.value.text !== ''
 
 function splitAtRepeatedKey(entries: readonly Entry[]): Map<string, Entry>[] {
   const groups: Map<string, Entry>[] = []
