@@ -1,12 +1,27 @@
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
 import { coversSelector } from '../covers.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
-import { rulesForDirection } from '../model.ts'
+import { type Direction, rulesForDirection } from '../model.ts'
 import { DIRECTIONS, directionPlace } from '../parts.ts'
 import { hasSameNamespaceCode } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
+
+/** The policies with a rule that allows everything. Thousands of policies can have the same selector, and so share the search. */
+const allowingAll = memoizeByObject((lookup: PolicyContext['lookup']) =>
+  memoize((key: string) => {
+    const [type, namespace, labels] = JSON.parse(key) as [Direction, string, [string, string][]]
+    return lookup
+      .policies(namespace, new Map(labels))
+      .filter(({ policy }) =>
+        rulesForDirection(policy, type).some(
+          ({ peers, ports, incomplete }) => !incomplete && peers.length + ports.length === 0,
+        ),
+      )
+  }),
+)
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/deny-expected',
@@ -43,18 +58,15 @@ policyTypes: [Ingress]`),
     if (policy.incomplete) return
     for (const type of DIRECTIONS) {
       if (!isolates(policy, type) || rulesForDirection(policy, type).length > 0) continue
-      const by = lookup
-        .policies(namespaceOf(policy), policy.podSelector.matchLabels)
-        .find(
-          other =>
-            rulesForDirection(other.policy, type).some(
-              ({ peers, ports, incomplete }) => !incomplete && peers.length + ports.length === 0,
-            ) &&
-            isOtherPolicy(target, other) &&
-            hasSameNamespaceCode(target.object, other.object) &&
-            isolates(other.policy, type) &&
-            coversSelector(other.policy.podSelector, policy.podSelector),
-        )
+      const by = allowingAll(lookup)(
+        JSON.stringify([type, namespaceOf(policy), [...policy.podSelector.matchLabels]]),
+      ).find(
+        other =>
+          isOtherPolicy(target, other) &&
+          hasSameNamespaceCode(target.object, other.object) &&
+          isolates(other.policy, type) &&
+          coversSelector(other.policy.podSelector, policy.podSelector),
+      )
       if (!by) continue
       const related = [{ at: directionPlace(by.policy, type), message: 'This policy allows it.', object: by.object }]
       report('undone', directionPlace(policy, type), { by: by.title, direction: type.toLowerCase() }, { related })
