@@ -46,7 +46,7 @@ export function assertFixes(text: string, before: readonly Problem[], problem: P
   assert.ok(!remains(problem, before, after), `${name}: the problem remains`)
   // A syntax error or a missing "---" hides what the API server rejects elsewhere, so only the changed lines have to be right.
   const isCaused = ({ range }: Problem) =>
-    !['yaml/syntax', 'yaml/duplicate-key'].includes(problem.rule) ||
+    !(problem.rule === 'yaml/syntax' || fix.title === 'Add "---"') ||
     fix.edits.some(edit => edit.range.start.line === range.start.line)
   const isRejected = after.some(one => isServerError(one) && isCaused(one))
   assert.ok(before.some(isServerError) || !isRejected, `${name}: the API server rejects the fixed text`)
