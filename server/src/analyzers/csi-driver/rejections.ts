@@ -10,7 +10,7 @@ import {
   DEFAULT_TOKEN,
   FS_GROUP_POLICIES,
   LIFECYCLE_MODES,
-  MAX_TOKEN_LENGTH,
+  LONGEST_TOKEN,
   SHORTEST_TOKEN,
   SHORTEST_UPDATE_PERIOD,
 } from './words.ts'
@@ -45,7 +45,7 @@ function messageOf(error: PlainError): string {
     case 'expiration-range':
       return error.seconds < SHORTEST_TOKEN
         ? `${REJECTS}: a token must be valid for at least ${SHORTEST_TOKEN} seconds, not ${error.seconds}.`
-        : `${REJECTS}: a token can be valid for at most ${MAX_TOKEN_LENGTH} seconds (2^32).`
+        : `${REJECTS}: a token can be valid for at most ${LONGEST_TOKEN} seconds (2^32).`
     case 'in-secrets-without-requests':
       return `${REJECTS}: serviceAccountTokenInSecrets needs tokenRequests, whether it is ${error.value} or ${!error.value}.`
   }
@@ -69,7 +69,7 @@ function fixesFor(error: PlainError, driver: CsiDriver): FixPlan[] {
       ]
     case 'expiration-range':
       return [
-        replaceValueFix(error, error.seconds < SHORTEST_TOKEN ? SHORTEST_TOKEN : MAX_TOKEN_LENGTH),
+        replaceValueFix(error, error.seconds < SHORTEST_TOKEN ? SHORTEST_TOKEN : LONGEST_TOKEN),
         replaceValueFix(error, DEFAULT_TOKEN, false),
       ]
     case 'in-secrets-without-requests':

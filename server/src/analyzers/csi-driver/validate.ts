@@ -6,13 +6,7 @@ import type { DriverError, ErrorOf } from './faults.ts'
 import { type Serving, withoutCleared } from './gated-fields.ts'
 import { type CsiDriver, fieldPath, type TokenRequest } from './model.ts'
 import { validateChanges } from './validate-changes.ts'
-import {
-  FS_GROUP_POLICIES,
-  LIFECYCLE_MODES,
-  MAX_TOKEN_LENGTH,
-  SHORTEST_TOKEN,
-  SHORTEST_UPDATE_PERIOD,
-} from './words.ts'
+import { FS_GROUP_POLICIES, LIFECYCLE_MODES, LONGEST_TOKEN, SHORTEST_TOKEN, SHORTEST_UPDATE_PERIOD } from './words.ts'
 
 /**
  * validateCSIDriverSpec and ValidateCSIDriverUpdate of pkg/apis/storage/validation/validation.go, after the strategy
@@ -73,7 +67,7 @@ function tokenErrors({ tokenRequests }: CsiDriver): DriverError[] {
 
 function expirationErrors(request: TokenRequest): ErrorOf<'expiration-range'>[] {
   const { expirationSeconds: seconds, index } = request
-  if (seconds === undefined || (seconds >= SHORTEST_TOKEN && seconds <= MAX_TOKEN_LENGTH)) return []
+  if (seconds === undefined || (seconds >= SHORTEST_TOKEN && seconds <= LONGEST_TOKEN)) return []
   const detail =
     seconds < SHORTEST_TOKEN
       ? 'may not specify a duration less than 10 minutes'

@@ -17,7 +17,7 @@ export const FS_GROUP_POLICIES: readonly string[] = Object.keys(FS_GROUP_WORDS).
 
 /** How many seconds a token can be valid. */
 export const SHORTEST_TOKEN = 600
-export const MAX_TOKEN_LENGTH = 2 ** 32
+export const LONGEST_TOKEN = 2 ** 32
 /** What the kubelet requests if expirationSeconds is unset. */
 export const DEFAULT_TOKEN = 3600
 
