@@ -1,0 +1,83 @@
+/** What goes into the rendering of a chart, and what comes out. Paths are those of a snapshot's files. */
+import type { Path } from '../yaml/path.ts'
+import type { Node, Span } from '../yaml/tree.ts'
+
+/** One version of a file. It is the same object until the file changes, so what is parsed from it can be kept. */
+export interface ChartFile {
+  path: string
+  text(): string
+  /** The content of an archive. */
+  bytes?: Uint8Array | undefined
+}
+
+/** The files of a repository. */
+export interface ChartFiles {
+  at(path: string): ChartFile | undefined
+  /** Those in a folder and in its subfolders; "" is the top. */
+  below(folder: string): readonly ChartFile[]
+  /** Each Chart.yaml. */
+  charts(): readonly ChartFile[]
+}
+
+/** Where something is written: offsets in the text of a file. A file in an archive is represented by its dependency in Chart.yaml. */
+export interface Origin extends Span {
+  file: ChartFile
+}
+
+/** Values from the user. */
+export type ValuesLayer =
+  | { file: ChartFile }
+  /** The values in an object, such as a HelmRelease. `at` is a path below `root`. */
+  | { root: Node; originOf(at: Path): Origin | undefined }
+  /** The argument of --set, or with `isString` of --set-string. */
+  | { set: string; isString?: boolean }
+
+/** An installation of a chart. */
+export interface Release {
+  name: string
+  namespace: string
+  /** "1.34" */
+  kubernetesVersion: string
+  /** The lowest first. They come after values.yaml. */
+  values: readonly ValuesLayer[]
+  /** Files that replace values.yaml, as Flux's "valuesFiles" do. */
+  defaults?: readonly ChartFile[] | undefined
+}
+
+/** What one template prints, or a file in crds/. */
+export interface Output {
+  /** The template. */
+  origin: Origin
+  /** Random values and certificates are `PLACEHOLDER`. */
+  text: string
+  /**
+   * Where a part of `text` within one line is written: the same characters if they are literal text of a template, the
+   * key or value in a values file if `toYaml` printed them, and otherwise the action that printed them.
+   */
+  originOf(span: Span): Origin
+  /** All files that `originOf` can return. */
+  files: ReadonlySet<ChartFile>
+}
+
+/** Something that is not rendered. */
+export interface RenderingGap {
+  origin: Origin
+  /** Without the place: 'the function "toToml" is not supported', "no chart redis 20.x is in these files". */
+  reason: string
+  /** A template fails as it does in Helm, it uses what is not supported here, or a dependency is missing. */
+  cause: 'failure' | 'unsupported' | 'dependency'
+  /** The text of the template whose output is missing; absent if more than one template is concerned. */
+  template?: string
+  /** The name or alias of a missing dependency. */
+  dependency?: string
+}
+
+export interface Rendering {
+  /** Those that print something. If a template fails, the others are still rendered. */
+  outputs: readonly Output[]
+  gaps: readonly RenderingGap[]
+  /** For each dependency that is taken from elsewhere in the repository: its name and that folder. */
+  borrowed: readonly { name: string; folder: string }[]
+  /** The templates that print nothing, without those that only define. */
+  silent: readonly ChartFile[]
+}
