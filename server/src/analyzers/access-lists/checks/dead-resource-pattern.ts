@@ -1,8 +1,11 @@
+import { resourceFault } from '../../../kubernetes/resource-fault.ts'
 import { isBuiltInGroup, resourceIn } from '../../../kubernetes/resources.ts'
+import type { Minor } from '../../../kubernetes/version.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { correctItemFix } from '../../lists.ts'
 import { defineListCheck, plainName, type ResourceList } from '../access-lists.ts'
+import { servedGroups } from '../dead-groups.ts'
 import { type DeadPattern, deadPattern } from '../dead-pattern.ts'
 
 export const deadResourcePattern = defineListCheck({
@@ -18,7 +21,7 @@ export const deadResourcePattern = defineListCheck({
     star: '"{item}" {matches} nothing: "*" can only replace a whole resource name ({patterns}).',
     characters: '"{item}" {matches} nothing: resource names contain only lowercase letters, digits, "-" and ".".',
   },
-  check({ resources, live, grants }, { report }) {
+  check({ resources, live, grants }, { report, version }) {
     for (const list of resources) {
       list.resources.forEach((item, index) => {
         // An item that could not be read is also empty.
@@ -29,7 +32,10 @@ export const deadResourcePattern = defineListCheck({
         if (grants && dead.why === 'depth' && list.groups.some(group => group !== '*' && !isBuiltInGroup(group))) return
         const instead = dead.why === 'subresources' ? subresourcesFor(list, index) : dead.instead
         const [fix] = correctItemFix({ path, items: list.resources }, index, instead)
-        const fixes = fix ? [{ ...fix, preferred: !grants || isSafe(dead) }] : []
+        const fixes =
+          fix && instead.some(one => canExist(list, one, version))
+            ? [{ ...fix, preferred: !grants || isSafe(dead) }]
+            : []
         // "nodes/metrics" also covers the paths below it.
         const isGranted =
           grants &&
@@ -41,6 +47,12 @@ export const deadResourcePattern = defineListCheck({
     }
   },
 })
+
+/** "namespaces/log/extra" is not repaired by "namespaces/log". */
+function canExist(list: ResourceList, item: string, version: Minor): boolean {
+  const groups = servedGroups(list, version)
+  return groups.length === 0 || groups.some(group => !resourceFault(group, item, version))
+}
 
 /** Whether the fix only writes what is there already. */
 const isSafe = ({ why, instead }: DeadPattern): boolean =>
