@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { readArguments } from '../../server/src/cli/arguments.ts'
 import { DEPLOYMENT_OPTIONS, deploymentSources } from '../../server/src/cli/deployment.ts'
 import { NAMESPACE_OPTION } from '../../server/src/cli/options.ts'
 import type { Deployment } from '../../server/src/config/deployments.ts'
-import type { Reach, Workspace } from '../../server/src/index.ts'
+import type { Reach, SourceText, Workspace } from '../../server/src/index.ts'
 import { allowedPortsInWords } from '../../server/src/output/connections/words.ts'
 import { mainRequest, parseRequest } from '../../server/src/request/parse-request.ts'
 
@@ -126,4 +126,12 @@ function assertReach({ reachedBy, reaches }: Question, found: Reach): void {
     assert.equal(expected, 'no port')
     assert(outside.every(({ verdict }) => found.verdicts[verdict]?.allowed === 'none'))
   }
+}
+
+export function textsIn(path: string, folder: URL): SourceText[] {
+  const at = new URL(path, folder)
+  if (statSync(at).isDirectory()) {
+    return readdirSync(at).flatMap(name => textsIn(path === '.' ? name : `${path}/${name}`, folder))
+  }
+  return /\.ya?ml$/.test(path) ? [{ uri: path, text: readFileSync(at, 'utf8') }] : []
 }

@@ -1,11 +1,10 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, it } from 'vitest'
 import { kustomizationFiles } from '../../server/src/cli/kustomization-files.ts'
-import { openWorkspace, type SourceText } from '../../server/src/index.ts'
+import { openWorkspace } from '../../server/src/index.ts'
 import { PRESETS } from '../../server/src/rules/presets.ts'
 import { readRecording } from '../recordings.ts'
-import { argumentsOf, ask, projects, renderedDeployments } from './project-questions.ts'
+import { argumentsOf, ask, projects, renderedDeployments, textsIn } from './project-questions.ts'
 
 for (const project of projects) {
   describe(`the project ${project.name}`, () => {
@@ -22,12 +21,4 @@ for (const project of projects) {
       })
     }
   })
-}
-
-function textsIn(path: string, folder: URL): SourceText[] {
-  const at = new URL(path, folder)
-  if (statSync(at).isDirectory()) {
-    return readdirSync(at).flatMap(name => textsIn(path === '.' ? name : `${path}/${name}`, folder))
-  }
-  return /\.ya?ml$/.test(path) ? [{ uri: path, text: readFileSync(at, 'utf8') }] : []
 }

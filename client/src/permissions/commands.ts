@@ -76,7 +76,7 @@ const withoutUser = (title: string): string => title.split(' · ')[0] ?? title
 async function askForWho(context: ExtensionContext): Promise<Who | undefined> {
   const text = await window.showInputBox({
     title: l10n.t('Enter a user'),
-    prompt: l10n.t('alice, alice groups dev,ops or system:serviceaccount:shop:web'),
+    prompt: l10n.t('alice, alice groups dev,ops or a service account such as shop/web'),
     value: context.workspaceState.get<string>(LAST, ''),
     validateInput: typed => (readWho(typed) ? undefined : l10n.t('Enter the user first: alice groups dev,ops')),
   })

@@ -7,7 +7,7 @@ import { escapeHtml, notesHtml, pageHtml, partHtml, type SentencePart, tableHtml
 /** What a user can do: one row for each rule, with a link to its line. */
 export function permissionsPage(
   title: string,
-  { groups, permissions, ...notes }: Limited<Permissions>,
+  { groups, permissions, note, ...notes }: Limited<Permissions>,
   nonce: string,
 ): string {
   const rows = permissions.map(one => ({
@@ -22,6 +22,7 @@ export function permissionsPage(
   const table = tableHtml(['Can', 'Where', 'Rule', 'Binding', 'Subject'], rows, 'names')
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
+    note === undefined ? '' : `<p>${escapeHtml(note)}</p>`,
     groups.length > 0 ? `<p class="notes">In the groups ${escapeHtml(groups.join(', '))}.</p>` : '',
     rows.length > 0 ? table : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in these files.</p>`,
     notesHtml(notesOf(notes).map(escapeHtml)),
@@ -32,9 +33,14 @@ export function permissionsPage(
 /** Who can send a request: one row for each subject, with a link to its line. */
 export function holdersPage(title: string, { holders, ...notes }: Limited<Holders>, nonce: string): string {
   const rows = holders.map(one => ({
-    cells: [partHtml(placed(holderName(one), one)), escapeHtml(countRuleFromOne(one.by)), escapeHtml(one.via)],
+    cells: [
+      partHtml(placed(holderName(one), one)),
+      escapeHtml(namespaceInWords(one.grantedIn)),
+      escapeHtml(countRuleFromOne(one.by)),
+      escapeHtml(one.via),
+    ],
   }))
-  const table = tableHtml(['Who', 'Rule', 'Binding'], rows, 'names')
+  const table = tableHtml(['Who', 'Where', 'Rule', 'Binding'], rows, 'names')
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     rows.length > 0 ? table : '<p>No one, according to these files.</p>',

@@ -41,10 +41,11 @@ const namespaceChoice = (namespace: string): ScopeChoice => ({
   scope: { namespace },
 })
 
-/** "shop/Deployment/web" is shown as "shop/web", with its kind next to it. */
+/** "shop/Deployment/web" is shown as "shop/web", and "Deployment/web" as "web", with its kind next to it. */
 function workloadChoice(workload: string): ScopeChoice {
-  const [namespace = '', kind = '', ...name] = workload.split('/')
-  return { label: `${namespace}/${name.join('/')}`, description: kind, scope: { workload } }
+  const parts = workload.split('/')
+  const [kind = ''] = parts.splice(-2, 1)
+  return { label: parts.join('/'), description: kind, scope: { workload } }
 }
 
 /** For the panel's title: "shop", "shop/web". */

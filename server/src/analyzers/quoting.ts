@@ -1,4 +1,5 @@
 import { DISPLAY_LIMITS } from '../base/limits.ts'
+import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import { displayText } from '../yaml/placeholder.ts'
 
 /** A value from a file or request, for lists and traces: quoted only if it could be misread. */
@@ -6,6 +7,10 @@ export function quoteIfNeeded(text: string): string {
   const short = shortened(text)
   return /^[^\s"',:;]+(?::[^\s"',:;]+)*$/.test(short) ? short : JSON.stringify(short)
 }
+
+/** A namespace after "in". */
+export const namespaceName = (namespace: string): string =>
+  namespace === FILES_NAMESPACE ? 'a namespace that the files do not name' : quoteIfNeeded(namespace)
 
 /** A value from a file, for sentences. */
 export const quoteValue = (text: string): string => JSON.stringify(shortened(text))

@@ -88,11 +88,23 @@ export interface AuditEvent {
   responseObject: boolean
 }
 
+/** Ports of one protocol, both ends included. */
+export interface PortRange {
+  protocol: 'TCP' | 'UDP' | 'SCTP'
+  first: number
+  last: number
+}
+
 export interface ConnectionOutcome {
   /** 'depends' if the files do not show enough to tell. */
   allowed: boolean | 'depends'
   /** If it depends: on what, such as "the labels of shop/web-0". Otherwise empty. */
   dependsOn: string[]
+  /**
+   * Only for a request without a port: the ports that are certainly allowed. `allowed` is true if there are any. The other
+   * members and the trace are about one port, which the verdict names if it matters.
+   */
+  ports?: PortRange[]
   egress: 'allowed' | 'denied' | 'depends'
   ingress: 'allowed' | 'denied' | 'depends'
   byPolicies: {

@@ -1,7 +1,10 @@
 import type { RequestProblem } from './request.ts'
 import type { Range } from './text.ts'
 
-/** A user, as authenticated. Without groups, those that the name implies (system:authenticated, …) are used. */
+/**
+ * A user, as authenticated; a service account also as "shop/web", or as "web" if only one namespace has it. Without groups, those
+ * that the name implies (system:authenticated, …) are used.
+ */
 export interface Who {
   user: string
   groups?: string[]
@@ -13,6 +16,8 @@ export interface Permissions {
   groups: string[]
   /** One entry for each rule and binding, in the order in which RBAC checks them. */
   permissions: Permission[]
+  /** Why the user may not be the one that was meant: no file has this service account, or several namespaces have its name. */
+  note?: string
   /** What every cluster grants to the user: "Group system:authenticated has ClusterRole system:basic-user". */
   byDefault: string[]
   /**
@@ -46,7 +51,7 @@ export interface Permission extends PlaceInFile {
   via: string
 }
 
-/** Everyone who can send a request, regardless of its user. */
+/** Everyone who can send a request, regardless of its user. A text without a namespace, or the namespace "*", means any. */
 export interface Holders {
   /** One entry for each subject and binding. */
   holders: Holder[]
@@ -66,6 +71,8 @@ export interface Holder extends PlaceInFile {
   name: string
   /** The namespace of a ServiceAccount; "" for others, and if it is the unknown namespace of the files. */
   namespace: string
+  /** The namespace where the binding grants it; "" for all namespaces, null for one that the files do not name. */
+  grantedIn: string | null
   by: string
   via: string
 }

@@ -1,8 +1,11 @@
-import type { ExplainOptions } from './explanation.ts'
+import type { ExplainOptions, PortRange } from './explanation.ts'
 import type { Range } from './text.ts'
 
 export interface ReachOptions extends ExplainOptions {
-  /** Only connections of one workload: "shop/web", "shop/Deployment/web"; or of a namespace: "shop/*". */
+  /**
+   * Only connections of one workload: "shop/web", "shop/Deployment/web"; or of a namespace: "shop/*". "web" and
+   * "Deployment/web" are the workload with this name in the namespace of the files, or else those in all namespaces.
+   */
   workload?: string
 }
 
@@ -43,6 +46,7 @@ export interface ReachWorkload {
   /** "shop/web", or "shop/Deployment/web" if several kinds have the same name. */
   title: string
   kind: string
+  /** "" if the files do not name it. */
   namespace: string
   name: string
   /** Ends with the same number are in one namespace, and all policies treat them the same. */
@@ -88,10 +92,7 @@ export interface ReachVerdict {
   ingress: ReachSide
 }
 
-export interface ReachPorts {
-  protocol: 'TCP' | 'UDP' | 'SCTP'
-  first: number
-  last: number
+export interface ReachPorts extends PortRange {
   /** The rules that allow these ports, on both sides; empty if no policy selects either pod. */
   rules: number[]
 }

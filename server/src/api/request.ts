@@ -28,8 +28,10 @@ export interface ApiRequest {
 export interface Connection {
   from: End
   to: End
-  protocol: 'TCP' | 'UDP' | 'SCTP'
-  port: number
+  /** Default: TCP if there is a port, otherwise all. */
+  protocol?: 'TCP' | 'UDP' | 'SCTP'
+  /** Without a port, the answer lists those that are allowed. */
+  port?: number
 }
 
 /**

@@ -16,7 +16,7 @@ import { parseStream } from '../yaml/stream.ts'
 import { readArguments } from './arguments.ts'
 import { readBaseline } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, isRendered, requireInput, withDeployment } from './deployment.ts'
+import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, isRendered, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { type FileGroup, type FilesToCheck, optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from './formats/index.ts'
@@ -40,7 +40,7 @@ import { type TextFile, writeText } from './text-file.ts'
 
 const HELP = `whichrule check: find problems in Kubernetes policy files.
 
-Usage: whichrule check [OPTIONS] PATH…
+Usage: whichrule check [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
@@ -106,12 +106,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
       .flatMap(name => choiceOption('preset', name, PRESETS) ?? []),
     as: choiceOption('as', values.as, ['audit-policy'] as const),
   }
-  requireInput('check', positionals, values)
   if (values.fix && positionals.includes('-')) throw new CommandError('--fix cannot be used with standard input.')
   if (isRendered(values) && (values.fix || values.baseline?.startsWith('git:')))
     throw new CommandError('--fix and --baseline git:REV cannot be used with rendered manifests.')
   if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
-  const workload = await readFilesToCheck(positionals, terminal, values, given)
+  const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
   const presets = workload.groups.flatMap(group => optionsOf(group, given).presets ?? [])
   const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
   const files = workload.groups.flatMap(group => group.files)

@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import { formatShortList } from '../analyzers/quoting.ts'
 import type { SourceText } from '../api/text.ts'
 import { acceptedPolicyOf, coverage as coverageOf, policyIn } from '../features/query/coverage.ts'
 import { GAPS, limitsInWords } from '../features/query/coverage-rows.ts'
@@ -15,10 +16,11 @@ import type { TextFile } from './text-file.ts'
 
 const HELP = `whichrule coverage: show what an audit policy logs.
 
-Usage: whichrule coverage [OPTIONS] POLICY
+Usage: whichrule coverage [OPTIONS] [POLICY]
 
 Lists security-relevant operations, such as reading Secrets or running commands in pods, with the level at
-which they are logged and the rule that decides. POLICY is a file, or - for standard input.
+which they are logged and the rule that decides. POLICY is a file, a folder with one audit policy, or - for
+standard input. The default is the current folder.
 
 Options:
   --baseline OLD|git:REV     Also list how the requests that are logged differ from an earlier version of the
@@ -54,9 +56,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const format = choiceOption('format', values.format, COVERAGE_FORMATS) ?? 'text'
   const engine = choiceOption('sql', values.sql, ENGINES)
   // The shell replaces a pattern after --log by several words.
-  const [policy, ...words] = positionals
+  const [policy = '.', ...words] = positionals
   const logs = values.log && [...values.log, ...words]
-  if (policy === undefined || (words.length > 0 && !logs)) {
+  if (words.length > 0 && !logs) {
     throw new CommandError('coverage needs one POLICY, or - for standard input.')
   }
   if (policy === '-' && logs?.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
@@ -101,9 +103,14 @@ async function oldVersion(file: TextFile, baseline: string, terminal: Terminal):
 async function readPolicy(path: string, version: string | undefined, terminal: Terminal) {
   const given = { kubernetesVersion: oneVersion(version, 'coverage') }
   const { groups } = await readFilesToCheck([path], terminal, {}, given)
-  const [group] = groups
-  const [file, ...others] = group?.files ?? []
-  if (!group || !file || others.length > 0) throw new CommandError('coverage needs one file, not a folder.')
+  const all = groups.flatMap(group => group.files.map(file => ({ group, file })))
+  const policies = all.length > 1 ? all.filter(({ file }) => policyIn(file)) : all
+  if (!policies[0]) throw new CommandError(`${path}: no audit policy in these files.`)
+  if (policies.length > 1) {
+    const names = formatShortList(policies.map(({ file }) => file.uri))
+    throw new CommandError(`coverage needs one POLICY, but there are several: ${names}.`)
+  }
+  const { group, file } = policies[0]
   if (group.config?.problems.some(({ severity }) => severity === 'error')) {
     terminal.err(
       `whichrule: ${group.config.uri} has mistakes, so operations can be missing. whichrule check shows them.`,

@@ -50,11 +50,9 @@ const namesDeployment = ({ kustomize, helm, context }: DeploymentValues): boolea
 /** Whether another program prints the objects. */
 export const isRendered = (values: DeploymentValues): boolean => deploymentSources(values).length > 0
 
-/** A command needs a PATH, or something to render. */
-export function requireInput(command: string, paths: readonly string[], values: DeploymentValues): void {
-  if (paths.length === 0 && !namesDeployment(values))
-    throw new CommandError(`${command} needs a PATH, or - for standard input.`)
-}
+/** Without a PATH, a command reads the current folder, unless an option names its input. */
+export const pathsOrDefault = (paths: readonly string[], values: DeploymentValues = {}): readonly string[] =>
+  paths.length === 0 && !namesDeployment(values) ? ['.'] : paths
 
 /** The options that --deployment means, in the configuration above the current folder. Others override them. */
 export function withDeployment<V extends DeploymentValues>(values: V, { cwd, fail }: Terminal): V {

@@ -10,7 +10,7 @@ import {
   DEPLOYMENT_HELP,
   DEPLOYMENT_OPTIONS,
   type DeploymentValues,
-  requireInput,
+  pathsOrDefault,
   withDeployment,
 } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
@@ -30,18 +30,18 @@ import {
   oneVersion,
   VERSION_HELP,
 } from './options.ts'
-import { type RequestContext, type RequestLine, requestLines } from './requests.ts'
+import { type RequestContext, type RequestLine, requestLines, splitRequest } from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule explain: see which rule matches a request, and why the others do not.
 
-Usage: whichrule explain --request TEXT [OPTIONS] PATH…
-       whichrule explain --requests FILE.jsonl|- [OPTIONS] PATH…
+Usage: whichrule explain REQUEST [OPTIONS] [PATH…]
+       whichrule explain --requests FILE.jsonl|- [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
 Options:
-  --request TEXT             The request, as one line or as a document. Can be repeated.
+  --request TEXT             The same as REQUEST: one line in quotes, or a document. Can be repeated.
   --requests FILE|-          A file with one request per line, or - for standard input. Invalid
                              lines are reported on stderr and skipped.
   --format FORMAT            ${EXPLANATION_FORMATS.join(', ')} (one line for each request). Default: text.
@@ -57,7 +57,8 @@ Forms of a request (docs/requests.md lists all):
   get pods/log web-0 -n shop --as alice --as-group dev
   kubectl logs web-0 -n shop, kubectl auth can-i get pods -n shop --as alice
   {"verb": "get", "resource": "pods", "subresource": "log", "name": "web-0", "namespace": "shop", "user": "alice"}
-  shop/web -> db/postgres TCP 5432, 10.0.0.7 -> shop/(app=web) TCP 80
+  list secrets -n shop --as shop/web (a service account)
+  web -> postgres (lists the ports), shop/web -> db/postgres TCP 5432, 10.0.0.7 -> shop/(app=web) TCP 80
   the text of an error with status 403: User "alice" cannot get resource "pods" in API group "" …
   an audit Event, a SubjectAccessReview or an AdmissionReview, as YAML or JSON
 
@@ -65,7 +66,8 @@ Exit status: 0 every request was answered, 1 the files contain no policy for at 
 2 the command failed, a file could not be read, or a line of --requests is invalid.
 
 Examples:
-  whichrule explain --request 'kubectl delete pod web-0 -n shop' audit-policy.yaml
+  whichrule explain 'web -> postgres 5432'
+  whichrule explain 'kubectl delete pod web-0 -n shop' audit-policy.yaml
   whichrule explain --requests audit.log --format json audit-policy.yaml
 `
 
@@ -82,7 +84,9 @@ export const explainCommand: Command = { name: 'explain', summary: 'see which ru
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const { values: typed, positionals } = readArguments(args, OPTIONS)
-  const values = withDeployment(typed, terminal)
+  const isAsked = (typed.request ?? typed.requests) !== undefined
+  const { request, paths } = isAsked ? { paths: positionals } : splitRequest(positionals, terminal.cwd)
+  const values = withDeployment({ ...typed, ...(request !== undefined && { request: [request] }) }, terminal)
   const format = choiceOption('format', values.format, EXPLANATION_FORMATS) ?? 'text'
   const options = {
     kubernetesVersion: oneVersion(values['kubernetes-version'], 'explain'),
@@ -90,8 +94,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     bucketPermission: bucketOption(values['bucket-permission']),
     namespace: namespaceOption(values.namespace),
   }
-  requireSource(values, positionals)
-  const { answer, ...context } = await createAnswers(positionals, values, options, terminal)
+  requireSource(values, paths)
+  const { answer, ...context } = await createAnswers(pathsOrDefault(paths, values), values, options, terminal)
   const source = requestSource(values, context, terminal)
   let status: ExitStatus = 0
   let between = ''
@@ -112,9 +116,8 @@ type ExplainArguments = DeploymentValues & { request?: string[]; requests?: stri
 
 function requireSource(values: ExplainArguments, paths: readonly string[]): void {
   const { request, requests } = values
-  requireInput('explain', paths, values)
   if ((request === undefined) === (requests === undefined)) {
-    throw new CommandError('explain needs either --request TEXT or --requests FILE.')
+    throw new CommandError(`explain needs either a request in quotes, such as 'get pods -n shop', or --requests FILE.`)
   }
   if (requests === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
 }
@@ -131,7 +134,7 @@ const requestSource = (
 function readRequest(text: string, { files, namespace }: RequestContext): RequestLine {
   const parsed = parseRequest(text, files, namespace)
   if ('problem' in parsed) {
-    throw new CommandError(`--request: ${parsed.problem.message}`, requestExcerpt(text, parsed.problem))
+    throw new CommandError(parsed.problem.message, requestExcerpt(text, parsed.problem))
   }
   return { number: 1, main: undefined, ...parsed, problem: undefined }
 }
@@ -145,7 +148,7 @@ function requestExcerpt(text: string, { offset }: RequestProblem): string {
 
 /** Everything that is in the files and can answer, ready for many requests. */
 async function createAnswers(
-  paths: string[],
+  paths: readonly string[],
   deployment: DeploymentValues,
   options: ExplainOptions,
   terminal: Terminal,

@@ -22,7 +22,7 @@ export const STDIN_URI = '<stdin>'
 
 export const PATHS_HELP = `A PATH is a file, a folder (all *.yaml, *.yml and *.json in it, and templates such as *.yaml.j2 and
 *.yaml.tmpl; not in .git and node_modules), a glob in quotes ('policies/**/*.yaml'), or - for standard
-input. Files over 1 MB are only read if PATH names them.`
+input. The default is the current folder. Files over 1 MB are only read if PATH names them.`
 
 /** The files that the command line names, without repetition, in the order of the arguments. */
 export function findFiles(words: readonly string[], cwd: string): InputFile[] {

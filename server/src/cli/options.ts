@@ -14,7 +14,7 @@ import { CommandError } from './command.ts'
 import type { Terminal } from './terminal.ts'
 
 /** Options of check, explain, permissions and reach. */
-export const NAMESPACE_OPTION = { namespace: { type: 'string' } } as const
+export const NAMESPACE_OPTION = { namespace: { type: 'string', short: 'n' } } as const
 
 /** Options of check, explain and reach. */
 export const CLUSTER_OPTIONS = {
@@ -26,7 +26,7 @@ export const CLUSTER_OPTIONS = {
 /** Options of check and explain. */
 export const BUCKET_OPTIONS = { 'bucket-permission': { type: 'string', multiple: true } } as const
 
-export const NAMESPACE_HELP = `  --namespace NS             The namespace of objects and requests without one, as for kubectl apply -n NS.
+export const NAMESPACE_HELP = `  --namespace NS, -n NS      The namespace of objects and requests without one, as for kubectl apply -n NS.
                              Default: the configured one, otherwise unknown.`
 
 export const VERSION_HELP = `  --kubernetes-version V     The target Kubernetes version, ${KNOWN_VERSIONS}. Default: the

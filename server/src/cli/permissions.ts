@@ -2,35 +2,37 @@ import type { ExplainOptions } from '../api/explanation.ts'
 import type { Holder } from '../api/permissions.ts'
 import { runSync } from '../base/task.ts'
 import { listHolders, listPermissions } from '../features/query/permissions.ts'
+import { ANY_NAMESPACE } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { requestFilesOf } from '../workspace/request-files.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { readArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, requireInput, withDeployment } from './deployment.ts'
+import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
 import { holdersText, permissionsText } from './formats/permissions.ts'
 import { reportMissingBases } from './gaps.ts'
 import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption } from './options.ts'
+import { splitRequest } from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
 const FORMATS = ['text', 'json'] as const
 
 const HELP = `whichrule permissions: list what a user can do, or who can send a request.
 
-Usage: whichrule permissions --as USER [--as-group GROUP]… [OPTIONS] PATH…
-       whichrule permissions --request TEXT [OPTIONS] PATH…
+Usage: whichrule permissions --as USER [--as-group GROUP]… [OPTIONS] [PATH…]
+       whichrule permissions REQUEST [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
 Options:
-  --as USER                  The user whose permissions to list, such as alice or
-                             system:serviceaccount:shop:web.
+  --as USER                  The user whose permissions to list, such as alice. A service account is
+                             NAMESPACE/NAME, or NAME if only one namespace has it.
   --as-group GROUP           A group of the user. Can be repeated. Default: the groups that the name
                              implies, such as system:authenticated.
-  --request TEXT             List who can send this request. It has the same forms as in explain, and a user in
-                             it is ignored.
+  --request TEXT             The same as REQUEST: list who can send it. It has the same forms as in explain,
+                             and a user in it is ignored. Without a namespace, all namespaces are listed.
 ${NAMESPACE_HELP}
 ${DEPLOYMENT_HELP}
   --format FORMAT            ${FORMATS.join(', ')}. Default: text.
@@ -39,8 +41,9 @@ ${DEPLOYMENT_HELP}
 Exit status: 0 permissions found, 1 none found, 2 the command failed, or a file could not be read.
 
 Examples:
-  whichrule permissions --as system:serviceaccount:shop:web manifests/
-  whichrule permissions --request 'kubectl delete pod web-0 -n shop' manifests/
+  whichrule permissions --as shop/web manifests/
+  whichrule permissions 'get secrets'
+  whichrule permissions 'kubectl delete pod web-0 -n shop' manifests/
 `
 
 const OPTIONS = {
@@ -61,25 +64,22 @@ export const permissionsCommand: Command = {
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const { values: typed, positionals } = readArguments(args, OPTIONS)
+  const isAsked = (typed.request ?? typed.as) !== undefined
+  const { request = typed.request, paths } = isAsked ? { paths: positionals } : splitRequest(positionals, terminal.cwd)
   const values = withDeployment(typed, terminal)
   const format = choiceOption('format', values.format, FORMATS) ?? 'text'
-  requireInput('permissions', positionals, values)
-  if ((values.as === undefined) === (values.request === undefined)) {
-    throw new CommandError('permissions needs either --as USER or --request TEXT.')
+  if ((values.as === undefined) === (request === undefined)) {
+    throw new CommandError(`permissions needs either --as USER or a request in quotes, such as 'get secrets'.`)
   }
   const given = { namespace: namespaceOption(values.namespace) }
-  const { groups, toSources } = await readFilesToCheck(positionals, terminal, values, given)
+  const { groups, toSources } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given)
   reportMissingBases(groups, terminal)
   const options = groups[0] ? optionsOf(groups[0], given) : given
   const snapshot = snapshotOf(groups, options)
-  if (values.request !== undefined) return tellHolders(values.request, snapshot, options, format, terminal)
+  if (request !== undefined) return tellHolders(request, snapshot, options, format, terminal)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   const found = toSources(runSync(listPermissions(who, snapshot, options)))
   await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : permissionsText(found, terminal), format)
-  // Answers name service accounts like this, but for the API server it is the name of another user.
-  if (found.permissions.length === 0 && /^[a-z0-9-]+\/[a-z0-9.-]+$/.test(who.user)) {
-    terminal.err(`whichrule: for the service account, use --as system:serviceaccount:${who.user.replace('/', ':')}.`)
-  }
   return found.permissions.length > 0 ? 0 : 1
 }
 
@@ -90,10 +90,10 @@ async function tellHolders(
   format: (typeof FORMATS)[number],
   terminal: Terminal,
 ): Promise<ExitStatus> {
-  const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace)
-  if ('problem' in parsed) throw new CommandError(`--request: ${parsed.problem.message}`)
+  const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace ?? ANY_NAMESPACE)
+  if ('problem' in parsed) throw new CommandError(parsed.problem.message)
   const request = mainRequest(parsed)
-  if (!request) throw new CommandError('--request: this is not a request to the API server.')
+  if (!request) throw new CommandError('this is not a request to the API server.')
   const found = runSync(listHolders(request, snapshot, options))
   await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : holdersText(found, request, terminal), format)
   // Who asks about "get" usually wants to know who can read the Secret.

@@ -1,12 +1,16 @@
+import { joined } from '../analyzers/quoting.ts'
+import type { Reach } from '../api/reach.ts'
 import { runSync } from '../base/task.ts'
 import { listConnections, listWorkloads, READABLE } from '../features/query/reach.ts'
-import { nearest } from '../kubernetes/nearest.ts'
+import { parseScope } from '../features/query/reach-scope.ts'
+import { nearestOf } from '../kubernetes/nearest.ts'
+import { similarName } from '../kubernetes/similar-name.ts'
 import { titleIn } from '../objects/applied-to.ts'
 import { formatReach, REACH_FORMATS } from '../output/connections/formats.ts'
 import { readArguments } from './arguments.ts'
 import { paintFor } from './color.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, requireInput, withDeployment } from './deployment.ts'
+import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
 import { reportMissingBases } from './gaps.ts'
@@ -24,14 +28,14 @@ import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule reach: list the allowed connections between workloads, with ports and rules.
 
-Usage: whichrule reach [OPTIONS] PATH…
+Usage: whichrule reach [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 All files are treated as one cluster, with its workloads, namespaces and network policies.
 
 Options:
-  --workload NS/NAME         Only connections of this workload. Use NS/KIND/NAME if several have the
-                             same name, and 'NS/*' for all workloads of a namespace.
+  --workload NAME            Only connections of this workload. Use NS/NAME or NS/KIND/NAME if several
+                             have the same name, and 'NS/*' for a whole namespace.
   --format FORMAT            ${REACH_FORMATS.join(', ')}. Default: text.
 ${NAMESPACE_HELP}
 ${DEPLOYMENT_HELP}
@@ -68,20 +72,23 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const values = withDeployment(typed, terminal)
   const { workload } = values
   const format = choiceOption('format', values.format, REACH_FORMATS) ?? 'text'
-  requireInput('reach', positionals, values)
+  if (workload !== undefined && !/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
+    throw new CommandError(`--workload ${workload}: use NAME, NAMESPACE/NAME, NAMESPACE/KIND/NAME or 'NAMESPACE/*'.`)
+  }
   const options = {
     kubernetesVersion: oneVersion(values['kubernetes-version'], 'reach'),
     featureGates: gatesOption(values['feature-gates']),
     namespace: namespaceOption(values.namespace),
   }
-  const { groups, toSources } = await readFilesToCheck(positionals, terminal, values, options)
+  const { groups, toSources } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options)
   reportMissingBases(groups, terminal)
   const settings = groups[0] ? optionsOf(groups[0], options) : options
   const snapshot = snapshotOf(groups, settings)
-  rejectUnknown(listWorkloads(snapshot, settings), workload)
   const mostConnections = format === 'json' ? undefined : READABLE
   const found = toSources(runSync(listConnections(snapshot, { ...settings, workload, mostConnections })))
+  if (workload !== undefined) rejectAmbiguous(found, workload)
   if (found.inScope === 0) {
+    if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload)
     terminal.err('whichrule: no workloads in these files.')
     return 1
   }
@@ -90,22 +97,24 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
 }
 
 /** An unknown name is more likely a typo than a request for an empty answer. */
-function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string | undefined): void {
-  if (workloads.length === 0 || workload === undefined) return
-  if (!/^[^/]+(?:\/[^/]+){0,2}$/.test(workload)) {
-    throw new CommandError(`--workload ${workload}: use NAMESPACE/NAME, NAMESPACE/KIND/NAME or 'NAMESPACE/*'.`)
-  }
-  const names = workloads.flatMap(({ namespace, kind, name }) => [
-    titleIn(namespace, name),
-    titleIn(namespace, `${kind}/${name}`),
-    `${namespace}/*`,
-  ])
-  if (!names.includes(workload)) {
-    throw new CommandError(`no workload ${workload} in these files.${hint(workload, names)}`)
-  }
+function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string): void {
+  if (workloads.length === 0) return
+  const { namespace, name } = parseScope(workload)
+  const found =
+    name === undefined
+      ? nearestOf(namespace ?? '', workloads, one => one.namespace)
+      : (workloads.find(one => one.name === name) ?? similarName({ namespace, name }, workloads))
+  const hint = found ? ` Did you mean ${titleIn(found.namespace, name === undefined ? '*' : found.name)}?` : ''
+  throw new CommandError(`no workload ${workload} in these files.${hint}`)
 }
 
-function hint(name: string, known: readonly string[]): string {
-  const guess = nearest(name, known)
-  return guess === undefined ? '' : ` Did you mean ${guess}?`
+function rejectAmbiguous({ ends, inScope }: Reach, workload: string): void {
+  const named = ends.slice(0, inScope).flatMap(end => (end.type === 'workload' ? end : []))
+  if (new Set(named.map(({ namespace }) => namespace)).size < 2) return
+  throw new CommandError(
+    `several namespaces have a workload ${workload}. Use ${joined(
+      named.map(({ title }) => title),
+      'or',
+    )}.`,
+  )
 }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Request, RequestProblem } from '../api/request.ts'
 import { openRegularFile, systemReason } from '../node/files/read-file.ts'
@@ -22,6 +23,12 @@ export interface RequestContext {
   files: RequestFiles
   /** That of requests without one. */
   namespace: string | undefined
+}
+
+/** Takes the request from the first argument. Every request has a space, an arrow or a brace, and is not the name of a file. */
+export function splitRequest(words: readonly string[], cwd: string): { request?: string; paths: readonly string[] } {
+  const [first = '', ...paths] = words
+  return /\s|->|→|^\{"/.test(first) && !existsSync(resolve(cwd, first)) ? { request: first, paths } : { paths: words }
 }
 
 /** Reads `--requests`: one request per line, in any form. Skips empty lines and lines that start with #. */

@@ -1,6 +1,7 @@
 import { serveText } from '../features/query/as-served.ts'
 import { readArguments } from './arguments.ts'
-import { type Command, CommandError, type ExitStatus } from './command.ts'
+import type { Command, ExitStatus } from './command.ts'
+import { pathsOrDefault } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { optionsOf, readFilesToCheck } from './files-to-check.ts'
 import { servedYaml } from './formats/served.ts'
@@ -9,7 +10,7 @@ import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule served: print objects as the API server stores them.
 
-Usage: whichrule served [OPTIONS] PATH…
+Usage: whichrule served [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
@@ -43,8 +44,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     kubernetesVersion: oneVersion(values['kubernetes-version'], 'served'),
     featureGates: gatesOption(values['feature-gates']),
   }
-  if (positionals.length === 0) throw new CommandError('served needs a PATH, or - for standard input.')
-  const { groups } = await readFilesToCheck(positionals, terminal, {}, options)
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals), terminal, {}, options)
   let printed = 0
   let rejected = 0
   for (const group of groups) {

@@ -13,6 +13,8 @@ export function serviceAccountOf(user: string): { namespace: string; name: strin
   return more.length === 0 && isDns1123Label(namespace) && isDns1123Subdomain(name) ? { namespace, name } : undefined
 }
 
+export const userOfAccount = (namespace: string, name: string): string => `${SERVICE_ACCOUNT}${namespace}:${name}`
+
 /** The groups that a user has because of its name. */
 export function impliedGroups(user: string): string[] {
   if (user === ANONYMOUS) return ['system:unauthenticated']

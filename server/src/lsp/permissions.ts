@@ -5,6 +5,7 @@ import type { Task } from '../base/task.ts'
 import { listHolders, listPermissions } from '../features/query/permissions.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { requestTitle } from '../request/format-request.ts'
+import { ANY_NAMESPACE } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { requestProblem } from '../request/problem.ts'
 import { requestFilesOf } from '../workspace/request-files.ts'
@@ -35,7 +36,8 @@ export const holders = async (text: OpenText, params: unknown) =>
   holdersFrom(await text.session.workspace.whenRead(text.uri), text, params)
 
 function* holdersFrom(snapshot: Snapshot, text: OpenText, params: unknown): Task<HoldersAnswer> {
-  const parsed = parseRequest(textParam(params, 'request'), requestFilesOf(snapshot), text.options.namespace)
+  const { namespace = ANY_NAMESPACE } = text.options
+  const parsed = parseRequest(textParam(params, 'request'), requestFilesOf(snapshot), namespace)
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')

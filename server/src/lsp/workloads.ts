@@ -4,6 +4,7 @@ import {
   workloadAtPosition,
 } from '../features/editor/workload-at-position.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { isObject, positionIn } from './params.ts'
 import type { WorkloadsResult } from './protocol.ts'
 import type { OpenText } from './session.ts'
@@ -12,7 +13,9 @@ import type { OpenText } from './session.ts'
 export async function workloads(text: OpenText, params: unknown): Promise<WorkloadsResult> {
   const snapshot = await text.session.workspace.whenRead(text.uri)
   const all = snapshot.written().manifests.appliedTo(text.options.namespace ?? FILES_NAMESPACE).workloads
-  const namespaces = [...new Set(all.map(({ namespace }) => namespace))].sort()
+  const namespaces = [...new Set(all.map(({ namespace }) => namespace))]
+    .filter(one => one !== FILES_NAMESPACE && !hasPlaceholder(one))
+    .sort()
   const { namespace, workload } = here(text, params)
   const titles = all.map(workloadAddress).sort()
   return {

@@ -13,11 +13,11 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
   words.some(({ text, quoted }) => !quoted && ARROWS.has(text))
 
 /**
- * "FROM -> TO [TCP|UDP|SCTP] PORT", or the protocol after the port. An end is an address, NAMESPACE/POD,
+ * "FROM -> TO [TCP|UDP|SCTP] [PORT]", or the protocol after the port. An end is an address, NAMESPACE/POD,
  * NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods with these
  * labels. A pod, and labels, can be without a namespace.
  */
-export function parseConnectionLine(line: string, words: readonly Word[]): { requests: [Connection] } | Rejected {
+export function parseConnectionLine(words: readonly Word[]): { requests: [Connection] } | Rejected {
   const [from, arrow, to, ...behind] = words
   if (!from || !arrow || !ARROWS.has(arrow.text) || !to) {
     return requestProblem(arrow?.offset ?? from?.offset ?? 0, `Enter a connection such as ${EXAMPLES.connection}.`)
@@ -26,19 +26,19 @@ export function parseConnectionLine(line: string, words: readonly Word[]): { req
   if ('problem' in source) return source
   const target = readEnd(to)
   if ('problem' in target) return target
-  const service = readService(behind, line.length)
+  const service = readService(behind)
   if ('problem' in service) return service
   return { requests: [{ from: source, to: target, ...service }] }
 }
 
-function readService(words: readonly Word[], end: number): Pick<Connection, 'protocol' | 'port'> | Rejected {
+function readService(words: readonly Word[]): Pick<Connection, 'protocol' | 'port'> | Rejected {
   const [first, second] = words
-  if (!first) return requestProblem(end, `A port is missing. Example: ${EXAMPLES.connection}.`)
+  if (!first) return {}
   const before = PROTOCOLS[first.text.toUpperCase()]
   const named = before ?? PROTOCOLS[second?.text.toUpperCase() ?? '']
   const number = before ? second : first
   const odd = words[named ? 2 : 1]
-  if (!number) return requestProblem(end, `A port is missing after "${first.text}". Example: ${EXAMPLES.connection}.`)
+  if (!number) return { protocol: before }
   if (odd)
     return requestProblem(odd.offset, `Unexpected "${odd.text}" after the port. Example: ${EXAMPLES.connection}.`)
   const port = /^\d{1,5}$/.test(number.text) ? Number(number.text) : 0
@@ -133,7 +133,7 @@ const piece = ({ text, offset, quoted }: Word, start: number, end?: number): Wor
 
 /** "shop/web → db/postgres TCP 5432", "10.0.0.7 → shop/(app=web) TCP 80"; can be parsed as a request again. */
 export const formatConnection = ({ from, to, protocol, port }: Connection): string =>
-  `${formatEnd(from)} → ${formatEnd(to)} ${protocol} ${port}`
+  [formatEnd(from), '→', formatEnd(to), protocol ?? (port && 'TCP'), port].filter(Boolean).join(' ')
 
 function formatEnd(end: End): string {
   if ('ip' in end) return end.ip

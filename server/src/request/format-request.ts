@@ -3,7 +3,7 @@ import { impliedGroups } from '../kubernetes/identities.ts'
 import { resourceIn } from '../kubernetes/resources.ts'
 import { formatConnection } from './connection.ts'
 import { formatMount } from './mount.ts'
-import { normalizeRequest, type RequestAttributes } from './normalize.ts'
+import { ANY_NAMESPACE, normalizeRequest, type RequestAttributes } from './normalize.ts'
 
 /** For a sentence: "get pods/log web-0 in shop by alice (dev)", "get /healthz by system:anonymous". */
 export function formatRequest(request: ApiRequest): string {
@@ -37,7 +37,7 @@ const OF_MANY: ReadonlySet<string> = new Set(['list', 'watch', 'deletecollection
 /** The namespace of a request for a Namespace is its own name. */
 function formatPlace({ apiGroup, resource, namespace, name, verb }: RequestAttributes): string {
   if (apiGroup === '' && resource === 'namespaces' && namespace === name) return ''
-  if (namespace !== '') return `in ${namespace}`
+  if (namespace !== '') return `in ${namespace === ANY_NAMESPACE ? 'any namespace' : namespace}`
   return OF_MANY.has(verb) && resourceIn(apiGroup, resource)?.namespaced ? 'in all namespaces' : ''
 }
 

@@ -2,6 +2,9 @@ import type { ApiRequest } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import { DEFAULT_USER, userNamed } from './user.ts'
 
+/** The namespace of a question about who can send a request in any namespace. "" is a request for all at once. */
+export const ANY_NAMESPACE = '*'
+
 /**
  * A complete request: the API server's authorizer attributes when it evaluates the audit policy. Strings that do not apply
  * or were not given are "".

@@ -1,4 +1,5 @@
 import type { ApiRequest, ParsedRequest } from '../api/request.ts'
+import { impliedGroups } from '../kubernetes/identities.ts'
 import { connectionWords, isConnectionLine, parseConnectionLine } from './connection.ts'
 import { isDocument, parseRequestDocuments } from './document/parse.ts'
 import { forbiddenRequests, rejectionIn } from './forbidden.ts'
@@ -6,7 +7,9 @@ import { isHttpLine, parseHttpLine } from './http-line.ts'
 import { parseKubectlLine } from './kubectl/kubectl-line.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
 import { parseMountLine } from './mount.ts'
+import { ANY_NAMESPACE } from './normalize.ts'
 import { EXAMPLES, requestProblem } from './problem.ts'
+import { isDefaultUser, userNamed } from './user.ts'
 import { parseVerbLine } from './verb-line.ts'
 import { type Word, wordsOf } from './words.ts'
 
@@ -42,7 +45,7 @@ function laterLine(text: string, odd: number): ParsedRequest | undefined {
 }
 
 function parseLine(text: string, files: RequestFiles | undefined, namespace: string): ParsedRequest {
-  if (isHttpLine(text)) return parseHttpLine(text)
+  if (isHttpLine(text)) return withAccount(text, parseHttpLine(text), files, namespace)
   const words = wordsOf(text)
   return 'problem' in words
     ? words
@@ -59,6 +62,29 @@ function parseWords(
   if (!first) return requestProblem(0, `Enter a request, for example "${EXAMPLES.verb}" or "${EXAMPLES.http}".`)
   if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, namespace)
   const ends = connectionWords(words)
-  if (isConnectionLine(ends)) return parseConnectionLine(line, ends)
-  return first.text === 'mount' ? parseMountLine(line, words) : parseVerbLine(line, words, namespace, files?.resource)
+  if (isConnectionLine(ends)) return parseConnectionLine(ends)
+  if (first.text === 'mount') return parseMountLine(line, words)
+  return withAccount(line, parseVerbLine(line, words, namespace, files?.resource), files, namespace)
+}
+
+/**
+ * "shop/web" and "web" can be a service account, unless the name is quoted. This is not for kubectl commands, errors and
+ * documents, whose user is what kube-apiserver gets.
+ */
+function withAccount(
+  line: string,
+  parsed: ParsedRequest,
+  files: RequestFiles | undefined,
+  current: string,
+): ParsedRequest {
+  const request = mainRequest(parsed)
+  if (!files || typeof request?.user !== 'string' || isDefaultUser(request)) return parsed
+  const { user: typed, groups = [] } = request
+  const offset = line.lastIndexOf(typed)
+  if (offset < 0 || /["']/.test(line[offset - 1] ?? '') || current === ANY_NAMESPACE) return parsed
+  const { user, doubt } = files.user(typed, request.namespace || current)
+  if (doubt !== undefined) return requestProblem(offset, doubt)
+  if (user === typed) return parsed
+  const hasOwnGroups = groups.join() !== impliedGroups(typed).join()
+  return { requests: [{ ...request, ...userNamed(user, hasOwnGroups ? groups : undefined) }] }
 }

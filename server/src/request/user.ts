@@ -6,6 +6,12 @@ import type { Word } from './words.ts'
 
 export type User = Pick<ApiRequest, 'user' | 'groups'>
 
+/** The user that a typed name means. `doubt` says why it can mean several. */
+export interface MeantUser {
+  user: string
+  doubt?: string
+}
+
 /** The user of a request without one: any authenticated user. */
 export const DEFAULT_USER = 'someone'
 

@@ -9,17 +9,20 @@ import { readerOf } from '../objects/struct-reader.ts'
 import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
+import { meantUser } from './account-names.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 
-/** What a request can refer to. The files are only read if it names one of them, or a resource that is not built in. */
+/** What a request can refer to. The files are only read if it names one of them, a user, or a resource that is not built in. */
 export const requestFilesOf = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
 
-function readRequestFiles({ files, writtenObjects, written }: Snapshot): RequestFiles {
+function readRequestFiles(snapshot: Snapshot): RequestFiles {
+  const { files, writtenObjects, written } = snapshot
   const objectsIn = (file: SourceFile) => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))
   return {
     objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
     resource: resourceFinder(writtenObjects, () => written().manifests.definitions),
+    user: (name, namespace) => meantUser(name, snapshot, namespace),
   }
 }
 

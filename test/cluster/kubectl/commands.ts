@@ -54,7 +54,7 @@ export function predictRequests(command: Command): Prediction {
   const objects = object && [
     { apiGroup: readApiGroup(object), kind: object.kind, labels: {}, namespace: '', ...object.metadata },
   ]
-  const files = { objectsAt: () => objects, resource: () => undefined }
+  const files = { objectsAt: () => objects, resource: () => undefined, user: (user: string) => ({ user }) }
   const parsed = parseRequest(`kubectl ${command.line}`, files, NAMESPACE)
   if ('requests' in parsed) return { ...parsed, requests: parsed.requests.filter(request => 'verb' in request) }
   assert.match(parsed.problem.message, /sends no requests/, `${command.line}: ${parsed.problem.message}`)

@@ -15,7 +15,7 @@ export interface CaseSet {
   cases: ConnectionCase[]
 }
 
-export interface ConnectionCase extends Connection {
+export interface ConnectionCase extends Required<Connection> {
   expect: Omit<Partial<ConnectionOutcome>, 'allowed'> & { allowed: boolean }
   /** Why plugins may differ. */
   undefined?: string[]

@@ -30,7 +30,7 @@ function anyEnd(text: string) {
   assert(request && 'from' in request, text)
   const [suggestion] = suggestConnections(request, cluster, [])
   assert(suggestion)
-  return endpointsOf(suggestion.connection, cluster).from
+  return endpointsOf({ ...suggestion.connection, protocol: 'TCP', port: 1 }, cluster).from
 }
 
 function end(text: string) {

@@ -47,7 +47,11 @@ const isSameSet = (sent: readonly Sent[], requests: readonly Request[]): boolean
 
 for (const { command, requests, also = [], asks } of rows) {
   test(`${command} sends what the real kubectl sends`, () => {
-    const parsed = parseRequest(command, { objectsAt: path => files[path]?.objects, resource: () => undefined })
+    const parsed = parseRequest(command, {
+      objectsAt: path => files[path]?.objects,
+      resource: () => undefined,
+      user: (user: string) => ({ user }),
+    })
     if ('problem' in parsed) return assert.deepEqual(requests, [], parsed.problem.message)
     const right = asks ? [[asks]] : [requests, ...also.map(other => other.requests)]
     // An answer can also contain what is sent in different states of the cluster.

@@ -4,12 +4,13 @@ import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
 import { requestTitle } from '../../request/format-request.ts'
+import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 
 /** What a user can do: one line for each rule, with the namespace, the grant and its place. */
-export function permissionsText({ user, groups, permissions, ...notes }: Permissions, { color }: View): string {
+export function permissionsText({ user, groups, permissions, note, ...notes }: Permissions, { color }: View): string {
   const paint = paintFor(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
   const rows = permissions.map(({ namespace, words, via, by, ...place }) => ({
@@ -17,16 +18,21 @@ export function permissionsText({ user, groups, permissions, ...notes }: Permiss
     where: `${countRuleFromOne(by)}  ${formatLocation(place)}`,
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
-  const none = rows.length === 0 ? [`no ${certain}permissions in these files`] : table(rows, paint)
-  return lines([paint.bold(printable(who)), ...none, ...noteLines(notes, paint)])
+  const none = rows.length === 0 && !note ? [`no ${certain}permissions in these files`] : table(rows, paint)
+  return lines([paint.bold(printable(who)), ...(note ? [printable(note)] : []), ...none, ...noteLines(notes, paint)])
 }
 
 /** Who can send a request: one line for each subject. */
 export function holdersText({ holders, ...notes }: Holders, request: ApiRequest, { color }: View): string {
   const paint = paintFor(color)
   const { user, groups, ...asked } = request
-  const rows = holders.map(({ kind, name, namespace, by, via, ...place }) => ({
-    cells: [`${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`, countRuleFromOne(by), via],
+  const rows = holders.map(({ kind, name, namespace, grantedIn, by, via, ...place }) => ({
+    cells: [
+      `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`,
+      ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(grantedIn)] : []),
+      countRuleFromOne(by),
+      via,
+    ],
     where: formatLocation(place),
   }))
   const none = rows.length === 0 ? ['no one, according to these files'] : table(rows, paint)

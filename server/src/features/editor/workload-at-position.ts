@@ -2,7 +2,7 @@ import { objectsOf } from '../../analyzers/objects.ts'
 import type { Position } from '../../api/text.ts'
 import { readWorkload } from '../../cluster/read-workload.ts'
 import type { Workload } from '../../cluster/workload.ts'
-import { appliedTo, FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import { appliedTo, FILES_NAMESPACE, titleIn } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import type { YamlStream } from '../../yaml/document.ts'
@@ -40,9 +40,9 @@ export function manifestAt(uri: string, stream: YamlStream, position: Position):
   )
 }
 
-/** "shop/Deployment/web", as in `ReachOptions.workload`. */
+/** "shop/Deployment/web" or "Deployment/web", as in `ReachOptions.workload`. */
 export const workloadAddress = ({ namespace, kind, name }: Pick<Workload, 'namespace' | 'kind' | 'name'>): string =>
-  `${namespace}/${kind}/${name}`
+  titleIn(namespace, `${kind}/${name}`)
 
 /** For a Namespace, its own name. */
 function objectNamespace({ root, path, kind }: KubernetesObject): string {

@@ -18,7 +18,7 @@ import { namespacesFor, targetNamespaces } from '../../workspace/scenarios/targe
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
-import { allowedBy, underAssumptions, withRejection } from './conditional-answers.ts'
+import { allowedBy, portsOf, underAssumptions, withRejection } from './conditional-answers.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
   /** The analyzers that answer. Default: all. */
@@ -96,7 +96,7 @@ function createQuestion(
     ...common,
     branches: 'each',
     isMonotonic: !byDefault,
-    isSame: (a, b) => resultOf(a) === resultOf(b),
+    isSame: (a, b) => resultOf(a) === resultOf(b) && portsOf(a[0]) === portsOf(b[0]),
     weightOf: all => (all.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(all))),
     // Further roles and bindings take no permission away.
     isFinal: all => !byDefault && resultOf(all) === true,

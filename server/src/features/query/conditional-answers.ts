@@ -8,6 +8,10 @@ import { atValue } from '../../yaml/path.ts'
 export const allowedBy = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
   answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
 
+/** For a connection without a port, answers only agree if they allow the same ports. */
+export const portsOf = (answer: ExplanationDraft | undefined): string | undefined =>
+  answer?.kind === 'network-policy' ? JSON.stringify(answer.outcome.ports) : undefined
+
 /** The reasons of the assumptions, and then those that an evaluator has given. */
 export const listReasons = (assumptions: readonly Assumption[], own: readonly string[] = []): string[] => [
   ...new Set([...assumptions.map(({ reason }) => reason), ...own]),

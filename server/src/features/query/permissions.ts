@@ -10,8 +10,10 @@ import { impliedGroups } from '../../kubernetes/identities.ts'
 import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
+import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { mainRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
+import { meantUser } from '../../workspace/account-names.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
 import { latestObjects } from '../../workspace/scenarios/stored.ts'
@@ -25,7 +27,9 @@ type Settings = ExplainOptions & { locate?: Locate }
 
 /** What a user can do, with the lines that allow it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
-  const { user, groups = impliedGroups(who.user) } = who
+  const { user, doubt } = meantUser(who.user, snapshot, settings.namespace)
+  const { groups = impliedGroups(user) } = who
+  if (doubt) return { user, groups, permissions: [], byDefault: [], dependsOn: [], deployments: [], note: doubt }
   const { rows, ...rest } = yield* widestList(snapshot, settings, subjectsOf({ verb: '', user }), (rbac, ...given) => {
     const found = rbac.permissions?.(...given, { user, groups })
     return found && { ...found, rows: found.permissions }
@@ -35,7 +39,7 @@ export function* listPermissions(who: Who, snapshot: Snapshot, settings: Setting
 
 /** Who can send a request, whatever its user is. */
 export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: Settings): Task<Holders> {
-  const subjects = [{ type: 'account' as const, namespace: request.namespace }]
+  const subjects = [{ type: 'account' as const, namespace: request.namespace?.replace(ANY_NAMESPACE, '') }]
   const { rows, ...rest } = yield* widestList(snapshot, settings, subjects, (rbac, ...given) => {
     const found = rbac.holders?.(...given, request)
     return found && { ...found, rows: found.holders }
@@ -49,7 +53,7 @@ export function listHoldersOfInput(
   snapshot: Snapshot,
   options: ExplainOptions,
 ): HoldersResult {
-  const parsed = readInput(input, snapshot, options)
+  const parsed = readInput(input, snapshot, { namespace: options.namespace ?? ANY_NAMESPACE })
   const request = mainRequest(parsed)
   if (request) return runSync(listHolders(request, snapshot, options))
   const { problem } = 'problem' in parsed ? parsed : requestProblem(0, 'This is not a request to the API server.')
@@ -63,6 +67,7 @@ interface Row {
 
 interface List<R extends Row, Default> {
   rows: readonly R[]
+  note?: string
   byDefault: Default[]
   dependsOn: string[]
 }
@@ -101,8 +106,9 @@ function* widestList<R extends Row, Default>(
     },
     settings,
   )
-  const { rows, byDefault, dependsOn } = answer.value
+  const { rows, byDefault, dependsOn, note } = answer.value
   return {
+    ...(note !== undefined && { note }),
     rows: rows.map(createRangeAdder(locate)),
     byDefault,
     dependsOn: listReasons(answer.assumptions, dependsOn),

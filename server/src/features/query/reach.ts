@@ -1,5 +1,5 @@
 import { analyzerById } from '../../analyzers/index.ts'
-import type { ReachDraft, ReachScope } from '../../analyzers/reach.ts'
+import type { ReachDraft } from '../../analyzers/reach.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
@@ -17,6 +17,7 @@ import type { Subject } from '../../workspace/scenarios/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { formatPlace } from '../../yaml/path.ts'
 import { listReasons } from './conditional-answers.ts'
+import { parseScope, scopeOf } from './reach-scope.ts'
 
 /** The workloads of all deployments, which can be the scope. */
 export const listWorkloads = (
@@ -67,7 +68,10 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
     settings,
   )
   const context = { version: versionsOf(kubernetesVersion).to, gates, cluster: answer.value.manifests }
-  const found = analyzer.reach?.(latestObjects(answer.value), context, { ...scopeOf(settings), mostConnections })
+  const found = analyzer.reach?.(latestObjects(answer.value), context, {
+    ...scopeOf(settings.workload, context.cluster),
+    mostConnections,
+  })
   if (!found) return NOTHING
   return {
     ...withRanges(yield* found, locate),
@@ -125,29 +129,8 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
   }
 }
 
-type ReachSelection = Omit<ReachScope, 'mostConnections'>
-
-const EVERYTHING: ReachSelection = { title: '', isIn: () => true }
-
 function subjectsIn({ workload }: Pick<ReachOptions, 'workload'>): Subject[] {
-  const parts = workload?.split('/')
-  return parts ? [{ type: 'pods', namespace: parts.length > 1 ? parts[0] : undefined, name: parts.at(-1) }] : []
-}
-
-/** The workloads that the options select. */
-function scopeOf({ workload }: Pick<ReachOptions, 'workload'>): ReachSelection {
-  if (workload === undefined) return EVERYTHING
-  const [, whole] = /^([^/]+)\/\*$/.exec(workload) ?? []
-  return whole === undefined ? oneWorkload(workload) : { title: whole, isIn: one => one.namespace === whole }
-}
-
-/** "shop/web", "shop/Deployment/web"; "web" in the namespace of the files. */
-function oneWorkload(text: string): ReachSelection {
-  const [namespace, ...rest] = text.includes('/') ? text.split('/') : [FILES_NAMESPACE, text]
-  const name = rest.at(-1)
-  const kind = rest.length > 1 ? rest[0] : undefined
-  return {
-    title: text,
-    isIn: one => one.namespace === namespace && one.name === name && (kind === undefined || one.kind === kind),
-  }
+  if (workload === undefined) return []
+  const { namespace, name } = parseScope(workload)
+  return [{ type: 'pods', namespace, name }]
 }

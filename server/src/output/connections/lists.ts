@@ -115,7 +115,7 @@ function titlesOf(reach: Reach, wanted: Iterable<number>, members: readonly numb
   const itself = isSeveral(reach, own) ? undefined : reachWorkloadAt(reach, own)?.namespace
   const named = Array.from(found, ([namespace, titles]) => {
     const all = (spaces.get(namespace) ?? 0) - (namespace === itself ? 1 : 0)
-    return titles.length === all && all > 2 ? [`everything in ${namespace}`] : titles
+    return titles.length === all && all > 2 && namespace !== '' ? [`everything in ${namespace}`] : titles
   })
   return [...named.flat(), ...others]
 }

@@ -1,5 +1,5 @@
-import { formatShortList, identity } from '../../analyzers/quoting.ts'
-import type { Reach, ReachPorts, ReachSide, ReachVerdict } from '../../api/reach.ts'
+import { portsInWords } from '../../analyzers/port-ranges.ts'
+import type { Reach, ReachSide, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 
 /** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends". */
@@ -12,24 +12,8 @@ export function allowedPortsInWords({ allowed, ports }: Pick<ReachVerdict, 'allo
     case 'depends':
       return 'depends'
     case 'some':
-      return formatShortList(joinedPorts(ports).map(rangeInWords), identity)
+      return portsInWords(ports)
   }
-}
-
-/** Joins adjacent ranges that different rules allow. */
-function joinedPorts(ports: readonly ReachPorts[]): Omit<ReachPorts, 'rules'>[] {
-  const joined: Omit<ReachPorts, 'rules'>[] = []
-  for (const { protocol, first, last } of ports) {
-    const before = joined.at(-1)
-    if (before?.protocol === protocol && before.last + 1 === first) before.last = last
-    else joined.push({ protocol, first, last })
-  }
-  return joined
-}
-
-function rangeInWords({ protocol, first, last }: Omit<ReachPorts, 'rules'>): string {
-  if (first === 1 && last === 65535) return `every ${protocol} port`
-  return `${protocol} ${first === last ? first : `${first}-${last}`}`
 }
 
 /** "ingress rule 1 of db/from-shop" */

@@ -51,8 +51,8 @@ export function requestOfFields(fields: JsonObject): Request | Misread {
 }
 
 function connectionOf(fields: JsonObject): Connection | Misread {
-  const odd = oddField(fields, CONNECTION_FIELDS, ['port'])
-  return odd ?? ({ protocol: 'TCP', ...fields } as unknown as Connection)
+  const odd = oddField(fields, CONNECTION_FIELDS, [])
+  return odd ?? ({ ...('port' in fields && { protocol: 'TCP' }), ...fields } as unknown as Connection)
 }
 
 function mountOf(fields: JsonObject): Mount | Misread {

@@ -3,6 +3,7 @@ import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
 import { type Rejected, requestProblem } from '../problem.ts'
 import { type FindResource, type NamedTarget, resourceNamed, resourceOfKind } from '../resource-words.ts'
+import type { MeantUser } from '../user.ts'
 import type { Word } from '../words.ts'
 import type { KubectlCommand } from './commands.ts'
 
@@ -21,6 +22,8 @@ export interface RequestFiles {
   /** The objects in a file or folder, by its path as written; undefined if it is unknown. */
   objectsAt(path: string): readonly FileObject[] | undefined
   resource: FindResource
+  /** Resolves the short name of a service account. `namespace` is that of the request. */
+  user(name: string, namespace: string | undefined): MeantUser
 }
 
 /** An object that a line names, or all or selected objects of a type. */

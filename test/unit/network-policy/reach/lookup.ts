@@ -4,7 +4,7 @@ import { formatIp, parseIp } from '../../../../server/src/kubernetes/ip.ts'
 type Finding = ReachVerdict | undefined
 
 /** What the matrix says about a connection; undefined: an end is in none of the texts. */
-export function verdictOn(reach: Reach, { from, to }: Pick<Connection, 'from' | 'to'>): Finding {
+export function verdictOn(reach: Reach, { from, to }: Pick<Required<Connection>, 'from' | 'to'>): Finding {
   const [source, target] = [endAt(reach, from), endAt(reach, to)]
   if (source !== undefined && target !== undefined) return reach.verdicts[reach.matrix[source]?.[target] ?? -1]
   if (source !== undefined && 'ip' in to) return outside(reach, source, 'to', to.ip)
@@ -36,17 +36,21 @@ function endAt({ ends }: Reach, end: End): number | undefined {
   return index < 0 ? undefined : index
 }
 
-export function allows({ allowed, ports }: ReachVerdict, asked: Pick<Connection, 'protocol' | 'port'>) {
+export function allows({ allowed, ports }: ReachVerdict, asked: Pick<Required<Connection>, 'protocol' | 'port'>) {
   return allowed === 'depends' ? allowed : ports.some(range => isIn(range, asked))
 }
 
 const isIn = (
   { protocol, first, last }: ReachVerdict['ports'][number],
-  asked: Pick<Connection, 'protocol' | 'port'>,
+  asked: Pick<Required<Connection>, 'protocol' | 'port'>,
 ): boolean => protocol === asked.protocol && first <= asked.port && asked.port <= last
 
 /** "ingress db/from-shop 0": the rules that let a connection pass, in order. */
-export function rulesOn(reach: Reach, { ports }: ReachVerdict, asked: Pick<Connection, 'protocol' | 'port'>): string[] {
+export function rulesOn(
+  reach: Reach,
+  { ports }: ReachVerdict,
+  asked: Pick<Required<Connection>, 'protocol' | 'port'>,
+): string[] {
   const numbers = ports.filter(range => isIn(range, asked)).flatMap(({ rules }) => rules)
   return numbers.map(number => ruleTitle(reach, reach.rules[number])).sort()
 }

@@ -2,6 +2,7 @@ import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { Labels } from '../../../objects/selectors.ts'
+import { displayText } from '../../../yaml/placeholder.ts'
 import type { Labeled } from './selector.ts'
 
 /** An end of a connection with everything that is known about it. */
@@ -47,7 +48,7 @@ export interface AddressEndpoint {
 /** A pod that has exactly these labels and ports. */
 export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>): PodEndpoint => ({
   type: 'pod',
-  title: known.namespace,
+  title: known.namespace === FILES_NAMESPACE ? 'the pods' : known.namespace,
   isNamespaceUnknown: known.namespace === FILES_NAMESPACE,
   portsKnown: true,
   podIPs: [],
@@ -62,7 +63,8 @@ export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' |
 })
 
 export const namespaceOfPod = (pod: PodEndpoint): Labeled => ({
-  title: pod.namespace === FILES_NAMESPACE ? pod.namespace : `namespace ${pod.namespace}`,
+  title:
+    pod.namespace === FILES_NAMESPACE ? `the namespace of ${pod.title}` : `namespace ${displayText(pod.namespace)}`,
   labels: pod.namespaceLabels,
   unknown: pod.isNamespaceUnknown ?? false,
   incomplete: pod.isNamespaceIncomplete ?? false,

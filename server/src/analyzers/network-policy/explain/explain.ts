@@ -8,14 +8,17 @@ import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
+import { mistakeReasons } from '../../unknown-names.ts'
 import { createEvaluator } from '../evaluate/evaluator.ts'
 import { indexPolicies, namespaceIn, policiesByNamespace } from '../evaluate/policies.ts'
 import type { NetworkPolicy } from '../model.ts'
+import { evaluateAnyPort } from './any-port.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import { suggestConnections } from './suggested-ends.ts'
 import { sideStep } from './trace/side-step.ts'
 import { policyAllows } from './trace/side-words.ts'
 import { verdictOf } from './trace/verdict.ts'
+import { unknownEnds } from './unknown-ends.ts'
 
 /** Explains connections, one at a time. There is no answer if there are no objects. */
 export function connectionExplainer(
@@ -38,39 +41,45 @@ export function connectionExplainer(
         yield* flatMapTask(objectsIn(end.namespace), object => [readOnce(object)])
         isRead.add(end.namespace)
       }
-      const evaluated = evaluateConnection(connection, evaluator, cluster)
+      const { protocol = 'TCP', port } = connection
+      const evaluated =
+        port === undefined
+          ? evaluateAnyPort(connection, evaluator, cluster)
+          : evaluateConnection({ ...connection, protocol, port }, evaluator, cluster)
       answers.push({ evaluated, condition })
       yield
     }
     const last = answers.at(-1)
-    const likely = answers.find(({ evaluated }) => evaluated.outcome.allowed !== last?.evaluated.outcome.allowed)
+    const likely = answers.find(({ evaluated }) => resultOf(evaluated) !== (last && resultOf(last.evaluated)))
     const evaluated = (likely ?? last)?.evaluated
     const object = evaluated && (answering(evaluated) ?? objects[0] ?? anyOf(cluster))
-    return object ? [explanationOf(evaluated, object, cluster, likely?.condition)] : []
+    return object ? [explanationOf(request, evaluated, object, cluster, likely?.condition)] : []
   }
 }
 
 const isConnection = (request: Request): request is Connection => 'from' in request && 'to' in request
 
+const resultOf = ({ outcome }: EvaluatedConnection): string => JSON.stringify([outcome.allowed, outcome.ports])
+
 function explanationOf(
+  request: Connection,
   evaluated: EvaluatedConnection,
   object: KubernetesObject,
   cluster: ManifestCluster,
   condition?: string,
 ): ExplanationDraft {
   const { egress, ingress, asking } = evaluated
-  const outcome: ConnectionOutcome = condition
-    ? {
-        ...evaluated.outcome,
-        allowed: 'depends',
-        dependsOn: ['the namespace that the request means', ...evaluated.outcome.dependsOn],
-      }
-    : evaluated.outcome
+  const unknown = unknownEnds(request, asking, cluster)
+  const reasons = [...mistakeReasons(unknown), ...(condition ? ['the namespace that the request means'] : [])]
+  const outcome: ConnectionOutcome =
+    reasons.length > 0
+      ? { ...evaluated.outcome, allowed: 'depends', dependsOn: [...reasons, ...evaluated.outcome.dependsOn] }
+      : evaluated.outcome
   return {
     kind: 'network-policy',
     object,
     verdict: other =>
-      verdictOf(evaluated, cluster, other && condition ? listAnd([other, condition]) : (other ?? condition)),
+      verdictOf(evaluated, unknown, cluster, other && condition ? listAnd([other, condition]) : (other ?? condition)),
     outcome,
     trace: () => [egress, ingress].map(side => sideStep(side, asking, cluster, object)),
   }

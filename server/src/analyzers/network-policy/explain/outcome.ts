@@ -66,11 +66,13 @@ export interface EvaluatedConnection {
   egress: SideResult
   ingress: SideResult
   outcome: ConnectionOutcome
+  /** If the request has no port: those that the verdict is about, and sentences about the others. */
+  ports?: { words: string; notes: string[] }
 }
 
 /** Whether a connection is allowed: by the source's policies for egress, and by the destination's for ingress. */
 export function evaluateConnection(
-  connection: Connection,
+  connection: Required<Connection>,
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): EvaluatedConnection {

@@ -7,7 +7,7 @@ import { portsOf } from '../evaluate/ports.ts'
 import type { PolicyPort } from '../model.ts'
 import type { PortCause, PortResult } from './results.ts'
 
-export type RequestedPort = Pick<Connection, 'protocol' | 'port'>
+export type RequestedPort = Pick<Required<Connection>, 'protocol' | 'port'>
 
 /** What the evaluator says about a port of a rule, and how it differs from the requested one. */
 export function describePort(

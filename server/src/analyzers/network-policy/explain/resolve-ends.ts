@@ -13,11 +13,11 @@ import { type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endp
 
 /** The ends, and the connection with the port of the pods if the request names that of their Service. */
 export function endpointsOf(
-  connection: Connection,
+  connection: Required<Connection>,
   cluster: ManifestCluster,
-): { connection: Connection; from: Endpoint; to: Endpoint } {
+): { connection: Required<Connection>; from: Endpoint; to: Endpoint } {
   const { protocol, port } = connection
-  const [from, to] = [endpointOf(connection.from, cluster), endpointOf(connection.to, cluster, connection.port)]
+  const [from, to] = [endpointOf(connection.from, cluster), destinationOf(connection, cluster)]
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
   const target = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
   if (typeof target === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: target } }
@@ -30,6 +30,9 @@ interface ResolvedEnd {
   isService?: boolean
   service?: Service
 }
+
+export const destinationOf = ({ to, port }: Connection, cluster: ManifestCluster): ResolvedEnd =>
+  endpointOf(to, cluster, port ?? 0)
 
 function endpointOf(end: End, cluster: ManifestCluster, port?: number): ResolvedEnd {
   if ('ip' in end) return addressEndpoint(end.ip, cluster, port)
@@ -146,6 +149,7 @@ function podEndpoint({ title, namespace, workload, given, podName }: KnownPod, c
 /**
  * The address of a pod in the files means that pod, unless it uses hostNetwork and so has its node's address. The address
  * of a Service means its pods; an external one only on the Service's ports, because nodes and other Services can share it.
+ * Port 0 is any port.
  */
 function addressEndpoint(text: string, cluster: ManifestCluster, port: number | undefined): ResolvedEnd {
   const ip = parseIp(text)
@@ -159,7 +163,9 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   const service =
     ip &&
     cluster.services.find(one =>
-      (one.ports.some(entry => entry.port === port) ? one.addresses : one.clusterIPs).some(isSameAddress(ip)),
+      (one.ports.some(entry => port === 0 || entry.port === port) ? one.addresses : one.clusterIPs).some(
+        isSameAddress(ip),
+      ),
     )
   const found = service && serviceEndpoint(service.namespace, service.name, cluster)
   if (ip && found?.end.type === 'pod') {
@@ -177,7 +183,7 @@ const isSamePort = (a: ContainerPort, b: ContainerPort): boolean =>
 function serviceTarget(
   { ports, incomplete }: Service,
   pods: PodEndpoint,
-  { protocol, port }: Pick<Connection, 'protocol' | 'port'>,
+  { protocol, port }: Pick<Required<Connection>, 'protocol' | 'port'>,
 ): number | string {
   const entry = ports.find(one => one.port === port && one.protocol === protocol)
   if (!entry) return incomplete ? '' : port

@@ -5,7 +5,7 @@ import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import { matchPeers, type PeerContext } from '../evaluate/peer.ts'
 import type { PolicyIndex } from '../evaluate/policies.ts'
-import { reasonsAt } from '../evaluate/port-set.ts'
+import { type Port, reasonsAt } from '../evaluate/port-set.ts'
 import { portsOfRule } from '../evaluate/ports.ts'
 import { directionOf, type TrafficSide } from '../evaluate/selection.ts'
 import { truthOf, verdictAt } from '../evaluate/tiers.ts'
@@ -16,7 +16,7 @@ import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './result
 
 /** A connection whose ends are known. */
 export interface ResolvedConnection {
-  connection: Connection
+  connection: Required<Connection>
   from: Endpoint
   to: Endpoint
 }
@@ -48,7 +48,7 @@ export function describeSide(
 
 type Cause = Pick<SideResult, 'why' | 'conditions' | 'likely' | 'by'>
 
-function findCause(decision: SideDecision, port: Connection, policies: readonly PolicyResult[]): Cause {
+function findCause(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause {
   const { why, byPolicies, engine, gaps } = decision
   const verdict = verdictAt(byPolicies, port)
   const byRules = verdict === 'depends' ? findConditions(decision, port, policies) : { conditions: [], likely: verdict }
@@ -61,7 +61,7 @@ function findCause(decision: SideDecision, port: Connection, policies: readonly 
 /** Policies are additive, so the conditions of a rule that may allow the port are enough, unless the files as written deny it. */
 function findConditions(
   { byPolicies }: SideDecision,
-  port: Connection,
+  port: Port,
   policies: readonly PolicyResult[],
 ): Omit<Cause, 'why'> {
   const allowing = policies.map(({ selects, allows }) => all([selects, allows]))

@@ -3,6 +3,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import { namespaceName } from '../../quoting.ts'
 
 /** A connection that a request can mean. */
 export interface SuggestedConnection {
@@ -45,7 +46,7 @@ function candidatesInWords(placed: readonly End[]): string {
   const named = groupBy(placed, end => ('namespace' in end && end.namespace) || '')
   const parts = Array.from(named, ([namespace, ends]) => {
     const names = ends.map(end => nameOf(end) ?? 'the pod')
-    return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${namespace}`
+    return `${listAnd(names)} ${names.length > 1 ? 'are' : 'is'} in ${namespaceName(namespace)}`
   })
   return listAnd(parts)
 }

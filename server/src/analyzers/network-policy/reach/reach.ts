@@ -3,7 +3,9 @@ import { memoize } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Workload } from '../../../cluster/workload.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { atEntry } from '../../../yaml/path.ts'
+import { displayText } from '../../../yaml/placeholder.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../reach.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
@@ -141,8 +143,8 @@ const workloadEnd = ({ object, kind, namespace, name, hostNetwork, metadata }: W
   type: 'workload' as const,
   title,
   kind,
-  namespace,
-  name,
+  namespace: namespace === FILES_NAMESPACE ? '' : displayText(namespace),
+  name: displayText(name),
   hostNetwork,
   object,
   at: atEntry(metadata.path),

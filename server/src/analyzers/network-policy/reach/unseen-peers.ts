@@ -1,5 +1,7 @@
 import type { Task } from '../../../base/task.ts'
 import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import { displayText } from '../../../yaml/placeholder.ts'
 import { holdsAsWritten } from '../../truth.ts'
 import { namespacesInWords, podsInWords } from '../editor/selector-words.ts'
 import { type PodEndpoint, podOf } from '../evaluate/endpoint.ts'
@@ -36,10 +38,10 @@ function podFor({ podSelector, namespaceSelector, ipBlock, incomplete }: Peer, o
   const labels = podSelector ? labelsFor(podSelector) : new Map<string, string>()
   const namespace = namespaceLabels.get(NAMESPACE_NAME_LABEL) ?? ''
   const pods = podSelector ? podsInWords(podSelector) : 'every pod'
-  const place = namespaceSelector ? namespacesInWords(namespaceSelector) : namespace
+  const place = namespaceSelector ? namespacesInWords(namespaceSelector) : displayText(namespace)
   return {
     ...podOf({ namespace, namespaceLabels, labels, ports: [] }),
-    title: `${pods} in ${place}`,
+    title: place === FILES_NAMESPACE ? `${pods} in the policy's namespace` : `${pods} in ${place}`,
     portsKnown: false,
     unknown: true,
   }

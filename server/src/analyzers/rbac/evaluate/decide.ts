@@ -3,7 +3,7 @@
  * and this file combines them. `evaluate-rule.ts` only adds why a rule does not match.
  */
 import { memoize, once } from '../../../base/memoize.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
+import { ANY_NAMESPACE, type RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { EffectiveRule } from '../aggregate.ts'
@@ -48,7 +48,7 @@ export function defaultGrants(
   const names = who && [`User ${who.user}`, ...who.groups.map(group => `Group ${group}`)]
   const isAllowing = ({ model }: DefaultRole): boolean =>
     !request ||
-    ((model.kind === 'ClusterRole' || model.metadata.namespace === request.namespace) &&
+    ((model.kind === 'ClusterRole' || [model.metadata.namespace, ANY_NAMESPACE].includes(request.namespace)) &&
       firstAllowing(index.rulesOf({ model }), request).rule !== undefined)
   return [...index.defaults].flatMap(([role, known]) => {
     const subjects = known.subjects.filter(subject => !names || names.includes(subject))

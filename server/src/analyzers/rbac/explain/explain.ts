@@ -10,6 +10,7 @@ import type { CheckContext, ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
 import { hasConditions } from '../../truth.ts'
+import { mistakeReasons, type UnknownName, withUnknownNames } from '../../unknown-names.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
 import { furtherOf, grantingMore, impersonationOf, type Required } from '../evaluate/required.ts'
 import { type BindingResult, numberOf, type RbacDecision } from '../evaluate/results.ts'
@@ -21,6 +22,7 @@ import { isGuarded } from '../sdewan/guarded-object.ts'
 import { unknownInWords } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
 import { verdictOf } from './trace/verdict.ts'
+import { unknownAccount } from './unknown-account.ts'
 
 /**
  * Answers API requests, one at a time: RBAC first, then the label-permission webhook if it is called. A cluster without
@@ -38,11 +40,28 @@ export function rbacExplainer(
   const fallback = index.bindings[0]?.object ?? index.roles[0]?.object ?? objects[0] ?? firstObject(context.cluster)
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
-    const answer = explanationOf(request, index, evaluateBucket, fallback, context)
+    const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
+    const explain = (asked: ApiRequest) =>
+      withUnknownAccount(explanationOf(asked, index, evaluateBucket, fallback, context), unknown)
+    const answer = explain(request)
     yield
     const { fallbackVerb } = request
     if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]
-    return [explanationOf({ ...request, verb: fallbackVerb }, index, evaluateBucket, fallback, context)]
+    return [explain({ ...request, verb: fallbackVerb })]
+  }
+}
+
+/** What a group allows, it allows whatever the account is named. */
+function withUnknownAccount(answer: ExplanationDraft, found: readonly UnknownName[]): ExplanationDraft {
+  if (found.length === 0 || answer.kind !== 'rbac') return answer
+  const { outcome } = answer
+  const unknown = outcome.allowed === true ? found.map(one => ({ ...one, isMistake: false })) : found
+  const reasons = mistakeReasons(unknown)
+  return {
+    ...answer,
+    verdict: condition => withUnknownNames(answer.verdict(condition), unknown, ''),
+    outcome:
+      reasons.length > 0 ? { ...outcome, allowed: 'depends', dependsOn: [...reasons, ...outcome.dependsOn] } : outcome,
   }
 }
 

@@ -1,9 +1,10 @@
 import type { Holder } from '../../../api/permissions.ts'
 import type { ApiRequest } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
+import { ANY_NAMESPACE, normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import { displayText } from '../../../yaml/placeholder.ts'
+import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { CheckContext } from '../../context.ts'
 import type { HoldersDraft, WithLocation } from '../../permissions.ts'
 import { hasConditions } from '../../truth.ts'
@@ -20,8 +21,9 @@ export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacI
   const found = holdersOfAttributes(normalizeRequest(first), context, index)
   if (verb === undefined) return found
   const others = holdersOfAttributes(normalizeRequest({ ...first, verb }), context, index)
-  const known = new Set(others.holders.map(subjectOf))
-  const holders = [...others.holders, ...found.holders.filter(holder => !known.has(subjectOf(holder)))]
+  const known = groupBy(others.holders, subjectOf)
+  const isKnown = (holder: Draft) => known.get(subjectOf(holder))?.some(one => covers(one, holder, asked.namespace))
+  const holders = [...others.holders, ...found.holders.filter(holder => !isKnown(holder))]
   return { ...others, holders, dependsOn: reasonsOf(others, found) }
 }
 
@@ -33,10 +35,22 @@ function holdersOfAttributes(request: RequestAttributes, context: CheckContext, 
   const further = furtherOf(request, context)
   if (!further) return found
   const second = holdersOfVerb(further.asked, index)
-  const also = new Set(second.holders.map(subjectOf))
-  const holders = found.holders.filter(holder => also.has(subjectOf(holder)))
+  const also = groupBy(second.holders, subjectOf)
+  const holders = found.holders.flatMap(holder => {
+    const own = also.get(subjectOf(holder)) ?? []
+    if (own.some(one => covers(one, holder, request.namespace))) return [holder]
+    // Both verbs are needed in the same namespace.
+    const places = holder.grantedIn === '' ? new Set(own.map(({ grantedIn }) => grantedIn)) : []
+    return Array.from(places, grantedIn => ({ ...holder, grantedIn }))
+  })
   return { ...found, holders, dependsOn: reasonsOf(found, second) }
 }
+
+type Draft = WithLocation<Holder>
+
+/** Whether a grant applies wherever another one does, of the namespaces that are asked about. */
+const covers = (one: Draft, other: Draft, asked: string | undefined): boolean =>
+  asked !== ANY_NAMESPACE || one.grantedIn === '' || one.grantedIn === other.grantedIn
 
 const reasonsOf = (...all: Pick<HoldersDraft, 'dependsOn'>[]): string[] => [
   ...new Set(all.flatMap(one => one.dependsOn)),
@@ -52,7 +66,7 @@ function holdersOfVerb(request: RequestAttributes, index: RbacIndex): Omit<Holde
   const dependsOn = new Set<string>()
   const evaluateRole = createRoleEvaluator(request, index)
   for (const binding of index.bindings) {
-    const scope = matchNamespace(binding, request)
+    const scope = request.namespace === ANY_NAMESPACE || matchNamespace(binding, request)
     if (scope === false) continue
     const { given, rule, answer } = evaluateRole(binding)
     if (answer === false) continue
@@ -64,16 +78,19 @@ function holdersOfVerb(request: RequestAttributes, index: RbacIndex): Omit<Holde
   return { holders, dependsOn: [...dependsOn] }
 }
 
+const isUnnamed = (namespace: string): boolean => namespace === FILES_NAMESPACE || hasPlaceholder(namespace)
+
 function holderOf(subject: Subject, binding: IndexedBinding, by: string): WithLocation<Holder>[] {
   const { kind, name, namespace } = subject
   if (kind !== 'User' && kind !== 'Group' && kind !== 'ServiceAccount') return []
   const home = kind === 'ServiceAccount' ? namespace || binding.namespace : ''
-  const known = home === FILES_NAMESPACE ? '' : home
+  const known = isUnnamed(home) ? '' : home
   return [
     {
       kind,
       name: displayText(name),
       namespace: known,
+      grantedIn: isUnnamed(binding.namespace) ? null : binding.namespace,
       by,
       via: binding.title,
       object: binding.object,

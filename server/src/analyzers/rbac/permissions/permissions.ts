@@ -4,12 +4,14 @@ import { counted, listAnd } from '../../../base/wording.ts'
 import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../../objects/applied-to.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import type { CheckContext } from '../../context.ts'
+import type { ExplainContext } from '../../context.ts'
 import type { PermissionsDraft, WithLocation } from '../../permissions.ts'
+import { unknownNamesInWords } from '../../unknown-names.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { defaultGrants } from '../evaluate/decide.ts'
 import type { DefaultGrant } from '../evaluate/results.ts'
 import { unknownInWords } from '../explain/trace/binding-step.ts'
+import { unknownAccount } from '../explain/unknown-account.ts'
 import type { IndexedBinding } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { bucketNames } from '../sdewan/names.ts'
@@ -22,11 +24,13 @@ export function permissionsOf(
   user: string,
   groups: readonly string[],
   index: RbacIndex,
-  { bucketPermission }: Pick<CheckContext, 'bucketPermission'>,
+  { bucketPermission, cluster }: Pick<ExplainContext, 'bucketPermission' | 'cluster'>,
 ): PermissionsDraft {
   const limitsOf = createBucketLimits(user, groups, index, bucketNames(bucketPermission))
   const { rules, leftOut, unknown } = grantsOf(user, groups, index)
+  const absent = unknownAccount(user, index, cluster)
   return {
+    ...(absent.length > 0 && { note: unknownNamesInWords(absent) }),
     user,
     groups: [...groups],
     permissions: rules.map(rule => permissionOf(rule, limitsOf)),

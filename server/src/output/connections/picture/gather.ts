@@ -55,7 +55,7 @@ function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }:
       crowd: { type, title: isSome ? `${title} not isolated for ${side}` : title, ends: [] },
     }
   }
-  const namespaces = groupBy(pods, ({ actor }) => actor?.workload?.namespace)
+  const namespaces = groupBy(pods, ({ actor }) => actor?.workload?.namespace || undefined)
   namespaces.delete(undefined)
   return [
     { members: partly ? [] : others, least: 2, crowd: { type: 'anyone', title: everybody, ends: [] } },

@@ -29,11 +29,11 @@ export const examples: Editing['examples'] = (object, context) => {
   )
 }
 
-function examplesOf(direction: Direction, target: PolicyContext): Connection[] {
+function examplesOf(direction: Direction, target: PolicyContext): Required<Connection>[] {
   const { policy, cluster, evaluator } = target
   const known = selectedWorkloads(target).find(hasCertainName)
   const own = known ? writableEndOf(known) : similarEndpoint(policy.podSelector, namespaceOf(policy))
-  const found: { allowed?: Connection; denied?: Connection; depends?: Connection } = {}
+  const found: { allowed?: Required<Connection>; denied?: Required<Connection>; depends?: Required<Connection> } = {}
   for (const connection of connectionsOf(direction, own, target)) {
     if (!isBetweenTwo(connection)) continue
     const { from, to, connection: port } = endpointsOf(connection, cluster)
@@ -45,9 +45,13 @@ function examplesOf(direction: Direction, target: PolicyContext): Connection[] {
 }
 
 /** Connections with the peers of the rules, then with other pods and addresses. */
-function* connectionsOf(direction: Direction, own: WritableEnd, target: PolicyContext): Generator<Connection> {
+function* connectionsOf(
+  direction: Direction,
+  own: WritableEnd,
+  target: PolicyContext,
+): Generator<Required<Connection>> {
   const rules = rulesForDirection(target.policy, direction)
-  const connection = (other: WritableEnd, rule: NetworkPolicyRule | undefined): Connection => {
+  const connection = (other: WritableEnd, rule: NetworkPolicyRule | undefined): Required<Connection> => {
     const [from, to] = direction === 'Ingress' ? [other, own] : [own, other]
     return { from: from.end, to: to.end, ...serviceOf(rule, to) }
   }
@@ -60,7 +64,7 @@ function* connectionsOf(direction: Direction, own: WritableEnd, target: PolicyCo
 }
 
 /** Between two different ends, and without template values, which a request cannot contain. */
-const isBetweenTwo = ({ from, to }: Connection): boolean => {
+const isBetweenTwo = ({ from, to }: Required<Connection>): boolean => {
   const [one, two] = [JSON.stringify(from), JSON.stringify(to)]
   return one !== two && !hasPlaceholder(one + two)
 }
@@ -80,7 +84,7 @@ function serviceOf(rule: NetworkPolicyRule | undefined, { workload }: WritableEn
 
 const ruleProtocol = (port: PolicyPort | undefined): string | undefined => port && protocolOf(port)
 
-const PROTOCOLS: Readonly<Record<string, Connection['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
+const PROTOCOLS: Readonly<Record<string, Required<Connection>['protocol']>> = { TCP: 'TCP', UDP: 'UDP', SCTP: 'SCTP' }
 
-const known = (protocol: string): Connection['protocol'] | undefined =>
+const known = (protocol: string): Required<Connection>['protocol'] | undefined =>
   Object.hasOwn(PROTOCOLS, protocol) ? PROTOCOLS[protocol] : undefined

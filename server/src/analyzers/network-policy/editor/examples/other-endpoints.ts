@@ -81,4 +81,4 @@ function someOf({ workloads, workloadsIn }: ManifestCluster, namespace: string):
   return [...others, ...workloadsIn(namespace).slice(0, DISPLAY_LIMITS.rows)].filter(hasCertainName)
 }
 
-export type PortAndProtocol = Pick<Connection, 'protocol' | 'port'>
+export type PortAndProtocol = Pick<Required<Connection>, 'protocol' | 'port'>

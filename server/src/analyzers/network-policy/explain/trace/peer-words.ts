@@ -1,6 +1,7 @@
 import { NAMESPACE_NAME_LABEL } from '../../../../cluster/read-namespace.ts'
+import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import { type LabelSelector, selects, selectsAll } from '../../../../objects/selectors.ts'
-import { formatShortList, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
+import { formatShortList, namespaceName, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
 import type { Peer } from '../../model.ts'
@@ -17,8 +18,8 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
       return `selects pods, but ${end.title} is an address`
     case 'other-namespace':
       return asksAndFits(peer.podSelector, 'pod', end)
-        ? `the labels match, but the peer selects only pods in ${quoteIfNeeded(cause.wanted)}, the policy's namespace; this pod is in ${quoteIfNeeded(cause.had)}`
-        : `selects only pods in ${quoteIfNeeded(cause.wanted)}, the policy's namespace; this pod is in ${quoteIfNeeded(cause.had)}`
+        ? `the labels match, but the peer selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${namespaceName(cause.had)}`
+        : `selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${namespaceName(cause.had)}`
     case 'namespace-labels':
       return `${fitting('pod', peer, end)}the namespace has ${unmetInWords(cause.unmet)}${byNameInWords(cause.unmet, end)}`
     case 'pod-labels':
@@ -97,3 +98,6 @@ function isNearNamespace(unmet: FailedRequirement, { podSelector }: Peer, end: E
   const asksForPods = podSelector !== undefined && !selectsAll(podSelector)
   return asksForPods ? asksAndFits(podSelector, 'pod', end) : unmet.only || isByName(unmet, end)
 }
+
+const policyNamespace = (name: string): string =>
+  `${name === FILES_NAMESPACE ? '' : `${quoteIfNeeded(name)}, `}the policy's namespace`

@@ -1,6 +1,7 @@
 import { capital, listAnd } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import { conditionsInWords } from '../../../truth.ts'
+import { type UnknownName, withUnknownNames } from '../../../unknown-names.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
@@ -13,7 +14,8 @@ import { allowingRules, assumptionInWords, denialInWords, sideInWords } from './
  * under which this is the answer: "Denied if these files are applied to db: at ingress by db/from-shop …".
  */
 export function verdictOf(
-  { asking, egress, ingress }: EvaluatedConnection,
+  { asking, egress, ingress, ports }: EvaluatedConnection,
+  unknown: readonly UnknownName[],
   cluster: ManifestCluster,
   condition?: string,
 ): string {
@@ -21,34 +23,31 @@ export function verdictOf(
   const assumed = sides.flatMap(side => assumptionsOfSide(side, cluster).map(one => assumptionInWords(one, side)))
   const isCertain = sides.every(({ verdict }) => verdict !== 'depends')
   const notes = [...new Set(assumed)].map(capital)
-  return [answerInWords(sides, asking, condition), ...notes, ...(isCertain ? unseenInWords(sides) : [])].join('. ')
-}
-
-/** For pods that no file shows. */
-function unseenInWords(sides: readonly SideResult[]): string[] {
-  const unseen = sides.flatMap(({ subject }) =>
-    subject.type === 'pod' && subject.unknown && subject.podName !== undefined ? [subject.title] : [],
-  )
-  if (new Set(unseen).size > 1) return [`${listAnd(unseen)} are not in these files; their labels do not matter`]
-  return unseen.slice(0, 1).map(title => `${title} is not in these files; its labels do not matter`)
+  const answer = answerInWords(sides, asking, condition, ports ? ` on ${ports.words}` : '')
+  const irrelevance = `; ${unknown.length > 1 ? 'their' : 'its'} labels do not matter`
+  const verdict = [answer, ...(ports?.notes ?? []), ...notes].join('. ')
+  return withUnknownNames(verdict, unknown, isCertain ? irrelevance : undefined)
 }
 
 function answerInWords(
   sides: readonly SideResult[],
   asking: ResolvedConnection,
   condition: string | undefined,
+  on: string,
 ): string {
   const denied = sides.filter(({ verdict }) => verdict === 'denied')
   const open = denied.length > 0 ? [] : sides.filter(({ verdict }) => verdict === 'depends')
   const unread = open.find(({ why }) => why !== 'policies')
-  if (unread) return `Depends on ${unread.why === 'other-engine' ? '' : 'the network plugin: '}${sideInWords(unread)}`
+  if (unread)
+    return `Depends on ${unread.why === 'other-engine' ? '' : 'the network plugin: '}${sideInWords(unread)}${on}`
   const denying = open.find(({ likely }) => likely === 'denied')
   const inner = (denying ? [denying] : open).flatMap(({ conditions }) => conditions)
   const conditions = [...(condition ? [condition] : []), ...(inner.length > 0 ? [conditionsInWords(inner)] : [])]
   const when = conditions.length > 0 ? ` if ${listAnd(conditions)}:` : ''
   const rejecting = denying ? [denying] : denied
-  if (rejecting.length > 0) return `Denied${when} ${rejecting.map(side => deniedInWords(side, asking)).join(', and ')}`
-  return `Allowed${when}${allowedInWords(open.length > 0 ? open : sides, when)}`
+  if (rejecting.length > 0)
+    return `Denied${on}${when} ${rejecting.map(side => deniedInWords(side, asking)).join(', and ')}`
+  return `Allowed${on}${when}${allowedInWords(open.length > 0 ? open : sides, when)}`
 }
 
 function allowedInWords(sides: readonly SideResult[], when: string): string {

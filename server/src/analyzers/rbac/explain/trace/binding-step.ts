@@ -1,3 +1,4 @@
+import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atKey, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
@@ -115,6 +116,6 @@ export function elsewhereInWords({ binding, subject, given }: BindingResult, req
   const start = `would allow it with ${given.title}, but`
   if (!subject) return `${start} is only for ${subjectsInWords(binding.model.subjects, binding.namespace)}`
   if (!request.resourceRequest) return `${start} a RoleBinding cannot grant access to URLs`
-  const where = `${start} applies only in namespace ${quoteIfNeeded(binding.namespace)}`
+  const where = `${start} applies only in ${binding.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(binding.namespace)}`}`
   return `${where} (${request.namespace === '' ? 'the request has no namespace' : `requested: ${quoteIfNeeded(request.namespace)}`})`
 }

@@ -1,0 +1,104 @@
+/** A connection without a port: the ports that are allowed, and one of them whose evaluation shows why. */
+import type { Connection } from '../../../api/request.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { joinPorts, portsInWords } from '../../port-ranges.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import {
+  differenceOf,
+  EVERY_PORT,
+  includesPort,
+  intersectionOf,
+  isEvery,
+  type PortRange,
+  type PortSet,
+  unionOf,
+} from '../evaluate/port-set.ts'
+import { uncertainPorts } from '../evaluate/tiers.ts'
+import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
+import { destinationOf, endpointsOf } from './resolve-ends.ts'
+
+type Ports = PortSet<unknown>
+
+interface Decided {
+  allowed: Ports
+  uncertain: Ports
+  /** Ports that one side allows. Of the denied ports, these tell the most. */
+  halfOpen: Ports
+  /** The same rules decide about all ports that are allowed, or one side denies all. */
+  isUniform: boolean
+}
+
+export function evaluateAnyPort(
+  asked: Connection,
+  evaluator: Evaluator,
+  cluster: ManifestCluster,
+): EvaluatedConnection {
+  const { end, service } = destinationOf(asked, cluster)
+  const ofProtocol = EVERY_PORT.filter(({ protocol }) => protocol === (asked.protocol ?? protocol))
+  const declared = intersectionOf(ofProtocol, toSet(service?.ports ?? (end.type === 'pod' ? end.ports : [])))
+  const at = ({ protocol, first }: PortRange<unknown>) =>
+    evaluateConnection({ ...asked, protocol, port: first }, evaluator, cluster)
+  // A Service only forwards its own ports, each to another port of the pods.
+  const isForwarded = service !== undefined && declared.length > 0
+  const candidates = isForwarded ? declared : ofProtocol
+  const decided = isForwarded ? decideEach(declared, at) : decideAll(asked, ofProtocol, evaluator, cluster)
+  const { allowed, uncertain, halfOpen, isUniform } = decided
+  const telling = [allowed, uncertain, halfOpen, candidates].find(set => set.length > 0) ?? candidates
+  const example = (intersectionOf(declared, telling)[0] ?? telling[0]) as PortRange<unknown>
+  const evaluated = at(example)
+  const shown = allowed.length > 0 ? allowed : uncertain.length > 0 ? uncertain : candidates
+  const one = portsInWords([{ ...example, last: example.first }])
+  const all = isEvery(shown) ? 'every port' : portsInWords(shown)
+  const isRepresentative = all === one || (isUniform && evaluated.outcome.allowed !== 'depends')
+  const isOpen = allowed.length === 0 && uncertain.length > 0
+  const notes = isOpen
+    ? [
+        ...(isRepresentative ? [] : [`The answer is also open for ${isEvery(shown) ? 'all other ports' : all}`]),
+        ...(differenceOf(candidates, shown).length > 0 ? ['Other ports are denied'] : []),
+      ]
+    : uncertain.length > 0
+      ? [`The answer is open for ${portsInWords(uncertain)}`]
+      : []
+  return {
+    ...evaluated,
+    outcome: { ...evaluated.outcome, ports: joinPorts(allowed) },
+    ports: { words: isOpen ? one : isRepresentative ? all : `${all}; for example on ${one}`, notes },
+  }
+}
+
+/** Each port has a reason of its own, so that adjacent ones stay apart. */
+const toSet = (ports: readonly { protocol: string; port: number }[]): Ports =>
+  unionOf(
+    ports.flatMap(one =>
+      EVERY_PORT.filter(range => includesPort(range, one)).map(({ protocol }) => ({
+        protocol,
+        first: one.port,
+        last: one.port,
+        reasons: [one],
+      })),
+    ),
+  )
+
+function decideEach(ports: Ports, at: (port: PortRange<unknown>) => EvaluatedConnection): Decided {
+  const answers = ports.map(port => at(port).outcome.allowed)
+  const where = (answer: boolean | 'depends') => ports.filter((_, i) => answers[i] === answer)
+  return { allowed: where(true), uncertain: where('depends'), halfOpen: [], isUniform: false }
+}
+
+function decideAll(asked: Connection, ports: Ports, evaluator: Evaluator, cluster: ManifestCluster): Decided {
+  const { from, to } = endpointsOf({ ...asked, protocol: 'TCP', port: 0 }, cluster)
+  const decision = evaluator.connection(from, to)
+  const sides = [decision.egress, decision.ingress].map(({ mayAllow }) => intersectionOf(ports, mayAllow))
+  const allowed = intersectionOf(ports, differenceOf(decision.mayAllow, decision.mayDeny))
+  const rulesOf = ({ reasons }: (typeof decision.mayAllow)[number]) => reasons.map(({ rule }) => rule)
+  const [first = [], ...others] = decision.mayAllow.map(rulesOf)
+  return {
+    allowed,
+    uncertain: intersectionOf(ports, uncertainPorts(decision)),
+    halfOpen: unionOf(sides.flat()),
+    isUniform:
+      allowed.length > 0
+        ? others.every(rules => rules.length === first.length && rules.every(rule => first.includes(rule)))
+        : sides.some(({ length }) => length === 0),
+  }
+}

@@ -1,0 +1,33 @@
+import type { Connection, End } from '../../../api/request.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { titleIn } from '../../../objects/applied-to.ts'
+import { canBecome } from '../../../yaml/placeholder.ts'
+import { describeUnknown, type UnknownName } from '../../unknown-names.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import type { ResolvedConnection } from './side-result.ts'
+
+/** The ends that the request names and that no file has. `asked` is the connection before it got namespaces. */
+export function unknownEnds(asked: Connection, resolved: ResolvedConnection, cluster: ManifestCluster): UnknownName[] {
+  const names = (['from', 'to'] as const).flatMap(side => unknownEnd(asked[side], resolved[side], cluster))
+  return names.filter(({ title }, i) => i === 0 || title !== names[0]?.title)
+}
+
+function unknownEnd(end: End, found: Endpoint, cluster: ManifestCluster): UnknownName[] {
+  // Labels tell all that policies look at.
+  if ('ip' in end || found.type !== 'pod' || !found.unknown || 'podLabels' in end) return []
+  const written = 'service' in end ? end.service : 'workload' in end ? end.workload.name : end.podName
+  const isService = 'service' in end || (end.namespace === undefined && written.includes('.'))
+  const [name = '', namespace = end.namespace] = isService ? written.split('.') : [written]
+  const services = 'workload' in end ? [] : cluster.services
+  const isDns = name === 'kube-dns' && found.namespace === 'kube-system'
+  if (isDns || services.some(one => one.namespace === found.namespace && one.name === name)) return []
+  const known = [...(isService ? [] : cluster.workloads), ...services]
+  // A template that is not rendered can write this name.
+  if (known.some(one => one.name !== name && canBecome(one.name, name))) return []
+  const title = namespace === undefined ? name : `${namespace}/${name}`
+  const unknown = describeUnknown(isService ? `Service ${title}` : title, { namespace, name }, known)
+  const ofKind = 'workload' in end && cluster.workloadsIn(found.namespace).find(one => one.name === name)
+  if (!ofKind) return [unknown]
+  const withKind = (kind: string) => titleIn(found.namespace, `${kind}/${name}`)
+  return [{ title: withKind(end.workload.kind), suggestion: withKind(ofKind.kind), isMistake: true }]
+}

@@ -1,0 +1,22 @@
+import type { PortRange } from '../api/explanation.ts'
+import { formatShortList, identity } from './quoting.ts'
+
+/** Joins adjacent ranges that different rules allow. */
+export function joinPorts(ports: readonly PortRange[]): PortRange[] {
+  const joined: PortRange[] = []
+  for (const { protocol, first, last } of ports) {
+    const before = joined.at(-1)
+    if (before?.protocol === protocol && before.last + 1 === first) before.last = last
+    else joined.push({ protocol, first, last })
+  }
+  return joined
+}
+
+/** "TCP 5432, UDP 53", "every UDP port" */
+export const portsInWords = (ports: readonly PortRange[]): string =>
+  formatShortList(joinPorts(ports).map(rangeInWords), identity)
+
+function rangeInWords({ protocol, first, last }: PortRange): string {
+  if (first === 1 && last === 65535) return `every ${protocol} port`
+  return `${protocol} ${first === last ? first : `${first}-${last}`}`
+}

@@ -1,0 +1,48 @@
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { podTexts } from '../../../cluster/read-containers.ts'
+import { serviceAccountOf, userOfAccount } from '../../../kubernetes/identities.ts'
+import { isDns1123Label, isDns1123Subdomain } from '../../../kubernetes/names.ts'
+import { similarName } from '../../../kubernetes/similar-name.ts'
+import { titleIn } from '../../../objects/applied-to.ts'
+import { DEFAULT_USER } from '../../../request/user.ts'
+import { canBecome } from '../../../yaml/placeholder.ts'
+import { describeUnknown, type UnknownName } from '../../unknown-names.ts'
+import { defaultGrants } from '../evaluate/decide.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+
+/**
+ * The user, if it is a service account that no object defines, binds or runs with, and that not every cluster has. Also a user
+ * that no binding names, and whose name is like that of an account.
+ */
+export function unknownAccount(user: string | undefined, index: RbacIndex, cluster: ManifestCluster): UnknownName[] {
+  if (user === undefined || index.boundUser(user).length > 0 || index.possiblyBound(user, []).length > 0) return []
+  const asked = serviceAccountOf(user)
+  if (!asked) return user === DEFAULT_USER ? [] : similarAccount(user, accountsIn(index, cluster))
+  if (asked.name === 'default' || defaultGrants(index, { who: { user, groups: [] } }).length > 0) return []
+  const known = accountsIn(index, cluster)
+  if (known.some(one => canBecome(one.namespace, asked.namespace) && canBecome(one.name, asked.name))) return []
+  return [describeUnknown(`ServiceAccount ${titleIn(asked.namespace, asked.name)}`, asked, known)]
+}
+
+/** Users are not objects, so an unknown one is only worth a note if it looks like an account. */
+function similarAccount(user: string, known: readonly { namespace: string; name: string }[]): UnknownName[] {
+  const [name = '', namespace] = user.split('/').reverse()
+  const found = user.includes(':') ? undefined : similarName({ namespace, name }, known)
+  if (!found || !isDns1123Subdomain(found.name)) return []
+  const isPlaced = isDns1123Label(found.namespace)
+  const suggestion = isPlaced ? userOfAccount(found.namespace, found.name) : `the service account ${found.name}`
+  return [{ title: `User ${user}`, suggestion, isMistake: false }]
+}
+
+const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestCluster) => [
+  ...serviceAccounts.map(({ namespace, model }) => ({ namespace, name: model.metadata.name })),
+  ...bindings.flatMap(binding =>
+    binding.model.subjects.flatMap(({ kind, name, namespace }) =>
+      kind === 'ServiceAccount' ? { name, namespace: namespace || binding.namespace } : [],
+    ),
+  ),
+  ...cluster.memo(accountsOfPods),
+]
+
+const accountsOfPods = ({ workloads }: ManifestCluster) =>
+  workloads.map(one => ({ namespace: one.namespace, name: podTexts(one).serviceAccountName }))

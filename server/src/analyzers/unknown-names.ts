@@ -1,0 +1,44 @@
+/** How an answer says that the request names a workload, a Service or an account that the files do not have. */
+import { listAnd } from '../base/wording.ts'
+import { similarName } from '../kubernetes/similar-name.ts'
+import { titleIn } from '../objects/applied-to.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
+
+export interface UnknownName {
+  title: string
+  suggestion: string | undefined
+  /** The suggestion is probably what was meant. The same name in another namespace is not, because people ask that on purpose. */
+  isMistake: boolean
+}
+
+interface Named {
+  namespace: string
+  name: string
+}
+
+export function describeUnknown(title: string, asked: Partial<Named> & Pick<Named, 'name'>, all: readonly Named[]) {
+  const known = all.filter(({ namespace, name }) => !hasPlaceholder(namespace + name))
+  const similar = similarName(asked, known)
+  const found = similar ?? known.find(({ name }) => name === asked.name)
+  return { title, suggestion: found && titleIn(found.namespace, found.name), isMistake: similar !== undefined }
+}
+
+/** For `dependsOn`: with a mistake in a name, the answer is not about what was meant. */
+export const mistakeReasons = (names: readonly UnknownName[]): string[] =>
+  names.flatMap(({ title, isMistake }) => (isMistake ? `what the name ${title} means` : []))
+
+/** "web is not in these files. Did you mean shop/prod-web?" */
+export function unknownNamesInWords(names: readonly UnknownName[], remark = ''): string {
+  const absent = `${listAnd(names.map(({ title }) => title))} ${names.length > 1 ? 'are' : 'is'} not in these files`
+  const suggestions = names.flatMap(({ suggestion }) => suggestion ?? [])
+  return `${absent}${remark}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
+}
+
+/** The note comes first, unless the verdict is right whatever has these names. Then `irrelevance` can say why. */
+export function withUnknownNames(verdict: string, names: readonly UnknownName[], irrelevance?: string): string {
+  if (names.length === 0) return verdict
+  const note = unknownNamesInWords(names)
+  if (names.some(({ isMistake }) => isMistake)) return `Unknown: ${note}`
+  if (irrelevance !== undefined) return `${verdict}. ${unknownNamesInWords(names, irrelevance)}`
+  return `${note}${note.endsWith('?') ? '' : '.'} ${verdict}`
+}

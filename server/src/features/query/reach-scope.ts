@@ -1,0 +1,24 @@
+import type { ReachScope } from '../../analyzers/reach.ts'
+import type { ManifestCluster } from '../../cluster/cluster.ts'
+import type { Workload } from '../../cluster/workload.ts'
+
+/** "shop/web", "shop/Deployment/web", "shop/*"; without a namespace "web" and "Deployment/web", as only kinds are capitalized. */
+export function parseScope(text: string): { namespace?: string; kind?: string; name?: string } {
+  const parts = text.split('/')
+  const name = parts.pop()
+  const kind = parts.length > 1 || /^[A-Z]/.test(parts[0] ?? '') ? parts.pop() : undefined
+  return { namespace: parts.length > 0 ? parts.join('/') : undefined, kind, name: name === '*' ? undefined : name }
+}
+
+/** Without a namespace, a name is in that of the files, or else in all that have it. */
+export function scopeOf(text: string | undefined, cluster: ManifestCluster): Omit<ReachScope, 'mostConnections'> {
+  if (text === undefined) return { title: '', isIn: () => true }
+  const { namespace, kind, name } = parseScope(text)
+  const isNamed = (one: Pick<Workload, 'kind' | 'name'>) =>
+    one.name === (name ?? one.name) && one.kind === (kind ?? one.kind)
+  const home = namespace ?? cluster.workloadsIn(cluster.namespace).find(isNamed)?.namespace
+  return {
+    title: name === undefined ? (namespace ?? '') : text,
+    isIn: one => isNamed(one) && one.namespace === (home ?? one.namespace),
+  }
+}

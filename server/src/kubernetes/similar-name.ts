@@ -1,0 +1,22 @@
+import { nearest, nearestOf } from './nearest.ts'
+
+interface Named {
+  /** undefined in a question: any namespace. */
+  namespace?: string | undefined
+  name: string
+}
+
+/** Whether one name is the other with more parts around it, which releases and overlays add: "prod-web" and "web". */
+const isAffixed = (a: string, b: string): boolean => `-${a}-`.includes(`-${b}-`) || `-${b}-`.includes(`-${a}-`)
+
+/** The object that a name which does not exist probably means: one with a similar name, or in a similar namespace. */
+export function similarName<T extends Required<Named>>(asked: Named, known: readonly T[]): T | undefined {
+  const { namespace, name } = asked
+  const own = known.filter(one => one.name !== '' && (namespace === undefined || one.namespace === namespace))
+  const [affixed] = own
+    .filter(one => isAffixed(one.name, name))
+    .sort((a, b) => Math.abs(a.name.length - name.length) - Math.abs(b.name.length - name.length))
+  const found = nearestOf(name, own, one => one.name) ?? affixed
+  if (found || own.length > 0 || namespace === undefined) return found
+  return known.find(one => one.name === name && nearest(namespace, [one.namespace ?? '']) !== undefined)
+}
