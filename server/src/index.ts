@@ -5,6 +5,7 @@
 export type * from './api/audit-policy-file.ts'
 export type * from './api/bucket-permission.ts'
 export type * from './api/coverage.ts'
+export type * from './api/deployment.ts'
 export type * from './api/explanation.ts'
 export type * from './api/permissions.ts'
 export type * from './api/problem.ts'

@@ -19,7 +19,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   'analyzers/*': 'api base yaml kubernetes objects cluster request analyzers analyzers/access-lists generated @noble',
   rules: 'api base kubernetes analyzers',
   config: 'api base yaml kubernetes request rules',
-  workspace: 'api base yaml kubernetes objects cluster request analyzers',
+  workspace: 'api base yaml helm kubernetes objects cluster request analyzers',
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
   output: 'api base objects analyzers @dagrejs',
   node: 'api base yaml kubernetes objects request analyzers rules config workspace features node:',

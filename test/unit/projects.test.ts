@@ -18,7 +18,10 @@ for (const project of projects) {
         const built = overlays ? kustomizationFiles(overlays, fileURLToPath(project.files)) : []
         const charts = renderedDeployments(project, question).filter(({ deployment }) => deployment.helm)
         const texts = [...read([...positionals, ...built]), ...charts.map(({ name }) => readRecording(name))]
-        ask(question, openWorkspace(texts, { namespace, overlays, presets }))
+        ask(
+          question,
+          openWorkspace(texts, { namespace, deployments: overlays?.map(kustomize => ({ kustomize })), presets }),
+        )
       })
     }
   })

@@ -48,13 +48,13 @@ function othersNodes(others: Answered['explanations']): TreeRow[] {
 
 const NOTHING = 'No policy in this file applies to this request.'
 
-function engineNode({ engine, verdict, uri, trace, outcome, deployments }: Answered['explanations'][number]): TreeRow {
+function engineNode({ engine, verdict, uri, trace, outcome, ...about }: Answered['explanations'][number]): TreeRow {
   const names = fileNames([uri, ...urisIn(trace)])
   const description = names.size === 1 ? `${verdict}  ${names.get(uri)}` : verdict
   const top = { names, isTop: true, isRejected: isRejection(outcome) }
   const around: Around = names.size === 1 ? { ...top, uri } : top
   // The editor dims descriptions, but not labels.
-  const named = deploymentLines(deployments).map(line => ({ ...leaf('', 'engine'), description: line, spoken: line }))
+  const named = deploymentLines(about).map(line => ({ ...leaf('', 'engine'), description: line, spoken: line }))
   const children = [...trace.map(step => stepNode(step, around)), ...named]
   return { label: engine, description, icon: 'engine', open: true, children }
 }

@@ -52,9 +52,9 @@ const placed = (text: string, { uri, range }: Required<SentencePart>['place']): 
   place: { uri, range },
 })
 
-const notesOf = ({ leftOut, dependsOn, byDefault, deployments }: Omit<Limited<Holders>, 'holders'>): string[] => [
+const notesOf = ({ leftOut, dependsOn, byDefault, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
   ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. "whichrule permissions" lists all of them.`]),
   ...dependsOnLines(dependsOn),
   ...byDefault.map(grant => `In every cluster, ${grant}.`),
-  ...deploymentLines(deployments),
+  ...deploymentLines(about),
 ]

@@ -1,8 +1,16 @@
 /** The words for parts of answers that the command line and the client have in common. */
 
-/** "Deployment: overlays/prod"; no line if the answer names none. */
-export const deploymentLines = (deployments: readonly string[]): string[] =>
-  deployments.length === 0 ? [] : [`Deployment${deployments.length > 1 ? 's' : ''}: ${deployments.join(', ')}`]
+import type { AboutDeployments } from './deployment.ts'
+
+/** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
+export const deploymentLines = ({ deployments, assumptions, notes }: AboutDeployments): string[] => [
+  ...(deployments.length > 0 ? [`Deployment${deployments.length > 1 ? 's' : ''}: ${deployments.join(', ')}`] : []),
+  ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join(', ')}`] : []),
+  ...notes,
+]
+
+/** For an answer about files as they are written. */
+export const asWritten = (): AboutDeployments => ({ deployments: [], assumptions: [], notes: [] })
 
 /** A sentence for each reason, because reasons contain commas: "Depends on whether overlays/prod is applied." */
 export const dependsOnLines = (dependsOn: readonly string[]): string[] =>

@@ -1,4 +1,5 @@
 import type { BucketPermission } from './bucket-permission.ts'
+import type { AboutDeployments, DeploymentDefinition } from './deployment.ts'
 import type { ProposedFix } from './problem.ts'
 import type { RequestProblem } from './request.ts'
 import type { Range } from './text.ts'
@@ -10,9 +11,13 @@ export interface ExplainOptions {
   bucketPermission?: Partial<BucketPermission>
   /** The namespace that the files are applied to: that of objects and requests without one. Default: unknown. */
   namespace?: string
+  /** The deployment to ask: its name, or a definition that replaces the search. Default: those that contain what is asked about. */
+  deployment?: string | DeploymentDefinition | undefined
+  /** Without `deployment`, the ones that contain this file are asked. If it is switched off, it is switched on. */
+  openFile?: string | undefined
 }
 
-interface ExplanationOf<K extends string, O> {
+interface ExplanationOf<K extends string, O> extends AboutDeployments {
   kind: K
   /** The object that gives the answer, or the first one if there are several. */
   uri: string
@@ -20,8 +25,6 @@ interface ExplanationOf<K extends string, O> {
   /** The answer in one line, for people. */
   verdict: string
   outcome: O
-  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
-  deployments: string[]
   trace: TraceStep[]
 }
 

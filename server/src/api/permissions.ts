@@ -1,3 +1,4 @@
+import type { AboutDeployments } from './deployment.ts'
 import type { RequestProblem } from './request.ts'
 import type { Range } from './text.ts'
 
@@ -8,7 +9,7 @@ export interface Who {
 }
 
 /** The permissions of a user, according to the roles and bindings in the files. */
-export interface Permissions {
+export interface Permissions extends AboutDeployments {
   user: string
   groups: string[]
   /** One entry for each rule and binding, in the order in which RBAC checks them. */
@@ -20,8 +21,6 @@ export interface Permissions {
    * that is not in the files. Empty if the list is definite.
    */
   dependsOn: string[]
-  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
-  deployments: string[]
 }
 
 /** One rule that a binding grants to the user. */
@@ -47,7 +46,7 @@ export interface Permission extends PlaceInFile {
 }
 
 /** Everyone who can send a request, regardless of its user. */
-export interface Holders {
+export interface Holders extends AboutDeployments {
   /** One entry for each subject and binding. */
   holders: Holder[]
   /** Who can send it in every cluster, besides controllers: "Group system:masters has ClusterRole cluster-admin". */
@@ -57,8 +56,6 @@ export interface Holders {
    * that is not in the files. Empty if the list is definite.
    */
   dependsOn: string[]
-  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
-  deployments: string[]
 }
 
 export interface Holder extends PlaceInFile {

@@ -1,3 +1,4 @@
+import type { AboutDeployments } from './deployment.ts'
 import type { ExplainOptions } from './explanation.ts'
 import type { Range } from './text.ts'
 
@@ -10,7 +11,7 @@ export interface ReachOptions extends ExplainOptions {
  * Which connections the policies in the files allow between the workloads in the files. Lists refer to each other by 0-based
  * index, and contain equal values only once.
  */
-export interface Reach {
+export interface Reach extends AboutDeployments {
   /** "shop", "shop/web"; "" for everything. */
   scope: string
   /** First those in the scope, sorted by name, then the others. OtherPods comes last. */
@@ -29,8 +30,6 @@ export interface Reach {
    * some connections is in their verdicts.
    */
   dependsOn: string[]
-  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
-  deployments: string[]
   /** The number of workloads that are omitted, because there are too many. */
   leftOut: number
 }

@@ -1,6 +1,8 @@
 export interface SourceText {
   uri: string
   text: string
+  /** For a chart in a .tgz file: its content. `text` is then empty. */
+  bytes?: Uint8Array | undefined
 }
 
 /** 0-based lines, and characters in UTF-16 units, as in LSP. */

@@ -1,3 +1,4 @@
+import type { DeploymentDefinition, DeploymentSummary } from './deployment.ts'
 import type { ExplainOptions, Explanations } from './explanation.ts'
 import type { HoldersResult, Permissions, Who } from './permissions.ts'
 import type { CheckOptions, Problem } from './problem.ts'
@@ -6,18 +7,18 @@ import type { ApiRequest, Request } from './request.ts'
 
 export interface WorkspaceOptions extends CheckOptions {
   /**
-   * The folders of the kustomizations that are deployed, with paths like those of the files: ['overlays/prod']. Default: all
-   * that no other one takes in.
+   * What is deployed next to the plain files: [{ kustomize: 'overlays/prod' }]. Default: the entry points of Flux and Argo CD, or
+   * else all kustomizations and charts that no other one takes in.
    */
-  overlays?: readonly string[] | undefined
+  deployments?: readonly DeploymentDefinition[] | undefined
 }
 
 /** The options of one question. They override those of the workspace, whose `bucketPermission` applies to all. */
 export type QuestionOptions<Options> = Omit<Options, 'bucketPermission'>
 
 /**
- * Files at one moment. Problems and answers are about what they deploy: what kustomize builds from the kustomizations among
- * them, and the other files as they are written. Lines and characters in ranges count from 0, in UTF-16 units.
+ * Files at one moment. Problems and answers are about what they deploy: what kustomize and Helm build from the kustomizations
+ * and charts among them, and the other files as they are written. Lines and characters in ranges count from 0, in UTF-16 units.
  */
 export interface Workspace {
   /**
@@ -28,6 +29,14 @@ export interface Workspace {
    * workspace.withFile('role.yaml', edited).explain('get pods -n shop --as alice')
    */
   withFile(uri: string, text: string | undefined): Workspace
+
+  /**
+   * The deployments, with what is assumed and what is not known about each.
+   *
+   * @example
+   * workspace.deployments().map(({ name }) => name) // ['overlays/dev', 'overlays/prod']
+   */
+  deployments(): DeploymentSummary[]
 
   /**
    * The problems, in the order of the files and of their lines. Invalid options are problems at the start of the first file.

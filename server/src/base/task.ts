@@ -9,6 +9,12 @@ export function runSync<T>(steps: Task<T>): T {
   }
 }
 
+/** For a value that is known already. */
+export function* taskOf<T>(value: T): Task<T> {
+  yield
+  return value
+}
+
 /** `flatMap`, a step for each item. */
 export function* flatMapTask<T, U>(items: Iterable<T>, work: (item: T) => readonly U[]): Task<U[]> {
   const found: U[] = []

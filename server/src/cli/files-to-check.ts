@@ -99,7 +99,7 @@ export const snapshotOf = (
     groups.flatMap(({ files, around }) => [...files, ...around]).map(file => fileOfText(file, options)),
     {
       ...options,
-      overlays: groups[0]?.overlays,
+      deployments: groups[0]?.overlays?.map(kustomize => ({ kustomize })),
     },
   )
 

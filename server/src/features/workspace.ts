@@ -1,4 +1,5 @@
 /** The functions of the library that are about several files. */
+
 import type { ExplainOptions, Explanations } from '../api/explanation.ts'
 import type { HoldersResult, Permissions, Who } from '../api/permissions.ts'
 import type { CheckOptions, Problem } from '../api/problem.ts'
@@ -10,6 +11,7 @@ import { runSync } from '../base/task.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import { fileOfText } from '../workspace/source-file.ts'
 import { checkSnapshot } from './check/diagnostics.ts'
+import { listDeployments } from './query/deployments.ts'
 import { explainInput } from './query/explain.ts'
 import { listHoldersOfInput, listPermissions } from './query/permissions.ts'
 import { listConnections } from './query/reach.ts'
@@ -39,6 +41,7 @@ function workspaceOf(snapshot: Snapshot, defaults: WorkspaceOptions): Workspace 
       const file = text === undefined ? undefined : fileOfText({ uri, text }, defaults)
       return workspaceOf(snapshot.withFiles([[uri, file]]), defaults)
     },
+    deployments: () => runSync(listDeployments(snapshot, defaults)),
     check: options => checkSnapshot(snapshot, { ...defaults, ...options }),
     explain: (request, options) => explainInput(request, snapshot, { ...defaults, ...options }),
     permissions: (who, options) => runSync(listPermissions(who, snapshot, { ...defaults, ...options })),

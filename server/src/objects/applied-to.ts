@@ -30,6 +30,12 @@ export function appliedTo(object: KubernetesObject, namespace: string): Kubernet
   return root === written ? object : createObject({ ...object, root })
 }
 
+/** The object with a namespace, if it needs one and names none. */
+export function inDefaultNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
+  const root = isNamespaced(object) ? withNamespace(object.root, namespace) : object.root
+  return root === object.root ? object : createObject({ ...object, root })
+}
+
 /** The object after a kustomization sets its namespace, which replaces that in the file, and the name of a Namespace. */
 export function inTargetNamespace(object: KubernetesObject, namespace: string): KubernetesObject {
   const field = object.kind === 'Namespace' ? 'name' : 'namespace'

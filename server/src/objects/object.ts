@@ -3,6 +3,7 @@ import { createMemo } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import type { Embedding } from '../yaml/embedded.ts'
+import { spanOf } from '../yaml/locate.ts'
 import type { Path, Place } from '../yaml/path.ts'
 import type { MappingNode, Span } from '../yaml/tree.ts'
 
@@ -34,6 +35,8 @@ export interface KubernetesObject {
   patches?: readonly PatchedValue[] | undefined
   /** The folder of a kustomization that changes it in a way that only kustomize knows. */
   changedBy?: string
+  /** For the output of a template, which `document` then is. `outer` is where the object starts in the template. */
+  rendered?: Rendered | undefined
   /** Converts a span of `document` to a range in the file at `uri`. */
   toRange(span: Span): Range
   /** Computes a value once for this object. It must not depend on anything else. */
@@ -50,12 +53,25 @@ export interface PatchedValue {
   at: Path
 }
 
-/** Where a place of an object is written: in its own file, or in a patch. */
+export interface Rendered {
+  /** The documents of templates and values that its lines come from. */
+  documents(): ReadonlySet<YamlDocument>
+  sourceOf(span: Span): WrittenSpan
+}
+
+/** A span in the document of an object that stands for its whole text. */
+export interface WrittenSpan {
+  object: KubernetesObject
+  span: Span
+}
+
+/** Where a place of an object is written: in its own file, in a patch, or in a template or its values. */
 export function sourceOf(object: KubernetesObject, at: Place): { object: KubernetesObject; at: Place } {
   const own = at.path.slice(object.path.length)
   const patch = object.patches?.findLast(({ path }) => isSamePath(path, own.slice(0, path.length)))
-  if (!patch) return { object, at }
-  return { object: patch.object, at: { part: at.part, path: [...patch.at, ...own.slice(patch.path.length)] } }
+  if (patch) return sourceOf(patch.object, { part: at.part, path: [...patch.at, ...own.slice(patch.path.length)] })
+  const written = object.rendered?.sourceOf(at.span ?? spanOf(object.document.root, at))
+  return written ? { object: written.object, at: { ...at, span: written.span } } : { object, at }
 }
 
 export interface AddedLabels {

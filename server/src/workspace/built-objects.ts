@@ -1,9 +1,14 @@
 /** What the rules run on: each object as each deployment builds it, with the clusters that it is compared with. */
+import { mayContainSupportedObject } from '../analyzers/find-analyzer.ts'
+import { analyzers } from '../analyzers/index.ts'
+import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
-import { runSync } from '../base/task.ts'
+import { mapTask, runSync, type Task } from '../base/task.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
+import { choiceOf, type InstallableChart, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
+import { isChartFile } from './charts/find-charts.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployments.ts'
 import { hasDirective } from './kustomize/directives.ts'
@@ -12,44 +17,67 @@ import { objectsIn, type SourceFile } from './source-file.ts'
 
 export interface BuiltObject {
   object: KubernetesObject
-  /** The path of its overlay; undefined in a plain file. */
+  /** The path of its deployment; undefined in a plain file. */
   overlay: string | undefined
   /** Its own deployment. Only these objects can contradict it. All plain files that can share a cluster count as one. */
   own(): Cluster
   /** With all deployments that can share a cluster with it. Only what these also lack is missing. */
   shared(): Cluster
+  /** The same with charts, which are all rendered for this. */
+  withCharts(): Cluster
 }
 
-/** The objects that are built from a document, or that a patch in it changes. */
-export const builtFrom = (snapshot: Snapshot, source: SourceDocument): BuiltObject[] =>
-  snapshot.memo(createFinder)(source)
+/** The objects that are built from a document, that a patch in it changes, or that have lines from it. */
+export function* builtFrom(snapshot: Snapshot, source: SourceDocument, options: CheckOptions): Task<BuiltObject[]> {
+  const path = snapshot.files.get(source.uri)?.path ?? ''
+  const { charts } = yield* snapshot.deployments()
+  const choice = choiceOf(options)
+  const releases = yield* mapTask(
+    charts().filter(chart => isFileOf(chart, path)),
+    chart => releaseWith(chart, path, choice),
+  )
+  const { deployment: name } = options
+  return snapshot
+    .memo(createFinder)(source, releases, choice)
+    .filter(({ overlay }) => typeof name !== 'string' || overlay === undefined || snapshot.nameOf(overlay) === name)
+}
+
+/** A template with a policy is checked even if the values switch it off. */
+function* releaseWith(chart: InstallableChart, path: string, choice: ReleaseChoice): Task<Deployment> {
+  const release = yield* chart.deploy(choice)
+  const template = release.silent.find(one => one.path === path && mayContainSupportedObject(one.text(), analyzers))
+  return (template && (yield* release.withTemplate(template))?.deployment) ?? release
+}
 
 const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
   groupBy(
     resources.flatMap(resource => {
-      const { outer, patches = [] } = resource.object
-      return Array.from(new Set([outer, ...patches.map(({ object }) => object.outer)]), document => ({
-        document,
-        resource,
-      }))
+      const { object } = resource
+      const written = [object, ...(object.patches ?? []).map(patch => patch.object)]
+      const documents = written.flatMap(({ outer, rendered }) => (rendered ? [...rendered.documents()] : [outer]))
+      return Array.from(new Set(documents), document => ({ document, resource }))
     }),
     ({ document }) => document,
   ),
 )
 
-function createFinder(snapshot: Snapshot): (source: SourceDocument) => BuiltObject[] {
-  const { all, sets, layout } = runSync(snapshot.deployments())
-  const hasOverlays = all.some(({ source }) => source === 'kustomization')
+function createFinder(snapshot: Snapshot) {
+  const { all, charts, sets, layout } = runSync(snapshot.deployments())
+  const isAsWritten = snapshot.project().charts.folders.size === 0 && all.every(({ source }) => source === 'files')
   // A component is never applied alone, so if nothing takes it in, it is checked as it is written.
   const overlays = all.filter(
-    ({ source, path }) => source === 'kustomization' && !snapshot.project().kustomizationAt(path)?.isComponent,
+    ({ source, path }) => source !== 'files' && !snapshot.project().kustomizationAt(path)?.isComponent,
   )
   const byPath = new Map(all.flatMap(one => (one.source === 'files' ? [[one.path, one]] : [])))
-  const numbers = new Map(all.map((one, i) => [one, i]))
+  const numbered: Deployment[] = []
+  const numberOf = memoize((one: Deployment) => numbered.push(one) - 1)
+  for (const one of all) numberOf(one)
 
   const clusterOf = memoize((key: string): Cluster => {
     const [list, isWhole] = JSON.parse(key) as [number[], boolean]
-    const resources = list.flatMap(i => all[i]?.resources ?? []).filter(one => isWhole || one.optional === undefined)
+    const resources = list
+      .flatMap(i => numbered[i]?.resources ?? [])
+      .filter(one => isWhole || one.optional === undefined)
     return snapshot.reader.read(
       [...resources.map(({ object }) => object), ...snapshot.memo(embeddedObjects)],
       key,
@@ -57,43 +85,51 @@ function createFinder(snapshot: Snapshot): (source: SourceDocument) => BuiltObje
     )
   })
   const clusterWith = (some: readonly Deployment[], isWhole = true): Cluster =>
-    !hasOverlays && some.length === all.length
+    isAsWritten && some.length === all.length
       ? snapshot.written()
-      : clusterOf(JSON.stringify([some.map(one => numbers.get(one)), isWhole]))
+      : clusterOf(JSON.stringify([some.map(numberOf), isWhole]))
 
   const clustersFor = memoize((deployment: Deployment) => {
+    const isChart = deployment.source === 'chart'
     const companions = once(() => {
       const together = new Set([deployment, ...sets.filter(set => set.includes(deployment)).flat()])
-      return all.filter(one => together.has(one))
+      return isChart ? [deployment] : all.filter(one => together.has(one))
     })
     const isPlain = deployment.source === 'files'
     const own = memoize((isOptional: boolean) =>
       isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], isOptional),
     )
-    return { own, shared: once(() => clusterWith(companions())) }
+    const withCharts = (choice: ReleaseChoice) =>
+      clusterWith([...(isChart ? all : charts().map(chart => runSync(chart.deploy(choice)))), ...companions()])
+    return { own, shared: once(() => clusterWith(companions())), withCharts }
   })
 
-  return source => {
+  return (source: SourceDocument, releases: readonly Deployment[], choice: ReleaseChoice): BuiltObject[] => {
+    const builtIn = (deployment: Deployment, object: KubernetesObject, isOptional: boolean): BuiltObject => {
+      const { own, shared, withCharts } = clustersFor(deployment)
+      const overlay = deployment.source === 'files' ? undefined : deployment.path
+      return { object, overlay, own: () => own(isOptional), shared, withCharts: () => withCharts(choice) }
+    }
     const path = snapshot.files.get(source.uri)?.path ?? ''
     const plain = snapshot.project().isPlain(path) && (byPath.get(path) ?? byPath.get(path.replace(/\/?[^/]*$/, '')))
-    if (plain) {
-      const { own, shared } = clustersFor(plain)
-      const objects = objectsIn(source).filter(one => one.outerPath.length === 0 && !hasDirective(one))
-      return objects.map(object => ({ object, overlay: undefined, own: () => own(false), shared }))
-    }
     const { document } = source.document
-    return overlays.flatMap(deployment =>
-      (resourcesByDocument(deployment).get(document) ?? []).flatMap(({ resource: { object, optional } }) => {
+    const builtBy = (deployment: Deployment) =>
+      (resourcesByDocument(deployment).get(document) ?? []).flatMap(({ resource: { object, optional } }) =>
         // A patch is not at fault for what it would do to an object that its kustomization does not take in.
-        if (optional !== undefined && object.outer !== document) return []
-        const { own, shared } = clustersFor(deployment)
-        return { object, overlay: deployment.path, own: () => own(optional !== undefined), shared }
-      }),
-    )
+        optional !== undefined && object.outer !== document ? [] : builtIn(deployment, object, optional !== undefined),
+      )
+    if (!plain) return [...overlays, ...releases].flatMap(builtBy)
+    const objects = objectsIn(source).filter(one => one.outerPath.length === 0 && !hasDirective(one))
+    return [...objects.map(object => builtIn(plain, object, false)), ...releases.flatMap(builtBy)]
   }
 }
 
-/** No file shows where the objects in a string are applied, so they count for every cluster. */
-export const embeddedObjects = ({ files }: Snapshot): KubernetesObject[] => [...files.values()].flatMap(embeddedIn)
+/** No file shows where the objects in a string are applied, so they count for every cluster. So does what a Chart.yaml says. */
+export function embeddedObjects({ files, project }: Snapshot): KubernetesObject[] {
+  const { isOfChart } = project().charts
+  return [...files.values()].flatMap(file =>
+    isChartFile(file.path) ? file.objects() : isOfChart(file.path) ? [] : embeddedIn(file),
+  )
+}
 
 const embeddedIn = memoizeByObject((file: SourceFile) => file.objects().filter(({ outerPath }) => outerPath.length > 0))

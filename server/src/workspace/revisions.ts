@@ -2,6 +2,7 @@
  * Counts the changes that lead to a snapshot, so that an editor only checks a document again if something has changed that
  * its problems can depend on. Without this, a keystroke in a file of 1,000 policies takes more than ten times as long.
  */
+
 import type { Analyzer } from '../analyzers/analyzer.ts'
 import { analyzers } from '../analyzers/index.ts'
 import { memoizeByObject } from '../base/memoize.ts'
@@ -11,6 +12,7 @@ import { canDiffer } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import { hasSameContent } from '../yaml/same-content.ts'
+import { isChartFile } from './charts/find-charts.ts'
 import { type Cluster, type ClusterReader, partitionOf, partOf } from './cluster.ts'
 import { labelsOf } from './combinations.ts'
 import { mayHaveDeployer } from './kustomize/deployers.ts'
@@ -42,6 +44,9 @@ export function revise(old: Revisions, change: FileChange, project: () => Projec
   const latest = old.latest + 1
   const { before, after } = change
   if (!before || !after) return { ...old, latest, ofAll: latest, structure: {} }
+  // The code of a template is not in its tree, and a chart can print any of its files.
+  if (project().charts.isOfChart(after.path))
+    return { ...old, latest, ofAll: latest, structure: isChartFile(after.path) ? {} : old.structure }
   const { gone, come } = changedDocuments(before.documents(), after.documents())
   const isPatch = project().isPatch(after.path)
   const structureOf = (all: readonly SourceDocument[]) =>

@@ -1,12 +1,13 @@
 import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
-import { createMemo, memoizeByObject, once } from '../base/memoize.ts'
+import type { DeploymentDefinition } from '../api/deployment.ts'
+import { createMemo, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { onceTask, runSync, type Task } from '../base/task.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { YamlDocument } from '../yaml/document.ts'
 import { type Cluster, type ClusterReader, createClusterReader } from './cluster.ts'
-import { createNamer, type Deployments, findDeployments } from './deployments.ts'
+import { createNamer, type DeploymentSettings, type Deployments, findDeployments } from './deployments.ts'
 import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
 import { type Project, readProject } from './kustomize/project.ts'
@@ -19,6 +20,9 @@ export interface Snapshot {
   files: ReadonlyMap<string, SourceFile>
   /** The snapshot with other files; undefined removes one. It shares everything that they do not affect. */
   withFiles(changed: Iterable<readonly [uri: string, file: SourceFile | undefined]>): Snapshot
+  /** The same files with these deployments in place of the search. It shares what it builds with later snapshots. */
+  withDefinitions(definitions: readonly DeploymentDefinition[]): Snapshot
+  settings: SnapshotSettings
   /** What is applied. Problems and answers are about these. */
   deployments(): Task<Deployments>
   /**
@@ -41,10 +45,7 @@ export interface Snapshot {
   memo<T>(work: (snapshot: Snapshot) => T): T
 }
 
-export interface SnapshotSettings extends DetectionSettings {
-  /** The folders of the kustomizations that are deployed. Default: those that no other one takes in. */
-  overlays?: readonly string[] | undefined
-}
+export interface SnapshotSettings extends DetectionSettings, DeploymentSettings {}
 
 /** What all snapshots share that follow from one another. */
 interface Lineage {
@@ -52,11 +53,19 @@ interface Lineage {
   reader: ClusterReader
   reuse: Reuse
   findRevision: ReturnType<typeof createRevisionFinder>
+  /** For definitions as JSON. */
+  reuseFor(definitions: string): Reuse
 }
 
 export function createSnapshot(files: readonly SourceFile[], settings: SnapshotSettings = {}): Snapshot {
   const reader = createClusterReader(settings)
-  const lineage = { settings, reader, reuse: createReuse(), findRevision: createRevisionFinder(reader) }
+  const lineage = {
+    settings,
+    reader,
+    reuse: createReuse(),
+    findRevision: createRevisionFinder(reader),
+    reuseFor: memoizeLast(() => createReuse()),
+  }
   return snapshotOf(new Map(files.map(file => [file.uri, file])), firstRevisions(), lineage)
 }
 
@@ -66,8 +75,16 @@ const sourcesByDocument = memoizeByObject(
 
 function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions, lineage: Lineage): Snapshot {
   const { settings, reader, reuse, findRevision } = lineage
-  const project = once(() => readProject([...files.values()], settings.overlays))
-  const deployments = onceTask(() => findDeployments(project(), revisions.structure, reuse))
+  const overlays = settings.deployments?.flatMap(({ kustomize }) => kustomize ?? [])
+  const project = once(() => readProject([...files.values()], reuse, overlays))
+  const defined = memoizeLast(json =>
+    snapshotOf(files, revisions, {
+      ...lineage,
+      settings: { ...settings, deployments: JSON.parse(json) },
+      reuse: lineage.reuseFor(json),
+    }),
+  )
+  const deployments = onceTask(() => findDeployments(project(), settings, revisions.structure, reuse))
   const uses = once(() =>
     reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(deployments()))),
   )
@@ -78,6 +95,8 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
   const snapshot: Snapshot = {
     files,
     withFiles: changed => withFiles(snapshot, changed, lineage),
+    withDefinitions: definitions => defined(JSON.stringify(definitions)),
+    settings,
     deployments,
     written: once(() => reader.read(writtenObjects(), 'written', reuse)),
     writtenObjects,

@@ -17,6 +17,9 @@ export interface SourceFile {
   path: string
   /** For a live cluster: the analyzers whose objects could not be read. They give no answers. */
   lacks?: readonly AnalyzerId[] | undefined
+  text(): string
+  /** The content of an archive. */
+  bytes?: Uint8Array | undefined
   stream(): YamlStream
   documents(): readonly SourceDocument[]
   /** The objects that can matter to a problem or an answer. A file without any is not parsed for this. */
@@ -28,11 +31,11 @@ export function fileOfText(
   source: SourceText & Pick<SourceFile, 'lacks'>,
   settings: DetectionSettings = {},
 ): SourceFile {
-  const { uri, text, lacks } = source
+  const { uri, text, bytes, lacks } = source
   const stream = once(() => parseStream(text))
   const documents = once(() => stream().documents.map(document => ({ uri, document })))
   const objects = once(() => (mayBeManifest(source, settings) ? documents().flatMap(objectsIn) : []))
-  return { uri, path: pathOf(uri), lacks, stream, documents, objects }
+  return { uri, path: pathOf(uri), lacks, text: () => text, bytes, stream, documents, objects }
 }
 
 /**
@@ -49,7 +52,8 @@ export function fileOfStream(
 ): SourceFile {
   const documents = once(() => stream.documents.map(at => toSource(uri, at)))
   const objects = once(() => documents().flatMap(objectsIn))
-  return { uri, path: pathOf(uri), stream: () => stream, documents, objects }
+  const text = once(() => stream.documents.map(({ document }) => document.text).join(''))
+  return { uri, path: pathOf(uri), text, stream: () => stream, documents, objects }
 }
 
 const standalones = new WeakMap<YamlDocument, SourceDocument>()

@@ -41,7 +41,9 @@ it('An answer names its deployments, and a problem the overlays that have it', (
     { uri: 'prod/kustomization.yaml', text: 'resources: [../base]' },
     { uri: 'test/kustomization.yaml', text: `resources: [../base]\n${patch}` },
   ]
-  assert.deepEqual(openWorkspace(files, { overlays: ['prod'] }).explain(REQUEST)[0]?.deployments, ['prod'])
+  assert.deepEqual(openWorkspace(files, { deployments: [{ kustomize: 'prod' }] }).explain(REQUEST)[0]?.deployments, [
+    'prod',
+  ])
   const [problem, ...others] = openWorkspace(files).check()
   assert.deepEqual([problem?.uri, problem?.range.start.line, others], ['test/kustomization.yaml', 1, []])
   const broken = openWorkspace(files).withFile(DENY.uri, policy('{}').replace('ingress: {}', 'policyTypes: [In]'))
@@ -60,8 +62,13 @@ it('A question does not parse a file that cannot matter to it', () => {
 
 it('An overlay can end with a slash, and an unknown one is a problem', () => {
   const files = [DENY, { uri: 'base/kustomization.yaml', text: 'resources: [policy.yaml]' }]
-  assert.deepEqual(openWorkspace(files, { overlays: ['base/'] }).explain(REQUEST)[0]?.deployments, ['base'])
-  assert.match(openWorkspace(files, { overlays: ['bsae'] }).check()[0]?.message ?? '', /"bsae" has no kustomization/)
+  assert.deepEqual(openWorkspace(files, { deployments: [{ kustomize: 'base/' }] }).explain(REQUEST)[0]?.deployments, [
+    'base',
+  ])
+  assert.match(
+    openWorkspace(files, { deployments: [{ kustomize: 'bsae' }] }).check()[0]?.message ?? '',
+    /"bsae" has no kustomization/,
+  )
 })
 
 it('An answer is not definite if a kustomization takes in itself', () => {

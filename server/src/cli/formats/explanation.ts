@@ -51,7 +51,7 @@ function text({ request, explanations }: AnsweredRequest, { color }: View): stri
     line: `${titleOfAnalyzer(explanation.kind)}  ${paint.bold(printable(explanation.verdict))}  ${paint.dim(documentTitle(explanation))}`,
     below: [
       ...stepsTree(explanation.trace, paint),
-      ...deploymentLines(explanation.deployments).map(line => ({ line: paint.dim(printable(line)), below: [] })),
+      ...deploymentLines(explanation).map(line => ({ line: paint.dim(printable(line)), below: [] })),
     ],
   }))
   const tree = branches.length === 0 ? ['└ no policy in these files applies to this request'] : drawn(branches)

@@ -33,10 +33,10 @@ export function holdersText({ holders, ...notes }: Holders, request: ApiRequest,
   return lines([paint.bold(printable(grantTitle(asked))), ...none, ...noteLines(notes, paint)])
 }
 
-const noteLines = ({ dependsOn, byDefault, deployments }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
+const noteLines = ({ dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
   ...dependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${printable(line)}`),
   ...(byDefault.length === 0 ? [] : [printable(`In every cluster: ${byDefault.join('; ')}`)]),
-  ...deploymentLines(deployments).map(line => paint.dim(printable(line))),
+  ...deploymentLines(about).map(line => paint.dim(printable(line))),
 ]
 
 /** Without the user, who is ignored. */

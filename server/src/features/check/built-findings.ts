@@ -31,6 +31,7 @@ export interface BuiltSettings extends CheckOptions {
 /** A finding at the place where its value is written. */
 export interface SourceFinding extends AnalyzerFinding {
   object: KubernetesObject
+  isRendered?: boolean
 }
 
 /** The findings whose place is in this document. One that several overlays have is listed once. */
@@ -79,14 +80,14 @@ function findingsOf(build: BuiltObject, settings: BuiltSettings): AnalyzerFindin
   const own = findIn(build.own)
   if (!own.some(({ finding }) => withSeverity(finding, settings).length > 0)) return [...own, ...ofWorkload]
   const places = new Set(own.map(placeKeyOf))
-  const isShared = hasLookedUp && build.shared() !== build.own()
-  const found = isShared ? findIn(build.shared).filter(one => places.has(placeKeyOf(one))) : own
+  const isShared = hasLookedUp && build.withCharts() !== build.own()
+  const found = isShared ? findIn(build.withCharts).filter(one => places.has(placeKeyOf(one))) : own
   return [...withWrittenNames(found, build, settings), ...ofWorkload]
 }
 
 /** If kustomize renames objects, messages and fixes still need the names in the files. */
 function withWrittenNames(found: AnalyzerFinding[], build: BuiltObject, settings: BuiltSettings): AnalyzerFinding[] {
-  const written = build.overlay === undefined ? undefined : settings.writtenOf(build.object)
+  const written = build.overlay === undefined || build.object.rendered ? undefined : settings.writtenOf(build.object)
   if (!written || nameOf(written.object).name === nameOf(build.object).name) return found
   const { lookUp, snapshot } = settings
   const all = policyFindings(written, settings, { cluster: lookUp && (() => lookUp(snapshot.written())) })
@@ -100,14 +101,15 @@ function withWrittenNames(found: AnalyzerFinding[], build: BuiltObject, settings
 
 function toSource(found: AnalyzerFinding, built: KubernetesObject): SourceFinding {
   const { finding } = found
-  if (!built.patches && !finding.related?.some(({ object }) => object?.patches)) return { ...found, object: built }
+  const isMoved = (object: KubernetesObject | undefined) => object?.patches ?? object?.rendered
+  if (!isMoved(built) && !finding.related?.some(({ object }) => isMoved(object))) return { ...found, object: built }
   const { object, at } = sourceOf(built, finding.at)
   const related = finding.related?.map(one => {
     const source = sourceOf(one.object ?? built, one.at)
     return { at: source.at, message: one.message, ...(source.object !== object && { object: source.object }) }
   })
   const fixes = object === built ? finding.fixes?.filter(fix => isInFile(fix, built)) : []
-  return { ...found, object, finding: { ...finding, at, related, fixes } }
+  return { ...found, object, isRendered: built.rendered !== undefined, finding: { ...finding, at, related, fixes } }
 }
 
 /** Whether a fix only changes values that no patch has written or moved. */

@@ -1,4 +1,5 @@
 /** The problems of files: those of their text, of the objects that are built from them, and of their comments. */
+
 import type { Finding } from '../../analyzers/finding.ts'
 import { objectsOf } from '../../analyzers/objects.ts'
 import type { CheckOptions, Problem } from '../../api/problem.ts'
@@ -13,6 +14,8 @@ import { withSeverity } from '../../rules/severity.ts'
 import { createBaseline, type FindOld } from '../../workspace/baseline.ts'
 import { builtFrom } from '../../workspace/built-objects.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
+import { unknownDefinitions } from '../../workspace/deployments.ts'
+import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
@@ -32,7 +35,8 @@ import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
 
 /** All problems of a snapshot, in the order of its files. */
-export function checkSnapshot(snapshot: Snapshot, given: CheckOptions = {}): Problem[] {
+export function checkSnapshot(all: Snapshot, given: CheckOptions = {}): Problem[] {
+  const snapshot = snapshotFor(all, given)
   const options = keepValidOptions(given)
   const files = [...snapshot.files.values()]
   const settings = { ...options, snapshot, findOld: createBaseline(options.baseline) }
@@ -40,7 +44,9 @@ export function checkSnapshot(snapshot: Snapshot, given: CheckOptions = {}): Pro
     ...files
       .slice(0, 1)
       .flatMap(({ uri }) =>
-        optionProblems(uri, given, snapshot.project().unknownOverlays).flatMap(one => withSeverity(one, options)),
+        optionProblems(uri, given, unknownDefinitions(snapshot.project(), snapshot.settings.deployments)).flatMap(one =>
+          withSeverity(one, options),
+        ),
       ),
     ...files.flatMap(file => documentsOf(file, options).flatMap(at => checkDocument(file.uri, at, settings))),
   ]
@@ -112,9 +118,9 @@ function* findIn(
   )
   const finderOf = memoize(rangeFinder)
   const found = (yield* objectFindings(uri, document, supported, settings)).map(
-    ({ object, analyzer, finding, versions }) => {
+    ({ object, analyzer, finding, versions, isRendered }) => {
       const toRange = finderOf(object)
-      return { object, kind: analyzer.id, finding, range: toRange(finding.at), toRange, versions }
+      return { object, kind: analyzer.id, finding, range: toRange(finding.at), toRange, versions, isRendered }
     },
   )
   // Parts that contain or follow a syntax error may only seem wrong because of it.
@@ -123,7 +129,16 @@ function* findIn(
     [...broken, ...held.filter(one => one.object.document === object.document)].every(one =>
       isBefore(range.end, one.range.start),
     )
-  return [...broken, ...held, ...found.filter(isReadable)]
+  return [...broken, ...held, ...withoutRepeats(found.filter(isReadable))]
+}
+
+/** The text of a template and what it prints can have the same problem. Only the first has fixes. */
+function withoutRepeats(found: readonly LocatedFinding[]): readonly LocatedFinding[] {
+  const isPrinted = ({ isRendered }: LocatedFinding) => isRendered
+  if (!found.some(isPrinted)) return found
+  const keyOf = ({ finding, range }: LocatedFinding) => `${finding.rule} ${range.start.line}`
+  const written = new Set(found.flatMap(one => (isPrinted(one) ? [] : keyOf(one))))
+  return found.filter(one => !isPrinted(one) || !written.has(keyOf(one)))
 }
 
 /** What no deployment builds is checked as it is written: audit policies, patches, and objects in strings. */
@@ -135,8 +150,10 @@ function* objectFindings(
 ): Task<SourceFinding[]> {
   const { snapshot, isIncomplete, onLookUp, namespace, findOld = createBaseline(settings.baseline) } = settings
   const source = snapshot?.sourceDocument(uri, document.document)
-  const built = snapshot && source ? builtFrom(snapshot, source) : []
-  if (built.some(({ overlay }) => overlay !== undefined)) onLookUp?.()
+  const built = snapshot && source ? yield* builtFrom(snapshot, source, settings) : []
+  // Other values can make a template print something.
+  const isOfChart = snapshot?.project().charts.isOfChart(snapshot.files.get(uri)?.path ?? '')
+  if (isOfChart || built.some(({ overlay }) => overlay !== undefined)) onLookUp?.()
   const lookUp = (cluster: Cluster) => {
     onLookUp?.()
     return namespace === undefined ? cluster : cluster.appliedTo(namespace)
@@ -149,7 +166,7 @@ function* objectFindings(
   const given = { ...settings, findOld, withinLimit, writtenOf, lookUp: written && lookUp }
   const found = snapshot ? yield* builtFindings(document.document, built, { ...given, snapshot }) : []
   const builds = new Map(
-    built.flatMap(one => (one.object.outer === document.document ? [[one.object.path.join(), one]] : [])),
+    built.flatMap(one => (one.object.document === document.document ? [[one.object.path.join(), one]] : [])),
   )
   const obsolete = new Set<string>()
   const asWritten = yield* flatMapTask(supported, policy => {

@@ -24,7 +24,7 @@ export function keepValidOptions(options: CheckOptions): CheckOptions {
 const isKind = (as: string): boolean => analyzers.some(({ id }) => id === as)
 
 /** Reports invalid options at the start of the first file. */
-export function optionProblems(uri: string, options: CheckOptions, unknownOverlays: readonly string[]): Problem[] {
+export function optionProblems(uri: string, options: CheckOptions, unknownFolders: readonly string[]): Problem[] {
   const { kubernetesVersion, as } = options
   const version = kubernetesVersion === undefined || parseVersionRange(String(kubernetesVersion))
   const note = version ? describeNewerVersion(String(kubernetesVersion)) : undefined
@@ -34,7 +34,9 @@ export function optionProblems(uri: string, options: CheckOptions, unknownOverla
     ...[options.presets ?? []]
       .flat()
       .flatMap(name => (isPreset(name) ? [] : toProblem(uri, describeUnknownPreset(name).message))),
-    ...unknownOverlays.map(folder => toProblem(uri, `The overlay "${folder}" has no kustomization in these files.`)),
+    ...unknownFolders.map(folder =>
+      toProblem(uri, `The deployment "${folder}" has no kustomization or chart in these files.`),
+    ),
     ...Object.entries(options.rules ?? {}).flatMap(([id, setting]) => ruleProblem(uri, id, setting)),
     ...(as === undefined || isKind(as)
       ? []

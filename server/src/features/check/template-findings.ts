@@ -4,11 +4,11 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
-import { regionsIn, takenPart } from '../../workspace/scenarios/template-cases.ts'
 import { nodeAt, spanOf } from '../../yaml/locate.ts'
 import { formatPlace, type Path } from '../../yaml/path.ts'
 import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
 import { createExclusionTest } from '../../yaml/template/exclusion.ts'
+import { regionsIn, takenPart } from './taken-part.ts'
 
 /** The findings of an object without the other objects. */
 type CheckAlone = (object: KubernetesObject) => Finding[]
@@ -44,7 +44,7 @@ function createRenderingTest(object: KubernetesObject, check: CheckAlone): (find
   const withAll = once(() => findingKeys(object))
   const withBranches = memoize((json: string) => {
     const chosen: Branch[] = JSON.parse(json)
-    return findingKeys(takenPart(object, [], branch => !chosen.some(one => excludes(one, branch))))
+    return findingKeys(takenPart(object, branch => !chosen.some(one => excludes(one, branch))))
   })
   function extend(own: Branch, others: readonly Branch[]): Branch[] {
     const all = [own]
@@ -61,7 +61,7 @@ function createRenderingTest(object: KubernetesObject, check: CheckAlone): (find
 
 function listBranches(object: KubernetesObject): Branch[] {
   const branches = new Map<string, Branch>()
-  takenPart(object, [], branch => Boolean(branches.set(branch.join(), branch)))
+  takenPart(object, branch => Boolean(branches.set(branch.join(), branch)))
   return [...branches.values()]
 }
 

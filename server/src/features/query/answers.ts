@@ -1,24 +1,28 @@
 /** The answers to a request, with paths in the objects instead of ranges. */
+
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import type { AnalyzerId, ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
+import { asWritten } from '../../api/answer-notes.ts'
+import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
-import { mapTask, type Task } from '../../base/task.ts'
+import { mapTask, type Task, taskOf } from '../../base/task.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type Cluster, createCluster } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
 import { latestObjects } from '../../workspace/scenarios/stored.ts'
 import { subjectsOf } from '../../workspace/scenarios/subjects.ts'
-import { namespacesFor, targetNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
+import { hasObjectWithoutNamespace, namespacesIn } from '../../workspace/scenarios/target-namespaces.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
-import { allowedBy, underAssumptions, withRejection } from './conditional-answers.ts'
+import { allowedBy, underAssumptions, verdictByName, withRejection } from './conditional-answers.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
   /** The analyzers that answer. Default: all. */
@@ -27,8 +31,8 @@ export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isB
   auditPolicies?: readonly SupportedObject[]
 }
 
-/** An answer, and the names of the deployments that it is about. */
-export type DeployedAnswer = ExplanationDraft & { deployments(): string[] }
+/** An answer, and what it says about its deployments. */
+export type DeployedAnswer = ExplanationDraft & { about(): Task<AboutDeployments> }
 
 /** The analyzers that answer a request, in the order of their answers. */
 const analyzersFor = (request: Request): AnalyzerId[] =>
@@ -54,7 +58,7 @@ export function* answersTo(request: Request, snapshot: Snapshot, options: Answer
 function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const question = createQuestion(request, analyzer, options)
   const answer = yield* askSnapshot(snapshot, question, options)
-  const { deployments, rejected } = answer
+  const { about, rejected } = answer
   // If nothing can be built, the files are all that is known.
   const isUnbuilt = answer.value.length === 0 && answer.assumptions.length > 0
   const value = isUnbuilt
@@ -62,7 +66,12 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
     : answer.value
   const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
   const drafts = shown.flatMap(({ value, assumptions }) => value.map(one => underAssumptions(one, assumptions)))
-  return (rejected ? withRejection(drafts, rejected) : drafts).map(one => ({ ...one, deployments }))
+  const { wordFor } = question
+  const named = drafts.map(one => ({
+    ...one,
+    verdict: () => (wordFor && verdictByName(answer.byName(), wordFor)) ?? one.verdict(),
+  }))
+  return (rejected ? withRejection(named, rejected) : named).map(one => ({ ...one, about }))
 }
 
 function createQuestion(
@@ -74,7 +83,7 @@ function createQuestion(
     analyzer,
     subjects: subjectsOf(request),
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
-    namespacesIn: (cluster: Cluster) => namespacesFor(request, cluster),
+    namespaces: namespacesIn(request),
     decidingObjects: (all: ExplanationDraft[]) =>
       all.flatMap(({ object, trace }) => [object, ...matchingObjects(trace())]),
   }
@@ -82,9 +91,6 @@ function createQuestion(
     const verdictsOf = (all: ExplanationDraft[]) => all.map(({ verdict }) => verdict()).join('\n')
     return {
       ...common,
-      branches: 'all',
-      // The pod is in the namespace that the request names.
-      isNamespaceGiven: true,
       isSame: (a, b) => verdictsOf(a) === verdictsOf(b),
       weightOf: all => all.length,
     }
@@ -94,8 +100,7 @@ function createQuestion(
   const resultOf = ([first]: ExplanationDraft[]) => allowedBy(first) ?? byDefault
   return {
     ...common,
-    branches: 'each',
-    isMonotonic: !byDefault,
+    wordFor: all => (resultOf(all) === 'depends' ? 'depends' : resultOf(all) ? 'allowed' : 'denied'),
     isSame: (a, b) => resultOf(a) === resultOf(b),
     weightOf: all => (all.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(all))),
     // Further roles and bindings take no permission away.
@@ -114,7 +119,7 @@ function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, opt
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   return (yield* askWritten(request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
     const added = once(() => analyzers.flatMap(other => completeAnswer(other, answer, snapshot)))
-    return { ...answer, trace: () => [...answer.trace(), ...added()], deployments: () => [] }
+    return { ...answer, trace: () => [...answer.trace(), ...added()], about: () => taskOf(asWritten()) }
   })
 }
 
@@ -135,7 +140,7 @@ const clusterWith = memoizeByObject((policies: readonly SupportedObject[]) =>
 )
 
 function askWritten(request: Request, analyzer: Analyzer, cluster: Cluster, options: AnswerOptions) {
-  const [likely = ''] = targetNamespaces(cluster, namespacesFor(request, cluster))
+  const [likely = FILES_NAMESPACE] = hasObjectWithoutNamespace(cluster) ? namespacesIn(request) : []
   return explainIn(cluster.appliedTo(options.namespace ?? likely), analyzer, options)(request)
 }
 

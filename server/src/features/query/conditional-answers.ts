@@ -1,7 +1,11 @@
 /** Adds to an answer what it depends on, and what kube-apiserver rejects. */
+
 import type { ExplanationDraft } from '../../analyzers/explanation.ts'
+import { joined } from '../../analyzers/quoting.ts'
+import { capital } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { type NamedValue, titleOfDeployment } from '../../workspace/scenarios/alternatives.ts'
 import type { Assumption } from '../../workspace/scenarios/scenario.ts'
 import { atValue } from '../../yaml/path.ts'
 
@@ -26,6 +30,15 @@ export function underAssumptions(answer: ExplanationDraft, assumptions: readonly
   return answer.kind === 'rbac'
     ? { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
     : { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
+}
+
+/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined without values. */
+export function verdictByName<T>(values: readonly NamedValue<T>[], wordFor: (value: T) => string): string | undefined {
+  const sentences = values.map(({ value, isDefinite, names }) => {
+    const place = names.length > 0 ? joined(names, 'and', titleOfDeployment) : 'the others'
+    return `${capital(isDefinite ? wordFor(value) : 'depends')} in ${place}`
+  })
+  return sentences.length > 0 ? sentences.join('. ') : undefined
 }
 
 /** "NetworkPolicy db" */

@@ -1,11 +1,12 @@
 import type { StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
+import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
 import type { ProposedFix } from '../../api/problem.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { shorten, type TreeShape } from '../../base/shorten.ts'
-import { flatMapTask, runSync, type Task } from '../../base/task.ts'
+import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
 import { isEnd } from '../../request/connection.ts'
@@ -38,7 +39,9 @@ export function* explainRequest(
 ): Task<Explanation[]> {
   const { locate = object => object, mostSteps } = settings
   const answers = yield* answersTo(request, snapshot, settings)
-  return yield* flatMapTask(answers, one => [toExplanation(shortAnswer(one, mostSteps), locate)])
+  return yield* mapTask(answers, function* (one) {
+    return toExplanation(shortAnswer(one, mostSteps), yield* one.about(), locate)
+  })
 }
 
 /** A text, or an object from a caller who may have no types. */
@@ -82,7 +85,11 @@ const STEPS: TreeShape<StepDraft> = {
   }),
 }
 
-function toExplanation({ object, trace, ...answer }: DeployedAnswer, locate: Locate): Explanation {
+function toExplanation(
+  { object, trace, about: _, ...answer }: DeployedAnswer,
+  about: AboutDeployments,
+  locate: Locate,
+): Explanation {
   const known = new Map<KubernetesObject, ObjectWithRanges>()
   const locatedOf = (one: KubernetesObject): ObjectWithRanges => {
     const before = known.get(one)
@@ -96,7 +103,7 @@ function toExplanation({ object, trace, ...answer }: DeployedAnswer, locate: Loc
   const steps = trace().map(step => toStep(object, step, { locatedOf, fixOf }))
   return {
     ...answer,
-    deployments: answer.deployments(),
+    ...about,
     verdict: answer.verdict(),
     uri: object.uri,
     document: locatedOf(object).object.index,
@@ -117,8 +124,8 @@ interface Finders {
 function toStep(around: KubernetesObject, step: StepDraft, finders: Finders): TraceStep {
   const { role = 'condition', label, result, reason, subject, brief, at, near, fix, steps, object = around } = step
   const written = sourceOf(object, at)
-  // The paths of a patched object are not those of its file.
-  const proposed = fix && !object.patches && finders.fixOf(object, fix)
+  // The paths of a patched or rendered object are not those of its file.
+  const proposed = fix && !object.patches && !object.rendered && finders.fixOf(object, fix)
   return {
     role: at.path.length <= object.path.length && !at.span ? 'note' : role,
     label,

@@ -1,6 +1,7 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import { analyzerById } from '../../analyzers/index.ts'
+import { asWritten } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Holders, HoldersResult, Permissions, Who } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
@@ -53,7 +54,7 @@ export function listHoldersOfInput(
   const request = mainRequest(parsed)
   if (request) return runSync(listHolders(request, snapshot, options))
   const { problem } = 'problem' in parsed ? parsed : requestProblem(0, 'This is not a request to the API server.')
-  return { problem, holders: [], byDefault: [], dependsOn: [], deployments: [] }
+  return { problem, holders: [], byDefault: [], dependsOn: [], ...asWritten() }
 }
 
 interface Row {
@@ -73,7 +74,7 @@ type AskList<R extends Row, Default> = (
   context: ExplainContext,
 ) => List<R, Default> | undefined
 
-/** The list of the scenario that allows the most. */
+/** The list of the deployment that allows the most, and what only its alternatives allow. */
 function* widestList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
@@ -88,8 +89,7 @@ function* widestList<R extends Row, Default>(
     {
       analyzer,
       subjects,
-      branches: 'all or none',
-      namespacesIn: () => subjects.map(({ namespace = '' }) => namespace),
+      namespaces: subjects.flatMap(({ namespace }) => namespace || []),
       *ask(cluster) {
         yield
         const list = ask(analyzer, cluster.memo(latestObjects), { ...context, cluster: cluster.manifests })
@@ -101,13 +101,27 @@ function* widestList<R extends Row, Default>(
     },
     settings,
   )
-  const { rows, byDefault, dependsOn } = answer.value
+  const { byDefault, dependsOn } = answer.value
+  const rows = mergeRows(
+    answer.value.rows,
+    answer.alternatives.flatMap(({ value }) => value.rows),
+  )
   return {
     rows: rows.map(createRangeAdder(locate)),
     byDefault,
     dependsOn: listReasons(answer.assumptions, dependsOn),
-    deployments: answer.deployments(),
+    ...(yield* answer.about()),
   }
+}
+
+const meaningOf = ({ object, at, ...row }: Row): string => JSON.stringify(row)
+
+function mergeRows<R extends Row>(rows: readonly R[], others: readonly R[]): R[] {
+  const known = new Set(others.length > 0 ? rows.map(meaningOf) : [])
+  return [
+    ...rows,
+    ...new Map(others.flatMap(row => (known.has(meaningOf(row)) ? [] : [[meaningOf(row), row]]))).values(),
+  ]
 }
 
 interface Compared<R extends Row, Default> extends List<R, Default> {
@@ -125,7 +139,7 @@ function toCompared<R extends Row, Default>(list: List<R, Default>, namespace: s
   return {
     ...list,
     namespace,
-    grants: once(() => [...rows.map(({ object, at, ...row }) => JSON.stringify(row)), ...unknown].sort().join()),
+    grants: once(() => [...rows.map(meaningOf), ...unknown].sort().join()),
     places: once(() => JSON.stringify([rows.map(({ object, at }) => [object.uri, object.index, at]), unknown.length])),
   }
 }

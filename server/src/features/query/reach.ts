@@ -1,5 +1,6 @@
 import { analyzerById } from '../../analyzers/index.ts'
 import type { ReachDraft, ReachScope } from '../../analyzers/reach.ts'
+import { asWritten } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
@@ -11,18 +12,19 @@ import { rangeFinder } from '../../objects/ranges.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
-import { selectionsOf } from '../../workspace/scenarios/selections.ts'
+import { selectionsFor, selectTogether, snapshotFor } from '../../workspace/scenarios/selections.ts'
 import { latestObjects } from '../../workspace/scenarios/stored.ts'
 import type { Subject } from '../../workspace/scenarios/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { formatPlace } from '../../yaml/path.ts'
 import { listReasons } from './conditional-answers.ts'
 
-/** The workloads of all deployments, which can be the scope. */
-export const listWorkloads = (
-  snapshot: Snapshot,
-  { namespace = FILES_NAMESPACE }: ExplainOptions,
-): readonly Workload[] => runSync(selectionsOf(snapshot)).together().cluster().manifests.appliedTo(namespace).workloads
+/** The workloads of the deployments that are asked, which can be the scope. */
+export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
+  const snapshot = snapshotFor(given, options)
+  const all = selectTogether(snapshot, runSync(selectionsFor(snapshot, [], options)))
+  return all.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
+}
 
 /** The number of connections that take a few seconds. People read much shorter lists. */
 export const READABLE = 100_000
@@ -53,8 +55,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
       analyzer,
       subjects,
       isOverview: subjects.length === 0,
-      branches: 'all or none',
-      namespacesIn: () => [],
+      namespaces: [],
       *ask(cluster) {
         yield
         return cluster
@@ -72,7 +73,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
   return {
     ...withRanges(yield* found, locate),
     dependsOn: listReasons(answer.assumptions),
-    deployments: answer.deployments(),
+    ...(yield* answer.about()),
   }
 }
 
@@ -90,7 +91,7 @@ const NOTHING: Reach = {
   rules: [],
   assumes: [],
   dependsOn: [],
-  deployments: [],
+  ...asWritten(),
   leftOut: 0,
 }
 
@@ -108,7 +109,7 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
   return {
     ...reach,
     dependsOn: [],
-    deployments: [],
+    ...asWritten(),
     ends: reach.ends.map(end => {
       if (end.type === 'others') return end
       // If a literal begins with a spread, V8 gives each object a shape of its own, and lists read the ends a million times.

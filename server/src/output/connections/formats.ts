@@ -1,4 +1,4 @@
-import { deploymentLines } from '../../api/answer-notes.ts'
+import { asWritten, deploymentLines } from '../../api/answer-notes.ts'
 import type { Reach, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { type EndpointGroup, reachingOf, type WorkloadConnections } from './lists.ts'
@@ -32,7 +32,7 @@ export const formatReach = (reach: Reach, format: ReachFormat, dim: Dim = line =
 function reachText(reach: Reach, dim: Dim): string {
   const { groups, listsFor } = reachingOf(reach)
   const parts = groups.map(group => partOf(listsFor(group)))
-  const notes = [...listNotesOf({ ...reach, deployments: [] }), ...deploymentLines(reach.deployments).map(dim)]
+  const notes = [...listNotesOf({ ...reach, ...asWritten() }), ...deploymentLines(reach).map(dim)]
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
 }
 

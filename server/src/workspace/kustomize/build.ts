@@ -1,5 +1,5 @@
 /**
- * Builds kustomizations like kustomize, without running it. What it cannot follow is a gap: `missing` of the build, or
+ * Builds kustomizations like kustomize, without running it. What it cannot follow is a gap: `gaps` of the build, or
  * `changedBy` of an object. Each step keeps its result for each resource, so after an edit only the edited objects are new.
  */
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -11,7 +11,7 @@ import { renamed } from './names.ts'
 import { generatedBy, toOutput } from './output.ts'
 import { patched, patchedSilently, readPatches } from './patches.ts'
 import type { Project } from './project.ts'
-import type { Build, Resource } from './resource.ts'
+import { type Build, objectsFrom, type Resource } from './resource.ts'
 import { configured, replaced, transformed } from './transformers.ts'
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
@@ -52,13 +52,15 @@ function asOptional(resource: Resource, optional: string): Resource {
   return known.last
 }
 
+const lacking = (build: Build, source: string): Build => ({ ...build, gaps: [...build.gaps, objectsFrom(source)] })
+
 /** Builds each kustomization only once. */
 export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomization) => Task<Build> {
   const known = new Map<Kustomization, Build>()
   let room: number = INPUT_LIMITS.builtObjects
 
   function* build(by: Kustomization, parents: readonly string[]): Task<Build> {
-    const built = known.get(by) ?? (yield* addTo({ resources: [] }, by, parents))
+    const built = known.get(by) ?? (yield* addTo({ resources: [], gaps: [] }, by, parents))
     known.set(by, built)
     return built
   }
@@ -66,14 +68,14 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
   function* take(path: string, parents: readonly string[]): Task<Build> {
     const inner = project.kustomizationAt(path)
     if (inner) return yield* build(inner, parents)
-    return { resources: project.resourcesAt(path), missing: project.has(path) ? undefined : titleOf(path) }
+    return { resources: project.resourcesAt(path), gaps: project.has(path) ? [] : [objectsFrom(titleOf(path))] }
   }
 
   /** A component gets the resources that were taken in before it. */
   function* addTo(before: Build, by: Kustomization, parents: readonly string[]): Task<Build> {
     // kustomize fails for a kustomization that takes in itself.
-    if (parents.includes(by.folder)) return { ...before, missing: `${titleOf(by.folder)} (which takes in itself)` }
-    const tooLarge = { ...before, missing: `${titleOf(by.folder)} (too large to build)` }
+    if (parents.includes(by.folder)) return lacking(before, `${titleOf(by.folder)} (which takes in itself)`)
+    const tooLarge = lacking(before, `${titleOf(by.folder)} (too large to build)`)
     if (parents.length > INPUT_LIMITS.kustomizationDepth || --room < 0) return tooLarge
     const way = [...parents, by.folder]
     const taken = [before, ...(yield* mapTask(by.resources, path => take(path, way)))]
@@ -85,12 +87,12 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
     let all: Build = {
       resources: [...taken.flatMap(one => one.resources), ...optional.flat(), ...generatedBy(by)],
       hasVars: by.hasVars || taken.some(one => one.hasVars),
-      missing: by.remote[0] ?? taken.find(one => one.missing !== undefined)?.missing,
+      gaps: [...new Set([...by.remote.map(objectsFrom), ...taken.flatMap(one => one.gaps)])],
       unreadPatchIn: taken.find(one => one.unreadPatchIn !== undefined)?.unreadPatchIn,
     }
     for (const path of by.components) {
       const component = project.kustomizationAt(path)
-      all = component ? yield* addTo(all, component, way) : { ...all, missing: titleOf(path) }
+      all = component ? yield* addTo(all, component, way) : lacking(all, titleOf(path))
     }
     return yield* change(all, by)
   }

@@ -4,9 +4,7 @@ import type { Reuse } from '../../base/reuse.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
-import { type Kustomization, pathOf, titleOf, withFolders } from './kustomization.ts'
-import { patched, readPatches } from './patches.ts'
-import { type Build, nameOf, type Resource, withUnknownChange } from './resource.ts'
+import { type Kustomization, pathOf, withFolders } from './kustomization.ts'
 
 /** A Kustomization of Flux or an Application of Argo CD, which changes a folder's objects before it applies them. */
 export interface GitOpsSource {
@@ -70,39 +68,3 @@ export function withTargetNamespaces(
 const foldersOf = memoizeByObject(({ object, path }: GitOpsSource) =>
   ['.', ...withFolders(pathOf(object.uri, '..'))].map(root => pathOf(root, path)),
 )
-
-const OF_ALL_OBJECTS = ['namePrefix', 'nameSuffix', 'commonLabels', 'components']
-
-/** Marks what deployers change. The files do not show whether a path means this repository, so the result is not known. */
-export function withDeployers<T extends Build & { path: string }>(
-  units: readonly T[],
-  all: readonly GitOpsSource[],
-): T[] {
-  function deployed(unit: T, deployer: GitOpsSource): T {
-    const { object, path, changes } = deployer
-    if (path !== '' && !`/${unit.path}/`.includes(`/${path}/`) && !path.endsWith(`/${unit.path}`)) return unit
-    const file = pathOf(object.uri)
-    const unknown = (one: Resource) => (one.object.changedBy === undefined ? withUnknownChange(one, file) : one)
-    const missing = unit.missing ?? (changes.given('components') ? `the components of ${titleOf(file)}` : undefined)
-    if (OF_ALL_OBJECTS.some(key => changes.given(key)))
-      return { ...unit, missing, resources: unit.resources.map(unknown) }
-    const patches = [...readPatches(deployer, 'patches', () => [], changes)]
-    const isChanged = (one: Resource) =>
-      isMovedOrLabeled(one, changes) || patches.some(patch => patched(one, patch, file) !== one)
-    const resources = unit.resources.map(one => (isChanged(one) ? unknown(one) : one))
-    return { ...unit, resources }
-  }
-
-  return units.map(unit => all.reduce(deployed, unit))
-}
-
-/** Answers about objects without a namespace already depend on it. */
-function isMovedOrLabeled({ object }: Resource, changes: StructReader): boolean {
-  if (changes.given('commonMetadata') && ['Namespace', 'Pod', 'ClusterRole'].includes(object.kind ?? '')) return true
-  const target = targetIn(changes)
-  const subjects = readerOf(object.root, [])
-    .items('subjects')
-    .map(({ node }) => readerOf(node, []).text('namespace'))
-  const own = nameOf(object)[object.kind === 'Namespace' ? 'name' : 'namespace']
-  return target !== '' && [own, ...subjects].some(one => one !== '' && one !== target)
-}

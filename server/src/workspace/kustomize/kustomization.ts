@@ -128,6 +128,9 @@ export function pathOf(uri: string, relative = ''): string {
   return path.join('/').normalize()
 }
 
+/** The same for a folder, which can end with a slash. */
+export const folderPath = (uri: string): string => pathOf(uri.replace(/\/$/, ''))
+
 function decoded(uri: string): string {
   try {
     return decodeURIComponent(uri)

@@ -1,23 +1,25 @@
 import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
+import { type Charts, findCharts } from '../charts/find-charts.ts'
 import type { SourceFile } from '../source-file.ts'
 import { type GitOpsSource, readDeployers } from './deployers.ts'
 import { hasDirective } from './directives.ts'
-import { filesOf, isKustomization, type Kustomization, pathOf, readKustomization } from './kustomization.ts'
+import { filesOf, folderPath, isKustomization, type Kustomization, pathOf, readKustomization } from './kustomization.ts'
 import { type Resource, toResource } from './resource.ts'
 
 /** The files and kustomizations, by their paths. */
 export interface Project {
   /** The kustomizations that are deployed. */
   overlays: readonly Kustomization[]
-  /** The chosen folders that have no kustomization. */
-  unknownOverlays: readonly string[]
-  /** The files that belong to no kustomization. */
+  charts: Charts
+  /** The files that belong to no kustomization and no chart. */
   plainFiles: readonly string[]
   deployers(): readonly GitOpsSource[]
   kustomizationAt(folder: string): Kustomization | undefined
+  fileAt(path: string): SourceFile | undefined
   documentsAt(path: string): readonly SourceDocument[]
   resourcesAt(path: string): readonly Resource[]
   /** What is meant for a kustomization, although none takes it in: the files next to it, and what its comments name. */
@@ -41,7 +43,7 @@ const asResource = (object: KubernetesObject): Resource[] =>
   object.outerPath.length === 0 && !hasDirective(object) ? [toResource(object)] : []
 
 /** `chosen`: the folders of the overlays, instead of the kustomizations that no other one takes in. */
-export function readProject(all: readonly SourceFile[], chosen?: readonly string[]): Project {
+export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: readonly string[]): Project {
   const files = new Map(all.map(file => [file.path, file]))
   const byFolder = new Map(
     all
@@ -53,16 +55,17 @@ export function readProject(all: readonly SourceFile[], chosen?: readonly string
   const taken = new Set(kustomizations.flatMap(filesOf))
   const patches = new Set(kustomizations.flatMap(one => one.patches))
   const commented = new Set(kustomizations.flatMap(one => one.commented))
-  const others = all.filter(({ path }) => !taken.has(path) && !isKustomization(path))
+  const charts = findCharts(files, reuse)
+  const others = all.filter(({ path }) => !taken.has(path) && !isKustomization(path) && !charts.isOfChart(path))
   const othersIn = once(() => groupBy(others, folderOf))
   const plain = new Set(others.flatMap(one => (byFolder.has(folderOf(one)) || commented.has(one.path) ? [] : one.path)))
   const optionalFor = memoize(({ folder, commented }: Kustomization) => {
     const next = (othersIn().get(folder) ?? []).map(({ path }) => path)
-    return chosen ? [] : [...new Set([...next, ...commented.filter(path => !taken.has(path))])]
+    return [...new Set([...next, ...commented.filter(path => !taken.has(path))])]
   })
-  const chosenAt = (folder: string) => byFolder.get(pathOf(folder.replace(/\/$/, '')))
+  const chosenAt = (folder: string) => byFolder.get(folderPath(folder))
   return {
-    unknownOverlays: chosen?.filter(folder => !chosenAt(folder)) ?? [],
+    charts,
     overlays: chosen
       ? chosen.flatMap(folder => chosenAt(folder) ?? [])
       : withCycles(
@@ -70,8 +73,9 @@ export function readProject(all: readonly SourceFile[], chosen?: readonly string
           byFolder,
         ),
     plainFiles: [...plain],
-    deployers: once(() => all.flatMap(deployersIn)),
+    deployers: once(() => all.filter(({ path }) => !charts.isOfChart(path)).flatMap(deployersIn)),
     kustomizationAt: folder => byFolder.get(folder),
+    fileAt: path => files.get(path),
     documentsAt: path => files.get(path)?.documents() ?? [],
     resourcesAt(path) {
       const file = files.get(path)

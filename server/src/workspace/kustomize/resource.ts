@@ -23,13 +23,24 @@ export interface Resource {
 /** What `kubectl kustomize` prints for a folder, as far as the files show it. */
 export interface Build {
   resources: readonly Resource[]
-  /** A URL, chart or folder that adds more resources, which are not known. */
-  missing?: string | undefined
+  gaps: readonly Gap[]
   /** The folder of a kustomization with a patch that was not read, which can change any object. */
   unreadPatchIn?: string | undefined
   /** Texts such as $(NAME) may be replaced. */
   hasVars?: boolean
 }
+
+/** A source of further objects, which are not known. */
+export interface Gap {
+  /** What an answer then depends on: "the objects from https://example.com/app.yaml". */
+  reason: string
+  /** Default: any. */
+  kinds?: readonly string[] | undefined
+  /** Its objects are in this namespace, or about the accounts in it. Default: any. */
+  namespace?: string | undefined
+}
+
+export const objectsFrom = (source: string): Gap => ({ reason: `the objects from ${source}` })
 
 export interface ObjectName {
   namespace: string

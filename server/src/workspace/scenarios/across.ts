@@ -18,6 +18,8 @@ export interface Answer<T> {
   assumptions: readonly Assumption[]
   /** The different answers of cases that are equally likely, each with its own assumptions. */
   alternatives: readonly Answer<T>[]
+  /** Those of the cases of the outermost choice, in their order. */
+  cases: readonly Answer<T>[]
   /** The values of all clusters. */
   values: readonly T[]
 }
@@ -26,16 +28,18 @@ export interface Answer<T> {
 export function* across<T>(scenario: Scenario, question: Question<T>): Task<Answer<T>> {
   if ('cluster' in scenario) {
     const value = yield* question.ask(scenario.cluster)
-    return { value, assumptions: [], alternatives: [], values: [value] }
+    return { value, assumptions: [], alternatives: [], cases: [], values: [value] }
   }
-  const { cases, isRanked, untried } = scenario
+  const { cases, isRanked } = scenario
   const answers = yield* mapTask(cases, one => across(one.scenario(), question))
   const isSame = (a: Answer<T>, b: Answer<T>) =>
     a === b || (isDefinite(a) === isDefinite(b) && question.isSame(a.value, b.value))
   const assumed = (answer: Answer<T>): Answer<T> => {
     const other = answers.findIndex(one => !isSame(one, answer))
     const added =
-      other < 0 ? untried : cases[answers.indexOf(answer)]?.assume(other, () => question.decidingObjects(answer.value))
+      other < 0
+        ? undefined
+        : cases[answers.indexOf(answer)]?.assume(other, () => question.decidingObjects(answer.value))
     return { ...answer, assumptions: [added ?? [], answer.assumptions].flat() }
   }
   const [first, last] = [answers[0], answers.at(-1)] as [Answer<T>, Answer<T>]
@@ -45,7 +49,12 @@ export function* across<T>(scenario: Scenario, question: Question<T>): Task<Answ
     : (answers.find(one => !isSame(one, last)) ?? first)
   const distinct = [shown]
   for (const one of isRanked ? answers : []) if (!distinct.some(known => isSame(known, one))) distinct.push(one)
-  return { ...assumed(shown), alternatives: distinct.slice(1).map(assumed), values: answers.flatMap(one => one.values) }
+  return {
+    ...assumed(shown),
+    alternatives: distinct.slice(1).map(assumed),
+    cases: answers,
+    values: answers.flatMap(one => one.values),
+  }
 }
 
 const isDefinite = ({ assumptions }: Answer<unknown>): boolean => assumptions.length === 0

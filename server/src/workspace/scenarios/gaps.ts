@@ -1,14 +1,19 @@
 /** What a build could not follow, as far as it can change an answer. */
+
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import type { Task } from '../../base/task.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
+import type { Cluster } from '../cluster.ts'
 import { RBAC_KINDS } from '../combinations.ts'
 import { titleOf } from '../kustomize/kustomization.ts'
-import { nameOf } from '../kustomize/resource.ts'
+import { type Gap, nameOf } from '../kustomize/resource.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { Answer, Question } from './across.ts'
 import type { Assumption } from './scenario.ts'
 import type { Selection } from './selections.ts'
-import type { Subject } from './subjects.ts'
+import { homesOf, type Subject } from './subjects.ts'
 
 /** The kinds that can always matter to the answers of an analyzer, and the objects that only do if the question names them. */
 const KINDS: Partial<Record<AnalyzerId, { always: readonly string[]; named(object: KubernetesObject): boolean }>> = {
@@ -28,11 +33,7 @@ const allChanged = memoizeByObject(({ sources }: Selection) =>
 )
 
 /** The objects with changes that only kustomize knows, as far as they can matter to the answers of an analyzer. */
-export function changedIn(
-  selection: Selection,
-  analyzer: AnalyzerId,
-  subjects: readonly Subject[],
-): KubernetesObject[] {
+function changedIn(selection: Selection, analyzer: AnalyzerId, subjects: readonly Subject[]): KubernetesObject[] {
   if (allChanged(selection).length === 0) return []
   // The pods of a Service can have any name. If a workload has that of the Service, they are taken to be its pods.
   const services = subjects.flatMap(({ type, name }) => {
@@ -47,11 +48,59 @@ export function changedIn(
   return allChanged(selection).filter(one => always.includes(one.kind ?? '') || (named?.(one) && isSubject(one)))
 }
 
-/** The first gap: an unknown change of one of the objects, or else a source of objects that is missing. */
-export function describeGap(objects: readonly KubernetesObject[], missing: string | undefined): Assumption[] {
+/** The kinds whose objects can always matter to the answers of an analyzer. */
+export const policyKindsOf = (analyzer: AnalyzerId): readonly string[] => KINDS[analyzer]?.always ?? []
+
+interface GapQuestion<T> extends Pick<Question<T>, 'decidingObjects'> {
+  analyzer: { id: AnalyzerId }
+  subjects: readonly Subject[]
+  isFinal?(value: T): boolean
+}
+
+/** The first gap that can change an answer. */
+export function* gapsOf<T>(
+  snapshot: Snapshot,
+  asked: readonly Selection[],
+  answer: Answer<T>,
+  { analyzer, subjects, isFinal, decidingObjects }: GapQuestion<T>,
+): Task<Assumption[]> {
+  const changed = asked.flatMap(one => changedIn(one, analyzer.id, subjects))
+  const deciding = () => answer.values.flatMap(decidingObjects)
+  const hasTemplates = asked.some(one => one.cluster().memo(hasUnrendered))
+  const conditions = hasTemplates && deciding().some(one => hasConditions(one, snapshot)) ? [WITH_CONDITIONS] : []
+  if (isFinal?.(answer.value)) return [...conditions, ...describeGap(changed.length > 0 ? deciding() : [], undefined)]
+  const { isComplete } = yield* snapshot.deployments()
+  const gaps = asked.flatMap(({ deployments }) => {
+    const homes = deployments.some(({ gaps }) => gaps.length > 0) ? subjects.map(one => homesOf(one, deployments)) : []
+    const isKnown = homes.length > 0 && homes.every(some => some.length > 0)
+    return (isKnown ? homes.flat() : deployments).flatMap(({ gaps }) => gaps)
+  })
+  const gap = gaps.find(one => canConcern(one, analyzer.id, subjects))
+  return [...conditions, ...describeGap(changed, isComplete ? gap?.reason : 'the objects from further overlays')]
+}
+
+const canConcern = ({ kinds, namespace }: Gap, analyzer: AnalyzerId, subjects: readonly Subject[]): boolean =>
+  (kinds?.some(kind => policyKindsOf(analyzer).includes(kind)) ?? true) &&
+  (namespace === undefined || subjects.length === 0 || subjects.some(one => (one.namespace ?? namespace) === namespace))
+
+const WITH_CONDITIONS: Assumption = {
+  reason: "the template's conditions",
+  condition: "the template's conditions are true",
+}
+
+const hasUnrendered = ({ policies }: Cluster): boolean => policies.some(({ object }) => object.document.template)
+
+/** A template of Jinja or another tool is read with all of its branches. A condition can start in an earlier document. */
+const hasConditions = ({ uri, document }: KubernetesObject, { files }: Snapshot): boolean =>
+  document.template && /\{[{%][-+]?\s*(?:if|for|range|with)\b/.test(files.get(uri)?.text() ?? '')
+
+/** An unknown change of one of the objects, or else the other reason. */
+function describeGap(objects: readonly KubernetesObject[], other: string | undefined): Assumption[] {
   const changed = objects.find(({ changedBy }) => changedBy !== undefined)
   const reason = changed
     ? `the changes that ${titleOf(changed.changedBy ?? '')} makes to ${changed.kind} ${nameOf(changed).name}`
-    : `the objects from ${missing}`
-  return changed || missing !== undefined ? [{ reason, condition: `${reason} do not matter` }] : []
+    : other
+  return reason === undefined
+    ? []
+    : [{ reason, condition: `${reason} ${/^the (?:objects|changes|values)/.test(reason) ? 'do' : 'does'} not matter` }]
 }

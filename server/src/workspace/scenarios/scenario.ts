@@ -17,8 +17,6 @@ export interface Choice {
   cases: readonly Case[]
   /** No case is more likely than another, so the answer with the highest weight is shown. */
   isRanked?: boolean
-  /** There are too many cases to list, so even an answer on which these agree is only right under this assumption. */
-  untried?: Assumption
 }
 
 export interface Case {

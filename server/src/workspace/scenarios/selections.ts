@@ -1,110 +1,154 @@
 /** Chooses the deployments that a question is about. */
-import { INPUT_LIMITS } from '../../base/limits.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
-import { onceTask, type Task } from '../../base/task.ts'
+import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { embeddedObjects } from '../built-objects.ts'
+import { choiceOf, type InstallableChart, isFileOf } from '../charts/chart-deployment.ts'
 import type { Cluster } from '../cluster.ts'
-import { identityOf } from '../combinations.ts'
-import type { Deployment } from '../deployments.ts'
-import { withDeployers } from '../kustomize/deployers.ts'
-import { type Resource, withUnknownChange } from '../kustomize/resource.ts'
+import { combine, identityOf } from '../combinations.ts'
+import type { Deployment, Deployments } from '../deployments.ts'
+import { folderPath, pathOf } from '../kustomize/kustomization.ts'
+import type { Resource } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { type Subject, subjectFinder } from './subjects.ts'
+import { releaseFor, releasesWith } from './releases.ts'
+import { homesOf, isNamed, membersFor, membersOf, type Subject } from './subjects.ts'
 
-/** Deployments that share a cluster, with some of their optional parts. */
+/** Deployments that share a cluster. */
 export interface Selection {
+  deployments: readonly Deployment[]
+  /** The optional parts that are switched on. */
+  parts: readonly string[]
   /** Each object, with the path of the deployment or the optional part that has to be applied to get it. */
   sources: ReadonlyMap<KubernetesObject, string>
   cluster(): Cluster
 }
 
-export interface Selections {
-  /** Those to compare for a question. Each contains the subjects, if any file does. */
-  about(subjects: readonly Subject[]): Selection[]
-  /** Everything at once. */
-  together(): Selection
-  /** A source of objects that may concern the subjects, and that is not known. */
-  missing(subjects: readonly Subject[]): string | undefined
-  /** The paths of the deployments that contain the subjects. */
-  homesOf(subjects: readonly Subject[]): string[]
-  /** There are only plain files, and they can only be applied in one way. */
-  isAsWritten: boolean
-}
+type Sets = readonly (readonly Deployment[])[]
 
-export const selectionsOf = (snapshot: Snapshot): Task<Selections> => snapshot.memo(selectOnce)()
+/** The snapshot with the deployment that a question defines. */
+export const snapshotFor = (snapshot: Snapshot, { deployment }: ExplainOptions): Snapshot =>
+  typeof deployment === 'object' ? snapshot.withDefinitions([deployment]) : snapshot
 
-const selectOnce = (snapshot: Snapshot) => onceTask(() => readSelections(snapshot))
-
-function* readSelections(snapshot: Snapshot): Task<Selections> {
+/** The selections to compare for a question. Each contains the subjects, if any deployment does. */
+export function* selectionsFor(
+  snapshot: Snapshot,
+  subjects: readonly Subject[],
+  options: ExplainOptions,
+): Task<Selection[]> {
   const found = yield* snapshot.deployments()
-  const deployers = snapshot.project().deployers()
-  const all = withDeployers(found.all.map(withUnreadPatch), deployers)
-  const sets = found.sets.map(set => set.map(one => all[found.all.indexOf(one)] as Deployment))
-  const isAsWritten = sets.length === 1 && deployers.length === 0 && all.every(({ source }) => source === 'files')
-  const findHomes = once(() => subjectFinder(all))
-  const homesOf = (subject: Subject) => (isAsWritten ? [] : findHomes()(subject))
-  const select = (deployments: readonly Deployment[], isWanted: (optional: string) => boolean): Selection => {
-    const sources = sourcesIn(deployments, isWanted)
-    const read = () => snapshot.reader.read([...sources.keys(), ...snapshot.memo(embeddedObjects)], '', createReuse())
-    return { sources, cluster: isAsWritten ? snapshot.written : once(read) }
-  }
-  const withOptions = memoize((key: string): Selection[] => {
-    const [number, added, needed] = JSON.parse(key) as [number, number[], string[]]
-    const deployments = [...added.flatMap(i => all[i] ?? []), ...(sets[number] ?? [])]
-    const least = select(deployments, optional => needed.includes(optional))
-    // One policy can allow what another one denies, so each also counts alone.
-    const parts = optionalPolicies(deployments).filter(part => !needed.includes(part))
-    const alone = (parts.length > 1 ? parts.slice(0, INPUT_LIMITS.alternatives) : []).map(part =>
-      select(deployments, one => one === part || needed.includes(one)),
-    )
-    const most = select(deployments, () => true)
-    return most.sources.size > least.sources.size ? [least, most, ...alone] : [least]
+  const open = options.openFile === undefined ? undefined : pathOf(options.openFile)
+  const chosen = yield* chosenBy(snapshot, found, subjects, options)
+  const isDeployed = chosen.length === 0 || chosen.some(one => found.deployed.includes(one))
+  const built = isDeployed ? found.deployed : found.all.filter(one => !found.deployed.includes(one))
+  const isAlone =
+    chosen.some(({ source }) => source === 'chart') || built.some(({ source }) => source === 'entry point')
+  const charts = isAlone ? [] : yield* joiningCharts(found.charts(), built, subjects, options)
+  const all = [...new Set([...chosen, ...built, ...charts])]
+  const sets: Sets = all.some(({ source }) => source === 'chart') ? yield* setsOf(snapshot, all) : found.sets
+  const allowed = sets.filter(set => set.some(one => (chosen.length > 0 ? chosen : all).includes(one)))
+  const named = subjects.filter(isNamed).map(subject => all.filter(one => membersFor(subject, one).length > 0))
+  const scores = allowed.map(set => named.filter(homes => homes.some(one => set.includes(one))).length)
+  const best = Math.max(...scores)
+  const asked = allowed.length > 0 ? allowed.filter((_, i) => scores[i] === best) : [[]]
+  // The sets are only some of the possible ones, so none may have all subjects.
+  const addable = chosen.length > 0 ? [] : all.filter(({ source }) => source !== 'entry point')
+  const homes = asked.length === sets.length && sets.length === 1 ? [] : subjects.map(one => homesOf(one, addable))
+  return asked.map(set => {
+    const added = homes.flatMap(some => (some.some(one => set.includes(one)) ? [] : some.slice(0, 1)))
+    const deployments = [...new Set([...added, ...set])]
+    return select(snapshot, deployments, neededParts(deployments, subjects, open))
   })
-  const isEachTried = optionalPolicies(all).length <= INPUT_LIMITS.alternatives
-  return {
-    isAsWritten,
-    about(subjects) {
-      const allHomes = subjects.map(homesOf)
-      return sets.flatMap((set, number) => {
-        // A question about a pod of overlays/prod is not about clusters without that overlay.
-        const homes = allHomes.flatMap(
-          some => some.find(({ deployment }) => set.includes(deployment)) ?? some.slice(0, 1),
-        )
-        const added = homes.flatMap(({ deployment }) => (set.includes(deployment) ? [] : all.indexOf(deployment)))
-        return withOptions(JSON.stringify([number, added, homes.flatMap(({ optional }) => optional ?? [])]))
-      })
-    },
-    together: once(() => select(all, () => true)),
-    missing(subjects) {
-      if (!isEachTried && subjects.some(({ type }) => type === 'pods')) return 'files that no kustomization names'
-      const homes = subjects.map(homesOf)
-      const isKnown = homes.length > 0 && homes.every(some => some.length > 0)
-      const concerned = isKnown ? homes.flat().map(({ deployment }) => deployment) : all
-      return found.isComplete ? concerned.find(({ missing }) => missing !== undefined)?.missing : 'further overlays'
-    },
-    homesOf: subjects => subjects.flatMap(homesOf).map(({ deployment }) => deployment.path),
-  }
 }
 
-function withUnreadPatch(deployment: Deployment): Deployment {
-  const { unreadPatchIn: folder, resources } = deployment
-  return folder === undefined
-    ? deployment
-    : { ...deployment, resources: resources.map(one => withUnknownChange(one, folder)) }
+/** The deployments that the user has named, or that contain the open file. None if there is no such choice. */
+function* chosenBy(snapshot: Snapshot, found: Deployments, subjects: readonly Subject[], options: ExplainOptions) {
+  const { deployment, openFile } = options
+  const name =
+    typeof deployment === 'object' ? (deployment.name ?? deployment.helm ?? deployment.kustomize) : deployment
+  const open = openFile === undefined ? undefined : pathOf(openFile)
+  if (name === undefined && open === undefined) return []
+  const isCalled = ({ path }: { path: string }) => path === folderPath(name ?? '') || snapshot.nameOf(path) === name
+  const built = found.all.filter(one => (name === undefined ? one.files.has(open ?? '') : isCalled(one)))
+  const deployed = built.filter(one => found.deployed.includes(one))
+  if (built.length > 0 && (name === undefined || !found.charts().some(isCalled)))
+    return deployed.length > 0 ? deployed : built
+  const charts = found.charts().filter(one => (name === undefined ? isFileOf(one, open ?? '') : isCalled(one)))
+  return yield* mapTask(charts, function* (chart): Task<Deployment> {
+    const release = yield* releaseFor(chart, subjects, choiceOf(options))
+    const template = release.silent.find(({ path }) => path === open)
+    return (template && (yield* release.withTemplate(template))?.deployment) ?? release
+  })
 }
 
-const optionalPolicies = (deployments: readonly Deployment[]): string[] => [
-  ...new Set(
-    deployments.flatMap(({ resources }) =>
-      resources.flatMap(({ object, optional }) => (object.kind === 'NetworkPolicy' ? (optional ?? []) : [])),
+/** A chart joins if the question names something in it. If it names nothing that any deployment has, all are asked. */
+function* joiningCharts(
+  charts: readonly InstallableChart[],
+  built: readonly Deployment[],
+  subjects: readonly Subject[],
+  options: ExplainOptions,
+): Task<Deployment[]> {
+  if (charts.length === 0) return []
+  const isKnown = (subject: Subject) => built.some(one => membersFor(subject, one).length > 0)
+  const named = yield* releasesWith(charts, subjects, choiceOf(options), isKnown)
+  const isOnlySource = built.every(one => membersOf(one).length === 0)
+  const isAllAsked = named.length === 0 && (isOnlySource || !subjects.some(isNamed))
+  const others = charts.filter(
+    ({ path, isNamed }) => (isAllAsked || isNamed) && !named.some(release => release.path === path),
+  )
+  return [...named, ...(yield* mapTask(others, chart => releaseFor(chart, subjects, choiceOf(options))))]
+}
+
+/** A part that is switched off is switched on if it is open, or if only it has a subject. */
+function neededParts(deployments: readonly Deployment[], subjects: readonly Subject[], open: string | undefined) {
+  const ofSubjects = subjects.flatMap(subject => {
+    const members = subject.type === 'pods' ? deployments.flatMap(one => membersFor(subject, one)) : []
+    return members.every(({ optional }) => optional !== undefined) ? (members[0]?.optional ?? []) : []
+  })
+  const ofFile = (open === undefined ? [] : deployments).flatMap(({ resources }) =>
+    resources.flatMap(({ object, optional }) =>
+      optional !== undefined && pathOf(object.uri) === open ? optional : [],
     ),
-  ),
-]
+  )
+  return [...new Set([...ofSubjects, ...ofFile])]
+}
+
+/** What is made of the same deployments is kept with the snapshot, so that a second question reads no object again. */
+const cacheOf = (_: Snapshot) => {
+  let count = 0
+  const numberOf = memoize((_: Deployment) => count++)
+  const reuse = createReuse()
+  return <T>(deployments: readonly Deployment[], key: string, make: () => T): T =>
+    reuse(`${deployments.map(numberOf)} ${key}`, [], make)
+}
+
+const setsOf = (snapshot: Snapshot, all: readonly Deployment[]): Task<Sets> =>
+  snapshot.memo(cacheOf)(all, 'sets', () =>
+    onceTask(function* () {
+      return (yield* combine(all)).sets.map(set => set.flatMap(index => all[index] ?? []))
+    }),
+  )()
+
+/** Everything at once, even deployments that exclude each other. */
+export const selectTogether = (snapshot: Snapshot, all: readonly Selection[]): Selection =>
+  select(snapshot, [...new Set(all.flatMap(one => one.deployments))], [])
+
+/** `parts`: the optional ones that are switched on. */
+export const select = (snapshot: Snapshot, deployments: readonly Deployment[], parts: readonly string[]): Selection =>
+  snapshot.memo(cacheOf)(deployments, JSON.stringify(parts), () => {
+    const sources = sourcesIn(deployments, parts)
+    const read = () => snapshot.reader.read([...sources.keys(), ...snapshot.memo(embeddedObjects)], '', createReuse())
+    const count = deployments.reduce(
+      (sum, { source, resources }) => sum + (source === 'files' ? resources.length : NaN),
+      0,
+    )
+    const isAsWritten = count === sources.size && count === snapshot.writtenObjects().length
+    return { deployments, parts, sources, cluster: isAsWritten ? snapshot.written : once(read) }
+  })
 
 /** If several deployments have an object, the first counts, and optional parts come last. */
-function sourcesIn(deployments: readonly Deployment[], isWanted: (optional: string) => boolean): Selection['sources'] {
+function sourcesIn(deployments: readonly Deployment[], parts: readonly string[]): Selection['sources'] {
   const sources = new Map<KubernetesObject, string>()
   const owners = new Map<string | undefined, string>()
   const add = ({ object, optional }: Resource, { path }: Deployment) => {
@@ -117,6 +161,6 @@ function sourcesIn(deployments: readonly Deployment[], isWanted: (optional: stri
     for (const one of deployment.resources) if (one.optional === undefined) add(one, deployment)
   for (const deployment of deployments)
     for (const one of deployment.resources)
-      if (one.optional !== undefined && isWanted(one.optional)) add(one, deployment)
+      if (one.optional !== undefined && parts.includes(one.optional)) add(one, deployment)
   return sources
 }

@@ -1,53 +1,55 @@
-/** Objects without a namespace get the one that their files are applied to, which may not be known. */
-import type { ApiRequest, Request } from '../../api/request.ts'
-import { serviceAccountOf } from '../../kubernetes/identities.ts'
+/** Objects without a namespace get the one that their files are applied to. A question can tell it. */
+import type { Request } from '../../api/request.ts'
 import { dependsOnTargetNamespace, FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import type { Cluster } from '../cluster.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import type { Scenario } from './scenario.ts'
+import type { Selection } from './selections.ts'
+import { membersFor, type Subject, subjectsOf } from './subjects.ts'
+import { isChart } from './switches.ts'
 
-/** The choice between some of `targetNamespaces`. */
-export const namespaceChoice = (
-  namespaces: readonly string[],
-  scenarioIn: (namespace: string) => Scenario,
-): Scenario => ({
+export const namespaceChoice = (cluster: Cluster, namespaces: readonly string[]): Scenario => ({
   cases: namespaces.map(namespace => ({
-    scenario: () => scenarioIn(namespace),
+    scenario: () => ({ cluster: cluster.appliedTo(namespace) }),
     assume: () => ({ reason: FILES_NAMESPACE_REASON, condition: `these files are applied to ${namespace}` }),
   })),
 })
 
 /**
- * The named namespaces, the most likely first, and any other. If "default" is named there is no other, because kubectl uses it
- * for requests and for files.
+ * The namespaces that the files can be applied to, the most likely first. If the question tells one, it is the only one.
+ * `named`: all that the question has.
  */
-export function targetNamespaces(cluster: Cluster, namespaces: readonly string[]): string[] {
-  if (!cluster.memo(hasObjectWithoutNamespace)) return [FILES_NAMESPACE]
-  const named = [...new Set(namespaces)].filter(name => name !== '')
-  return named.includes('default') ? named : [...named, FILES_NAMESPACE]
+export function targetNamespaces(
+  selection: Selection,
+  subjects: readonly Subject[],
+  named: readonly string[],
+): string[] {
+  const cluster = selection.cluster()
+  const chart = selection.deployments.find(isChart)
+  if (!hasObjectWithoutNamespace(cluster)) return [chart?.namespace ?? FILES_NAMESPACE]
+  const told = subjects.flatMap(subject => {
+    const own = selection.deployments.flatMap(one => membersFor(subject, one)).map(({ namespace }) => namespace)
+    if (subject.namespace) return own.includes('') ? subject.namespace : []
+    return subject.type === 'pods' && new Set(own).size === 1 && own[0] !== '' ? own : []
+  })
+  if (told.length > 0) return [...new Set(told)]
+  // An end without a namespace can be in any that the policies name.
+  const isOpen = subjects.some(({ type, namespace }) => type === 'pods' && namespace === undefined)
+  const ofPolicies = isOpen ? cluster.policies.map(({ object }) => nameOf(object).namespace) : []
+  const all = [...new Set([...named, ...ofPolicies])].filter(name => name !== '')
+  if (isOpen) return all.includes('default') ? all : [...all, FILES_NAMESPACE]
+  // Every cluster has kube-system, so a question that names it next to another one says nothing about these files.
+  const own = all.filter(name => name !== 'kube-system' || all.length === 1)
+  return own.length > 0 ? own : [FILES_NAMESPACE]
 }
 
-const hasObjectWithoutNamespace = ({ policies, manifests }: Cluster): boolean =>
+export const hasObjectWithoutNamespace = (cluster: Cluster): boolean => cluster.memo(isOpenCluster)
+
+const isOpenCluster = ({ policies, manifests }: Cluster): boolean =>
   manifests.isOpen || policies.some(({ object }) => dependsOnTargetNamespace(object))
 
-/** The namespaces that can matter to a request, the most likely first. */
-export function namespacesFor(request: Request, cluster: Cluster): string[] {
-  if ('volume' in request) return [request.pod.namespace]
-  if ('verb' in request) return [request.namespace ?? '', ...accountsOf(request).map(one => one.namespace)]
-  const ends = [request.to, request.from].flatMap(end => ('ip' in end ? [] : [end.namespace]))
-  const named = ends.filter(name => name !== undefined)
-  // An end in the namespace of the files can be in any namespace that the policies name.
-  return named.length === ends.length
-    ? named
-    : [...named, ...cluster.policies.map(({ object }) => nameOf(object).namespace)]
-}
-
-/** The service accounts among the users. */
-export const accountsOf = ({
-  user,
-  actingAs,
-}: Pick<ApiRequest, 'user' | 'actingAs'>): { namespace: string; name: string }[] =>
-  [user, actingAs].flatMap(one => {
-    const name = typeof one === 'string' ? one : one?.name
-    return (name === undefined ? undefined : serviceAccountOf(name)) ?? []
-  })
+/** The namespaces that a request names, the most likely one for the files first. */
+export const namespacesIn = (request: Request): string[] =>
+  ['verb' in request ? request.namespace : undefined, ...subjectsOf(request).map(one => one.namespace)].flatMap(
+    name => name || [],
+  )

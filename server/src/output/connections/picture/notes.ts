@@ -20,7 +20,7 @@ export function notesOf(reach: Reach, missing: Missing): string[] {
     ...(missing.edges > 0 ? [`${count(missing.edges, 'connection')} not shown, because there are too many.`] : []),
     ...(reach.leftOut > 0 ? narrower(reach) : []),
     ...factsAbout(reach),
-    ...deploymentLines(reach.deployments),
+    ...deploymentLines(reach),
   ]
 }
 

@@ -1,0 +1,42 @@
+/** A deployment that the user names, with the keys of the command line's options. Paths are like those of the files. */
+export interface DeploymentDefinition {
+  /** Default: its folder. */
+  name?: string | undefined
+  /** A folder with a kustomization.yaml, or the folder of a cluster that Flux or Argo CD starts at. */
+  kustomize?: string | undefined
+  /** The folder of a chart. */
+  helm?: string | undefined
+  /** Files with values for the chart, the lowest first. */
+  values?: readonly string[] | undefined
+  /** Arguments of Helm's --set: "web.replicas=2". */
+  set?: readonly string[] | undefined
+  /** Default: the name that a question tells, or else that of the chart. */
+  release?: string | undefined
+  /** The namespace of objects that name none. Default: the one that a question tells. */
+  namespace?: string | undefined
+}
+
+/** Objects that are applied together. */
+export interface DeploymentSummary {
+  /** For the option `deployment`: "overlays/prod". */
+  name: string
+  source: 'entry point' | 'kustomization' | 'chart' | 'files'
+  /** Its folder or file. */
+  path: string
+  /** The number of its objects that can matter to a problem or an answer. */
+  objects: number
+  /** Such as "values.yaml of chart shop". */
+  assumptions: string[]
+  /** What it has that is not in the files, or cannot be built. */
+  gaps: string[]
+}
+
+/** What every answer says about its deployments. */
+export interface AboutDeployments {
+  /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
+  deployments: string[]
+  /** What the answer takes for granted: "values.yaml of chart shop", "release blog", "namespace blog". */
+  assumptions: string[]
+  /** What is switched off, and would change the answer: "With networkPolicy.enabled=true: denied". */
+  notes: string[]
+}

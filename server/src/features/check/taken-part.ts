@@ -1,0 +1,38 @@
+/** The tree of a template that is not rendered has all of its branches. */
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { isDeep } from '../../yaml/deep.ts'
+import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
+import { findParts } from '../../yaml/template/find-parts.ts'
+import { regionsOf } from '../../yaml/template/regions.ts'
+import type { Node, Span } from '../../yaml/tree.ts'
+
+const branchesOf = ({ document }: KubernetesObject) => branchesIn(document.text, [])
+export const regionsIn = ({ document }: KubernetesObject) => regionsOf(findParts(document.text))
+const UNSEEN: Branch = ['a condition in a document that was not read']
+
+/** The object with some of the branches. Returns the same object if nothing is omitted. */
+export function takenPart(
+  object: KubernetesObject,
+  isTaken: (branch: Branch) => boolean,
+): KubernetesObject | undefined {
+  const branchAt = object.memo(branchesOf)
+  let isWhole = true
+  const isKept = ({ start }: Span): boolean => {
+    const branch = branchAt(start)
+    const is = isTaken(branch.length === 0 && object.memo(regionsIn).at(start).id !== 0 ? UNSEEN : branch)
+    isWhole &&= is
+    return is
+  }
+  const taken = <T extends Node>(node: T): T => {
+    if (node.type === 'mapping') return { ...node, entries: kept(node.entries) }
+    return node.type === 'sequence' ? { ...node, items: kept(node.items) } : node
+  }
+  const kept = <T extends Span & { value: Node }>(parts: T[]): T[] =>
+    parts.filter(isKept).map(part => ({ ...part, value: taken(part.value) }))
+  if (isDeep(object.root)) return isTaken(UNSEEN) ? object : undefined
+  const root = taken(object.root)
+  if (isWhole) return object
+  const kind = readerOf(root, []).optionalText('kind')
+  return root.entries.length > 0 ? createObject({ ...object, root, kind: kind ?? object.kind }) : undefined
+}

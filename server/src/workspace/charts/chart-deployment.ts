@@ -1,0 +1,131 @@
+/** A chart whose release name and namespace can be left open. It becomes a deployment once they are chosen. */
+
+import type { DeploymentDefinition } from '../../api/deployment.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
+import { memoize, memoizeLast } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
+import { onceTask, type Task } from '../../base/task.ts'
+import { type Chart, switchOn } from '../../helm/chart.ts'
+import type { ChartFile, Release } from '../../helm/types.ts'
+import { formatMinor } from '../../kubernetes/version.ts'
+import type { Deployment } from '../deployments.ts'
+import { folderPath, pathOf } from '../kustomize/kustomization.ts'
+import type { Project } from '../kustomize/project.ts'
+import { versionsOf } from '../options.ts'
+import { prefixOf } from './find-charts.ts'
+import { install } from './install.ts'
+
+/** What the definition of a chart may leave open. What it has comes first. */
+export interface ReleaseChoice {
+  kubernetesVersion: string
+  /** Default: the name of the chart. */
+  release?: string | undefined
+  /** Default: "default", as in Helm. */
+  namespace?: string | undefined
+  /** Further arguments of --set. */
+  set?: readonly string[] | undefined
+}
+
+export const choiceOf = ({
+  kubernetesVersion,
+  namespace,
+}: Pick<ExplainOptions, 'kubernetesVersion' | 'namespace'>): ReleaseChoice => ({
+  kubernetesVersion: formatMinor(versionsOf(kubernetesVersion).to),
+  namespace,
+})
+
+export interface ChartDeployment extends Deployment {
+  source: 'chart'
+  release: string
+  namespace: string
+  /** The templates that print nothing. */
+  silent: readonly ChartFile[]
+  /** The same with the values that make one of these print something; undefined if none are found. */
+  withTemplate(template: ChartFile): Task<{ set: readonly string[]; deployment: ChartDeployment } | undefined>
+}
+
+export interface InstallableChart {
+  chart: Chart
+  definition: DeploymentDefinition
+  /** The user has named it, so every question is about it. */
+  isNamed: boolean
+  /** That of its deployments. */
+  path: string
+  deploy(choice: ReleaseChoice): Task<ChartDeployment>
+}
+
+/** A question needs the default release, the one that it tells, and a few with values switched on. */
+const RELEASES_KEPT = 16
+
+/** undefined if the folder has no chart. It is the same object as long as its files are the same. */
+export function installableChart(
+  definition: DeploymentDefinition,
+  isNamed: boolean,
+  { charts, fileAt }: Project,
+  reuse: Reuse,
+): InstallableChart | undefined {
+  const chart = charts.at(folderPath(definition.helm ?? ''))
+  if (!chart) return undefined
+  const valuesFiles = (definition.values ?? []).map(path => fileAt(pathOf(path)) ?? path)
+  const path = definition.name ?? chart.folder
+  // Only the files of the chart are kept, and not the whole snapshot.
+  return reuse(`installable ${JSON.stringify([definition, isNamed])}`, [chart, ...valuesFiles], () => {
+    const paths = [...chart.files, ...valuesFiles].map(file => (typeof file === 'string' ? file : file.path))
+    const files = new Map(paths.map(path => [path, fileAt(path)]))
+    return createInstallable({ chart, definition, isNamed, path }, valuesFiles, files)
+  })
+}
+
+function createInstallable(
+  { chart, definition, isNamed, path }: Omit<InstallableChart, 'deploy'>,
+  valuesFiles: readonly (ChartFile | string)[],
+  files: ReadonlyMap<string, ReturnType<Project['fileAt']>>,
+): InstallableChart {
+  const layers = valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file }))
+  const gaps = valuesFiles.flatMap(file =>
+    typeof file === 'string' ? { reason: `the values in ${file}, which is not in these files` } : [],
+  )
+  const shortPath = ({ file }: { file: ChartFile }) => file.path.replace(prefixOf(chart.folder), '')
+
+  function* deployOnce(choice: ReleaseChoice): Task<ChartDeployment> {
+    const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
+    const set = [...(definition.set ?? []), ...added]
+    const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
+    const built = yield* install(chart, release, path => files.get(path))
+    const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
+    const values = ['values.yaml', ...layers.map(shortPath), ...set].join(' + ')
+    return {
+      ...built,
+      source: 'chart',
+      path,
+      files: new Set(files.keys()),
+      release: name,
+      namespace,
+      gaps: [...gaps, ...built.gaps],
+      assumptions: [
+        `chart ${chart.name} with ${values}`,
+        `release ${name}`,
+        `namespace ${namespace}`,
+        ...built.assumptions,
+      ],
+      *withTemplate(template) {
+        const set = yield* switches(template)()
+        return set && { set, deployment: yield* deploy({ ...choice, set: [...added, ...set] }) }
+      },
+    }
+  }
+
+  const deployments = memoizeLast(key => onceTask(() => deployOnce(JSON.parse(key))), RELEASES_KEPT)
+  function deploy({ kubernetesVersion, set = [], ...open }: ReleaseChoice): Task<ChartDeployment> {
+    const release = definition.release ?? open.release ?? chart.name
+    const namespace = definition.namespace ?? open.namespace ?? 'default'
+    return deployments(JSON.stringify({ kubernetesVersion, release, namespace, set }))()
+  }
+  return { chart, definition, isNamed, path, deploy }
+}
+
+/** Whether a file is the chart's own, one of a subchart, or has values for it. */
+export const isFileOf = ({ chart, definition }: InstallableChart, path: string): boolean =>
+  (definition.values ?? []).some(one => pathOf(one) === path) ||
+  ([chart.folder, ...chart.subchartFolders].some(folder => path.startsWith(prefixOf(folder))) &&
+    chart.files.some(file => file.path === path))

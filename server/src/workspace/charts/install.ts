@@ -1,0 +1,68 @@
+/** What Helm installs for a release of a chart. */
+import { flatMapTask, type Task } from '../../base/task.ts'
+import { type Chart, renderChart } from '../../helm/chart.ts'
+import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
+import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import { type Build, type Gap, toResource } from '../kustomize/resource.ts'
+import { prefixOf } from './find-charts.ts'
+import { type FileAt, renderedObjects } from './rendered-objects.ts'
+
+export interface Installation extends Build {
+  /** The dependencies that are taken from elsewhere in the files. */
+  assumptions: readonly string[]
+  /** The templates that print nothing. */
+  silent: readonly ChartFile[]
+}
+
+/** Objects without a namespace get that of the release. */
+export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<Installation> {
+  const { outputs, gaps, borrowed, silent } = yield* renderChart(chart, release)
+  const objects = yield* flatMapTask(outputs, output => renderedObjects(output, fileAt))
+  // kubectl cannot read such an object, and what error recovery makes of it is a guess.
+  const broken = objects.flatMap(({ document, rendered, kind }): Gap[] => {
+    const [problem] = document.problems
+    const written = problem && rendered?.sourceOf(problem)
+    if (!written) return []
+    const line = written.object.toRange(written.span).start.line + 1
+    const place = `${inChart(fileAt(written.object.uri)?.path ?? written.object.uri, chart)}:${line}`
+    return [
+      {
+        reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
+        kinds: [kind ?? ''],
+      },
+    ]
+  })
+  return {
+    resources: objects
+      .filter(({ document }) => document.problems.length === 0)
+      .map(object => toResource(inDefaultNamespace(object, release.namespace))),
+    gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken],
+    assumptions: [...new Set(borrowed.map(({ name }) => `chart ${name} from these files`))],
+    silent,
+  }
+}
+
+const inChart = (path: string, { folder }: Chart): string =>
+  path.startsWith(prefixOf(folder)) ? path.slice(prefixOf(folder).length) : path
+
+const placeOf = ({ file, start }: Origin, chart: Chart): string =>
+  `${inChart(file.path, chart)}:${lineAt(lineStartsOf(file.text()), start) + 1}`
+
+function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Chart, { namespace }: Release): Gap {
+  const place = placeOf(origin, chart)
+  if (dependency !== undefined)
+    return { reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`, namespace }
+  const kinds = template === undefined ? undefined : kindsIn(template)
+  return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds }
+}
+
+/** The kinds that a template can print; undefined if one is computed, or a document may come from elsewhere. */
+export function kindsIn(template: string): string[] | undefined {
+  const kinds = Array.from(template.matchAll(/^kind: *["']?(\w*)/gm), ([, kind = '']) => kind)
+  const documents = template
+    .split(/^---/m)
+    .filter(part => /^[^{#\s]|^ *\{\{-? *(?:include|template|tpl|toYaml)\b/m.test(part))
+  const isKnown = !kinds.includes('') && !kinds.includes('List') && documents.every(part => /^kind:/m.test(part))
+  return isKnown && kinds.length > 0 ? kinds : undefined
+}

@@ -1,0 +1,83 @@
+/** Reads the objects in the output of a template. Each of their values leads back to the text that it comes from. */
+import { objectsOf } from '../../analyzers/objects.ts'
+import { memoizeByObject, once } from '../../base/memoize.ts'
+import type { Origin, Output } from '../../helm/types.ts'
+import { createObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { textObject } from '../../objects/text-object.ts'
+import { cutDocuments } from '../../yaml/cut.ts'
+import { parseDocument } from '../../yaml/parse-document.ts'
+import type { Span } from '../../yaml/tree.ts'
+import type { SourceFile } from '../source-file.ts'
+import { mayBeManifest } from '../supported-objects.ts'
+
+export type FileAt = (path: string) => SourceFile | undefined
+
+/** Helm installs these hooks (Helm 4.2, pkg/release/v1/hook.go). It skips an object with any other. */
+const INSTALLED_HOOK = /^(?:pre|post)-(?:install|upgrade|rollback|delete)$/
+
+export function renderedObjects(output: Output, fileAt: FileAt): KubernetesObject[] {
+  return cutDocuments(output.text).flatMap(({ start, end }) => {
+    const text = output.text.slice(start, end)
+    const toWritten = (span: Span) =>
+      writtenSpanOf(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
+    return mayBeManifest({ uri: '', text }) ? objectsIn(text, toWritten, output.origin, fileAt) : []
+  })
+}
+
+type ToWritten = (span: Span) => WrittenSpan | undefined
+
+function objectsIn(text: string, toWritten: ToWritten, template: Origin, fileAt: FileAt): KubernetesObject[] {
+  const document = parseDocument(text)
+  const whole = { start: 0, end: text.length }
+  const all = once(() => linesIn(text, whole).flatMap(line => toWritten(line) ?? []))
+  const [first] = linesIn(text, document.root ?? whole)
+  const head = (first && toWritten(first)) ?? writtenSpanOf(template, fileAt)
+  if (!head) return []
+  const { uri, index, outer } = head.object
+  const rendered = {
+    documents: once(() => new Set([outer, ...all().map(({ object }) => object.outer)])),
+    sourceOf: (span: Span) => joinSpans(linesIn(text, span).flatMap(line => toWritten(line) ?? [])) ?? head,
+  }
+  const toRange = (span: Span) => {
+    const written = rendered.sourceOf(span)
+    return head.object.toRange((written.object.outer === outer ? written : head).span)
+  }
+  return objectsOf(uri, { document, index, offset: 0, line: 0 })
+    .filter(one => one.outerPath.length === 0 && one.kind !== undefined && isInstalled(one))
+    .map(one => createObject({ ...one, outer, rendered, toRange }))
+}
+
+function isInstalled({ root }: KubernetesObject): boolean {
+  const hooks = readerOf(root, []).struct('metadata')?.struct('annotations')?.optionalText('helm.sh/hook')
+  return hooks === undefined || hooks.split(',').every(hook => INSTALLED_HOOK.test(hook.trim().toLowerCase()))
+}
+
+/** The parts of a span on each line, without blanks. */
+function linesIn(text: string, { start, end }: Span): Span[] {
+  const found = Array.from(text.slice(start, end).matchAll(/\S(?:.*\S)?/g), ({ index, 0: { length } }) => ({
+    start: start + index,
+    end: start + index + length,
+  }))
+  return found.length > 0 ? found : [{ start: Math.max(start - 1, 0), end: start }]
+}
+
+/** From the first part to the last one that follows it in the same document. */
+function joinSpans([first, ...others]: readonly WrittenSpan[]): WrittenSpan | undefined {
+  if (!first) return undefined
+  const own = others.filter(({ object }) => object === first.object)
+  const end = own.reduce((last, { span }) => Math.max(last, span.end), first.span.end)
+  return { object: first.object, span: { start: first.span.start, end } }
+}
+
+const textObjectsIn = memoizeByObject((file: SourceFile) =>
+  file.documents().map(({ uri, document }) => textObject(uri, document)),
+)
+
+function writtenSpanOf({ file: { path }, start, end }: Origin, fileAt: FileAt): WrittenSpan | undefined {
+  const file = fileAt(path)
+  const at = file?.stream().documents.findLast(({ offset }) => offset <= start)
+  const object = file && at && textObjectsIn(file)[at.index]
+  if (!object) return undefined
+  return { object, span: { start: start - at.offset, end: Math.min(end - at.offset, at.document.text.length) } }
+}

@@ -1,0 +1,81 @@
+/** Names the deployments in which the selections of a question differ. */
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import { nameOf } from '../kustomize/resource.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { Answer, Question } from './across.ts'
+import type { Assumption } from './scenario.ts'
+import type { Selection } from './selections.ts'
+import { homesOf, isNamed, type Subject } from './subjects.ts'
+
+const objectsByDocument = memoizeByObject(({ sources }: Selection) => groupBy(sources.keys(), ({ outer }) => outer))
+
+/** The objects in a selection that these ones are made from. Overlays can build several from the same text. */
+const originsOf = (objects: readonly KubernetesObject[], selection: Selection): KubernetesObject[] =>
+  objects.flatMap(object =>
+    (objectsByDocument(selection).get(object.outer) ?? []).filter(one => {
+      const [own, other] = [nameOf(object), nameOf(one)]
+      return isSameObject(one, object) && own.name === other.name && ['', own.namespace].includes(other.namespace)
+    }),
+  )
+
+/** The paths of the deployments or optional parts that have these objects. */
+export const sourcesOf = (objects: readonly KubernetesObject[], selection: Selection): string[] =>
+  originsOf(objects, selection).flatMap(one => selection.sources.get(one) ?? [])
+
+/** Names what is applied in one selection and not in the other, if possible the source of an object that decides. */
+export function describeDifference(
+  snapshot: Snapshot,
+  own: Selection,
+  other: Selection,
+  deciding: readonly KubernetesObject[],
+): Assumption {
+  const onlyIn = (a: Selection, b: Selection) => [...a.sources].filter(([object]) => !b.sources.has(object))
+  const [more, fewer] = [onlyIn(own, other), onlyIn(other, own)]
+  const decisive = originsOf(deciding, own).find(one => !other.sources.has(one))
+  const title = titleOfDeployment(
+    snapshot.nameOf((decisive && own.sources.get(decisive)) ?? [...more, ...fewer][0]?.[1] ?? ''),
+  )
+  return { reason: `whether ${title} is applied`, condition: `${title} is ${more.length > 0 ? '' : 'not '}applied` }
+}
+
+export const titleOfDeployment = (name: string): string => (name === '.' ? 'the current folder' : name)
+
+export interface NamedValue<T> {
+  value: T
+  isDefinite: boolean
+  /** Empty for the deployments that lack what decides in the others. */
+  names: string[]
+}
+
+/** The different values, each with the deployments that lead to it. */
+export function valuesByName<T>(
+  snapshot: Snapshot,
+  asked: readonly Selection[],
+  { cases, alternatives }: Answer<T>,
+  { subjects, isSame, decidingObjects }: Question<T> & { subjects: readonly Subject[] },
+): NamedValue<T>[] {
+  if (alternatives.length === 0) return []
+  const values: NamedValue<T>[] = []
+  const counts = groupBy(
+    asked.flatMap(({ deployments }) => deployments),
+    one => one,
+  )
+  for (const [i, { value, assumptions }] of cases.entries()) {
+    const selection = asked[i] as Selection
+    const own = selection.deployments.filter(one => counts.get(one)?.length !== asked.length)
+    const deciding = sourcesOf(decidingObjects(value), selection)
+    const homes = subjects.filter(isNamed).flatMap(one => homesOf(one, own))
+    const telling = own.length === 1 ? own : own.filter(one => deciding.includes(one.path) || homes.includes(one))
+    const isDefinite = assumptions.length === 0
+    const same = values.find(one => one.isDefinite === isDefinite && isSame(one.value, value))
+    const names = [...new Set([...(same?.names ?? []), ...telling.map(({ path }) => snapshot.nameOf(path))])]
+    if (same) same.names = names
+    else values.push({ value, isDefinite, names })
+  }
+  // With independent choices, one deployment can be a part of different results.
+  const all = values.flatMap(({ names }) => names)
+  const isClear = new Set(all).size === all.length && values.filter(({ names }) => names.length === 0).length < 2
+  return isClear ? values.sort((a, b) => Number(a.names.length === 0) - Number(b.names.length === 0)) : []
+}

@@ -1,0 +1,55 @@
+/** The policies, roles and bindings that are switched off: by the values of a chart, or because no kustomization takes them in. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import type { Task } from '../../base/task.ts'
+import type { ChartDeployment } from '../charts/chart-deployment.ts'
+import { kindsIn } from '../charts/install.ts'
+import type { Deployment } from '../deployments.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { type Selection, select } from './selections.ts'
+
+/** A selection with one more thing switched on. */
+export interface Switch {
+  /** "networkPolicy.enabled=true", "base/network-policy.yaml" */
+  title: string
+  selection: Selection
+}
+
+export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
+
+/** Those that add objects of these kinds to some of the deployments. `untried`: the number of those above the limit. */
+export function* switchesOf(
+  snapshot: Snapshot,
+  { deployments, parts }: Selection,
+  concerned: readonly Deployment[],
+  kinds: readonly string[],
+): Task<{ switches: Switch[]; untried: number }> {
+  const optional = new Set(
+    deployments.flatMap(({ resources }) =>
+      resources.flatMap(({ object, optional }) =>
+        optional !== undefined && !parts.includes(optional) && kinds.includes(object.kind ?? '') ? optional : [],
+      ),
+    ),
+  )
+  const templates = concerned
+    .filter(isChart)
+    .flatMap(chart => chart.silent.map(template => ({ chart, template })))
+    .filter(
+      ({ template }) =>
+        kindsIn(template.text())?.some(kind => kinds.includes(kind)) ??
+        kinds.some(kind => template.text().includes(kind)),
+    )
+  const switches = [...optional].slice(0, INPUT_LIMITS.alternatives).map(part => ({
+    title: snapshot.nameOf(part),
+    selection: select(snapshot, deployments, [...parts, part]),
+  }))
+  for (const { chart, template } of templates.slice(0, INPUT_LIMITS.alternatives)) {
+    const changed = yield* chart.withTemplate(template)
+    const title = changed?.set.join(' and ')
+    if (!changed || title === undefined || changed.deployment.gaps.length > chart.gaps.length) continue
+    if (switches.some(one => one.title === title)) continue
+    const others = deployments.map(one => (one === chart ? changed.deployment : one))
+    switches.push({ title, selection: select(snapshot, others, parts) })
+  }
+  const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
+  return { switches, untried: over(optional.size) + over(templates.length) }
+}
