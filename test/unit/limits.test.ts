@@ -65,8 +65,9 @@ function outcomeOfNested(depth: number, names: readonly string[]): string {
   )
 }
 
-/** These are tested with what they limit: rbac/, features/variants.test.ts, audit-policy/, audit-log/, lsp/ and cli/. */
+/** These are tested with what they limit: helm/, rbac/, features/variants.test.ts, audit-policy/, audit-log/, lsp/ and cli/. */
 type TestedElsewhere =
+  | 'chart'
   | 'aggregation'
   | 'listedPermissions'
   | 'resourcePairs'

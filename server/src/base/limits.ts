@@ -9,6 +9,18 @@ export const INPUT_LIMITS = {
   builtObjects: 300_000,
   /** The levels of kustomizations that take in each other. */
   kustomizationDepth: 50,
+  /**
+   * One rendering of a Helm chart. A step is an action, an item or 16 characters, and all of them take about a second. `depth`
+   * is that of templates that include each other, and `archiveBytes` is the size after unpacking.
+   */
+  chart: {
+    steps: 10_000_000,
+    depth: 200,
+    outputLength: 20_000_000,
+    subcharts: 500,
+    archiveBytes: 50_000_000,
+    patternLength: 2_000,
+  },
   /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. */
   alternatives: 64,
   /** The rules that all aggregated ClusterRoles collect, and the levels of such roles. Each can select all the others. */

@@ -1,4 +1,7 @@
 import type { Task } from '../base/task.ts'
+import { createLoader, type LoadedChart, loadFolder } from './load.ts'
+import { render } from './render.ts'
+import { findSwitches } from './switch-on.ts'
 import type { ChartFile, ChartFiles, Release, Rendering } from './types.ts'
 
 export interface Chart {
@@ -11,13 +14,37 @@ export interface Chart {
   dependencies: readonly string[]
   /** Every file that a rendering can read. As long as these are the same, so is the chart. */
   files: readonly ChartFile[]
+  loaded: LoadedChart
 }
 
 /** Reads no template and no values yet. undefined if the folder has no Chart.yaml. */
-export declare function loadChart(folder: string, files: ChartFiles): Chart | undefined
+export function loadChart(folder: string, files: ChartFiles): Chart | undefined {
+  const loader = createLoader(files)
+  const loaded = loadFolder(loader, folder, { parents: [], isBorrowed: false })
+  if (typeof loaded === 'string') return undefined
+  const all = [loaded]
+  for (const { subcharts } of all) all.push(...subcharts)
+  const subcharts = all.slice(1)
+  const names = [
+    ...all.flatMap(chart => chart.dependencies.flatMap(({ name, key }) => [name, key])),
+    ...subcharts.map(({ name }) => name),
+  ]
+  return {
+    folder,
+    name: loaded.name,
+    isLibrary: loaded.isLibrary,
+    subchartFolders: [
+      ...new Set(subcharts.flatMap(chart => (chart.isBorrowed || chart.isArchived ? [] : chart.folder))),
+    ],
+    dependencies: [...new Set(names)],
+    files: [...loader.read],
+    loaded,
+  }
+}
 
 /** Never throws. */
-export declare function renderChart(chart: Chart, release: Release): Task<Rendering>
+export const renderChart = (chart: Chart, release: Release): Task<Rendering> => render(chart.loaded, release)
 
 /** The fewest arguments of --set ("networkPolicy.enabled=true") with which a silent template prints something. */
-export declare function switchOn(chart: Chart, release: Release, template: ChartFile): Task<string[] | undefined>
+export const switchOn = (chart: Chart, release: Release, template: ChartFile): Task<string[] | undefined> =>
+  findSwitches(chart.loaded, release, template)

@@ -1,51 +1,104 @@
+/** Versions and constraints as Masterminds/semver 3.5, Helm's library, reads them. npm's grammar is a different one. */
 import type { Minor } from './version.ts'
 
-/**
- * Whether a version 1.MINOR meets a constraint as Masterminds/semver, Helm's library, reads it (">=1.25.0-0 <1.40.0",
- * "^1.24 || ~1.20"). Patches and pre-releases are ignored. undefined: the constraint is invalid.
- */
-export function meetsConstraint(minor: Minor, constraint: string): boolean | undefined {
-  const alternatives = constraint.split('||').map(part => allHold(minor, part))
-  return alternatives.includes(undefined) ? undefined : alternatives.includes(true)
+export interface SemanticVersion {
+  numbers: readonly [major: number, minor: number, patch: number]
+  prerelease: string
+  metadata: string
 }
 
-const COMPARATOR =
-  /^(>=|=>|<=|=<|!=|>|<|=|~>|~|\^)?v?(\d{1,4}|[xX*])(?:\.(\d{1,4}|[xX*]))?(?:\.(\d{1,6}|[xX*]))?(?:[-+][0-9A-Za-z.+-]*)?$/
+const SUFFIXES = '(?:-([0-9A-Za-z.-]+))?(?:\\+([0-9A-Za-z.-]+))?$'
+const VERSION = new RegExp(`^v?(\\d{1,19})(?:\\.(\\d{1,19}))?(?:\\.(\\d{1,19}))?${SUFFIXES}`)
+const PART = '(\\d{1,19}|[xX*])'
+const COMPARATOR = new RegExp(`^(>=|=>|<=|=<|!=|>|<|=|~>|~|\\^)?v?${PART}(?:\\.${PART})?(?:\\.${PART})?${SUFFIXES}`)
 
-function allHold(minor: Minor, part: string): boolean | undefined {
-  // There can be spaces between the operator and its version.
-  const words = part
-    .trim()
-    .replace(/([<>=~^!])\s+/g, '$1')
-    .split(/[\s,]+/)
-  const held = words.filter(word => word !== '').map(word => satisfies(minor, word))
-  return held.includes(undefined) || held.length === 0 ? undefined : held.every(one => one === true)
+export function parseVersion(text: string): SemanticVersion | undefined {
+  const [match, major, minor = 0, patch = 0, prerelease = '', metadata = ''] = VERSION.exec(text) ?? []
+  return match ? { numbers: [Number(major), Number(minor), Number(patch)], prerelease, metadata } : undefined
 }
 
-function satisfies(minor: Minor, word: string): boolean | undefined {
-  const [match, sign = '=', major = '', second, patch] = COMPARATOR.exec(word) ?? []
-  if (match === undefined) return undefined
-  if (!/^\d/.test(major)) return true
-  const isAny = second === undefined || !/^\d/.test(second)
-  const [a, b] = [1 - Number(major), isAny ? 0 : minor - Number(second)]
-  const compared = a !== 0 ? a : b
+function comparePrereleases(a: string, b: string): number {
+  if (a === b || a === '' || b === '') return Number(a === '') - Number(b === '')
+  const [left, right] = [a.split('.'), b.split('.')]
+  const at = left.findIndex((part, i) => part !== right[i])
+  const [x, y] = [left[at], right[at]]
+  if (x === undefined || y === undefined) return left.length - right.length
+  const [isNumber, isOtherNumber] = [/^\d+$/.test(x), /^\d+$/.test(y)]
+  if (isNumber && isOtherNumber) return Number(x) - Number(y)
+  return Number(isOtherNumber) - Number(isNumber) || (x < y ? -1 : 1)
+}
+
+/** Only the first `count` numbers. */
+const compareNumbers = (a: SemanticVersion, b: SemanticVersion, count: number): number =>
+  a.numbers.map((number, i) => (i < count ? number - (b.numbers[i] ?? 0) : 0)).find(Boolean) ?? 0
+
+/** -1, 0 or 1. */
+export const compareVersions = (a: SemanticVersion, b: SemanticVersion): number =>
+  Math.sign(compareNumbers(a, b, 3) || comparePrereleases(a.prerelease, b.prerelease))
+
+interface Comparator extends SemanticVersion {
+  sign: string
+  /** How many numbers are before the first wildcard, or the end. */
+  given: number
+}
+
+function parseComparator(word: string): Comparator | undefined {
+  const [match, sign = '=', major, minor, patch, prerelease = ''] = COMPARATOR.exec(word) ?? []
+  const parts = [major, minor, patch, undefined].map(Number)
+  const given = parts.findIndex(Number.isNaN)
+  const [a = 0, b = 0, c = 0] = parts.slice(0, given)
+  return match ? { sign, given, numbers: [a, b, c], prerelease, metadata: '' } : undefined
+}
+
+function holds(version: SemanticVersion, comparator: Comparator): boolean {
+  const { sign, given, numbers } = comparator
+  const order = compareVersions(version, comparator)
+  const roughOrder = given === 3 || given === 0 ? order : compareNumbers(version, comparator, given)
+  const shares = (count: number) => order >= 0 && compareNumbers(version, comparator, Math.min(count, given)) === 0
   switch (sign) {
     case '>=':
     case '=>':
-      return compared >= 0
+      return order >= 0
     case '<=':
     case '=<':
-      return compared <= 0
-    // Later patches of the same minor version are greater.
+      return roughOrder <= 0
     case '>':
-      return compared > 0 || (compared === 0 && patch !== undefined)
+      return roughOrder > 0
     case '<':
-      return compared < 0
+      return order < 0
     case '!=':
-      return compared !== 0
+      return roughOrder !== 0
     case '^':
-      return a === 0 && b >= 0
+      return shares(numbers.findIndex(Boolean) + 1 || 3)
+    case '=':
+      return given === 3 ? order === 0 : shares(2)
     default:
-      return compared === 0
+      return shares(given === 3 && !numbers.some(Boolean) ? 0 : 2)
   }
+}
+
+/** For constraints such as ">=1.25.0-0 <1.40.0", "^1.24 || ~1.20" and "1.2 - 1.4". undefined: it is invalid. */
+export function satisfies(version: SemanticVersion, constraint: string): boolean | undefined {
+  const alternatives = constraint.split('||').map(part => {
+    // There can be spaces between the operator and its version.
+    const words = part
+      .replace(/([<>=~^!])\s+/g, '$1')
+      .split(/[\s,]+/)
+      .filter(Boolean)
+    const all = words.flatMap((word, i) =>
+      word === '-' ? [] : [parseComparator((words[i + 1] === '-' ? '>=' : words[i - 1] === '-' ? '<=' : '') + word)],
+    )
+    if (all.length === 0 || !all.every(one => one !== undefined)) return undefined
+    // A pre-release only meets a constraint that names one.
+    return (!version.prerelease || all.some(one => one.prerelease)) && all.every(one => holds(version, one))
+  })
+  return alternatives.includes(undefined) ? undefined : alternatives.includes(true)
+}
+
+/** Whether a patch release of 1.MINOR meets a constraint. undefined: the constraint is invalid. */
+export function meetsConstraint(minor: Minor, constraint: string): boolean | undefined {
+  const results = Array.from({ length: 40 }, (_, patch) =>
+    satisfies({ numbers: [1, minor, patch], prerelease: '', metadata: '' }, constraint),
+  )
+  return results.includes(true) || results[0]
 }

@@ -16,7 +16,7 @@ function formatFloat32(value: number): string {
 }
 
 /** Converts "d.ddde+x" to the output of %g: without an exponent from 1e-4 up to below 1e6. */
-function formatShortest(exponential: string): string {
+export function formatShortest(exponential: string): string {
   const [mantissa, exponentText] = exponential.split('e') as [string, string]
   const exponent = Number(exponentText)
   if (exponent < -4 || exponent >= 6) {

@@ -1,0 +1,64 @@
+/** Reads a packaged chart. */
+import { Gunzip } from 'fflate'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { memoizeByObject, once } from '../base/memoize.ts'
+import type { ChartFile } from './types.ts'
+
+/** In small steps, because each byte can become a thousand. undefined if it is too large. */
+function gunzip(packed: Uint8Array): Uint8Array | undefined {
+  const chunks: Uint8Array[] = []
+  let length = 0
+  const stream = new Gunzip(chunk => {
+    chunks.push(chunk)
+    length += chunk.length
+  })
+  for (let at = 0; at < packed.length; at += 8192) {
+    stream.push(packed.subarray(at, at + 8192), at + 8192 >= packed.length)
+    if (length > INPUT_LIMITS.chart.archiveBytes) return undefined
+  }
+  const all = new Uint8Array(length)
+  for (const chunk of chunks.reverse()) {
+    length -= chunk.length
+    all.set(chunk, length)
+  }
+  return all
+}
+
+const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)
+
+/** The regular files, with long names in the formats ustar, PAX and GNU. */
+function* untar(tar: Uint8Array): Generator<[name: string, content: Uint8Array]> {
+  let longName: string | undefined
+  for (let at = 0; at + 512 <= tar.length && tar[at] !== 0; ) {
+    const field = (start: number, length: number) =>
+      decode(tar.subarray(at + start, at + start + length)).split('\0')[0] ?? ''
+    const size = Number.parseInt(field(124, 12), 8)
+    if (!(size >= 0 && at + 512 + size <= tar.length)) throw new Error('invalid header')
+    const content = tar.subarray(at + 512, at + 512 + size)
+    const type = field(156, 1)
+    const prefix = field(257, 6) === 'ustar' ? field(345, 155) : ''
+    if (type === '0' || type === '') yield [longName ?? (prefix && `${prefix}/`) + field(0, 100), content]
+    if (type === 'L') longName = decode(content).split('\0')[0]
+    else longName = type === 'x' ? /^\d+ path=(.*)$/m.exec(decode(content))?.[1] : undefined
+    at += 512 * (1 + Math.ceil(size / 512))
+  }
+}
+
+/** The files, whose paths continue that of the archive, and their size; or why it cannot be read. */
+export const unpack = memoizeByObject(
+  (archive: ChartFile): { files: ChartFile[]; size: number } | 'damaged' | 'too large' => {
+    try {
+      const tar = gunzip(archive.bytes ?? new Uint8Array())
+      if (!tar) return 'too large'
+      // The top folder has the chart's name.
+      const files = Array.from(untar(tar), ([name, bytes]) => ({
+        path: `${archive.path}/${name.slice(name.indexOf('/') + 1)}`,
+        text: once(() => decode(bytes)),
+        bytes,
+      }))
+      return { files, size: tar.length }
+    } catch {
+      return 'damaged'
+    }
+  },
+)

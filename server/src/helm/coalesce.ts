@@ -1,0 +1,168 @@
+/** Decides which subcharts are installed, and with which values (Helm 4.2: coalesce.go and dependencies.go). */
+import { memoizeByObject } from '../base/memoize.ts'
+import { attempt, createBudget, fail, RenderError, spend } from './failure.ts'
+import { formatValue } from './format.ts'
+import { hasVersion, type LoadedChart } from './load.ts'
+import { type Dependency, listAt, textAt } from './metadata.ts'
+import { applySet, mergeLayers, readNode, readValues } from './read-values.ts'
+import { NOWHERE, sourceOf } from './trace.ts'
+import type { ChartFile, Release } from './types.ts'
+import { copyDict, copyItem, type Dict, dictOf, isDict, valueAt } from './value.ts'
+
+/** A chart under one of its aliases. */
+export interface Instance {
+  chart: LoadedChart
+  name: string
+  defaults: Dict
+  /** Those that are switched on. */
+  dependencies: readonly Dependency[]
+  children: Instance[]
+}
+
+const [readFile, readArchivedFile] = [false, true].map(isArchived =>
+  memoizeByObject((file: ChartFile) =>
+    attempt(createBudget(), () => readValues(file.text(), isArchived ? NOWHERE : sourceOf(file))),
+  ),
+)
+
+/** The result is shared, and must not be changed. */
+function valuesOf(file: ChartFile | undefined, isArchived = false): Dict {
+  const values = (file && (isArchived ? readArchivedFile : readFile)?.(file)) ?? new Map()
+  if (values instanceof RenderError) throw values
+  return values
+}
+
+function userValuesOf({ values: layers }: Release): Dict {
+  let values: Dict = new Map()
+  for (const layer of layers) {
+    if ('set' in layer) applySet(values, layer.set, layer.isString === true)
+    else {
+      const own =
+        'file' in layer
+          ? copyDict(valuesOf(layer.file))
+          : readNode(layer.root, path => ({ locate: () => layer.originOf(path()) }))
+      if (isDict(own)) values = mergeLayers(values, own)
+    }
+  }
+  return values
+}
+
+function instantiate(chart: LoadedChart, name: string): Instance {
+  const { subcharts, dependencies } = chart
+  spend(100 + subcharts.length * dependencies.length)
+  const isFor = (subchart: LoadedChart, { name, version }: Dependency) =>
+    subchart.name === name && hasVersion(subchart, version)
+  const unlisted = subcharts.filter(subchart => !dependencies.some(dependency => isFor(subchart, dependency)))
+  const listed = dependencies.flatMap(dependency => {
+    const subchart = subcharts.find(subchart => isFor(subchart, dependency))
+    return subchart ? instantiate(subchart, dependency.key) : []
+  })
+  const children = [...unlisted.map(subchart => instantiate(subchart, subchart.name)), ...listed]
+  return { chart, name, defaults: valuesOf(chart.files.get('values.yaml'), chart.isArchived), dependencies, children }
+}
+
+function removeNulls(dict: Dict): void {
+  for (const [key, { value }] of dict) {
+    if (value === null) dict.delete(key)
+    else if (isDict(value)) removeNulls(value)
+  }
+}
+
+/** Adds what `target` lacks. Unless nulls are kept, one in `target` deletes a key that `source` has. */
+function fillIn(target: Dict, source: Dict, keepsNulls: boolean): Dict {
+  for (const [key, item] of source) {
+    const own = target.get(key)?.value
+    if (own === undefined) target.set(key, item)
+    else if (own === null && item.value !== null && !keepsNulls) target.delete(key)
+    else if (isDict(own) && isDict(item.value)) fillIn(own, item.value, keepsNulls)
+  }
+  return target
+}
+
+function passGlobals(child: Dict, parent: Dict): void {
+  const [own, inherited] = [child, parent].map(values => (values.get('global') ?? { value: new Map() }).value)
+  if (!isDict(own) || !isDict(inherited)) return
+  for (const [key, item] of inherited) {
+    const known = own.get(key)?.value
+    if (!isDict(item.value)) {
+      if (!isDict(known)) own.set(key, item)
+    } else if (known === undefined || isDict(known))
+      own.set(key, { ...item, value: fillIn(new Map(item.value), known ?? new Map(), true) })
+  }
+  child.set('global', { ...child.get('global'), value: own })
+}
+
+/** Fills in the defaults of a chart and of its subcharts. */
+function coalesce({ defaults, children }: Instance, values: Dict, keepsNulls: boolean): Dict {
+  for (const [key, shared] of defaults) {
+    const item = copyItem(shared)
+    const own = values.get(key)?.value
+    // A subchart needs the nulls that delete its own defaults.
+    const keepsInner = keepsNulls || (own !== undefined && children.some(({ name }) => name === key))
+    if (isDict(item.value) && !keepsInner) removeNulls(item.value)
+    if (own === undefined && (keepsNulls || item.value !== null)) values.set(key, item)
+    else if (own === null && !keepsNulls) values.delete(key)
+    else if (isDict(own) && isDict(item.value)) fillIn(own, item.value, keepsInner)
+  }
+  for (const child of children) {
+    if (!values.has(child.name)) values.set(child.name, { value: new Map() })
+    const own = values.get(child.name)?.value
+    if (!isDict(own)) fail(`the value "${child.name}" must be a mapping, because it is for a subchart`)
+    passGlobals(own, values)
+    coalesce(child, own, keepsNulls)
+  }
+  return values
+}
+
+function isEnabled({ fields }: Dependency, values: Dict, path: readonly string[]): boolean {
+  const conditions = textAt(fields, 'condition').trim().split(',')
+  const decided = conditions
+    .map(condition => valueAt(values, [...path, ...condition.split('.')]))
+    .find(value => typeof value === 'boolean')
+  const tags = listAt(fields, 'tags').map(tag => valueAt(values, ['tags', formatValue(tag)]))
+  return decided ?? (tags.includes(true) || !tags.includes(false))
+}
+
+function removeDisabled(instance: Instance, given: Dict, path: readonly string[]): void {
+  if (instance.dependencies.length === 0) return
+  const values = coalesce(instance, copyDict(given), false)
+  const disabled = new Set(instance.dependencies.filter(one => !isEnabled(one, values, path)).map(({ key }) => key))
+  instance.dependencies = instance.dependencies.filter(({ key }) => !disabled.has(key))
+  instance.children = instance.children.filter(({ name }) => !disabled.has(name))
+  for (const child of instance.children) removeDisabled(child, values, [...path, child.name])
+}
+
+function importValues(instance: Instance): void {
+  for (const child of instance.children) importValues(child)
+  if (instance.dependencies.length === 0) return
+  const values = coalesce(instance, new Map(), true)
+  const imported: Dict = new Map()
+  for (const { key, fields } of instance.dependencies) {
+    for (const entry of listAt(fields, 'import-values')) {
+      const [child, parent] = isDict(entry)
+        ? [textAt(entry, 'child'), textAt(entry, 'parent')]
+        : [`exports.${formatValue(entry)}`, '.']
+      const table = valueAt(values, [key, ...child.split('.')])
+      const keys = parent === '.' ? [] : parent.split('.')
+      if (isDict(table))
+        fillIn(
+          imported,
+          keys.reduceRight((inner, key) => dictOf({ [key]: inner }), copyDict(table)),
+          true,
+        )
+    }
+  }
+  instance.defaults = fillIn(values, imported, true)
+}
+
+/** The values are a copy, which templates can change. */
+export function install(chart: LoadedChart, release: Release): { root: Instance; values: Dict } {
+  const root = instantiate(release.defaults ? { ...chart, files: withoutValues(chart.files) } : chart, chart.name)
+  if (release.defaults) root.defaults = release.defaults.map(file => valuesOf(file)).reduce(mergeLayers, new Map())
+  const given = userValuesOf(release)
+  removeDisabled(root, given, [])
+  importValues(root)
+  return { root, values: coalesce(root, given, false) }
+}
+
+const withoutValues = (files: LoadedChart['files']) => new Map([...files].filter(([path]) => path !== 'values.yaml'))

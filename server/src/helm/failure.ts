@@ -1,0 +1,58 @@
+/** How the work on a template ends early. */
+import { INPUT_LIMITS } from '../base/limits.ts'
+import type { Origin, RenderingGap } from './types.ts'
+
+export class RenderError extends Error {
+  /** The innermost place that is in a file. */
+  origin: Origin | undefined
+  readonly kind: RenderingGap['cause']
+
+  constructor(message: string, kind: RenderingGap['cause'] = 'failure', origin?: Origin) {
+    super(message)
+    this.kind = kind
+    this.origin = origin
+  }
+}
+
+/** Helm also fails here. */
+export function fail(message: string): never {
+  throw new RenderError(message)
+}
+
+export function unsupported(subject: string): never {
+  throw new RenderError(`${subject} is not supported`, 'unsupported')
+}
+
+/** Other errors are those of a full stack, for example for a map that contains itself, or of a string that is too long. */
+export const toRenderError = (error: unknown): RenderError =>
+  error instanceof RenderError ? error : new RenderError('a value is too large or nested too deeply', 'unsupported')
+
+/** The steps that one rendering has left. */
+export interface Budget {
+  steps: number
+}
+
+export const createBudget = (): Budget => ({ steps: INPUT_LIMITS.chart.steps })
+
+/** Nearly every function spends steps, so the budget is not a parameter. Work never pauses within `attempt`. */
+let current: Budget = { steps: Number.POSITIVE_INFINITY }
+
+export function attempt<T>(budget: Budget, work: () => T): T | RenderError {
+  const outer = current
+  current = budget
+  try {
+    return work()
+  } catch (error) {
+    return toRenderError(error)
+  } finally {
+    current = outer
+  }
+}
+
+/** Call it before the work, if the work can be much larger than its input. */
+export function spend(steps: number): void {
+  if (steps > 0) current.steps -= steps
+  if (current.steps < 0) throw new RenderError('the chart takes too many steps to render', 'unsupported')
+}
+
+export const spendCharacters = (length: number): void => spend(length / 16)

@@ -1,0 +1,132 @@
+/** Prints values like Go's fmt and encoding/json. */
+import { formatShortest } from '../yaml/key.ts'
+import { PLACEHOLDER } from '../yaml/placeholder.ts'
+import { fail, spend, spendCharacters, unsupported } from './failure.ts'
+import { ESCAPES } from './template/scan.ts'
+import { integerOf, isBytes, isDict, isList, NIL_LIST, sortedEntries, typeOf, type Value } from './value.ts'
+
+export function formatFloat(value: number): string {
+  if (Number.isFinite(value)) return formatShortest(value.toExponential())
+  return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
+}
+
+/** Maps and lists, with `format` for what is in them. */
+function formatNested(value: Value, format: (value: Value) => string): string {
+  spendCharacters(typeof value === 'string' ? 16 + value.length : 16)
+  const inner = (item: Value) => (item === null ? '<nil>' : formatNested(item, format))
+  if (isList(value)) return `[${value.map(item => inner(item.value)).join(' ')}]`
+  if (!isDict(value)) return format(value)
+  if (value.isStruct) {
+    const text = value.get('String') ?? value.get('Version')
+    return text ? format(text.value) : unsupported(`printing ${typeOf(value)}`)
+  }
+  return `map[${sortedEntries(value)
+    .map(([key, item]) => `${format(key)}:${inner(item.value)}`)
+    .join(' ')}]`
+}
+
+/** %v */
+export function formatValue(value: Value): string {
+  if (typeof value === 'string') return value
+  if (typeof value === 'number') return formatFloat(value)
+  if (isList(value) || isDict(value)) return formatNested(value, formatValue)
+  if (isBytes(value)) return `[${new TextEncoder().encode(value.read()).join(' ')}]`
+  return value === null ? '<nil>' : String(integerOf(value) ?? value)
+}
+
+/** Sprig's strval. */
+export const toText = (value: Value): string => (isBytes(value) ? value.read() : formatValue(value))
+
+export const hex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0')
+
+/** strconv.Quote */
+export function quote(text: string): string {
+  const escaped = text.replace(/["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu, char => {
+    if (char === PLACEHOLDER) return char
+    const letter = ESCAPES.letters[ESCAPES.characters.indexOf(char)]
+    const code = char.codePointAt(0) ?? 0
+    return `\\${letter ?? (code < 0x80 ? `x${hex(code, 2)}` : code < 0x10000 ? `u${hex(code, 4)}` : `U${hex(code, 8)}`)}`
+  })
+  return `"${escaped}"`
+}
+
+const RADIXES: Readonly<Record<string, number>> = { d: 10, x: 16, o: 8, b: 2 }
+
+/** undefined if the verb is not for that type. */
+function applyVerb(verb: string, value: Value, precision: number | undefined): string | undefined {
+  const integer = integerOf(value)
+  if (typeof value === 'string' || isBytes(value)) {
+    const text = precision === undefined ? toText(value) : [...toText(value)].slice(0, precision).join('')
+    if (verb === 's' || verb === 'v') return text
+    if (verb === 'q') return quote(text)
+    return verb === 'x' ? unsupported('%x for a string') : undefined
+  }
+  if (verb === 'v' && precision === undefined) return formatValue(value)
+  if (integer !== undefined) {
+    if (verb === 'q' || verb === 'v') unsupported(`this use of %${verb}`)
+    return RADIXES[verb] ? integer.toString(RADIXES[verb]).padStart(precision ?? 0, '0') : undefined
+  }
+  if (typeof value !== 'number') return verb === 't' && value !== null ? String(value) : undefined
+  if (verb === 'g' && precision === undefined) return formatFloat(value)
+  if (verb !== 'f') return 'vgxb'.includes(verb) ? unsupported(`this use of %${verb}`) : undefined
+  // Go rounds an exact half to the even digit.
+  const digits = precision ?? 6
+  const isHalf = Math.abs(value * 2 ** (digits + 1)) % 2 === 1
+  const down = value.toFixed(digits + 1).replace(/\.?5$/, '')
+  return isHalf && /[02468]$/.test(down) ? down : value.toFixed(digits)
+}
+
+const describe = (value: Value): string => (value === null ? '<nil>' : `${typeOf(value)}=${formatValue(value)}`)
+
+export function printf(format: string, args: readonly Value[]): string {
+  let next = 0
+  let isReordered = false
+  const replace = (
+    _: string,
+    flags: string,
+    width: string,
+    digits: string | undefined,
+    index: string | undefined,
+    verb: string,
+  ) => {
+    if (verb === '%') return '%'
+    if (verb === '') return '%!(NOVERB)'
+    if (/[*[ceEFGOpUX]/.test(verb) || flags.includes('#')) unsupported(`%${flags}${verb}`)
+    if (index) [next, isReordered] = [Number(index) - 1, true]
+    const arg = args[next++]
+    if (arg === undefined) return `%!${verb}(${index ? 'BADINDEX' : 'MISSING'})`
+    const precision = digits === undefined ? undefined : Number(digits)
+    spend(Number(width) + (precision ?? 0))
+    if (verb === 'T') return typeOf(arg)
+    return formatNested(arg, value => {
+      const text = applyVerb(verb, value, precision)
+      if (text === undefined) return `%!${verb}(${describe(value)})`
+      const isNumber = typeof value === 'number' || integerOf(value) !== undefined
+      const sign = !isNumber ? '' : text[0] === '-' ? '-' : (verb !== 'v' && /[+ ]/.exec(flags)?.[0]) || ''
+      const rest = sign === '-' ? text.slice(1) : text
+      if (flags.includes('-')) return (sign + rest).padEnd(Number(width))
+      return flags.includes('0')
+        ? sign + rest.padStart(Number(width) - sign.length, '0')
+        : (sign + rest).padStart(Number(width))
+    })
+  }
+  const text = format.replace(/%([-+# 0]*)(\d*)(?:\.(\d*))?(?:\[(\d{1,9})\])?(.?)/gsu, replace)
+  return isReordered || next >= args.length ? text : `${text}%!(EXTRA ${args.slice(next).map(describe).join(', ')})`
+}
+
+/** With `indent`, the line break and the spaces before the value, each item gets a line. */
+export function toJson(value: Value, indent = ''): string {
+  spendCharacters(16 + indent.length + (typeof value === 'string' ? value.length : 0))
+  if (isBytes(value)) unsupported('the content of a file as a value in JSON or YAML')
+  if (value === NIL_LIST) return 'null'
+  if (typeof value === 'number' && !Number.isFinite(value)) fail(`JSON cannot represent ${formatFloat(value)}`)
+  if (!isList(value) && !isDict(value)) return integerOf(value)?.toString() ?? JSON.stringify(value)
+  const inner = indent && `${indent}  `
+  const parts = isList(value)
+    ? value.map(item => toJson(item.value, inner))
+    : (value.isStruct ? [...value] : sortedEntries(value)).map(
+        ([key, item]) => `${toJson(key)}:${indent && ' '}${toJson(item.value, inner)}`,
+      )
+  const content = parts.length > 0 ? inner + parts.join(`,${inner}`) + indent : ''
+  return isList(value) ? `[${content}]` : `{${content}}`
+}

@@ -1,0 +1,140 @@
+/** YAML, JSON, base64 and checksums, and the functions whose result differs in each installation. */
+import { sha1 } from '@noble/hashes/legacy.js'
+import { sha256, sha512 } from '@noble/hashes/sha2.js'
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { RenderError, spend, unsupported } from '../failure.ts'
+import { hex, toJson } from '../format.ts'
+import { readYaml } from '../read-values.ts'
+import { toYaml } from '../to-yaml.ts'
+import { isTraced, NOWHERE } from '../trace.ts'
+import { dictOf, isDict, isList, listOf, NIL_LIST, structOf, type Value } from '../value.ts'
+import { define, type Functions, plain, type Result } from './signature.ts'
+import { byteLength } from './strings.ts'
+
+/** A placeholder for each character, so that lengths stay correct. */
+function unknown(length: number): string {
+  spend(length)
+  return PLACEHOLDER.repeat(Math.max(length, 0))
+}
+
+/** U+FFFD replaces the bytes of a binary file. */
+const isUnknown = (text: string): boolean => /[\ue000\ufffd]/.test(text)
+
+export function encodeBase64(text: string): string {
+  if (isUnknown(text)) return unknown(4 * Math.ceil(byteLength(text) / 3))
+  spend(text.length / 4)
+  return btoa(Array.from(utf8ToBytes(text), byte => String.fromCharCode(byte)).join(''))
+}
+
+function decodeBase64(text: string): string {
+  const packed = text.replace(/[\r\n]/g, '')
+  // For invalid input, Sprig returns the error message.
+  if (packed.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(packed)) return unknown(Math.ceil(packed.length * 0.75))
+  return new TextDecoder().decode(Uint8Array.from(atob(packed), char => char.charCodeAt(0)))
+}
+
+const checksum = (hash: (bytes: Uint8Array) => Uint8Array, length: number) =>
+  define('s', text => (isUnknown(text) ? unknown(length) : bytesToHex(hash(utf8ToBytes(text)))))
+
+function adler32(text: string): string {
+  let [a, b] = [1, 0]
+  for (const byte of utf8ToBytes(text)) {
+    a = (a + byte) % 65521
+    b = (b + a) % 65521
+  }
+  return isUnknown(text) ? unknown(10) : String(b * 65536 + a)
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** undefined if the text is invalid. JSON is read as YAML, for the places of its values. */
+function parse(input: Result, format: 'yaml' | 'json'): Value | undefined {
+  const text = plain(input)
+  if (typeof text !== 'string') throw new RenderError('wrong type for an argument: expected string')
+  spend(text.length / 4)
+  if (format === 'json' && !isJson(text)) return undefined
+  // YAML lacks some of JSON's escapes.
+  const hasEscapes = format === 'json' && /\\[/u]|\t/.test(text)
+  try {
+    const source = isTraced(input) && !hasEscapes ? input : NOWHERE
+    return readYaml(hasEscapes ? JSON.stringify(JSON.parse(text)) : text, source).next().value ?? null
+  } catch (error) {
+    if (error instanceof RenderError && error.kind === 'failure') return undefined
+    throw error
+  }
+}
+
+/** Helm returns the message of an error as a value. */
+const parseMap = (format: 'yaml' | 'json') =>
+  define('r', text => {
+    const value = parse(text, format)
+    return isDict(value) ? value : dictOf(value === null ? {} : { Error: PLACEHOLDER })
+  })
+
+const parseList = (format: 'yaml' | 'json') =>
+  define('r', text => {
+    const value = parse(text, format)
+    return isList(value) ? value : value === null ? NIL_LIST : listOf([PLACEHOLDER])
+  })
+
+const escapeHtml = (json: string): string =>
+  json.replace(/[<>&\u2028\u2029]/g, char => `\\u${hex(char.charCodeAt(0), 4)}`)
+
+function parseUrl(url: string): Value {
+  const parts =
+    /^(?:([a-z][a-z\d+.-]*):(?=\/\/))?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s.exec(url)
+  const [, scheme = '', userinfo = '', host = '', path = '', query = '', fragment = ''] = parts ?? []
+  if (/[%\s]/.test(url) || /^[^/]*:/.test(path)) unsupported(`urlParse of "${url}"`)
+  const hostname = host.replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1')
+  return dictOf({ scheme, host, hostname, path, query, opaque: '', fragment, userinfo })
+}
+
+const each = (names: string, value: Functions[string]): Functions =>
+  Object.fromEntries(names.split(' ').map(name => [name, value]))
+
+export const ENCODING_FUNCTIONS: Functions = {
+  toYaml: define('a', value => toYaml(value)),
+  toYamlPretty: define('a', value => toYaml(value, true)),
+  toJson: define('a', value => escapeHtml(toJson(value))),
+  toPrettyJson: define('a', value => escapeHtml(toJson(value, '\n'))),
+  toRawJson: define('a', value => toJson(value)),
+  fromYaml: parseMap('yaml'),
+  fromJson: parseMap('json'),
+  fromYamlArray: parseList('yaml'),
+  fromJsonArray: parseList('json'),
+  // This one is Sprig's, which accepts any JSON.
+  mustFromJson: define('r', text => {
+    const value = parse(text, 'json')
+    if (value === undefined) throw new RenderError('mustFromJson cannot parse its text')
+    return value
+  }),
+  b64enc: define('s', encodeBase64),
+  b64dec: define('s', decodeBase64),
+  sha1sum: checksum(sha1, 40),
+  sha256sum: checksum(sha256, 64),
+  sha512sum: checksum(sha512, 128),
+  adler32sum: define('s', adler32),
+  urlParse: define('s', parseUrl),
+  // Like `helm template`, which has no cluster and no DNS.
+  lookup: define('ssss', () => new Map()),
+  getHostByName: define('s', () => ''),
+  shuffle: define('s', text => unknown(text.length)),
+  uuidv4: define('', () => unknown(36)),
+  ...each('randAlphaNum randAlpha randNumeric randAscii', define('i', unknown)),
+  ...each(
+    'now date dateInZone dateModify date_modify htmlDate toDate unixEpoch ago randBytes randInt genPrivateKey htpasswd bcrypt derivePassword encryptAES',
+    define('a*', () => PLACEHOLDER),
+  ),
+  ...each(
+    'genCA genCAWithKey genSelfSignedCert genSelfSignedCertWithKey genSignedCert genSignedCertWithKey buildCustomCert',
+    define('a*', () => structOf('sprig.certificate', { Cert: PLACEHOLDER, Key: PLACEHOLDER })),
+  ),
+}

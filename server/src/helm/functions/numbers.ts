@@ -1,0 +1,98 @@
+/** Comparisons, defaults and arithmetic of Go, Sprig 3.3 and Helm. */
+import { fail, spend } from '../failure.ts'
+import { int64, integerOf, isDict, isList, isTrue, kindOf, listOf, typeOf, type Value } from '../value.ts'
+import { define, type Functions, known } from './signature.ts'
+
+/** int and int64 can be compared with each other, but not with float64. */
+function comparable(a: Value, b: Value): [Value, Value] {
+  const [x, y] = [integerOf(a) ?? a, integerOf(b) ?? b]
+  return kindOf(x) === kindOf(y) ? [x, y] : fail(`incompatible types for comparison: ${typeOf(a)} and ${typeOf(b)}`)
+}
+
+function equals(a: Value, b: Value): boolean {
+  if (a === null || b === null) return a === b
+  const [x, y] = comparable(a, b)
+  return isDict(x) || isList(x) ? fail(`${typeOf(x)} cannot be compared`) : x === y
+}
+
+function isLess(a: Value, b: Value): boolean {
+  const [x, y] = comparable(a, b)
+  if (x === null || y === null || typeof x === 'object' || typeof x === 'boolean')
+    fail(`invalid type for comparison: ${typeOf(a)}`)
+  return x < y
+}
+
+function steps(start: number, stop: number, step: number): bigint[] {
+  const length = step === 0 ? 0 : Math.max(0, Math.ceil((stop - start) / step))
+  spend(length)
+  return Array.from({ length }, (_, i) => BigInt(start + i * step))
+}
+
+function sequence(args: readonly number[]): string {
+  const [start = 1, end = 0] = args.length === 1 ? [1, args[0]] : [args[0], args.at(-1)]
+  const direction = end < start ? -1 : 1
+  return args.length === 0 || args.length > 3
+    ? ''
+    : steps(start, end + direction, args.length === 3 ? (args[1] ?? 0) : direction).join(' ')
+}
+
+const divisor = <T extends bigint | number>(value: T): T => (Number(value) === 0 ? fail('division by zero') : value)
+
+/** Sprig computes with decimals, so 0.1 + 0.2 is 0.3. */
+const decimal = (operate: (a: number, b: number) => number) =>
+  define('ff*', (first, others) => others.reduce((a, b) => operate(a, b), first))
+
+const rounded = (value: number): number => {
+  const short = Number(value.toPrecision(15))
+  return Number.isInteger(value) || Math.abs(short - value) > Math.abs(value) * 2 ** -51 ? value : short
+}
+
+const extreme = (sign: bigint) =>
+  define('nn*', (first, others) => int64(others.reduce((a, b) => (sign * (b - a) > 0n ? b : a), first)))
+
+export const NUMBER_FUNCTIONS: Functions = {
+  not: define('a', value => !isTrue(value)),
+  eq: define('aaa*', (a, b, others) => equals(a, b) || others.some(other => equals(a, other))),
+  ne: define('aa', (a, b) => !equals(a, b)),
+  lt: define('aa', isLess),
+  le: define('aa', (a, b) => isLess(a, b) || equals(a, b)),
+  gt: define('aa', (a, b) => !isLess(a, b) && !equals(a, b)),
+  ge: define('aa', (a, b) => !isLess(a, b)),
+  default: define('aa*', (fallback, [value = null]) => (isTrue(value) ? value : fallback)),
+  empty: define('a', value => !isTrue(value)),
+  coalesce: define('a*', values => values.find(isTrue)),
+  all: define('a*', values => values.every(isTrue)),
+  any: define('a*', values => values.some(isTrue)),
+  ternary: define('aab', (a, b, condition) => (condition ? a : b)),
+  required: define('sa', (message, value) => (value === null || value === '' ? fail(message) : value)),
+  fail: define('s', fail),
+  kindOf: define('a', kindOf),
+  kindIs: define('sa', (kind, value) => kindOf(value) === kind),
+  typeOf: define('a', typeOf),
+  typeIs: define('sa', (type, value) => typeOf(value) === type),
+  typeIsLike: define('sa', (type, value) => [type, `*${type}`].includes(typeOf(value))),
+  int: define('n', value => value),
+  int64: define('n', int64),
+  float64: define('f', value => value),
+  atoi: define('s', text => (/^[-+]?\d{1,18}$/.test(known(text)) ? BigInt(text) : 0n)),
+  add: define('n*', values => int64(values.reduce((a, b) => a + b, 0n))),
+  add1: define('n', value => int64(value + 1n)),
+  sub: define('nn', (a, b) => int64(a - b)),
+  mul: define('nn*', (first, others) => others.reduce((a, b) => int64(a.int64 * b), int64(first))),
+  div: define('nn', (a, b) => int64(a / divisor(b))),
+  mod: define('nn', (a, b) => int64(a % divisor(b))),
+  max: extreme(1n),
+  min: extreme(-1n),
+  addf: decimal((a, b) => rounded(a + b)),
+  subf: decimal((a, b) => rounded(a - b)),
+  mulf: decimal((a, b) => rounded(a * b)),
+  divf: decimal((a, b) => Number(rounded(a / divisor(b)).toFixed(16))),
+  maxf: decimal(Math.max),
+  minf: decimal(Math.min),
+  floor: define('f', Math.floor),
+  ceil: define('f', Math.ceil),
+  round: define('fi', (value, digits) => Math.round(value * 10 ** digits) / 10 ** digits),
+  until: define('i', count => listOf(steps(0, count, Math.sign(count)), '[]int')),
+  untilStep: define('iii', (start, stop, step) => listOf(steps(start, stop, step), '[]int')),
+  seq: define('i*', sequence),
+}

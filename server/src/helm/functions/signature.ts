@@ -1,0 +1,92 @@
+/** Checks and converts the arguments of functions, as Go's reflection and Sprig's casts do. */
+import { parseFloat64, parseInteger } from '../../yaml/number.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { fail, spend, spendCharacters, unsupported } from '../failure.ts'
+import { derive, isTraced, type Traced } from '../trace.ts'
+import { type Dict, integerOf, isDict, isList, type List, typeOf, type Value } from '../value.ts'
+
+/** undefined is Go's "no value": unlike nil, it has every field, and is accepted as an empty map. */
+export type Result = Value | Traced | undefined
+
+export const plain = (result: Result): Value => (isTraced(result) ? result.text : (result ?? null))
+
+/** For functions whose result cannot be a placeholder. */
+export const known = (text: string): string =>
+  hasPlaceholder(text) ? unsupported('computing with a random value or the time') : text
+
+function toFloat(value: Value): number {
+  if (typeof value === 'string') return parseFloat64(known(value)) ?? 0
+  return typeof value === 'number' || typeof value === 'boolean' ? Number(value) : Number(integerOf(value) ?? 0)
+}
+
+function toInteger(value: Value): bigint {
+  if (typeof value === 'string') return parseInteger(known(value).replace(/\.0+$/, '')) ?? 0n
+  const float = toFloat(value)
+  return integerOf(value) ?? (Number.isFinite(float) ? BigInt(Math.trunc(float)) : 0n)
+}
+
+const wrongType = (expected: string, value: Value, name: string): never =>
+  fail(`wrong type for an argument of ${name}: expected ${expected}, got ${value === null ? 'nil' : typeOf(value)}`)
+
+/** The letters of a signature. */
+const PARAMETERS = {
+  /** any */
+  a: (value: Value) => value,
+  /** any, with its source */
+  r: (_: Value, __: string, result: Result) => result,
+  s: (value: Value, name: string) => (typeof value === 'string' ? value : wrongType('string', value, name)),
+  b: (value: Value, name: string) => (typeof value === 'boolean' ? value : wrongType('bool', value, name)),
+  i: (value: Value, name: string) => (typeof value === 'bigint' ? Number(value) : wrongType('int', value, name)),
+  l: (value: Value, name: string): List => (isList(value) ? value : wrongType('a list', value, name)),
+  d: (value: Value, name: string, result: Result): Dict =>
+    isDict(value) ? value : result === undefined ? new Map() : wrongType('a map', value, name),
+  /** any, cast to int64 */
+  n: toInteger,
+  /** any, cast to float64 */
+  f: toFloat,
+}
+
+type Letter = keyof typeof PARAMETERS
+type Argument<L> = L extends Letter ? ReturnType<(typeof PARAMETERS)[L]> : never
+type Arguments<S> = S extends `${infer L}${infer Rest}`
+  ? Rest extends '*'
+    ? [Argument<L>[]]
+    : [Argument<L>, ...Arguments<Rest>]
+  : []
+
+export interface TemplateFunction {
+  /** A letter for each parameter. "*" makes a list of the last one, for any number of arguments. */
+  signature: string
+  run(...args: unknown[]): Result
+}
+
+export type Functions = Readonly<Record<string, TemplateFunction>>
+
+export const define = <S extends string>(signature: S, run: (...args: Arguments<S>) => Result): TemplateFunction => ({
+  signature,
+  run: run as TemplateFunction['run'],
+})
+
+function spendSize(value: Result): void {
+  if (typeof value === 'string') spendCharacters(value.length)
+  else if (isList(value)) spend(value.length / 4)
+}
+
+export function call(name: string, { signature, run }: TemplateFunction, given: readonly Result[]): Result {
+  const isVariadic = signature.endsWith('*')
+  const fixed = isVariadic ? signature.length - 2 : signature.length
+  if (isVariadic ? given.length < fixed : given.length !== fixed)
+    fail(
+      `wrong number of arguments for ${name}: expected ${isVariadic ? 'at least ' : ''}${fixed}, got ${given.length}`,
+    )
+  const args = given.map((arg, i) => {
+    const value = plain(arg)
+    spendSize(value)
+    return PARAMETERS[signature[Math.min(i, fixed)] as Letter](value, name, arg)
+  })
+  const result = isVariadic ? run(...args.slice(0, fixed), args.slice(fixed)) : run(...args)
+  spendSize(result)
+  if (typeof result !== 'string' || !given.some(isTraced)) return result
+  const inputs = given.filter(isTraced)
+  return inputs.find(({ text }) => text === result) ?? derive(result, inputs)
+}

@@ -1,0 +1,185 @@
+/** Finds the files of a chart and of its dependencies, like Helm's chart/v2/loader after `helm dependency build`. */
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { compareVersions, parseVersion, satisfies } from '../kubernetes/helm-constraint.ts'
+import { unpack } from './archive.ts'
+import { type Dependency, ignoreRulesOf, type Metadata, metadataOf } from './metadata.ts'
+import type { ChartFile, ChartFiles, Origin } from './types.ts'
+
+export interface LoadedChart extends Metadata {
+  folder: string
+  /** Its own files, by their path in the chart. */
+  files: ReadonlyMap<string, ChartFile>
+  subcharts: readonly LoadedChart[]
+  /** Why each dependency is not among the subcharts, by its name or alias. */
+  missing: ReadonlyMap<string, { reason: string; origin: Origin }>
+  /** The start of Chart.yaml, or in an archive the dependency that it is for. */
+  origin: Origin
+  isArchived: boolean
+  isBorrowed: boolean
+}
+
+interface Loader {
+  repository: ChartFiles
+  /** The files outside of archives that were used. */
+  read: Set<ChartFile>
+  charts: number
+  archiveBytes: number
+}
+
+interface Context {
+  /** The folders of the charts that take this one in. */
+  parents: readonly string[]
+  isBorrowed: boolean
+  archive?: Origin | undefined
+}
+
+export const createLoader = (repository: ChartFiles): Loader => ({
+  repository,
+  read: new Set(),
+  charts: 0,
+  archiveBytes: 0,
+})
+
+const inFolder = (folder: string, path: string): string => (folder === '' ? path : `${folder}/${path}`)
+const folderOf = ({ path }: ChartFile): string => path.slice(0, Math.max(path.lastIndexOf('/'), 0))
+
+export function hasVersion({ version }: Metadata, constraint: string): boolean {
+  const parsed = parseVersion(version)
+  return parsed !== undefined && satisfies(parsed, constraint) === true
+}
+
+/** The .helmignore of this chart also applies to the folders in its charts/. */
+export function loadFolder(loader: Loader, folder: string, context: Context): LoadedChart | string {
+  const { repository, read } = loader
+  const chartFile = repository.at(inFolder(folder, 'Chart.yaml'))
+  if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
+  if (context.parents.includes(folder)) return `the chart in ${folder || '.'} depends on itself`
+  const ignoreFile = repository.at(inFolder(folder, '.helmignore'))
+  const isIgnored = ignoreFile && ignoreRulesOf(ignoreFile)
+  const start = inFolder(folder, '').length
+  const files = repository
+    .below(folder)
+    .filter(
+      file =>
+        file === chartFile || !(isIgnored?.(file.path.slice(start)) || file.path.startsWith('templates/.', start)),
+    )
+  for (const file of ignoreFile ? [ignoreFile, ...files] : files) read.add(file)
+  return loadFiles(loader, folder, files, context)
+}
+
+function loadArchive(loader: Loader, archive: ChartFile, context: Context): LoadedChart | string {
+  const content = loader.archiveBytes > INPUT_LIMITS.chart.archiveBytes ? 'too large' : unpack(archive)
+  // A limit that is reached counts for the other archives, so that many of them take no longer than one.
+  if (content === 'too large') loader.archiveBytes = Number.POSITIVE_INFINITY
+  if (typeof content === 'string') return `${archive.path} is ${content}`
+  loader.archiveBytes += content.size
+  return loadFiles(loader, archive.path, content.files, context)
+}
+
+/** undefined if it leaves the repository. */
+function resolve(folder: string, path: string): string | undefined {
+  const parts = folder.split('/').filter(Boolean)
+  for (const part of path.split('/')) {
+    if (part === '..' && parts.pop() === undefined) return undefined
+    if (part !== '..' && part !== '.' && part !== '') parts.push(part)
+  }
+  return path.startsWith('/') ? undefined : parts.join('/')
+}
+
+/** The highest version, and of these the nearest. A chart that wraps another one of its own name is not that one. */
+function findElsewhere(
+  { repository }: Loader,
+  { name, version }: Dependency,
+  parents: readonly string[],
+): string | undefined {
+  const near = parents.at(-1) ?? ''
+  const found = repository.charts().flatMap(file => {
+    const [chart, folder] = [metadataOf(file), folderOf(file)]
+    const parsed = chart.name === name && hasVersion(chart, version || '*') && parseVersion(chart.version)
+    if (!parsed || parents.includes(folder) || chart.dependencies.some(other => other.name === name)) return []
+    return { folder, parsed, shared: [...`${folder}\0`].findIndex((char, i) => char !== near[i]) }
+  })
+  return found.sort(
+    (a, b) => compareVersions(b.parsed, a.parsed) || b.shared - a.shared || (a.folder < b.folder ? -1 : 1),
+  )[0]?.folder
+}
+
+function loadDependency(
+  loader: Loader,
+  folder: string,
+  dependency: Dependency,
+  context: Context,
+): LoadedChart | string {
+  const { name, version, repository } = dependency
+  const { parents, isBorrowed, archive } = context
+  if (repository.startsWith('file://') && !archive) {
+    const target = resolve(folder, repository.slice('file://'.length))
+    if (target === undefined) return `${repository} is not in these files`
+    const chart = loadFolder(loader, target, { parents, isBorrowed })
+    return typeof chart === 'string' || chart.name === name ? chart : `the chart in ${target} is not named ${name}`
+  }
+  const other = findElsewhere(loader, dependency, parents)
+  if (other === undefined) return `no chart ${`${name} ${version}`.trim()} is in these files`
+  return loadFolder(loader, other, { parents, isBorrowed: true })
+}
+
+/** A chart's own files, and those of each folder or archive in its charts/. */
+function groupFiles(folder: string, all: readonly ChartFile[]) {
+  const files = new Map<string, ChartFile>()
+  const packed = new Map<string, ChartFile[]>()
+  for (const file of all) {
+    const path = file.path.slice(inFolder(folder, '').length)
+    const entry = /^charts\/([^/]+)/.exec(path)?.[1]
+    if (entry === undefined) files.set(path, file)
+    else if (!/^[_.]/.test(entry) && !packed.get(entry)?.push(file)) packed.set(entry, [file])
+  }
+  return { files, packed }
+}
+
+function loadFiles(loader: Loader, folder: string, all: readonly ChartFile[], context: Context): LoadedChart | string {
+  if (++loader.charts > INPUT_LIMITS.chart.subcharts)
+    return `the chart has more than ${INPUT_LIMITS.chart.subcharts} subcharts`
+  const { files, packed } = groupFiles(folder, all)
+  const [chartFile, requirements] = [files.get('Chart.yaml'), files.get('requirements.yaml')]
+  if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
+  const metadata = metadataOf(chartFile)
+  const dependencies =
+    requirements && metadataOf(requirements).dependencies.length > 0
+      ? metadataOf(requirements).dependencies
+      : metadata.dependencies
+  const origin = context.archive ?? { file: chartFile, start: 0, end: 0 }
+  const originOf = (dependency: Dependency | undefined): Origin =>
+    context.archive ?? (dependency ? { file: dependency.file, ...dependency.span } : origin)
+  const inner = { ...context, parents: [...context.parents, folder] }
+  const subcharts: LoadedChart[] = []
+  const missing = new Map<string, { reason: string; origin: Origin }>()
+  for (const [entry, own] of packed) {
+    const path = inFolder(folder, `charts/${entry}`)
+    const file = own.find(file => file.path === path)
+    if (file ? !entry.endsWith('.tgz') : !own.some(file => file.path === `${path}/Chart.yaml`)) continue
+    const dependency = dependencies.find(
+      ({ name }) => entry.startsWith(name) && /^(?:-v?\d|\.tgz$|$)/.test(entry.slice(name.length)),
+    )
+    const chart = file
+      ? loadArchive(loader, file, { ...inner, archive: originOf(dependency) })
+      : loadFiles(loader, path, own, inner)
+    if (typeof chart === 'string')
+      missing.set(dependency?.key ?? entry, { reason: chart, origin: originOf(dependency) })
+    else subcharts.push(chart)
+  }
+  const packedNames = new Set(subcharts.map(({ name }) => name))
+  for (const dependency of dependencies) {
+    const { name, key, version } = dependency
+    if (
+      packedNames.has(name) ||
+      missing.has(key) ||
+      subcharts.some(chart => chart.name === name && hasVersion(chart, version))
+    )
+      continue
+    const chart = loadDependency(loader, folder, dependency, inner)
+    if (typeof chart === 'string') missing.set(key, { reason: chart, origin: originOf(dependency) })
+    else subcharts.push(chart)
+  }
+  const { isBorrowed, archive } = context
+  return { ...metadata, dependencies, folder, files, subcharts, missing, origin, isArchived: !!archive, isBorrowed }
+}

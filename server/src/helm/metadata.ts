@@ -1,0 +1,88 @@
+/** Chart.yaml and .helmignore. */
+import { memoize, memoizeByObject } from '../base/memoize.ts'
+import type { Span } from '../yaml/tree.ts'
+import { attempt, createBudget, RenderError } from './failure.ts'
+import { formatValue } from './format.ts'
+import { matchesGlob } from './pattern.ts'
+import { readValues } from './read-values.ts'
+import { sourceOf } from './trace.ts'
+import type { ChartFile } from './types.ts'
+import { type Dict, isDict, isList, type Value, valueAt } from './value.ts'
+
+export interface Dependency {
+  name: string
+  /** The alias, or else the name. */
+  key: string
+  version: string
+  repository: string
+  fields: Dict
+  /** Its name in Chart.yaml or requirements.yaml. */
+  file: ChartFile
+  span: Span
+}
+
+export interface Metadata {
+  name: string
+  version: string
+  isLibrary: boolean
+  dependencies: readonly Dependency[]
+  fields: Dict
+  error: RenderError | undefined
+}
+
+/** A number is accepted for a string: `version: 1.2`. */
+export function textAt(fields: Value, key: string): string {
+  const value = valueAt(fields, [key]) ?? ''
+  return isDict(value) || isList(value) ? '' : formatValue(value)
+}
+
+export function listAt(fields: Value, key: string): Value[] {
+  const list = valueAt(fields, [key])
+  return isList(list) ? list.map(({ value }) => value) : []
+}
+
+export const metadataOf = memoizeByObject((file: ChartFile): Metadata => {
+  const read = attempt(createBudget(), () => readValues(file.text(), sourceOf(file)))
+  const [fields, error] = read instanceof RenderError ? [new Map(), read] : [read, undefined]
+  const dependencies = listAt(fields, 'dependencies')
+    .filter(isDict)
+    .map(fields => {
+      const name = textAt(fields, 'name')
+      const span = fields.get('name')?.place?.value ?? { start: 0, end: 0 }
+      const [version, repository] = [textAt(fields, 'version'), textAt(fields, 'repository')]
+      return { name, key: textAt(fields, 'alias') || name, version, repository, fields, file, span }
+    })
+  const isLibrary = textAt(fields, 'type') === 'library'
+  return { name: textAt(fields, 'name'), version: textAt(fields, 'version'), isLibrary, dependencies, fields, error }
+})
+
+/** Whether a .helmignore excludes a path in its chart, or a folder above it (Helm's ignore/rules.go). */
+export const ignoreRulesOf = memoizeByObject((file: ChartFile): ((path: string) => boolean) => {
+  const lines = file
+    .text()
+    .split('\n')
+    .map(line => line.trim())
+  const rules = lines
+    .filter(line => line !== '' && !line.startsWith('#'))
+    .map(line => {
+      const glob = line.replace(/^!/, '').replace(/\/$/, '')
+      return {
+        isNegated: line.startsWith('!'),
+        isForFolders: line.endsWith('/'),
+        isForPath: glob.includes('/'),
+        glob: glob.replace(/^\//, ''),
+      }
+    })
+  const budget = createBudget()
+  // Unlike in Git, "!" excludes everything that does not match.
+  const excludes = (path: string, isFolder: boolean): boolean =>
+    rules.some(
+      ({ isNegated, isForFolders, isForPath, glob }) =>
+        isNegated !==
+        ((isFolder || !isForFolders) && matchesGlob(glob, isForPath ? path : path.slice(path.lastIndexOf('/') + 1))),
+    )
+  const isInExcluded = (path: string): boolean =>
+    path.includes('/') && excludesFolder(path.slice(0, path.lastIndexOf('/')))
+  const excludesFolder = memoize((path: string): boolean => isInExcluded(path) || excludes(path, true))
+  return memoize((path: string) => attempt(budget, () => isInExcluded(path) || excludes(path, false)) === true)
+})

@@ -1,0 +1,64 @@
+/** Regular expressions and globs of charts. RE2 takes linear time, and has Go's syntax. */
+import { RE2JS } from 're2js'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { memoizeLast } from '../base/memoize.ts'
+import { fail, spend, spendCharacters, unsupported } from './failure.ts'
+
+const compile = memoizeLast((pattern): RE2JS | Error => {
+  if (pattern.length > INPUT_LIMITS.chart.patternLength) unsupported('a regular expression of this length')
+  try {
+    return RE2JS.compile(pattern)
+  } catch (error) {
+    return error as Error
+  }
+}, 100)
+
+export const isValidPattern = (pattern: string): boolean => !(compile(pattern) instanceof Error)
+
+export interface Match {
+  start: number
+  end: number
+  /** Only valid until the next match. "" if there is no such group. */
+  group(name: string): string
+}
+
+/** Like Go's FindAll, it skips an empty match directly after another match. */
+export function* matchesOf(pattern: string, text: string): Generator<Match, undefined> {
+  const compiled = compile(pattern)
+  if (compiled instanceof Error) fail(compiled.message)
+  spendCharacters(compiled.programSize() * (16 + text.length))
+  const matcher = compiled.matcher(text)
+  const group = (name: string): string => {
+    const index: unknown = /^\d+$/.test(name) ? Number(name) : compiled.namedGroups()[name]
+    return typeof index === 'number' && index <= compiled.groupCount() ? (matcher.group(index) ?? '') : ''
+  }
+  for (let last = -1; matcher.find(); last = matcher.end()) {
+    const [start, end] = [matcher.start(), matcher.end()]
+    // Each search can read the rest of the text.
+    spend(4 + (text.length - end) / 32)
+    if (end > start || start !== last) yield { start, end, group }
+  }
+}
+
+const GLOB_PARTS: Readonly<Record<string, string>> = { '**': '.*', '*': '[^/]*', '?': '[^/]' }
+
+export const quotePattern = (text: string): string => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')
+
+/** `*`, `**`, `?`, `[a-z]` and `{a,b}`. An invalid glob matches nothing. */
+export function matchesGlob(glob: string, path: string): boolean {
+  spend(1)
+  const suffix = /^\*?([^*?[{\\]*)$/.exec(glob)?.[1]
+  // Most lines of a .helmignore are names or extensions.
+  if (suffix === glob) return glob === path
+  if (suffix !== undefined) return path.endsWith(suffix) && !path.slice(0, path.length - suffix.length).includes('/')
+  let braces = 0
+  const pattern = glob.replace(/\*\*|\[[^[\]]+\]|\\?./gs, part => {
+    if (part === '{') return ++braces ? '(?:' : ''
+    if (braces > 0 && part === ',') return '|'
+    if (braces > 0 && part === '}') return braces-- ? ')' : ''
+    if (part.length > 2) return part.replace(/^\[!/, '[^')
+    return GLOB_PARTS[part] ?? quotePattern(part.slice(-1))
+  })
+  const whole = `(?s)^${pattern}$`
+  return isValidPattern(whole) && !matchesOf(whole, path).next().done
+}

@@ -1,0 +1,94 @@
+/** The templates of an installation, in the order in which Helm's engine.go runs them. */
+import { memoizeByObject } from '../base/memoize.ts'
+import { type Instance, install } from './coalesce.ts'
+import { RenderError, spend } from './failure.ts'
+import type { LoadedChart } from './load.ts'
+import { chartObjectOf, filesObjectOf, sharedObjectsOf, sourceIn } from './objects.ts'
+import { type Environment, execute, type Template, withoutNoValue } from './template/execute.ts'
+import { isBlank, parseTemplate } from './template/parse.ts'
+import type { Traced } from './trace.ts'
+import type { ChartFile, Release } from './types.ts'
+import { type Dict, dictOf, isDict } from './value.ts'
+
+export interface PlannedTemplate {
+  file: ChartFile
+  chart: LoadedChart
+  /** "shop/charts/db/templates/role.yaml" */
+  name: string
+  basePath: string
+  /** The "." of its chart. */
+  scope: Dict
+  /** Its name starts with "_", so it only defines. */
+  isPartial: boolean
+}
+
+export interface Plan {
+  instances: Instance[]
+  templates: PlannedTemplate[]
+  values: Dict
+}
+
+export const parsedOf = memoizeByObject((file: ChartFile) => parseTemplate(file.text()))
+
+export function planOf(chart: LoadedChart, release: Release): Plan {
+  const { root, values } = install(chart, release)
+  const plan: Plan = { instances: [], templates: [], values }
+  const shared = sharedObjectsOf(release)
+  const add = (instance: Instance, path: string, own: Dict): Dict => {
+    const { chart, children } = instance
+    spend(10 * chart.files.size)
+    plan.instances.push(instance)
+    const Subcharts: Dict = new Map()
+    for (const child of children) {
+      const inner = own.get(child.name)?.value
+      Subcharts.set(child.name, {
+        value: add(child, `${path}/charts/${child.name}`, isDict(inner) ? inner : new Map()),
+      })
+    }
+    const Values = Object.assign(own, { type: 'common.Values' })
+    const scope = dictOf(
+      { ...shared, Values, Subcharts, Chart: chartObjectOf(instance, instance === root), Files: filesObjectOf(chart) },
+      'common.Values',
+    )
+    for (const [name, file] of chart.files) {
+      const isPartial = /\/_[^/]*$/.test(name)
+      if (name.startsWith('templates/') && (isPartial || !chart.isLibrary))
+        plan.templates.push({ file, chart, name: `${path}/${name}`, basePath: `${path}/templates`, scope, isPartial })
+    }
+    return scope
+  }
+  add(root, root.name, values)
+  const depthOf = memoizeByObject(({ name }: PlannedTemplate) => name.split('/').length)
+  plan.templates.sort((a, b) => depthOf(b) - depthOf(a) || (a.name < b.name ? 1 : -1))
+  return plan
+}
+
+/** Definitions are global, and the last one that is not empty wins. */
+export function definitionsOf({ templates }: Plan): Map<string, Template> {
+  const all = new Map<string, Template>()
+  for (const { file, chart, name } of templates) {
+    const { body, definitions, error } = parsedOf(file)
+    const source = sourceIn(chart, file)
+    spend(definitions.size)
+    if (!error) all.set(name, { body, source })
+    for (const [name, body] of definitions) if (!all.has(name) || !isBlank(body)) all.set(name, { body, source })
+  }
+  return all
+}
+
+export function runTemplate(
+  template: PlannedTemplate,
+  definitions: ReadonlyMap<string, Template>,
+  onRead?: Environment['onRead'],
+): Traced {
+  const { file, chart, name, basePath, scope, isPartial } = template
+  const { body, error } = parsedOf(file)
+  const source = sourceIn(chart, file)
+  if (error) throw new RenderError(error.message, 'failure', source.locate(error.span))
+  scope.set('Template', { value: dictOf({ Name: name, BasePath: basePath }, 'common.Values') })
+  const environment = { find: (name: string) => definitions.get(name), onRead, depth: 0 }
+  return withoutNoValue(execute({ body: isPartial ? [] : body, source }, scope, environment))
+}
+
+/** Whether an output has more than comments and "---". */
+export const hasContent = (text: string): boolean => /^(?:---)?[ \t]*(?!---)[^\s#]/m.test(text)

@@ -1,0 +1,112 @@
+/** Values from YAML and from --set. */
+import { cutDocuments } from '../yaml/cut.ts'
+import { deref, fieldsOf } from '../yaml/fields.ts'
+import { parseDocument } from '../yaml/parse-document.ts'
+import type { Path } from '../yaml/path.ts'
+import type { Node, Span } from '../yaml/tree.ts'
+import { fail, RenderError, spend } from './failure.ts'
+import type { Source } from './trace.ts'
+import { type Dict, type Item, int64, isDict, isList, listOf, type Value } from './value.ts'
+
+/** `sourceAt` is asked for each entry and item. `offset` is that of the document. */
+export function readNode(root: Node | undefined, sourceAt: (path: () => Path) => Source, offset = 0): Value {
+  const spanOf = ({ start, end }: Span): Span => ({ start: start + offset, end: end + offset })
+  const read = (written: Node | undefined, path: () => Path): Value => {
+    spend(1)
+    const node = deref(written)
+    if (!node || node.type === 'scalar') return node?.value ?? null
+    const itemOf = (step: string | number, value: Node, key?: Node): Item => {
+      const inner = () => [...path(), step]
+      const place = { source: sourceAt(inner), key: key && spanOf(key), value: spanOf(value) }
+      return { value: read(value, inner), place }
+    }
+    if (node.type === 'sequence') return node.items.map(({ value }, i) => itemOf(i, value))
+    return new Map(fieldsOf(node).all.map(({ key, value, entry }) => [key, itemOf(key, value, entry.key)]))
+  }
+  return read(root, () => [])
+}
+
+/** The value of each document. */
+export function* readYaml(text: string, source: Source): Generator<Value, undefined> {
+  for (const { start, end } of cutDocuments(text)) {
+    const { root, problems } = parseDocument(text.slice(start, end))
+    const [problem] = problems
+    if (problem) {
+      const origin = source.locate({ start: start + problem.start, end: start + problem.end })
+      throw new RenderError(`invalid YAML: ${problem.message}`, 'failure', origin)
+    }
+    if (root) yield readNode(root, () => source, start)
+  }
+}
+
+/** Maps merge, and everything else in `upper` replaces what is in `lower`. Changes neither. */
+export function mergeLayers(lower: Dict, upper: Dict): Dict {
+  const merged = new Map(lower)
+  for (const [key, item] of upper) {
+    const below = lower.get(key)?.value
+    merged.set(key, isDict(below) && isDict(item.value) ? { ...item, value: mergeLayers(below, item.value) } : item)
+  }
+  return merged
+}
+
+export function readValues(text: string, source: Source): Dict {
+  let values: Dict = new Map()
+  for (const value of readYaml(text, source)) {
+    if (isDict(value)) values = mergeLayers(values, value)
+    else if (value !== null)
+      throw new RenderError('the file must contain a mapping', 'failure', source.locate({ start: 0, end: 0 }))
+  }
+  return values
+}
+
+function parseScalar(text: string): Value {
+  const word = text.toLowerCase()
+  if (word === 'true' || word === 'false') return word === 'true'
+  if (word === 'null') return null
+  const isInteger = /^(?:0|[1-9]\d{0,18}|[-+]\d{1,19})$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text)
+  return isInteger ? int64(BigInt(text)) : text
+}
+
+function setAt(container: Value | undefined, [step, ...rest]: Path, value: Value): Value {
+  if (step === undefined) return value
+  if (typeof step === 'string') {
+    const dict: Dict = isDict(container) ? container : new Map()
+    return dict.set(step, { value: setAt(dict.get(step)?.value, rest, value) })
+  }
+  spend(step)
+  const list = isList(container) ? container : []
+  while (list.length < step) list.push({ value: null })
+  list[step] = { value: setAt(list[step]?.value, rest, value) }
+  return list
+}
+
+/** Changes the values as "a.b[0]=1,c={x,y}" says (Helm's strvals/parser.go). */
+export function applySet(values: Dict, text: string, isString: boolean): void {
+  let at = 0
+  let stop: string | undefined
+  const readUntil = (stops: string): string => {
+    let part = ''
+    for (stop = text[at++]; stop !== undefined && !stops.includes(stop); stop = text[at++])
+      part += stop === '\\' ? (text[at++] ?? '') : stop
+    return part
+  }
+  const readScalar = (stops: string): Value => (isString ? readUntil(stops) : parseScalar(readUntil(stops)))
+  const invalid = (): never => fail(`--set ${text} is not in the form KEY=VALUE`)
+  while (at < text.length) {
+    const path: (string | number)[] = []
+    do {
+      path.push(readUntil('=[,.') || invalid())
+      while (stop === '[') {
+        path.push(Number(/^\d+$/.exec(readUntil(']'))?.[0] ?? invalid()))
+        readUntil('=[.')
+      }
+    } while (stop === '.')
+    if (stop !== '=') invalid()
+    if (text[at] === '{') {
+      const items: Value[] = []
+      for (at++; stop !== '}'; ) items.push(stop === undefined ? invalid() : readScalar(',}'))
+      if (text[at] === ',') at++
+      setAt(values, path, listOf(items))
+    } else setAt(values, path, readScalar(','))
+  }
+}

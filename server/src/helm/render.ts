@@ -1,0 +1,124 @@
+import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
+import { once } from '../base/memoize.ts'
+import type { Task } from '../base/task.ts'
+import { PLACEHOLDER } from '../yaml/placeholder.ts'
+import { attempt, createBudget, RenderError } from './failure.ts'
+import type { LoadedChart } from './load.ts'
+import { sourceIn } from './objects.ts'
+import { definitionsOf, hasContent, type Plan, type PlannedTemplate, parsedOf, planOf, runTemplate } from './plan.ts'
+import { isBlank } from './template/parse.ts'
+import { filesOf, rewrite, type Traced, traced } from './trace.ts'
+import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from './types.ts'
+
+const originOf = (chart: LoadedChart, file: ChartFile): Origin =>
+  chart.isArchived ? chart.origin : { file, start: 0, end: 0 }
+
+function outputOf(printed: Traced, origin: Origin): Output {
+  const result = rewrite(printed, /\ue000{2,}/g, PLACEHOLDER)
+  const files = once(() => filesOf(result).add(origin.file))
+  return {
+    origin,
+    text: result.text,
+    originOf(span) {
+      // A loop can derive a text from another one more often than the stack has room for.
+      const found = attempt(createBudget(), () => result.locate(span))
+      return found instanceof RenderError ? origin : (found ?? origin)
+    },
+    get files() {
+      return files()
+    },
+  }
+}
+
+/** Messages of `fail` can be whole pages. */
+function gapOf({ message, kind, origin }: RenderError, fallback: Origin): RenderingGap {
+  const line = message
+    .trim()
+    .replace(/\s+/g, ' ')
+    .replace(/\ue000+/g, '…')
+  const reason = line.length > DISPLAY_LIMITS.hintLength ? `${line.slice(0, DISPLAY_LIMITS.hintLength)}…` : line
+  return { origin: origin ?? fallback, reason, cause: kind }
+}
+
+function gapsOfCharts({ instances }: Plan): RenderingGap[] {
+  return instances.flatMap(({ chart, dependencies }) => {
+    const isListed = (key: string, list: LoadedChart['dependencies']) => list.some(one => one.key === key)
+    const missing = [...chart.missing].filter(
+      ([key]) => isListed(key, dependencies) || !isListed(key, chart.dependencies),
+    )
+    const gaps = missing.map(([dependency, gap]): RenderingGap => ({ ...gap, cause: 'dependency', dependency }))
+    return chart.error
+      ? [{ ...gapOf(chart.error, chart.origin), ...(chart.isArchived && { origin: chart.origin }) }, ...gaps]
+      : gaps
+  })
+}
+
+function gapOfTemplate(
+  error: RenderError,
+  { chart, file, isPartial }: PlannedTemplate,
+  isIncomplete: boolean,
+): RenderingGap {
+  const gap = gapOf(error, originOf(chart, file))
+  // An undefined template is only the fault of a dependency if one is missing.
+  const cause = gap.cause === 'dependency' && !isIncomplete ? 'failure' : gap.cause
+  return { ...gap, cause, ...(!isPartial && { template: file.text() }) }
+}
+
+function crdsOf({ instances }: Plan): Output[] {
+  return [...new Set(instances.map(({ chart }) => chart))].flatMap(chart =>
+    [...chart.files]
+      .filter(([path]) => /^crds\/.*\.(?:ya?ml|json)$/i.test(path))
+      .map(([, file]) => outputOf(traced(file.text(), sourceIn(chart, file)), originOf(chart, file))),
+  )
+}
+
+export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
+  const budget = createBudget()
+  const failed = (error: RenderError): Rendering => ({
+    outputs: [],
+    gaps: [gapOf(error, chart.origin)],
+    borrowed: [],
+    silent: [],
+  })
+  const plan = chart.error ?? attempt(budget, () => planOf(chart, release))
+  if (plan instanceof RenderError) return failed(plan)
+  for (const { file } of plan.templates) {
+    attempt(budget, () => parsedOf(file))
+    yield
+  }
+  const definitions = attempt(budget, () => definitionsOf(plan))
+  if (definitions instanceof RenderError) return failed(definitions)
+  const gaps = gapsOfCharts(plan)
+  const isIncomplete = gaps.length > 0
+  const outputs: Output[] = []
+  const isSilent = new Map<ChartFile, boolean>()
+  let length = 0
+  for (const template of plan.templates) {
+    const { chart, file, name, isPartial } = template
+    const printed = attempt(budget, () => runTemplate(template, definitions))
+    if (printed instanceof RenderError) {
+      isSilent.set(file, false)
+      gaps.push(
+        budget.steps < 0 ? gapOf(printed, originOf(chart, file)) : gapOfTemplate(printed, template, isIncomplete),
+      )
+      if (budget.steps < 0) break
+    } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlank(parsedOf(file).body)) {
+      length += printed.text.length
+      if (length > INPUT_LIMITS.chart.outputLength) {
+        gaps.push({ origin: originOf(chart, file), reason: 'the chart prints too much text', cause: 'unsupported' })
+        break
+      }
+      const prints = hasContent(printed.text)
+      isSilent.set(file, !prints && isSilent.get(file) !== false)
+      if (prints) outputs.push(outputOf(printed, originOf(chart, file)))
+    }
+    yield
+  }
+  const borrowed = new Map(
+    plan.instances.flatMap(({ chart: { isBorrowed, isArchived, name, folder } }) =>
+      isBorrowed && !isArchived ? [[folder, { name, folder }]] : [],
+    ),
+  )
+  const silent = [...isSilent].flatMap(([file, is]) => (is ? file : [])).reverse()
+  return { outputs: [...crdsOf(plan), ...outputs.reverse()], gaps, borrowed: [...borrowed.values()], silent }
+}

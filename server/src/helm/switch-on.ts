@@ -1,0 +1,73 @@
+/** Finds the booleans that make a template print something, by trying those that it reads. */
+import { INPUT_LIMITS } from '../base/limits.ts'
+import type { Task } from '../base/task.ts'
+import { attempt, createBudget, RenderError } from './failure.ts'
+import type { LoadedChart } from './load.ts'
+import { definitionsOf, hasContent, planOf, runTemplate } from './plan.ts'
+import type { ChartFile, Release } from './types.ts'
+import { type Dict, isDict } from './value.ts'
+
+interface Switch {
+  /** As --set writes it. */
+  path: string
+  value: boolean
+  /** The values do not have the key, so only its use shows that it is a boolean. */
+  isNew: boolean
+}
+
+const escapeKey = (key: string): string => key.replace(/[\\.,=[]/g, '\\$&')
+const formatSwitch = ({ path, value }: Switch): string => `${path}=${value}`
+
+/** The start of the paths in each map. A subchart's globals are set at the top. */
+function prefixesOf(values: Dict): Map<Dict, string> {
+  const prefixes = new Map([[values, '']])
+  for (const [dict, prefix] of prefixes) {
+    for (const [key, { value }] of dict)
+      if (isDict(value)) prefixes.set(value, `${key === 'global' && dict.type ? '' : prefix}${escapeKey(key)}.`)
+  }
+  return prefixes
+}
+
+/** Renders only this template. Returns true if it prints something, and otherwise what can be tried next. */
+function trySwitches(
+  chart: LoadedChart,
+  release: Release,
+  file: ChartFile,
+  switches: readonly Switch[],
+): true | Switch[] {
+  const plan = planOf(chart, {
+    ...release,
+    values: [...release.values, ...switches.map(one => ({ set: formatSwitch(one) }))],
+  })
+  const [prefixes, definitions] = [prefixesOf(plan.values), definitionsOf(plan)]
+  const found = new Map<string, Switch>()
+  const usedAsValue = new Set<string>()
+  const onRead = (dict: Dict, key: string, isCondition: boolean) => {
+    if (!prefixes.has(dict)) return
+    const [path, value] = [prefixes.get(dict) + escapeKey(key), dict.get(key)?.value ?? null]
+    if (!isCondition) usedAsValue.add(path)
+    if (typeof value === 'boolean' || (value === null && isCondition))
+      found.set(path, { path, value: !value, isNew: value === null })
+  }
+  const prints = plan.templates.some(one => one.file === file && hasContent(runTemplate(one, definitions, onRead).text))
+  if (switches.some(({ path, isNew }) => isNew && usedAsValue.has(path))) return []
+  for (const { path } of switches) found.delete(path)
+  const rank = ({ value, isNew }: Switch) => (isNew ? 2 : value ? 0 : 1)
+  return prints || [...found.values()].sort((a, b) => rank(a) - rank(b))
+}
+
+/** A breadth-first search, so the first result has the fewest switches. */
+export function* findSwitches(chart: LoadedChart, release: Release, file: ChartFile): Task<string[] | undefined> {
+  const budget = createBudget()
+  const queue = new Map<string, readonly Switch[]>([['', []]])
+  for (const switches of queue.values()) {
+    const result = attempt(budget, () => trySwitches(chart, release, file, switches))
+    if (result === true) return switches.map(formatSwitch)
+    for (const next of result instanceof RenderError ? [] : result) {
+      const more = [...switches, next]
+      if (queue.size < INPUT_LIMITS.alternatives) queue.set(more.map(formatSwitch).sort().join(), more)
+    }
+    yield
+  }
+  return undefined
+}

@@ -1,0 +1,211 @@
+/** Runs templates like text/template/exec.go with missingkey=zero, and with Helm's include and tpl. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { fail, RenderError, spend, spendCharacters, toRenderError, unsupported } from '../failure.ts'
+import { formatValue } from '../format.ts'
+import { FUNCTIONS, methodOf } from '../functions/index.ts'
+import { call, define, plain, type Result } from '../functions/signature.ts'
+import { isTraced, joinPieces, NOWHERE, type Piece, rewrite, type Source, type Traced } from '../trace.ts'
+import { type Dict, integerOf, isDict, isList, isTrue, sortedEntries, typeOf, type Value } from '../value.ts'
+import { type Command, type Control, type Operand, type Pipeline, parseTemplate, type Statement } from './parse.ts'
+
+export interface Template {
+  body: readonly Statement[]
+  source: Source
+}
+
+export interface Environment {
+  find(name: string): Template | undefined
+  /** Is told of each key that is looked up, and whether the condition of an "if" does it. */
+  onRead?: ((dict: Dict, key: string, isCondition: boolean) => void) | undefined
+  depth: number
+  isCondition?: boolean
+}
+
+interface Frame extends Environment {
+  source: Source
+  variables: Result[]
+  text: string
+  pieces: Piece[]
+}
+
+export function execute({ body, source }: Template, dot: Result, environment: Environment): Traced {
+  const { find, onRead, depth, isCondition } = environment
+  if (depth > INPUT_LIMITS.chart.depth)
+    unsupported(`including more than ${INPUT_LIMITS.chart.depth} levels of templates`)
+  const frame: Frame = { find, onRead, depth: depth + 1, isCondition, source, variables: [dot], text: '', pieces: [] }
+  runAll(frame, body, dot)
+  return joinPieces(frame.text, frame.pieces)
+}
+
+export const withoutNoValue = (output: Traced): Traced => rewrite(output, /<no value>/g, '')
+
+function include(frame: Frame, name: string, dot: Result): Traced {
+  const template = frame.find(name)
+  if (!template) throw new RenderError(`no template "${name}" is defined`, 'dependency')
+  return execute(template, dot ?? undefined, frame)
+}
+
+function tpl(frame: Frame, text: string, source: Source, dot: Result): Traced {
+  spend(text.includes('{{') ? text.length / 4 : 0)
+  const { body, definitions, error } = parseTemplate(text)
+  if (error) fail(`tpl cannot parse its text: ${error.message}`)
+  const find = (name: string) => {
+    const own = definitions.get(name)
+    return own ? { body: own, source } : frame.find(name)
+  }
+  return withoutNoValue(execute({ body, source }, dot ?? undefined, { ...frame, find }))
+}
+
+type Jump = 'break' | 'continue' | undefined
+
+function runAll(frame: Frame, statements: readonly Statement[], dot: Result): Jump {
+  spend(1 + statements.length)
+  for (const statement of statements) {
+    try {
+      const jump = run(frame, statement, dot)
+      if (jump) return jump
+    } catch (thrown) {
+      const error = toRenderError(thrown)
+      error.origin ??= frame.source.locate(statement)
+      throw error
+    }
+  }
+  return undefined
+}
+
+function print(frame: Frame, span: Statement, result: Result): undefined {
+  const inner = isTraced(result) ? result : undefined
+  const text = result === undefined ? '<no value>' : formatValue(plain(result))
+  if (text === '') return
+  spendCharacters(text.length)
+  frame.pieces.push({ start: frame.text.length, source: frame.source, span, isLiteral: span.type === 'text', inner })
+  frame.text += text
+}
+
+function run(frame: Frame, statement: Statement, dot: Result): Jump {
+  switch (statement.type) {
+    case 'text':
+      return print(frame, statement, statement.text)
+    case 'action': {
+      const result = evaluatePipeline(frame, statement.pipeline, dot)
+      return statement.pipeline.slots.length > 0 ? undefined : print(frame, statement, result)
+    }
+    case 'template': {
+      const { name, pipeline } = statement
+      return print(frame, statement, include(frame, name, pipeline && evaluatePipeline(frame, pipeline, dot)))
+    }
+    case 'if':
+    case 'with': {
+      const outer = frame.isCondition
+      frame.isCondition ||= statement.type === 'if'
+      const result = evaluatePipeline(frame, statement.pipeline, dot)
+      frame.isCondition = outer
+      if (!isTrue(plain(result))) return runAll(frame, statement.otherwise, dot)
+      return runAll(frame, statement.body, statement.type === 'with' ? result : dot)
+    }
+    case 'range':
+      return runRange(frame, statement, dot)
+    default:
+      return statement.type
+  }
+}
+
+function entriesOf(value: Value): [key: Value, value: Value][] {
+  if (isList(value)) return value.map((item, i) => [BigInt(i), item.value])
+  if (isDict(value) && !value.isStruct) return sortedEntries(value).map(([key, item]) => [key, item.value])
+  const length = Number(value === null ? 0 : (integerOf(value) ?? fail(`range cannot iterate over ${typeOf(value)}`)))
+  spend(length)
+  return Array.from({ length }, (_, i) => [BigInt(i), BigInt(i)])
+}
+
+function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Result): Jump {
+  const entries = entriesOf(plain(evaluatePipeline(frame, pipeline, dot)))
+  spend(entries.length)
+  for (const entry of entries) {
+    for (const [i, slot] of pipeline.slots.entries()) frame.variables[slot] = entry[i + 2 - pipeline.slots.length]
+    if (runAll(frame, body, entry[1]) === 'break') break
+  }
+  return entries.length === 0 ? runAll(frame, otherwise, dot) : undefined
+}
+
+/** nil leaves a pipeline as "no value". That is why `(.missing).key` works, while `.missing.key` fails. */
+function evaluatePipeline(frame: Frame, { slots, commands }: Pipeline, dot: Result): Result {
+  let piped: Result[] = []
+  for (const command of commands) piped = [evaluateCommand(frame, command, dot, piped) ?? undefined]
+  for (const slot of slots) frame.variables[slot] = piped[0]
+  return piped[0]
+}
+
+const evaluateOperand = (frame: Frame, head: Operand, dot: Result): Result =>
+  head.type === 'constant' ? (head.value ?? undefined) : evaluateCommand(frame, { head, args: [] }, dot, [])
+
+function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, piped: readonly Result[]): Result {
+  const { fields } = head
+  spend(1 + args.length + fields.length)
+  if (head.type === 'function' && fields.length === 0) return callFunction(frame, head.name, args, dot, piped)
+  let result = dot
+  if (head.type === 'constant') result = head.value
+  else if (head.type === 'variable') result = frame.variables[head.slot]
+  else if (head.type === 'pipeline') result = evaluatePipeline(frame, head.pipeline, dot)
+  else if (head.type === 'function') result = callFunction(frame, head.name, [], dot, [])
+  const given = args.length + piped.length > 0 ? [...args.map(arg => evaluateOperand(frame, arg, dot)), ...piped] : []
+  if (fields.length === 0 && given.length > 0) fail('cannot give an argument to something that is not a function')
+  for (let i = 0; i < fields.length && result !== undefined; i++)
+    result = readField(frame, plain(result), fields[i] as string, i === fields.length - 1 ? given : [])
+  return result
+}
+
+function readField(frame: Frame, receiver: Value, name: string, args: readonly Result[]): Result {
+  const method = (isDict(receiver) || isList(receiver)) && receiver.type && methodOf(receiver.type, name)
+  if (method) return call(name, method, [receiver, ...args])
+  if (receiver === null) fail(`nil pointer evaluating interface {}.${name}`)
+  if (!isDict(receiver)) fail(`cannot evaluate field ${name} in type ${typeOf(receiver)}`)
+  if (receiver.isStruct && !receiver.has(name)) unsupported(`the field ${name} of ${typeOf(receiver)}`)
+  if (args.length > 0) fail(`${name} is not a method but has arguments`)
+  frame.onRead?.(receiver, name, frame.isCondition === true)
+  return receiver.get(name)?.value ?? (receiver.type === 'map[string]string' ? '' : null)
+}
+
+function callFunction(
+  frame: Frame,
+  name: string,
+  args: readonly Operand[],
+  dot: Result,
+  piped: readonly Result[],
+): Result {
+  if (name === 'and' || name === 'or') {
+    let result: Result
+    for (const arg of args) {
+      result = evaluateOperand(frame, arg, dot)
+      if (isTrue(plain(result)) === (name === 'or')) return result
+    }
+    return piped.length > 0 ? piped[0] : result
+  }
+  const given = args.map(arg => evaluateOperand(frame, arg, dot)).concat(piped)
+  if (name === 'include')
+    return call(
+      name,
+      define('sr', (template, data) => include(frame, template, data)),
+      given,
+    )
+  const source = isTraced(given[0]) ? given[0] : NOWHERE
+  if (name === 'tpl')
+    return call(
+      name,
+      define('sr', (text, data) => tpl(frame, text, source, data)),
+      given,
+    )
+  if (frame.onRead) reportKeys(frame, name, given.map(plain))
+  return call(name, FUNCTIONS.get(name) ?? unsupported(`the function "${name}"`), given)
+}
+
+/** Functions can also look up keys. */
+function reportKeys({ onRead, isCondition = false }: Frame, name: string, args: readonly Value[]): void {
+  if (name !== 'index' && name !== 'get' && name !== 'dig') return
+  let [value, ...keys]: (Value | undefined)[] = name === 'dig' ? [args.at(-1), ...args.slice(0, -2)] : [...args]
+  for (const key of keys) {
+    if (!isDict(value) || typeof key !== 'string') return
+    onRead?.(value, key, isCondition)
+    value = value.get(key)?.value
+  }
+}

@@ -1,0 +1,196 @@
+/** The grammar of Go's text/template. Variables become numbered slots of their template. */
+import type { Span } from '../../yaml/tree.ts'
+import { fail, toRenderError } from '../failure.ts'
+import type { Value } from '../value.ts'
+import { constantOf, type Part, scan, type Token } from './scan.ts'
+
+export type Operand = { fields: string[] } & (
+  | { type: 'constant'; value: Value }
+  | { type: 'dot' }
+  | { type: 'variable'; slot: number }
+  | { type: 'function'; name: string }
+  | { type: 'pipeline'; pipeline: Pipeline }
+)
+
+export interface Command {
+  head: Operand
+  args: Operand[]
+}
+
+export interface Pipeline {
+  /** The variables that it declares or assigns. */
+  slots: number[]
+  commands: Command[]
+}
+
+export type Control = Span & {
+  type: 'if' | 'with' | 'range'
+  pipeline: Pipeline
+  body: Statement[]
+  otherwise: Statement[]
+}
+
+export type Statement =
+  | Control
+  | (Span & { type: 'text'; text: string })
+  | (Span & { type: 'action'; pipeline: Pipeline })
+  | (Span & { type: 'template'; name: string; pipeline: Pipeline | undefined })
+  | (Span & { type: 'break' | 'continue' })
+
+export interface ParsedTemplate {
+  body: Statement[]
+  definitions: Map<string, Statement[]>
+  error?: { message: string; span: Span }
+}
+
+interface Parser {
+  text: string
+  parts: Iterator<Part, undefined>
+  /** What is left of the current action, in reverse order. */
+  tokens: Token[]
+  /** The names that are in scope; the index is the slot. */
+  variables: string[]
+  loops: number
+  definitions: Map<string, Statement[]>
+}
+
+const peek = ({ tokens }: Parser, ahead = 0): string | undefined => tokens[tokens.length - 1 - ahead]?.text
+const next = ({ tokens }: Parser): string => tokens.pop()?.text ?? fail('missing value for command')
+const accept = (parser: Parser, text: string): boolean => peek(parser) === text && next(parser) === text
+const isField = (token: string): boolean => token.length > 1 && token[0] === '.' && !/\d/.test(token.charAt(1))
+
+function expectEnd(parser: Parser): void {
+  if (parser.tokens.length > 0) fail(`unexpected "${peek(parser)}"`)
+}
+
+function slotOf({ variables }: Parser, name: string): number {
+  const slot = variables.lastIndexOf(name)
+  return slot < 0 ? fail(`undefined variable "${name}"`) : slot
+}
+
+function parseTerm(parser: Parser): Operand {
+  const token = next(parser)
+  if (token === '.') return { type: 'dot', fields: [] }
+  if (isField(token)) return { type: 'dot', fields: [token.slice(1)] }
+  if (token[0] === '$') return { type: 'variable', slot: slotOf(parser, token), fields: [] }
+  if (token === '(') {
+    const pipeline = parsePipeline(parser)
+    return accept(parser, ')') ? { type: 'pipeline', pipeline, fields: [] } : fail('unclosed left paren')
+  }
+  const value = constantOf(token)
+  if (value !== undefined) return { type: 'constant', value, fields: [] }
+  return /^[:=|),]/.test(token) ? fail(`unexpected "${token}"`) : { type: 'function', name: token, fields: [] }
+}
+
+function parseOperand(parser: Parser): Operand {
+  const operand = parseTerm(parser)
+  while (parser.tokens.at(-1)?.isAttached && isField(peek(parser) ?? '')) operand.fields.push(next(parser).slice(1))
+  return operand
+}
+
+function parsePipeline(parser: Parser): Pipeline {
+  const names: string[] = []
+  if (peek(parser)?.[0] === '$' && [':=', '=', ','].includes(peek(parser, 1) ?? '')) {
+    do names.push(next(parser))
+    while (accept(parser, ','))
+  }
+  const isAssignment = names.length > 0 && next(parser) === '='
+  const commands: Command[] = []
+  const isAtEnd = () => parser.tokens.length === 0 || peek(parser) === ')'
+  do {
+    const command: Command = { head: parseOperand(parser), args: [] }
+    while (!isAtEnd() && peek(parser) !== '|') command.args.push(parseOperand(parser))
+    commands.push(command)
+  } while (accept(parser, '|') && !isAtEnd())
+  return { slots: names.map(name => (isAssignment ? slotOf(parser, name) : parser.variables.push(name) - 1)), commands }
+}
+
+function parseLastPipeline(parser: Parser): Pipeline {
+  const pipeline = parsePipeline(parser)
+  expectEnd(parser)
+  return pipeline
+}
+
+function parseControl(parser: Parser, type: Control['type'], { start, end }: Span): Control {
+  const scope = parser.variables.length
+  const pipeline = parseLastPipeline(parser)
+  if (type === 'range') parser.loops++
+  const { body, closer } = parseList(parser, ['end', 'else'])
+  if (type === 'range') parser.loops--
+  let otherwise: Statement[] = []
+  if (closer?.word === 'else' && type !== 'range' && accept(parser, type))
+    otherwise = [parseControl(parser, type, closer)]
+  else if (closer?.word === 'else') otherwise = parseList(parser, ['end']).body
+  parser.variables.length = scope
+  return { type, start, end, pipeline, body, otherwise }
+}
+
+export const isBlank = (body: readonly Statement[]): boolean =>
+  body.every(statement => statement.type === 'text' && statement.text.trim() === '')
+
+function parseName(parser: Parser): string {
+  const name = constantOf(next(parser))
+  return typeof name === 'string' ? name : fail('the name of a template must be a quoted string')
+}
+
+function parseDefinition(parser: Parser, name: string): void {
+  const { body } = parseList({ ...parser, variables: ['$'], loops: 0 }, ['end'])
+  const known = parser.definitions.get(name)
+  if (!known || isBlank(known)) parser.definitions.set(name, body)
+  else if (!isBlank(body)) fail(`multiple definition of template "${name}"`)
+}
+
+function parseAction(parser: Parser, { start, end }: Span): Statement | undefined {
+  const type = peek(parser)
+  if (type === 'if' || type === 'with' || type === 'range') {
+    next(parser)
+    return parseControl(parser, type, { start, end })
+  }
+  if (type === 'break' || type === 'continue')
+    return parser.loops > 0 ? { type, start, end } : fail(`{{${type}}} outside {{range}}`)
+  if (type !== 'define' && type !== 'block' && type !== 'template')
+    return { type: 'action', start, end, pipeline: parseLastPipeline(parser) }
+  next(parser)
+  const name = parseName(parser)
+  const pipeline = parser.tokens.length > 0 ? parseLastPipeline(parser) : undefined
+  if (type !== 'template') parseDefinition(parser, name)
+  return type === 'define' ? undefined : { type: 'template', start, end, name, pipeline }
+}
+
+/** Up to one of the closing words, or without any to the end of the text. */
+function parseList(
+  parser: Parser,
+  closers: readonly string[],
+): { body: Statement[]; closer?: Span & { word: string } } {
+  expectEnd(parser)
+  const body: Statement[] = []
+  const scope = parser.variables.length
+  for (let part = parser.parts.next().value; part; part = parser.parts.next().value) {
+    const { start, end, tokens } = part
+    parser.tokens = tokens?.reverse() ?? []
+    const word = peek(parser)
+    if (word === 'end' || word === 'else') {
+      if (!closers.includes(next(parser))) fail(`unexpected {{${word}}}`)
+      if (word === 'end') expectEnd(parser)
+      parser.variables.length = scope
+      return { body, closer: { start, end, word } }
+    }
+    const statement = tokens
+      ? parseAction(parser, part)
+      : { type: 'text' as const, start, end, text: parser.text.slice(start, end) }
+    if (statement) body.push(statement)
+  }
+  return closers.length > 0 ? fail('an {{end}} is missing') : { body }
+}
+
+/** After an error, the definitions before it can still be used. */
+export function parseTemplate(text: string): ParsedTemplate {
+  const span = { start: 0, end: 0 }
+  const definitions = new Map<string, Statement[]>()
+  try {
+    const parser = { text, parts: scan(text, span), tokens: [], variables: ['$'], loops: 0, definitions }
+    return { body: parseList(parser, []).body, definitions }
+  } catch (error) {
+    return { body: [], definitions, error: { message: toRenderError(error).message, span } }
+  }
+}

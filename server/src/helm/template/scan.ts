@@ -1,0 +1,91 @@
+/** Splits a template into text and actions, like text/template/parse/lex.go in Go 1.26. */
+import { parseFloat64, parseInteger } from '../../yaml/number.ts'
+import type { Span } from '../../yaml/tree.ts'
+import { fail } from '../failure.ts'
+
+export interface Token {
+  text: string
+  /** No space is before it, so a field belongs to the previous token. */
+  isAttached: boolean
+}
+
+/** Text has no tokens. */
+export interface Part extends Span {
+  tokens?: Token[]
+}
+
+const TOKEN =
+  /"(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*'|:=|[=|(),]|[-+]?\.?\d(?:[eEpP][-+]|[\w.])*|[$.]?[\p{L}\p{Nd}_]+|[$.]/uy
+
+const isSpace = (char: string | undefined): boolean => char === ' ' || char === '\n' || char === '\t' || char === '\r'
+
+/** The length of the "}}" or " -}}" at an offset; 0 if there is none. */
+function closerAt(text: string, at: number): number {
+  if (text.startsWith('}}', at)) return 2
+  return isSpace(text[at]) && text.startsWith('-}}', at + 1) ? 4 : 0
+}
+
+/** Returns the offset of the closing delimiter. */
+function scanAction(text: string, start: number, tokens: Token[]): number {
+  if (text.startsWith('/*', start)) {
+    const end = text.indexOf('*/', start + 2)
+    if (end < 0) fail('unclosed comment')
+    return closerAt(text, end + 2) ? end + 2 : fail('comment ends before closing delimiter')
+  }
+  let at = start
+  while (!closerAt(text, at)) {
+    if (isSpace(text[at])) at++
+    else {
+      TOKEN.lastIndex = at
+      const token = TOKEN.exec(text)?.[0] ?? fail(at < text.length ? `unexpected "${text[at]}"` : 'unclosed action')
+      tokens.push({ text: token, isAttached: !isSpace(text[at - 1]) })
+      at += token.length
+    }
+  }
+  return tokens.length > 0 ? at : fail('missing value for command')
+}
+
+/** Comments and trimmed spaces are left out. `position` is kept at the current action, for errors. */
+export function* scan(text: string, position: Span): Generator<Part, undefined> {
+  for (let at = text.startsWith('\ufeff') ? 1 : 0; at < text.length; ) {
+    const found = text.indexOf('{{', at)
+    const start = found < 0 ? text.length : found
+    const isTrimmed = text[start + 2] === '-' && isSpace(text[start + 3])
+    let end = start
+    while (isTrimmed && end > at && isSpace(text[end - 1])) end--
+    if (end > at) yield { start: at, end }
+    if (found < 0) return
+    position.start = start
+    position.end = start + 2
+    const tokens: Token[] = []
+    const close = scanAction(text, start + (isTrimmed ? 4 : 2), tokens)
+    const closer = closerAt(text, close)
+    at = position.end = close + closer
+    if (tokens.length > 0) yield { start, end: at, tokens }
+    while (closer === 4 && isSpace(text[at])) at++
+  }
+}
+
+/** The letters after a backslash in Go's strings, and what they mean. */
+export const ESCAPES = { letters: 'abfnrtv\\"\'', characters: '\x07\b\f\n\r\t\v\\"\'' }
+
+function unquote(token: string): string {
+  if (token.startsWith('`')) return token.slice(1, -1).replaceAll('\r', '')
+  return token
+    .slice(1, -1)
+    .replace(/\\(x[\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}|[0-7]{3}|.)/g, (_, code: string) => {
+      if (code.length === 1)
+        return ESCAPES.characters[ESCAPES.letters.indexOf(code)] ?? fail(`invalid syntax: ${token}`)
+      return String.fromCodePoint(/^\d/.test(code) ? Number.parseInt(code, 8) : Number.parseInt(code.slice(1), 16))
+    })
+}
+
+/** The value of a constant; undefined for other tokens. */
+export function constantOf(token: string): string | boolean | bigint | number | null | undefined {
+  if (token[0] === '"' || token[0] === '`') return unquote(token)
+  if (token[0] === "'") return BigInt(unquote(token).codePointAt(0) ?? 0)
+  if (token === 'true' || token === 'false') return token === 'true'
+  if (token === 'nil') return null
+  if (!/^[-+]?\.?\d/.test(token)) return undefined
+  return parseInteger(token) ?? parseFloat64(token) ?? fail(`bad number syntax: "${token}"`)
+}

@@ -1,0 +1,117 @@
+/**
+ * Prints YAML like go-yaml v2.4 (encode.go, sorter.go, emitterc.go). Each character counts, because charts take checksums of
+ * the result and embed it in strings.
+ */
+import { resolvePlain } from '../yaml/resolve.ts'
+import { resolveTagged } from '../yaml/resolve-tag.ts'
+import type { Span } from '../yaml/tree.ts'
+import { spendCharacters, unsupported } from './failure.ts'
+import { formatFloat, hex, toJson } from './format.ts'
+import { joinPieces, NOWHERE, type Piece, type Traced } from './trace.ts'
+import { type Item, isDict, isList, isTrue, type Value } from './value.ts'
+
+const LETTER = /\p{L}/u
+
+/** Numbers in keys are compared by their value, and letters come after other characters. */
+function compareKeys(a: string, b: string): number {
+  let i = 0
+  while (i < a.length && a[i] === b[i]) i++
+  const [x, y] = [a[i], b[i]]
+  if (x === undefined || y === undefined) return a.length - b.length
+  const order = x < y ? -1 : 1
+  if (LETTER.test(x) || LETTER.test(y)) return Number(LETTER.test(x)) - Number(LETTER.test(y)) || order
+  let before = i - 1
+  while (a[before] === '0') before--
+  const lead = (x === '0' || y === '0') && /\d/.test(a.charAt(before)) ? '1' : '0'
+  const [m = '', n = ''] = [a, b].map(key => /^\d*/.exec(key.slice(i))?.[0])
+  return Number(lead + m) - Number(lead + n) || m.length - n.length || order
+}
+
+const UNPRINTABLE = /[^\n -~\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/u
+const ESCAPED = new RegExp(`["\\\\\\n]|${UNPRINTABLE.source}`, 'gu')
+const ESCAPES = { characters: '\0\x07\b\t\n\v\f\r\x1b"\\', letters: '0abtnvfre"\\' }
+const NOT_PLAIN = /^(?:---|\.\.\.|[ #,[\]{}&*!|>'"%@`]|[-?](?: |$))|:(?: |$)| #| $/
+const BASE_60 = /^[-+]?\d[\d_]*(?::[0-5]?\d)+(?:\.[\d_]*)?$/
+
+function escapeCharacter(char: string): string {
+  const code = char.codePointAt(0) ?? 0
+  const [letter, digits] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8]
+  return `\\${ESCAPES.letters[ESCAPES.characters.indexOf(char)] ?? letter + hex(code, digits).toUpperCase()}`
+}
+
+const isOtherType = (text: string): boolean =>
+  resolvePlain(text) !== text ||
+  BASE_60.test(text) ||
+  (/^\d{4}-/.test(text) && 'value' in resolveTagged('tag:yaml.org,2002:timestamp', text))
+
+function quoteIfNeeded(text: string): string {
+  if (/[\u0085\u2028\u2029]/.test(text)) unsupported('a Unicode line break in toYaml')
+  if (text.includes('\n') || UNPRINTABLE.test(text) || isOtherType(text))
+    return `"${text.replace(ESCAPED, escapeCharacter)}"`
+  return NOT_PLAIN.test(text) ? `'${text.replaceAll("'", "''")}'` : text
+}
+
+/** After column 80, a scalar continues on the next line at a space. */
+function fold(scalar: string, column: number, indent: string): string {
+  if (column + scalar.length <= 80) return scalar
+  const quotes = /^["']/.test(scalar) ? 1 : 0
+  let lineStart = -column
+  return scalar.replace(/ +/g, (spaces, at: number) => {
+    const isAtEdge = at === quotes || at === scalar.length - 1 - quotes
+    if (at - lineStart <= 80 || isAtEdge || (spaces.length > 1 && scalar[0] !== '"')) return spaces
+    spendCharacters(indent.length)
+    const rest = spaces.length > 1 ? `\\${spaces.slice(1)}` : ''
+    lineStart = at + spaces.length - rest.length - indent.length
+    return `\n${indent}${rest}`
+  })
+}
+
+function formatScalar(value: Value, column: number, indent: string, isPretty: boolean): string {
+  // toYaml converts to JSON first, which makes integers of whole numbers.
+  if (typeof value === 'number' && (isPretty || !Number.isInteger(value) || value >= 2 ** 64 || value < -(2 ** 63)))
+    return formatFloat(value)
+  if (typeof value !== 'string') return toJson(value)
+  if (!value.includes('\n') || UNPRINTABLE.test(value) || / (?:\n|$)/.test(value))
+    return isPretty ? quoteIfNeeded(value) : fold(quoteIfNeeded(value), column, indent)
+  const chomping = !value.endsWith('\n') ? '-' : value === '\n' || value.endsWith('\n\n') ? '+' : ''
+  const lines = value.replace(/\n$/, '').split('\n')
+  spendCharacters(lines.length * indent.length)
+  return `|${/^[ \n]/.test(value) ? 2 : ''}${chomping}\n${lines.map(line => line && indent + line).join('\n')}`
+}
+
+/** `isPretty`: like toYamlPretty, which indents lists and does not fold lines. */
+export function toYaml(root: Value, isPretty = false): Traced {
+  let text = ''
+  const pieces: Piece[] = []
+  const write = (part: string, { place }: Item, span: Span | undefined = place?.value): void => {
+    spendCharacters(16 + part.length)
+    pieces.push({ start: text.length, source: place?.source ?? NOWHERE, span: span ?? { start: 0, end: 0 } })
+    text += part
+  }
+  const isBlock = (value: Value) => (isList(value) || isDict(value)) && isTrue(value)
+  /** The first line is already indented. */
+  const writeValue = (item: Item, indent: string, column: number): void => {
+    const { value } = item
+    if (!isBlock(value)) write(formatScalar(value, column, indent || '  ', isPretty), item)
+    else if (isList(value)) {
+      for (const [i, child] of value.entries()) {
+        if (i > 0) text += `\n${indent}`
+        write('- ', child, child.place && firstCharacter(child.place.value))
+        writeValue(child, `${indent}  `, indent.length + 2)
+      }
+    } else if (isDict(value)) {
+      for (const [i, [name, child]] of [...value].sort(([a], [b]) => compareKeys(a, b)).entries()) {
+        if (name.length > 128 || name.includes('\n')) unsupported('a key in toYaml that needs several lines')
+        if (i > 0) text += `\n${indent}`
+        const key = quoteIfNeeded(name)
+        const inner = isList(child.value) && isBlock(child.value) && !isPretty ? indent : `${indent}  `
+        write(`${key}:${isBlock(child.value) ? `\n${inner}` : ' '}`, child, child.place?.key)
+        writeValue(child, inner, indent.length + key.length + 2)
+      }
+    }
+  }
+  writeValue({ value: root }, '', 0)
+  return joinPieces(text, pieces)
+}
+
+const firstCharacter = ({ start, end }: Span): Span => ({ start, end: Math.min(end, start + 1) })

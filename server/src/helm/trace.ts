@@ -1,0 +1,120 @@
+/** Where the parts of a text come from. Rendering only links texts; the search starts when someone asks. */
+import { groupBy } from '../base/group-by.ts'
+import { once } from '../base/memoize.ts'
+import { lastBefore } from '../base/search.ts'
+import type { Span } from '../yaml/tree.ts'
+import type { ChartFile, Origin } from './types.ts'
+
+export interface Source {
+  /** undefined if the part is in no file. The action that printed it is its origin then. */
+  locate(span: Span): Origin | undefined
+  /** What it is made of; absent for a file. */
+  inputs?(): readonly Source[]
+}
+
+/** A string with its source. Variables and pipelines keep it; maps and lists only keep the string. */
+export interface Traced extends Source {
+  text: string
+}
+
+export const isTraced = (value: unknown): value is Traced => typeof value === 'object' && !!value && 'locate' in value
+
+export const NOWHERE: Source = { locate: () => undefined }
+
+export const sourceOf = (file: ChartFile): Source => ({ locate: ({ start, end }) => ({ file, start, end }) })
+
+export const traced = (text: string, source: Source): Traced => ({
+  text,
+  locate: source.locate,
+  inputs: () => [source],
+})
+
+/** A part of a text, up to the start of the next one. */
+export interface Piece {
+  start: number
+  source: Source
+  /** What wrote it, in `source`. */
+  span: Span
+  /** It has the same characters as `span`. */
+  isLiteral?: boolean
+  /** What an action printed. */
+  inner?: Traced | undefined
+}
+
+const shift = ({ start, end }: Span, by: number): Span => ({ start: start + by, end: end + by })
+
+function locateIn({ start, source, span, isLiteral }: Piece, part: Span): Origin | undefined {
+  if (!isLiteral) return source.locate(span)
+  const moved = shift(part, span.start - start)
+  return source.locate({ start: Math.max(moved.start, span.start), end: Math.min(moved.end, span.end) })
+}
+
+export function joinPieces(text: string, pieces: readonly Piece[]): Traced {
+  const locate = (span: Span): Origin | undefined => {
+    const first = pieces[lastBefore(pieces, span.start)]
+    const last = pieces[lastBefore(pieces, Math.max(span.start, span.end - 1))]
+    if (!first || !last) return undefined
+    const inner = first === last ? first.inner?.locate(shift(span, -first.start)) : undefined
+    if (inner) return inner
+    // If a definition only computes a value, such as a name, the action that includes it says more.
+    if (!first.isLiteral && pieces.length === 1 && !first.inner) return undefined
+    const from = locateIn(first, span)
+    const to = first === last ? from : locateIn(last, span)
+    return from && to?.file === from.file && to.end > from.end ? { ...from, end: to.end } : from
+  }
+  return { text, locate, inputs: () => pieces.flatMap(({ source, inner }) => (inner ? [source, inner] : source)) }
+}
+
+/** The lines of a text, without the spaces around them. */
+const linesOf = (input: Traced) =>
+  Array.from(input.text.matchAll(/\S.*/g), ({ 0: line, index }) => ({ input, start: index, text: line.trimEnd() }))
+
+/**
+ * The result of a function of texts, such as nindent, trim or printf. A line that is as often in the result as in the
+ * arguments comes from there, in the same order.
+ */
+export function derive(text: string, inputs: readonly Traced[]): Traced {
+  const index = once(() => {
+    const lines = linesOf(result)
+    const before = groupBy(inputs.flatMap(linesOf), line => line.text)
+    return { lines, before, after: groupBy(lines, line => line.text) }
+  })
+  const locate = (span: Span): Origin | undefined => {
+    const { lines, before, after } = index()
+    const line = lines[lastBefore(lines, span.start)]
+    if (!line) return undefined
+    const [old = [], same = []] = [before.get(line.text), after.get(line.text)]
+    const twin = old.length === same.length ? old[lastBefore(same, line.start)] : undefined
+    const end = Math.min(span.end, line.start + line.text.length)
+    return twin?.input.locate(shift({ start: Math.min(span.start, end), end }, twin.start - line.start))
+  }
+  const result: Traced = { text, locate, inputs: () => inputs }
+  return result
+}
+
+/** Replaces what a global pattern matches. */
+export function rewrite(input: Traced, pattern: RegExp, replacement: string): Traced {
+  const moves = [{ start: 0, by: 0 }]
+  let by = 0
+  const text = input.text.replace(pattern, (match: string, at: number) => {
+    by += match.length - replacement.length
+    moves.push({ start: at + match.length - by, by })
+    return replacement
+  })
+  if (moves.length === 1) return input
+  const back = (offset: number) => offset + (moves[lastBefore(moves, offset)]?.by ?? 0)
+  const locate = ({ start, end }: Span) =>
+    input.locate({ start: back(start), end: end > start ? back(end - 1) + 1 : back(start) })
+  return { text, locate, inputs: () => [input] }
+}
+
+export function filesOf(root: Source): Set<ChartFile> {
+  const files = new Set<ChartFile>()
+  const sources = new Set([root])
+  for (const source of sources) {
+    const file = source.inputs ? undefined : source.locate({ start: 0, end: 0 })?.file
+    if (file) files.add(file)
+    for (const input of source.inputs?.() ?? []) sources.add(input)
+  }
+  return files
+}

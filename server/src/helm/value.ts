@@ -1,0 +1,122 @@
+/** Go's values, as templates see them. */
+import type { Span } from '../yaml/tree.ts'
+import { spend } from './failure.ts'
+import type { Source } from './trace.ts'
+
+/** A number is a float64 and a bigint is an int. */
+export type Value = null | boolean | string | number | bigint | Int64 | Bytes | List | Dict
+
+export interface Int64 {
+  int64: bigint
+}
+
+/** The content of a file, which is only read if a template uses it. */
+export interface Bytes {
+  read(): string
+  source: Source
+}
+
+/** An entry of a map or an item of a list. It keeps its place when it moves to another one. */
+export interface Item {
+  readonly value: Value
+  readonly place?: { source: Source; key?: Span; value: Span }
+}
+
+/** `type` is Go's name, unless the items can be of any type. Maps with `isStruct` have a fixed set of keys. */
+export type List = Item[] & { type?: string }
+export type Dict = Map<string, Item> & { type?: string; isStruct?: boolean }
+
+export const isDict = (value: unknown): value is Dict => value instanceof Map
+export const isList = (value: unknown): value is List => Array.isArray(value)
+export const isBytes = (value: unknown): value is Bytes => typeof value === 'object' && !!value && 'read' in value
+
+export const int64 = (value: bigint): Int64 => ({ int64: BigInt.asIntN(64, value) })
+
+/** The value of an int or an int64. */
+export function integerOf(value: Value): bigint | undefined {
+  if (typeof value === 'bigint') return value
+  return typeof value === 'object' && value && 'int64' in value ? value.int64 : undefined
+}
+
+/** A list that is empty, but null in JSON and YAML. */
+export const NIL_LIST: List = []
+
+export function listOf(values: readonly Value[], type?: string): List {
+  const list: List = values.map(value => ({ value }))
+  if (type) list.type = type
+  return list
+}
+
+export const stringsOf = (values: readonly string[]): List => listOf(values, '[]string')
+
+export function dictOf(entries: Record<string, Value>, type?: string): Dict {
+  const dict: Dict = new Map(Object.entries(entries).map(([key, value]) => [key, { value }]))
+  if (type) dict.type = type
+  return dict
+}
+
+export const structOf = (type: string, fields: Record<string, Value>): Dict =>
+  Object.assign(dictOf(fields, type), { isStruct: true })
+
+/** The value below some keys; undefined if one is missing. */
+export function valueAt(root: Value | undefined, keys: readonly string[]): Value | undefined {
+  return keys.reduce((value, key) => (isDict(value) ? value.get(key)?.value : undefined), root)
+}
+
+export const sortedEntries = (dict: Dict): [string, Item][] => [...dict].sort(([a], [b]) => (a < b ? -1 : 1))
+
+/** reflect.Kind */
+export function kindOf(value: Value): string {
+  if (value === null) return 'invalid'
+  if (typeof value === 'string') return 'string'
+  if (typeof value === 'boolean') return 'bool'
+  if (typeof value === 'number') return 'float64'
+  if (typeof value === 'bigint') return 'int'
+  if (isDict(value)) return value.isStruct ? 'struct' : 'map'
+  return 'int64' in value ? 'int64' : 'slice'
+}
+
+/** What %T prints. */
+export function typeOf(value: Value): string {
+  if (isDict(value)) return value.type ?? 'map[string]interface {}'
+  if (isList(value)) return value.type ?? '[]interface {}'
+  if (isBytes(value)) return '[]uint8'
+  return value === null ? '<nil>' : kindOf(value)
+}
+
+export function isTrue(value: Value): boolean {
+  if (typeof value !== 'object' || value === null) return Boolean(value)
+  if (isDict(value)) return value.size > 0
+  if (isList(value)) return value.length > 0
+  return isBytes(value) ? value.read() !== '' : value.int64 !== 0n
+}
+
+/** reflect.DeepEqual */
+export function isEqual(a: Value, b: Value): boolean {
+  spend(typeof a === 'string' ? 1 + a.length / 256 : 1)
+  if (a === b) return true
+  if (typeof a !== 'object' || typeOf(a) !== typeOf(b)) return false
+  if (isList(a) && isList(b))
+    return a.length === b.length && a.every(({ value }, i) => isEqual(value, b[i]?.value ?? null))
+  if (isDict(a) && isDict(b))
+    return (
+      a.size === b.size && [...a].every(([key, { value }]) => b.has(key) && isEqual(value, valueAt(b, [key]) ?? null))
+    )
+  return isBytes(a) && isBytes(b) ? a.read() === b.read() : integerOf(a) === integerOf(b)
+}
+
+export function copyItem(item: Item): Item {
+  const { value, place } = item
+  if (isDict(value)) return { value: copyDict(value), place }
+  if (!isList(value) || value.length === 0) return item
+  spend(value.length)
+  return { value: Object.assign(value.map(copyItem), value.type && { type: value.type }), place }
+}
+
+/** A deep copy. */
+export function copyDict(dict: Dict): Dict {
+  spend(1 + dict.size)
+  const copy: Dict = new Map()
+  for (const [key, item] of dict) copy.set(key, copyItem(item))
+  return dict.type ? Object.assign(copy, { type: dict.type, isStruct: dict.isStruct }) : copy
+}
