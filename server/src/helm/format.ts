@@ -1,9 +1,9 @@
 /** Prints values like Go's fmt and encoding/json. */
 import { formatShortest } from '../yaml/key.ts'
-import { PLACEHOLDER } from '../yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
 import { fail, spend, spendCharacters, unsupported } from './failure.ts'
 import { ESCAPES } from './template/scan.ts'
-import { integerOf, isBytes, isDict, isList, NIL_LIST, sortedEntries, typeOf, type Value } from './value.ts'
+import { integerOf, isBytes, isDict, isList, listOf, NIL_LIST, sortedEntries, typeOf, type Value } from './value.ts'
 
 export function formatFloat(value: number): string {
   if (Number.isFinite(value)) return formatShortest(value.toExponential())
@@ -17,8 +17,9 @@ function formatNested(value: Value, format: (value: Value) => string): string {
   if (isList(value)) return `[${value.map(item => inner(item.value)).join(' ')}]`
   if (!isDict(value)) return format(value)
   if (value.isStruct) {
+    // Other structs contain addresses or certificates.
     const text = value.get('String') ?? value.get('Version')
-    return text ? format(text.value) : unsupported(`printing ${typeOf(value)}`)
+    return text ? format(text.value) : PLACEHOLDER
   }
   return `map[${sortedEntries(value)
     .map(([key, item]) => `${format(key)}:${inner(item.value)}`)
@@ -30,7 +31,7 @@ export function formatValue(value: Value): string {
   if (typeof value === 'string') return value
   if (typeof value === 'number') return formatFloat(value)
   if (isList(value) || isDict(value)) return formatNested(value, formatValue)
-  if (isBytes(value)) return `[${new TextEncoder().encode(value.read()).join(' ')}]`
+  if (isBytes(value)) return formatValue(listOf(Array.from(new TextEncoder().encode(value.read()), BigInt)))
   return value === null ? '<nil>' : String(integerOf(value) ?? value)
 }
 
@@ -59,6 +60,7 @@ function applyVerb(verb: string, value: Value, precision: number | undefined): s
     const text = precision === undefined ? toText(value) : [...toText(value)].slice(0, precision).join('')
     if (verb === 's' || verb === 'v') return text
     if (verb === 'q') return quote(text)
+    if (hasPlaceholder(text)) return PLACEHOLDER
     return verb === 'x' ? unsupported('%x for a string') : undefined
   }
   if (verb === 'v' && precision === undefined) return formatValue(value)

@@ -1,4 +1,5 @@
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
+import { shorten } from '../base/wording.ts'
 import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
@@ -12,6 +13,13 @@ import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from
 
 const originOf = (chart: LoadedChart, file: ChartFile): Origin =>
   chart.isArchived ? chart.origin : { file, start: 0, end: 0 }
+
+/**
+ * Helm splits an output at each line that starts with "---", even at "---kind: Role". It trims each document, except for the
+ * end of the last one, and adds a line break (SplitManifests).
+ */
+const separateDocuments = (printed: Traced): Traced =>
+  rewrite(rewrite(rewrite(printed, /(?<!\s)\s*(?<=^|\n)---\s*/g, '\n---\n'), /^\s+/g, ''), /$/g, '\n')
 
 function outputOf(printed: Traced, origin: Origin): Output {
   const result = rewrite(printed, /\ue000{2,}/g, PLACEHOLDER)
@@ -36,8 +44,7 @@ function gapOf({ message, kind, origin }: RenderError, fallback: Origin): Render
     .trim()
     .replace(/\s+/g, ' ')
     .replace(/\ue000+/g, '…')
-  const reason = line.length > DISPLAY_LIMITS.hintLength ? `${line.slice(0, DISPLAY_LIMITS.hintLength)}…` : line
-  return { origin: origin ?? fallback, reason, cause: kind }
+  return { origin: origin ?? fallback, reason: shorten(line, DISPLAY_LIMITS.hintLength), cause: kind }
 }
 
 function gapsOfCharts({ instances }: Plan): RenderingGap[] {
@@ -110,7 +117,7 @@ export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
       }
       const prints = hasContent(printed.text)
       isSilent.set(file, !prints && isSilent.get(file) !== false)
-      if (prints) outputs.push(outputOf(printed, originOf(chart, file)))
+      if (prints) outputs.push(outputOf(separateDocuments(printed), originOf(chart, file)))
     }
     yield
   }

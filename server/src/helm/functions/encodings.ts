@@ -19,10 +19,10 @@ function unknown(length: number): string {
 }
 
 /** U+FFFD replaces the bytes of a binary file. */
-const isUnknown = (text: string): boolean => /[\ue000\ufffd]/.test(text)
+const isUnreadable = (text: string): boolean => /[\ue000\ufffd]/.test(text)
 
 export function encodeBase64(text: string): string {
-  if (isUnknown(text)) return unknown(4 * Math.ceil(byteLength(text) / 3))
+  if (isUnreadable(text)) return unknown(4 * Math.ceil(byteLength(text) / 3))
   spend(text.length / 4)
   return btoa(Array.from(utf8ToBytes(text), byte => String.fromCharCode(byte)).join(''))
 }
@@ -35,7 +35,7 @@ function decodeBase64(text: string): string {
 }
 
 const checksum = (hash: (bytes: Uint8Array) => Uint8Array, length: number) =>
-  define('s', text => (isUnknown(text) ? unknown(length) : bytesToHex(hash(utf8ToBytes(text)))))
+  define('s', text => (isUnreadable(text) ? unknown(length) : bytesToHex(hash(utf8ToBytes(text)))))
 
 function adler32(text: string): string {
   let [a, b] = [1, 0]
@@ -43,7 +43,7 @@ function adler32(text: string): string {
     a = (a + byte) % 65521
     b = (b + a) % 65521
   }
-  return isUnknown(text) ? unknown(10) : String(b * 65536 + a)
+  return isUnreadable(text) ? unknown(10) : String(b * 65536 + a)
 }
 
 function isJson(text: string): boolean {
@@ -127,10 +127,11 @@ export const ENCODING_FUNCTIONS: Functions = {
   lookup: define('ssss', () => new Map()),
   getHostByName: define('s', () => ''),
   shuffle: define('s', text => unknown(text.length)),
+  htpasswd: define('ss', user => `${user}:${PLACEHOLDER}`),
   uuidv4: define('', () => unknown(36)),
   ...each('randAlphaNum randAlpha randNumeric randAscii', define('i', unknown)),
   ...each(
-    'now date dateInZone dateModify date_modify htmlDate toDate unixEpoch ago randBytes randInt genPrivateKey htpasswd bcrypt derivePassword encryptAES',
+    'now date dateInZone dateModify date_modify htmlDate toDate unixEpoch ago randBytes randInt genPrivateKey bcrypt derivePassword encryptAES',
     define('a*', () => PLACEHOLDER),
   ),
   ...each(

@@ -1,12 +1,12 @@
 /** Comparisons, defaults and arithmetic of Go, Sprig 3.3 and Helm. */
 import { fail, spend } from '../failure.ts'
 import { int64, integerOf, isDict, isList, isTrue, kindOf, listOf, typeOf, type Value } from '../value.ts'
-import { define, type Functions, known } from './signature.ts'
+import { define, type Functions, isUnknown, known } from './signature.ts'
 
 /** int and int64 can be compared with each other, but not with float64. */
 function comparable(a: Value, b: Value): [Value, Value] {
   const [x, y] = [integerOf(a) ?? a, integerOf(b) ?? b]
-  return kindOf(x) === kindOf(y) ? [x, y] : fail(`incompatible types for comparison: ${typeOf(a)} and ${typeOf(b)}`)
+  return kindOf(x) === kindOf(y) ? [x, y] : fail(`incompatible types for comparison: ${typeOf(known(a))} and ${typeOf(known(b))}`)
 }
 
 function equals(a: Value, b: Value): boolean {
@@ -16,7 +16,7 @@ function equals(a: Value, b: Value): boolean {
 }
 
 function isLess(a: Value, b: Value): boolean {
-  const [x, y] = comparable(a, b)
+  const [x, y] = comparable(known(a), known(b))
   if (x === null || y === null || typeof x === 'object' || typeof x === 'boolean')
     fail(`invalid type for comparison: ${typeOf(a)}`)
   return x < y
@@ -74,7 +74,7 @@ export const NUMBER_FUNCTIONS: Functions = {
   int: define('n', value => value),
   int64: define('n', int64),
   float64: define('f', value => value),
-  atoi: define('s', text => (/^[-+]?\d{1,18}$/.test(known(text)) ? BigInt(text) : 0n)),
+  atoi: define('s', text => (/^[-+]?\d{1,18}$/.test(text) ? BigInt(text) : isUnknown(text) ? text : 0n)),
   add: define('n*', values => int64(values.reduce((a, b) => a + b, 0n))),
   add1: define('n', value => int64(value + 1n)),
   sub: define('nn', (a, b) => int64(a - b)),

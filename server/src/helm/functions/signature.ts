@@ -1,6 +1,6 @@
 /** Checks and converts the arguments of functions, as Go's reflection and Sprig's casts do. */
 import { parseFloat64, parseInteger } from '../../yaml/number.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { fail, spend, spendCharacters, unsupported } from '../failure.ts'
 import { derive, isTraced, type Traced } from '../trace.ts'
 import { type Dict, integerOf, isDict, isList, type List, typeOf, type Value } from '../value.ts'
@@ -10,23 +10,26 @@ export type Result = Value | Traced | undefined
 
 export const plain = (result: Result): Value => (isTraced(result) ? result.text : (result ?? null))
 
+/** A random number is also a string with a placeholder. */
+export const isUnknown = (value: Value): boolean => typeof value === 'string' && hasPlaceholder(value)
+
 /** For functions whose result cannot be a placeholder. */
-export const known = (text: string): string =>
-  hasPlaceholder(text) ? unsupported('computing with a random value or the time') : text
+export const known = <T extends Value>(value: T): T =>
+  isUnknown(value) ? unsupported('computing with a random value or the time') : value
 
 function toFloat(value: Value): number {
-  if (typeof value === 'string') return parseFloat64(known(value)) ?? 0
+  if (typeof value === 'string') return parseFloat64(value) ?? 0
   return typeof value === 'number' || typeof value === 'boolean' ? Number(value) : Number(integerOf(value) ?? 0)
 }
 
 function toInteger(value: Value): bigint {
-  if (typeof value === 'string') return parseInteger(known(value).replace(/\.0+$/, '')) ?? 0n
+  if (typeof value === 'string') return parseInteger(value.replace(/\.0+$/, '')) ?? 0n
   const float = toFloat(value)
   return integerOf(value) ?? (Number.isFinite(float) ? BigInt(Math.trunc(float)) : 0n)
 }
 
 const wrongType = (expected: string, value: Value, name: string): never =>
-  fail(`wrong type for an argument of ${name}: expected ${expected}, got ${value === null ? 'nil' : typeOf(value)}`)
+  fail(`wrong type for an argument of ${name}: expected ${expected}, got ${value === null ? 'nil' : typeOf(known(value))}`)
 
 /** The letters of a signature. */
 const PARAMETERS = {
@@ -79,6 +82,7 @@ export function call(name: string, { signature, run }: TemplateFunction, given: 
     fail(
       `wrong number of arguments for ${name}: expected ${isVariadic ? 'at least ' : ''}${fixed}, got ${given.length}`,
     )
+  if (/[nf]/.test(signature) && given.map(plain).some(isUnknown)) return PLACEHOLDER
   const args = given.map((arg, i) => {
     const value = plain(arg)
     spendSize(value)

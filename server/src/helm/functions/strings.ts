@@ -62,7 +62,7 @@ const toStrings = (value: Value): string[] => present(isList(value) ? value.map(
 
 /** xstrings has more rules for digits, punctuation and repeated separators. */
 function wordsOf(text: string): string[] {
-  if (/[^A-Za-z_ -]|[_ -]{2}|^[_ -]|[_ -]$/.test(text)) unsupported(`changing the case of "${text}"`)
+  if (/[^\w -]|\d[A-Za-z]|[_ -]{2}|^[_ -]|[_ -]$/.test(text)) unsupported(`changing the case of "${text}"`)
   return text.split(/[_ -]|(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/)
 }
 

@@ -145,7 +145,7 @@ function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, pip
   if (head.type === 'function' && fields.length === 0) return callFunction(frame, head.name, args, dot, piped)
   let result = dot
   if (head.type === 'constant') result = head.value
-  else if (head.type === 'variable') result = frame.variables[head.slot]
+  else if (head.type === 'variable') result = head.slot < 0 ? fail('undefined variable') : frame.variables[head.slot]
   else if (head.type === 'pipeline') result = evaluatePipeline(frame, head.pipeline, dot)
   else if (head.type === 'function') result = callFunction(frame, head.name, [], dot, [])
   const given = args.length + piped.length > 0 ? [...args.map(arg => evaluateOperand(frame, arg, dot)), ...piped] : []

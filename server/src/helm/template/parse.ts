@@ -48,11 +48,15 @@ interface Parser {
   parts: Iterator<Part, undefined>
   /** What is left of the current action, in reverse order. */
   tokens: Token[]
-  /** The names that are in scope; the index is the slot. */
+  /** The names that are in scope. The index is the slot, and -1 is that of the others. */
   variables: string[]
+  /** All names so far. Go accepts one of an "if" in its "else", and only fails if that runs. */
+  declared: Set<string>
   loops: number
   definitions: Map<string, Statement[]>
 }
+
+const createScope = () => ({ variables: ['$'], declared: new Set<string>(), loops: 0 })
 
 const peek = ({ tokens }: Parser, ahead = 0): string | undefined => tokens[tokens.length - 1 - ahead]?.text
 const next = ({ tokens }: Parser): string => tokens.pop()?.text ?? fail('missing value for command')
@@ -63,9 +67,9 @@ function expectEnd(parser: Parser): void {
   if (parser.tokens.length > 0) fail(`unexpected "${peek(parser)}"`)
 }
 
-function slotOf({ variables }: Parser, name: string): number {
+function slotOf({ variables, declared }: Parser, name: string): number {
   const slot = variables.lastIndexOf(name)
-  return slot < 0 ? fail(`undefined variable "${name}"`) : slot
+  return slot < 0 && !declared.has(name) ? fail(`undefined variable "${name}"`) : slot
 }
 
 function parseTerm(parser: Parser): Operand {
@@ -95,6 +99,7 @@ function parsePipeline(parser: Parser): Pipeline {
     while (accept(parser, ','))
   }
   const isAssignment = names.length > 0 && next(parser) === '='
+  if (!isAssignment) for (const name of names) parser.declared.add(name)
   const commands: Command[] = []
   const isAtEnd = () => parser.tokens.length === 0 || peek(parser) === ')'
   do {
@@ -134,7 +139,7 @@ function parseName(parser: Parser): string {
 }
 
 function parseDefinition(parser: Parser, name: string): void {
-  const { body } = parseList({ ...parser, variables: ['$'], loops: 0 }, ['end'])
+  const { body } = parseList({ ...parser, ...createScope() }, ['end'])
   const known = parser.definitions.get(name)
   if (!known || isBlank(known)) parser.definitions.set(name, body)
   else if (!isBlank(body)) fail(`multiple definition of template "${name}"`)
@@ -188,7 +193,7 @@ export function parseTemplate(text: string): ParsedTemplate {
   const span = { start: 0, end: 0 }
   const definitions = new Map<string, Statement[]>()
   try {
-    const parser = { text, parts: scan(text, span), tokens: [], variables: ['$'], loops: 0, definitions }
+    const parser = { text, parts: scan(text, span), tokens: [], definitions, ...createScope() }
     return { body: parseList(parser, []).body, definitions }
   } catch (error) {
     return { body: [], definitions, error: { message: toRenderError(error).message, span } }

@@ -87,5 +87,7 @@ export function constantOf(token: string): string | boolean | bigint | number | 
   if (token === 'true' || token === 'false') return token === 'true'
   if (token === 'nil') return null
   if (!/^[-+]?\.?\d/.test(token)) return undefined
+  const [, digits, exponent] = /^(0x[\da-f]+)p([-+]?\d+)$/i.exec(token) ?? []
+  if (digits) return Number(digits) * 2 ** Number(exponent)
   return parseInteger(token) ?? parseFloat64(token) ?? fail(`bad number syntax: "${token}"`)
 }
