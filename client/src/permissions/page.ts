@@ -7,7 +7,7 @@ import { escapeHtml, notesHtml, pageHtml, partHtml, type SentencePart, tableHtml
 /** What a user can do: one row for each rule, with a link to its line. */
 export function permissionsPage(
   title: string,
-  { groups, permissions, note, ...notes }: Limited<Permissions>,
+  { groups, permissions, ...notes }: Limited<Permissions>,
   nonce: string,
 ): string {
   const rows = permissions.map(one => ({
@@ -22,7 +22,6 @@ export function permissionsPage(
   const table = tableHtml(['Can', 'Where', 'Rule', 'Binding', 'Subject'], rows, 'names')
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
-    note === undefined ? '' : `<p>${escapeHtml(note)}</p>`,
     groups.length > 0 ? `<p class="notes">In the groups ${escapeHtml(groups.join(', '))}.</p>` : '',
     rows.length > 0 ? table : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in these files.</p>`,
     notesHtml(notesOf(notes).map(escapeHtml)),
@@ -58,9 +57,9 @@ const placed = (text: string, { uri, range }: Required<SentencePart>['place']): 
   place: { uri, range },
 })
 
-const notesOf = ({ leftOut, dependsOn, byDefault, deployments }: Omit<Limited<Holders>, 'holders'>): string[] => [
+const notesOf = ({ leftOut, dependsOn, byDefault, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
   ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. "whichrule permissions" lists all of them.`]),
   ...dependsOnLines(dependsOn),
   ...byDefault.map(grant => `In every cluster, ${grant}.`),
-  ...deploymentLines(deployments),
+  ...deploymentLines(about),
 ]

@@ -12,9 +12,11 @@ export function joinPorts(ports: readonly PortRange[]): PortRange[] {
   return joined
 }
 
-/** "TCP 5432, UDP 53", "every UDP port" */
-export const portsInWords = (ports: readonly PortRange[]): string =>
-  formatShortList(joinPorts(ports).map(rangeInWords), identity)
+/** "TCP 5432, UDP 53", "every UDP port", "every port" */
+export function portsInWords(ports: readonly PortRange[]): string {
+  const words = joinPorts(ports).map(rangeInWords)
+  return words.filter(one => one.startsWith('every')).length === 3 ? 'every port' : formatShortList(words, identity)
+}
 
 function rangeInWords({ protocol, first, last }: PortRange): string {
   if (first === 1 && last === 65535) return `every ${protocol} port`

@@ -25,7 +25,7 @@ export function describeUnknown(title: string, asked: Partial<Named> & Pick<Name
 
 /** For `dependsOn`: with a mistake in a name, the answer is not about what was meant. */
 export const mistakeReasons = (names: readonly UnknownName[]): string[] =>
-  names.flatMap(({ title, isMistake }) => (isMistake ? `what the name ${title} means` : []))
+  names.flatMap(({ title, isMistake }) => (isMistake ? `what is meant by ${title}` : []))
 
 /** "web is not in these files. Did you mean shop/prod-web?" */
 export function unknownNamesInWords(names: readonly UnknownName[], remark = ''): string {

@@ -1,5 +1,5 @@
 /** Finds the service account that people mean by "shop/web" or "web". */
-import { runSync } from '../base/task.ts'
+import { mapTask, runSync, type Task } from '../base/task.ts'
 import { listAnd } from '../base/wording.ts'
 import { userOfAccount } from '../kubernetes/identities.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../kubernetes/names.ts'
@@ -7,7 +7,10 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 import type { MeantUser } from '../request/user.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { nameOf } from './kustomize/resource.ts'
+import type { InstallableChart } from './charts/chart-deployment.ts'
+import type { Deployment } from './deployments.ts'
+import { releaseFor } from './scenarios/releases.ts'
+import { type Member, membersFor } from './scenarios/subjects.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** A user of this very name in a binding or an audit policy wins. `likely` is the namespace of the question. */
@@ -17,7 +20,7 @@ export function meantUser(user: string, snapshot: Snapshot, likely = 'default'):
   const isAccount = parts.length < 3 && isDns1123Subdomain(name) && isDns1123Label(namespace ?? 'default')
   if (!isAccount || snapshot.writtenObjects().some(object => object.memo(usersIn).includes(user))) return { user }
   if (namespace !== undefined) return { user: userOfAccount(namespace, name) }
-  const named = snapshot.memo(deployedAccounts).filter(one => one.name === name)
+  const named = runSync(accountsNamed(name, snapshot))
   const homes = [...new Set(named.map(one => (one.namespace === '' ? likely : one.namespace)))]
   const [home, ...others] = homes.includes(likely) ? [likely] : homes
   if (home === undefined) return { user }
@@ -34,18 +37,20 @@ function usersIn({ kind, root, path }: KubernetesObject): string[] {
   return items('subjects').flatMap(one => (one.text('kind') === 'User' ? one.text('name') : []))
 }
 
-const deployedAccounts = (snapshot: Snapshot) =>
-  runSync(snapshot.deployments())
-    .all.flatMap(({ resources }) => resources.flatMap(({ object }) => object.memo(accountsIn)))
-    .filter(({ namespace }) => !hasPlaceholder(namespace))
-
-/** A binding often names an account that something else creates. */
-function accountsIn(object: KubernetesObject): { namespace: string; name: string }[] {
-  if (object.kind === 'ServiceAccount') return [nameOf(object)]
-  if (object.kind !== 'RoleBinding' && object.kind !== 'ClusterRoleBinding') return []
-  return readerOf(object.root, object.path)
-    .items('subjects')
-    .map(({ node, path }) => readerOf(node, path))
-    .filter(subject => subject.text('kind') === 'ServiceAccount')
-    .map(subject => ({ name: subject.text('name'), namespace: subject.text('namespace') || nameOf(object).namespace }))
+/** Of several charts, only those that the name spells out are rendered. Only these get a release from it, or any user would fit. */
+function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
+  const { deployed, charts } = yield* snapshot.deployments()
+  const subject = { type: 'account', name } as const
+  const accountsIn = (all: readonly Deployment[]) => all.flatMap(one => membersFor(subject, one))
+  const built = accountsIn(deployed)
+  if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
+  const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
+  const likely = charts().filter(one => one.isNamed || charts().length === 1 || isSpelled(one))
+  const releases = yield* mapTask(likely, one => (isSpelled(one) ? releaseFor(one, [subject], {}) : one.deploy({})))
+  // The namespace of a release is up to the question, unless the user has set it.
+  return releases.flatMap((release, i) =>
+    accountsIn([release]).map(one =>
+      one.namespace === release.namespace && !likely[i]?.definition.namespace ? { ...one, namespace: '' } : one,
+    ),
+  )
 }

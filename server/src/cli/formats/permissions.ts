@@ -10,7 +10,7 @@ import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 
 /** What a user can do: one line for each rule, with the namespace, the grant and its place. */
-export function permissionsText({ user, groups, permissions, note, ...notes }: Permissions, { color }: View): string {
+export function permissionsText({ user, groups, permissions, ...notes }: Permissions, { color }: View): string {
   const paint = paintFor(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
   const rows = permissions.map(({ namespace, words, via, by, ...place }) => ({
@@ -18,8 +18,8 @@ export function permissionsText({ user, groups, permissions, note, ...notes }: P
     where: `${countRuleFromOne(by)}  ${formatLocation(place)}`,
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
-  const none = rows.length === 0 && !note ? [`no ${certain}permissions in these files`] : table(rows, paint)
-  return lines([paint.bold(printable(who)), ...(note ? [printable(note)] : []), ...none, ...noteLines(notes, paint)])
+  const none = rows.length === 0 ? [`no ${certain}permissions in these files`] : table(rows, paint)
+  return lines([paint.bold(printable(who)), ...none, ...noteLines(notes, paint)])
 }
 
 /** Who can send a request: one line for each subject. */
@@ -39,10 +39,10 @@ export function holdersText({ holders, ...notes }: Holders, request: ApiRequest,
   return lines([paint.bold(printable(grantTitle(asked))), ...none, ...noteLines(notes, paint)])
 }
 
-const noteLines = ({ dependsOn, byDefault, deployments }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
+const noteLines = ({ dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
   ...dependsOnLines(dependsOn).map(line => `${paint.result('depends', '?')} ${printable(line)}`),
   ...(byDefault.length === 0 ? [] : [printable(`In every cluster: ${byDefault.join('; ')}`)]),
-  ...deploymentLines(deployments).map(line => paint.dim(printable(line))),
+  ...deploymentLines(about).map(line => paint.dim(printable(line))),
 ]
 
 /** Without the user, who is ignored. */

@@ -1,14 +1,25 @@
 /** Adds to an answer what it depends on, and what kube-apiserver rejects. */
+
 import type { ExplanationDraft } from '../../analyzers/explanation.ts'
+import { portsInWords } from '../../analyzers/port-ranges.ts'
+import { joined } from '../../analyzers/quoting.ts'
+import { capital } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
+import { type NamedValue, titleOfDeployment } from '../../workspace/scenarios/alternatives.ts'
 import type { Assumption } from '../../workspace/scenarios/scenario.ts'
 import { atValue } from '../../yaml/path.ts'
 
 export const allowedBy = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
   answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
 
-/** For a connection without a port, answers only agree if they allow the same ports. */
+/** " on TCP 80" for a connection without a port. */
+export function onPorts(answer: ExplanationDraft | undefined): string {
+  const ports = answer?.kind === 'network-policy' ? answer.outcome.ports : undefined
+  return ports ? ` on ${portsInWords(ports)}` : ''
+}
+
+/** Such answers only agree if they allow the same ports. */
 export const portsOf = (answer: ExplanationDraft | undefined): string | undefined =>
   answer?.kind === 'network-policy' ? JSON.stringify(answer.outcome.ports) : undefined
 
@@ -30,6 +41,15 @@ export function underAssumptions(answer: ExplanationDraft, assumptions: readonly
   return answer.kind === 'rbac'
     ? { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
     : { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
+}
+
+/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined without values. */
+export function verdictByName<T>(values: readonly NamedValue<T>[], wordFor: (value: T) => string): string | undefined {
+  const sentences = values.map(({ value, isDefinite, names }) => {
+    const place = names.length > 0 ? joined(names, 'and', titleOfDeployment) : 'the others'
+    return `${capital(isDefinite ? wordFor(value) : 'depends')} in ${place}`
+  })
+  return sentences.length > 0 ? sentences.join('. ') : undefined
 }
 
 /** "NetworkPolicy db" */

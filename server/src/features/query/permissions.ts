@@ -1,6 +1,7 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import { analyzerById } from '../../analyzers/index.ts'
+import { asWritten } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Holders, HoldersResult, Permissions, Who } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
@@ -16,6 +17,7 @@ import { requestProblem } from '../../request/problem.ts'
 import { meantUser } from '../../workspace/account-names.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
+import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import { latestObjects } from '../../workspace/scenarios/stored.ts'
 import { type Subject, subjectsOf } from '../../workspace/scenarios/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -27,9 +29,18 @@ type Settings = ExplainOptions & { locate?: Locate }
 
 /** What a user can do, with the lines that allow it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
-  const { user, doubt } = meantUser(who.user, snapshot, settings.namespace)
+  const { user, doubt } = meantUser(who.user, snapshotFor(snapshot, settings), settings.namespace)
   const { groups = impliedGroups(user) } = who
-  if (doubt) return { user, groups, permissions: [], byDefault: [], dependsOn: [], deployments: [], note: doubt }
+  if (doubt)
+    return {
+      user,
+      groups,
+      permissions: [],
+      byDefault: [],
+      dependsOn: [`which account ${user} is`],
+      ...asWritten(),
+      notes: [doubt],
+    }
   const { rows, ...rest } = yield* widestList(snapshot, settings, subjectsOf({ verb: '', user }), (rbac, ...given) => {
     const found = rbac.permissions?.(...given, { user, groups })
     return found && { ...found, rows: found.permissions }
@@ -57,7 +68,7 @@ export function listHoldersOfInput(
   const request = mainRequest(parsed)
   if (request) return runSync(listHolders(request, snapshot, options))
   const { problem } = 'problem' in parsed ? parsed : requestProblem(0, 'This is not a request to the API server.')
-  return { problem, holders: [], byDefault: [], dependsOn: [], deployments: [] }
+  return { problem, holders: [], byDefault: [], dependsOn: [], ...asWritten() }
 }
 
 interface Row {
@@ -67,7 +78,7 @@ interface Row {
 
 interface List<R extends Row, Default> {
   rows: readonly R[]
-  note?: string
+  notes?: string[]
   byDefault: Default[]
   dependsOn: string[]
 }
@@ -78,7 +89,7 @@ type AskList<R extends Row, Default> = (
   context: ExplainContext,
 ) => List<R, Default> | undefined
 
-/** The list of the scenario that allows the most. */
+/** The list of the deployment that allows the most, and what only its alternatives allow. */
 function* widestList<R extends Row, Default>(
   snapshot: Snapshot,
   settings: Settings,
@@ -93,8 +104,7 @@ function* widestList<R extends Row, Default>(
     {
       analyzer,
       subjects,
-      branches: 'all or none',
-      namespacesIn: () => subjects.map(({ namespace = '' }) => namespace),
+      namespaces: subjects.flatMap(({ namespace }) => namespace || []),
       *ask(cluster) {
         yield
         const list = ask(analyzer, cluster.memo(latestObjects), { ...context, cluster: cluster.manifests })
@@ -106,14 +116,29 @@ function* widestList<R extends Row, Default>(
     },
     settings,
   )
-  const { rows, byDefault, dependsOn, note } = answer.value
+  const { byDefault, dependsOn, notes = [] } = answer.value
+  const rows = mergeRows(
+    answer.value.rows,
+    answer.alternatives.flatMap(({ value }) => value.rows),
+  )
+  const about = yield* answer.about()
   return {
-    ...(note !== undefined && { note }),
     rows: rows.map(createRangeAdder(locate)),
     byDefault,
     dependsOn: listReasons(answer.assumptions, dependsOn),
-    deployments: answer.deployments(),
+    ...about,
+    notes: [...notes, ...about.notes],
   }
+}
+
+const meaningOf = ({ object, at, ...row }: Row): string => JSON.stringify(row)
+
+function mergeRows<R extends Row>(rows: readonly R[], others: readonly R[]): R[] {
+  const known = new Set(others.length > 0 ? rows.map(meaningOf) : [])
+  return [
+    ...rows,
+    ...new Map(others.flatMap(row => (known.has(meaningOf(row)) ? [] : [[meaningOf(row), row]]))).values(),
+  ]
 }
 
 interface Compared<R extends Row, Default> extends List<R, Default> {
@@ -131,7 +156,7 @@ function toCompared<R extends Row, Default>(list: List<R, Default>, namespace: s
   return {
     ...list,
     namespace,
-    grants: once(() => [...rows.map(({ object, at, ...row }) => JSON.stringify(row)), ...unknown].sort().join()),
+    grants: once(() => [...rows.map(meaningOf), ...unknown].sort().join()),
     places: once(() => JSON.stringify([rows.map(({ object, at }) => [object.uri, object.index, at]), unknown.length])),
   }
 }

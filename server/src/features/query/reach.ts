@@ -1,5 +1,6 @@
 import { analyzerById } from '../../analyzers/index.ts'
 import type { ReachDraft } from '../../analyzers/reach.ts'
+import { asWritten } from '../../api/answer-notes.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
@@ -11,7 +12,7 @@ import { rangeFinder } from '../../objects/ranges.ts'
 import type { Cluster } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
-import { selectionsOf } from '../../workspace/scenarios/selections.ts'
+import { selectionsFor, selectTogether, snapshotFor } from '../../workspace/scenarios/selections.ts'
 import { latestObjects } from '../../workspace/scenarios/stored.ts'
 import type { Subject } from '../../workspace/scenarios/subjects.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -19,11 +20,12 @@ import { formatPlace } from '../../yaml/path.ts'
 import { listReasons } from './conditional-answers.ts'
 import { parseScope, scopeOf } from './reach-scope.ts'
 
-/** The workloads of all deployments, which can be the scope. */
-export const listWorkloads = (
-  snapshot: Snapshot,
-  { namespace = FILES_NAMESPACE }: ExplainOptions,
-): readonly Workload[] => runSync(selectionsOf(snapshot)).together().cluster().manifests.appliedTo(namespace).workloads
+/** The workloads of the deployments that are asked, which can be the scope. */
+export function listWorkloads(given: Snapshot, options: ExplainOptions): readonly Workload[] {
+  const snapshot = snapshotFor(given, options)
+  const all = selectTogether(snapshot, runSync(selectionsFor(snapshot, [], options)))
+  return all.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
+}
 
 /** The number of connections that take a few seconds. People read much shorter lists. */
 export const READABLE = 100_000
@@ -54,8 +56,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
       analyzer,
       subjects,
       isOverview: subjects.length === 0,
-      branches: 'all or none',
-      namespacesIn: () => [],
+      namespaces: [],
       *ask(cluster) {
         yield
         return cluster
@@ -76,7 +77,7 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
   return {
     ...withRanges(yield* found, locate),
     dependsOn: listReasons(answer.assumptions),
-    deployments: answer.deployments(),
+    ...(yield* answer.about()),
   }
 }
 
@@ -94,7 +95,7 @@ const NOTHING: Reach = {
   rules: [],
   assumes: [],
   dependsOn: [],
-  deployments: [],
+  ...asWritten(),
   leftOut: 0,
 }
 
@@ -112,7 +113,7 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
   return {
     ...reach,
     dependsOn: [],
-    deployments: [],
+    ...asWritten(),
     ends: reach.ends.map(end => {
       if (end.type === 'others') return end
       // If a literal begins with a spread, V8 gives each object a shape of its own, and lists read the ends a million times.

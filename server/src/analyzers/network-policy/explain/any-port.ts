@@ -48,7 +48,7 @@ export function evaluateAnyPort(
   const evaluated = at(example)
   const shown = allowed.length > 0 ? allowed : uncertain.length > 0 ? uncertain : candidates
   const one = portsInWords([{ ...example, last: example.first }])
-  const all = isEvery(shown) ? 'every port' : portsInWords(shown)
+  const all = portsInWords(shown)
   const isRepresentative = all === one || (isUniform && evaluated.outcome.allowed !== 'depends')
   const isOpen = allowed.length === 0 && uncertain.length > 0
   const notes = isOpen

@@ -6,7 +6,7 @@ import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { ExplainContext } from '../../context.ts'
 import type { PermissionsDraft, WithLocation } from '../../permissions.ts'
-import { unknownNamesInWords } from '../../unknown-names.ts'
+import { mistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import { defaultGrants } from '../evaluate/decide.ts'
 import type { DefaultGrant } from '../evaluate/results.ts'
@@ -30,12 +30,13 @@ export function permissionsOf(
   const { rules, leftOut, unknown } = grantsOf(user, groups, index)
   const absent = unknownAccount(user, index, cluster)
   return {
-    ...(absent.length > 0 && { note: unknownNamesInWords(absent) }),
+    notes: absent.map(one => unknownNamesInWords([one])),
     user,
     groups: [...groups],
     permissions: rules.map(rule => permissionOf(rule, limitsOf)),
     dependsOn: [
       ...new Set([
+        ...mistakeReasons(absent),
         ...unknown.map(unknownGrantReason),
         ...rules.flatMap(({ binding }) => namespaceReason(binding) ?? []),
         ...(leftOut > 0 ? [`${counted(leftOut, 'more permission')}, for which the list is too long`] : []),
