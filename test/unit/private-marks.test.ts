@@ -39,7 +39,10 @@ function assertNone(pattern: string, outputs: Iterable<unknown>): void {
 for (const { name, files, questions } of projects) {
   it(`no output about the project ${name} shows a private mark`, () => {
     const requests = questions.flatMap(({ request }) => request ?? [])
-    assertNone(PRIVATE, outputsOf(textsIn('.', files), requests))
+    const texts = textsIn('.', files)
+    // Charts are rendered, so their answers have no placeholders either.
+    const hasChart = texts.some(({ uri }) => uri.endsWith('Chart.yaml'))
+    assertNone(hasChart ? `${PRIVATE}|\\{\\{…` : PRIVATE, outputsOf(texts, requests))
   })
 }
 

@@ -133,5 +133,5 @@ export function textsIn(path: string, folder: URL): SourceText[] {
   if (statSync(at).isDirectory()) {
     return readdirSync(at).flatMap(name => textsIn(path === '.' ? name : `${path}/${name}`, folder))
   }
-  return /\.ya?ml$/.test(path) ? [{ uri: path, text: readFileSync(at, 'utf8') }] : []
+  return /\.(?:ya?ml|tpl)$/.test(path) ? [{ uri: path, text: readFileSync(at, 'utf8') }] : []
 }

@@ -7,7 +7,7 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 import type { MeantUser } from '../request/user.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import type { InstallableChart } from './charts/chart-deployment.ts'
+import { choiceOf, type InstallableChart } from './charts/chart-deployment.ts'
 import type { Deployment } from './deployments.ts'
 import { releaseFor } from './scenarios/releases.ts'
 import { type Member, membersFor } from './scenarios/subjects.ts'
@@ -46,7 +46,8 @@ function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
   if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
   const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
   const likely = charts().filter(one => one.isNamed || charts().length === 1 || isSpelled(one))
-  const releases = yield* mapTask(likely, one => (isSpelled(one) ? releaseFor(one, [subject], {}) : one.deploy({})))
+  const choice = choiceOf({})
+  const releases = yield* mapTask(likely, one => (isSpelled(one) ? releaseFor(one, [subject], choice) : one.deploy(choice)))
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>
     accountsIn([release]).map(one =>

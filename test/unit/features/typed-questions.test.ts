@@ -72,7 +72,7 @@ describe('a connection without a port', () => {
     [
       'shop/stranger -> cache',
       'depends',
-      /^shop\/stranger is not in these files\. Allowed on TCP 6379 if .*Other ports are denied$/,
+      /^shop\/stranger is not in these files\. Denied on TCP 6379 if .*Other ports are denied/,
     ],
   ])
 
@@ -97,7 +97,7 @@ describe('a connection without a port', () => {
       policy('shop/db', `podSelector: {}, ingress: [{ports: [{port: ${port}}]}]`),
     ].join('\n---\n')
   itAnswers(filesOf({ 'dev/all.yaml': allowing(1), 'prod/all.yaml': allowing(2) }), [
-    ['shop/web -> shop/db', 'depends', /^Allowed on TCP 1 in dev\. Allowed on TCP 2 in prod$/],
+    ['shop/web -> shop/db', 'depends', /^Allowed on TCP 1 in dev.*\. Allowed on TCP 2 in prod/],
   ])
 })
 

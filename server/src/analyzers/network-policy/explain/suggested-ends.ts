@@ -2,6 +2,8 @@ import type { Connection, End } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { workloadAt } from '../../../cluster/find-workload.ts'
+import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { namespaceName } from '../../quoting.ts'
 
@@ -76,10 +78,14 @@ function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | und
   if (end.namespace !== undefined) return [end.namespace]
   const name = nameOf(end)
   const lists = [cluster.workloads, cluster.services].map(all => all.filter(one => one.name === name))
-  const homes = new Set(lists.find(({ length }) => length > 0)?.map(({ namespace }) => namespace))
+  const named = lists.find(({ length }) => length > 0) ?? cluster.workloads.filter(one => isPodOf(end, one))
+  const homes = new Set(named.map(({ namespace }) => namespace))
   if (homes.size === 0) return undefined
   return homes.has(cluster.namespace) ? [cluster.namespace] : [...homes]
 }
+
+const isPodOf = (end: End, workload: Workload): boolean =>
+  'podName' in end && end.podName.startsWith(workload.name) && workloadAt([workload], end.podName) !== undefined
 
 const nameOf = (end: End): string | undefined =>
   'workload' in end ? end.workload.name : 'podName' in end ? end.podName : undefined
