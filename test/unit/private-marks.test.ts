@@ -40,9 +40,10 @@ for (const { name, files, questions } of projects) {
   it(`no output about the project ${name} shows a private mark`, () => {
     const requests = questions.flatMap(({ request }) => request ?? [])
     const texts = textsIn('.', files)
-    // Charts are rendered, so their answers have no placeholders either.
-    const hasChart = texts.some(({ uri }) => uri.endsWith('Chart.yaml'))
-    assertNone(hasChart ? `${PRIVATE}|\\{\\{…` : PRIVATE, outputsOf(texts, requests))
+    // Charts are rendered, so their answers have no placeholders either, unless a file has a variable like ${NAME}.
+    const isRendered =
+      texts.some(({ uri }) => uri.endsWith('Chart.yaml')) && !texts.some(({ text }) => text.includes('${'))
+    assertNone(isRendered ? `${PRIVATE}|\\{\\{…` : PRIVATE, outputsOf(texts, requests))
   })
 }
 

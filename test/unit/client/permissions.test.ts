@@ -62,7 +62,7 @@ test('a page of permissions links each rule to its line, and lists roles that ar
 
 test('a page of subjects has a row for each of them', () => {
   const html = holdersPage('Who can get pods', whoMay([ROLES], 'get pods web-0 -n shop'), 'n')
-  assert.deepEqual(rowsOf(html), ['[User &lt;alice&gt;](10) | Role shop/reader rule 1 | RoleBinding shop/b'])
+  assert.deepEqual(rowsOf(html), ['[User &lt;alice&gt;](10) | in shop | Role shop/reader rule 1 | RoleBinding shop/b'])
 })
 
 test('pages without rows say so', () => {

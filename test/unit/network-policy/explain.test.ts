@@ -367,5 +367,5 @@ it('the answer for an unknown pod names the labels with which a policy allows th
   const policyFor = (name: string, port: number) =>
     `${HEAD}metadata: { name: ${name}, namespace: db }\nspec: { podSelector: { matchLabels: { app: ${name} } }, ingress: [{ ports: [{ port: ${port} }] }] }\n`
   const { verdict } = ask('10.0.0.1 -> db/main-0 TCP 80', `${policyFor('other', 81)}---\n${policyFor('main', 80)}`)
-  assert.match(verdict, /^Allowed if db\/main-0 has app=main: by rule 1 of db\/main/)
+  assert.match(verdict, /^db\/main-0 is not in these files\. Allowed if db\/main-0 has app=main: by rule 1 of db\/main/)
 })

@@ -60,7 +60,7 @@ describe('The permissions of a user', () => {
     const here = 'shop: get on pods (core) | ClusterRole probe rules[1] | RoleBinding shop/here'
     assert.deepEqual(grants('system:serviceaccount:shop:web'), [here])
     assert.deepEqual(grants('bob', ['dev']), [here])
-    assert.deepEqual(grants('web'), [])
+    assert.deepEqual(grants('other/web'), [])
   })
 
   it('has the place of the rule, or of the binding of a default role', () => {

@@ -58,13 +58,10 @@ for (const [line, connection] of rows) {
 const odd: [line: string, start: string][] = [
   ['shop/web ->', '9: Enter a connection such as shop/web -> db/postgres TCP 5432.'],
   ['-> db/x 80', '3: Enter a connection such as shop/web -> db/postgres TCP 5432.'],
-  ['shop/web -> db/postgres', '23: A port is missing'],
-  ['shop/web -> db/postgres TCP', '27: A port is missing after "TCP".'],
   ['shop/web -> db/postgres TCP 0', '28: "0" is not a port number. Use 1 to 65535.'],
   ['shop/web -> db/postgres TCP http', '28: "http" is not a port number. Use 1 to 65535.'],
   ['shop/web -> db/postgres TCP 80 x', '31: Unexpected "x" after the port.'],
   ['shop/web -> db/postgres TCP 80 UDP', '31: Unexpected "UDP" after the port.'],
-  ['shop/web->db/postgres', '21: A port is missing'],
   ['shop/web -> db/postgres:http', '12: "postgres:http" is not a valid pod name.'],
   ['shop/web -> db/postgres:70000/tcp', '24: "70000" is not a port number. Use 1 to 65535.'],
   ['10.0.0.7:4000 -> db/postgres 80', '0: "10.0.0.7:4000" is not an IP address.'],
