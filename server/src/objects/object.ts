@@ -59,7 +59,7 @@ export interface Rendered {
   sourceOf(span: Span): WrittenSpan
 }
 
-/** A span in the document of an object that stands for its whole text. */
+/** A span in the document of an object that represents its whole text. */
 export interface WrittenSpan {
   object: KubernetesObject
   span: Span

@@ -2,7 +2,8 @@
  * Finds the deployments of a snapshot. Each source of deployments has a function here that returns `Deployment`s. The
  * output of kubectl or Helm, and so a live cluster, is a file of its own.
  */
-import type { DeploymentDefinition, DeploymentSummary } from '../api/deployment.ts'
+
+import type { DeploymentDefinition } from '../api/deployment.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
@@ -11,22 +12,12 @@ import { inDefaultNamespace } from '../objects/applied-to.ts'
 import { type InstallableChart, installableChart } from './charts/chart-deployment.ts'
 import { topCharts } from './charts/find-charts.ts'
 import { combine } from './combinations.ts'
+import type { Deployment } from './deployment.ts'
 import { createBuilder } from './kustomize/build.ts'
 import { withTargetNamespaces } from './kustomize/deployers.ts'
 import { folderPath, pathOf } from './kustomize/kustomization.ts'
 import type { Project } from './kustomize/project.ts'
-import { type Build, objectsFrom, withUnknownChange } from './kustomize/resource.ts'
-
-/** Objects that are applied together. */
-export interface Deployment extends Build {
-  source: DeploymentSummary['source']
-  /** Its name if the user gave it one. Otherwise its folder, or one file if those of a folder repeat objects. */
-  path: string
-  /** The paths of the files that it is built from. */
-  files: ReadonlySet<string>
-  /** What the files do not say, and the build takes for granted. */
-  assumptions: readonly string[]
-}
+import { objectsFrom, withUnknownChange } from './kustomize/resource.ts'
 
 export interface Deployments {
   /** Without charts, which are only rendered when they are needed. */

@@ -218,7 +218,9 @@ spec: { podSelector: { matchLabels: { app: web } } }
     assert.equal(answers(files, account)[0]?.[0], true)
     assert.deepEqual(answers(files, 'list pods -n web --as alice'), [[false, 'Denied']])
     assert.equal(answers(files, connection)[0]?.[0], false)
-    assert.deepEqual(answers(files, connection.replace(',env=prod', '')), [['depends', 'Denied if test is applied']])
+    assert.deepEqual(answers(files, connection.replace(',env=prod', '')), [
+      ['depends', 'Allowed in prod. Denied in test'],
+    ])
     const all = textsOf({ ...base, ...files })
     assert.deepEqual(permissions(all, { user: 'system:serviceaccount:storage:operator' }).dependsOn, [])
     assert.deepEqual(whoMay(all, 'list pods -n web').dependsOn, ['whether prod is applied'])

@@ -4,15 +4,15 @@ import { explain, permissions, reach, whoMay } from '../../../server/src/index.t
 
 const texts = [
   {
-    uri: 'templates/roles.yaml',
+    uri: 'roles.yaml.j2',
     text: `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: { name: dev }
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [list] }
-{{- if .Values.admin }}
+{% if admin %}
   - { apiGroups: [""], resources: [secrets], verbs: [get] }
-{{- end }}
+{% endif %}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -22,13 +22,13 @@ subjects: [{ kind: User, name: alice, apiGroup: rbac.authorization.k8s.io }]
 `,
   },
   {
-    uri: 'templates/policy.yaml',
-    text: `{{- if .Values.isolated }}
+    uri: 'policy.yaml.j2',
+    text: `{% if isolated %}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: db, namespace: shop }
 spec: { podSelector: { matchLabels: { app: db } } }
-{{- end }}
+{% endif %}
 `,
   },
 ]
@@ -45,24 +45,8 @@ describe('What a template only contains under a condition', () => {
     assert.deepEqual(answerTo('get secrets db -n shop --as alice'), [['depends', `Allowed if ${holds}`]])
     assert.deepEqual(answerTo('shop/(app=web) -> shop/(app=db) 5432'), [['depends', `Denied if ${holds}`]])
   })
-  it('includes subcharts that values can disable', () => {
-    const chart = (dependency: string) => `apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [${dependency}]\n`
-    const binding = `apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: { name: viewers }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
-subjects: [{ kind: User, name: alice, apiGroup: rbac.authorization.k8s.io }]
-`
-    const allowed = (dependency: string) => {
-      const files = [
-        { uri: 'shop/Chart.yaml', text: chart(dependency) },
-        { uri: 'shop/charts/db/templates/b.yaml', text: binding },
-      ]
-      const [answer] = explain(files, 'list pods -n a --as alice')
-      return answer?.kind === 'rbac' && answer.outcome.allowed
-    }
-    assert.equal(allowed('{ name: db, version: 1.0.0 }'), true)
-    assert.equal(allowed('{ name: db, version: 1.0.0, condition: db.enabled }'), 'depends')
+  it('is read as written', () => {
+    assert.deepEqual(explain(texts, 'list pods -n shop --as alice')[0]?.assumptions, ['roles.yaml.j2 as written'])
   })
   it('does not matter to others', () => {
     const allowed = 'Allowed by ClusterRole dev rule 1, granted by ClusterRoleBinding dev'

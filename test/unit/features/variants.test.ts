@@ -19,7 +19,7 @@ const ifSet = (text: string, name: string) => `{{- if .Values.${name} }}\n${text
 const allowing = (length: number, wrap: typeof ifSet) =>
   Object.fromEntries(Array.from({ length }, (_, i) => [`a${i}.yaml`, wrap(ALLOW.replace('deny', `a${i}`), `a${i}`)]))
 
-const CASES: [title: string, files: Record<string, string>, verdict: string][] = [
+const CASES: [title: string, files: Record<string, string>, verdict: string, notes?: string[]][] = [
   [
     'Folders without a common object are applied together',
     { 'apps/db.yaml': POD, 'policies/deny.yaml': DENY },
@@ -28,7 +28,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
   [
     'Files with the same object are alternatives',
     { 'db.yaml': POD, 'open.yaml': ALLOW, 'strict.yaml': DENY },
-    'Denied if strict.yaml is applied',
+    'Allowed in open.yaml. Denied in strict.yaml',
   ],
   [
     'Alternatives that agree give a definite answer',
@@ -38,12 +38,13 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
   [
     'Folders for different clusters are alternatives as a whole',
     { 'dev/apps/db.yaml': POD, 'prod/apps/db.yaml': POD, 'prod/policies/deny.yaml': DENY },
-    'Denied if prod/policies/deny.yaml is applied',
+    'Allowed in dev/apps/db.yaml. Denied in prod/apps/db.yaml and prod/policies/deny.yaml',
   ],
   [
     'A file that its kustomization does not name is optional',
     { 'kustomization.yaml': 'resources: [db.yaml]', 'db.yaml': POD, 'deny.yaml': DENY },
-    'Denied if deny.yaml is applied',
+    'Allowed',
+    ['With deny.yaml: denied'],
   ],
   [
     'A resource that was not read can change the answer',
@@ -75,9 +76,10 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
     'Denied at ingress by shop/deny',
   ],
   [
-    'The last of too many optional files can deny',
+    'Too many optional files are not all tried',
     { 'kustomization.yaml': 'resources: [db.yaml]', 'db.yaml': POD, ...allowing(70, text => text), 'deny.yaml': DENY },
-    'Allowed if the objects from files that no kustomization names do not matter',
+    'Allowed',
+    ['Not tried: 7 more of the files that are switched off'],
   ],
   [
     'The last of too many conditions can deny',
@@ -92,7 +94,8 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
       'policies/kustomization.yaml': 'resources: [deny.yaml]',
       'policies/deny.yaml': DENY.replace('shop', 'system'),
     },
-    'Denied if policies is applied',
+    'Allowed',
+    ['With policies: denied'],
   ],
   [
     'A component that nothing takes in is optional',
@@ -101,7 +104,8 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
       'strict/kustomization.yaml': 'kind: Component\nresources: [deny.yaml]',
       'strict/deny.yaml': DENY,
     },
-    'Denied if strict is applied',
+    'Allowed',
+    ['With strict: denied'],
   ],
   ['Flux can patch a folder', { ...APPS, 'sync.yaml': FLUX + DELETE }, CHANGED],
   [
@@ -125,7 +129,8 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
       'deny.yaml': DENY,
       'open.yaml': ALLOW.replace('deny', 'open'),
     },
-    'Denied if deny.yaml is applied',
+    'Allowed',
+    ['With deny.yaml: denied'],
   ],
   [
     'Independent alternatives are mixed',
@@ -152,8 +157,11 @@ const CASES: [title: string, files: Record<string, string>, verdict: string][] =
   ],
 ]
 
-for (const [title, files, verdict] of CASES)
-  it(title, () => assert.equal(explain(textsOf(files), REQUEST)[0]?.verdict.split(': ')[0], verdict))
+for (const [title, files, verdict, notes = []] of CASES)
+  it(title, () => {
+    const [answer] = explain(textsOf(files), REQUEST)
+    assert.deepEqual([answer?.verdict.split(': ')[0], answer?.notes], [verdict, notes])
+  })
 
 it('Expectations are about the patched objects', () => {
   const unmet = (patch: string) =>

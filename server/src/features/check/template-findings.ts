@@ -4,11 +4,11 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isAtScriptPlaceholder } from '../../objects/script-placeholders.ts'
+import { regionsIn, takenPart } from '../../objects/taken-part.ts'
 import { nodeAt, spanOf } from '../../yaml/locate.ts'
 import { formatPlace, type Path } from '../../yaml/path.ts'
 import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
 import { createExclusionTest } from '../../yaml/template/exclusion.ts'
-import { regionsIn, takenPart } from './taken-part.ts'
 
 /** The findings of an object without the other objects. */
 type CheckAlone = (object: KubernetesObject) => Finding[]

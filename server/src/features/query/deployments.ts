@@ -2,7 +2,7 @@ import type { DeploymentSummary } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { choiceOf } from '../../workspace/charts/chart-deployment.ts'
-import type { Deployment } from '../../workspace/deployments.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** All deployments, those that are deployed first. Charts have their default release. */

@@ -6,7 +6,9 @@ import { define, type Functions, isUnknown, known } from './signature.ts'
 /** int and int64 can be compared with each other, but not with float64. */
 function comparable(a: Value, b: Value): [Value, Value] {
   const [x, y] = [integerOf(a) ?? a, integerOf(b) ?? b]
-  return kindOf(x) === kindOf(y) ? [x, y] : fail(`incompatible types for comparison: ${typeOf(known(a))} and ${typeOf(known(b))}`)
+  return kindOf(x) === kindOf(y)
+    ? [x, y]
+    : fail(`incompatible types for comparison: ${typeOf(known(a))} and ${typeOf(known(b))}`)
 }
 
 function equals(a: Value, b: Value): boolean {

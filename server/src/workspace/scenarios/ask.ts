@@ -7,20 +7,21 @@ import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { once } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
-import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
-import type { Deployment } from '../deployments.ts'
+import type { Cluster } from '../cluster.ts'
 import { versionsOf } from '../options.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { describeDeployments } from './about.ts'
 import { type Answer, across, type Question } from './across.ts'
-import { describeDifference, type NamedValue, sourcesOf, valuesByName } from './alternatives.ts'
+import { describeDifference, type NamedValue, valuesByName } from './alternatives.ts'
+import { WITH_CONDITIONS, withoutConditions } from './conditions.ts'
 import { gapsOf, policyKindsOf } from './gaps.ts'
-import type { Scenario } from './scenario.ts'
+import type { Assumption, Scenario } from './scenario.ts'
 import { type Selection, selectionsFor, selectTogether, snapshotFor } from './selections.ts'
-import { type StoredPolicies, storedIn } from './stored.ts'
-import { homesOf, isNamed, type Subject } from './subjects.ts'
+import { storedIn } from './stored.ts'
+import type { Subject } from './subjects.ts'
 import { switchesOf } from './switches.ts'
-import { hasObjectWithoutNamespace, namespaceChoice, targetNamespaces } from './target-namespaces.ts'
+import { namespaceChoice, targetNamespaces } from './target-namespaces.ts'
 
 export interface SnapshotQuestion<T> extends Question<T> {
   analyzer: Analyzer
@@ -40,7 +41,17 @@ export interface SnapshotAnswer<T> extends Answer<T> {
   byName(): NamedValue<T>[]
   about(): Task<AboutDeployments>
   /** An object that kube-apiserver rejects, and the answer if it did not. */
-  rejected?: { object: KubernetesObject; value: T }
+  rejected?: { object: KubernetesObject; value: T } | undefined
+}
+
+/** What the steps of one answer have in common. */
+interface Asking<T> {
+  snapshot: Snapshot
+  question: SnapshotQuestion<T>
+  storedFor(selection: Selection): ReturnType<typeof storedIn>
+  namespacesFor(selection: Selection): string[]
+  /** Default: each cluster has the objects that kube-apiserver accepts. */
+  ask(asked: readonly Selection[], clusterOf?: (selection: Selection) => Cluster): Task<Answer<T>>
 }
 
 export function* askSnapshot<T>(
@@ -48,96 +59,92 @@ export function* askSnapshot<T>(
   question: SnapshotQuestion<T>,
   options: ExplainOptions,
 ): Task<SnapshotAnswer<T>> {
-  const { subjects, decidingObjects } = question
   const snapshot = snapshotFor(given, options)
-  const alternatives = yield* selectionsFor(snapshot, subjects, options)
-  const asked =
-    question.isOverview && alternatives.length > 1
-      ? [selectTogether(snapshot, alternatives), ...alternatives]
-      : alternatives
+  const alternatives = yield* selectionsFor(snapshot, question.subjects, options)
+  const isOverview = question.isOverview && alternatives.length > 1
+  const asked = isOverview ? [selectTogether(snapshot, alternatives), ...alternatives] : alternatives
   const asking = createAsking(snapshot, question, options)
-  const answer = yield* across(asking.scenarioOf(asked, 'accepted'), question)
+  const answer = yield* asking.ask(asked)
   const shown = asked[answer.cases.findIndex(({ value }) => value === answer.value)] as Selection
   const byName = once(() => valuesByName(snapshot, asked, answer, question))
-
-  const rejected = asked.flatMap(one => asking.storedFor(one).rejected)
-  const other = rejected.length > 0 ? (yield* across(asking.scenarioOf(asked, 'all'), question)).value : answer.value
-  const cause = () => rejected.find(one => decidingObjects(other).some(same => isSameObject(same, one)))
-  const object = other === answer.value || question.isSame(other, answer.value) ? undefined : (cause() ?? rejected[0])
+  const unknown = [
+    ...(yield* conditionsOf(asking, asked, answer)),
+    ...(yield* gapsOf(snapshot, asked, answer, question)),
+  ]
   return {
     ...answer,
-    assumptions: [...answer.assumptions, ...(yield* gapsOf(snapshot, asked, answer, question))],
-    ...(object && { rejected: { object, value: other } }),
+    assumptions: [...answer.assumptions, ...unknown],
+    rejected: yield* findRejected(asking, asked, answer),
     byName,
     *about() {
-      const concerned = asked.map((one, i) =>
-        concernedIn(one, subjects, decidingObjects((answer.cases[i] ?? answer).value)),
-      )
-      const isAsWritten = asked.length === 1 && shown.deployments.every(({ source }) => source === 'files')
-      const names = [
-        ...concerned.flat().map(({ path }) => snapshot.nameOf(path)),
-        ...byName().flatMap(one => one.names),
-      ]
-      const [namespace, ...others] = asking.namespacesFor(shown)
-      const isAssumed =
-        options.namespace === undefined &&
-        others.length === 0 &&
-        namespace !== FILES_NAMESPACE &&
-        hasObjectWithoutNamespace(shown.cluster())
+      const cases = asked.map((selection, i) => ({
+        selection,
+        deciding: question.decidingObjects((answer.cases[i] ?? answer).value),
+        namespaces: options.namespace === undefined ? asking.namespacesFor(selection) : [],
+      }))
+      const { deployments, assumptions } = yield* describeDeployments(snapshot, cases, question.subjects)
       return {
-        deployments: isAsWritten && (yield* snapshot.deployments()).sets.length <= 1 ? [] : [...new Set(names)].sort(),
-        assumptions: [
-          ...new Set([
-            ...concerned.flat().flatMap(({ assumptions }) => assumptions),
-            ...shown.parts.map(part => `${snapshot.nameOf(part)} is applied`),
-            ...(isAssumed ? [`namespace ${namespace}`] : []),
-          ]),
-        ],
-        notes:
-          answer.assumptions.length > 0
-            ? []
-            : yield* asking.notesOn(answer, shown, concerned[asked.indexOf(shown)] ?? []),
+        deployments: [...new Set([...deployments, ...byName().flatMap(({ names }) => names)])].sort(),
+        assumptions,
+        notes: answer.assumptions.length > 0 ? [] : yield* notesOn(asking, shown, answer),
       }
     },
   }
 }
 
-function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, options: ExplainOptions) {
-  const { analyzer, subjects, namespaces, wordFor } = question
+function createAsking<T>(snapshot: Snapshot, question: SnapshotQuestion<T>, options: ExplainOptions): Asking<T> {
   const { kubernetesVersion, featureGates: gates = {}, bucketPermission, deployment } = options
   const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
-  const storedFor = (selection: Selection) => storedIn(selection.cluster(), analyzer, server)
+  const storedFor = (selection: Selection) => storedIn(selection.cluster(), question.analyzer, server)
   const given = options.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespacesFor = (selection: Selection) =>
-    given === undefined ? targetNamespaces(selection, subjects, namespaces) : [given]
-  const scenarioOf = (asked: readonly Selection[], part: Exclude<keyof StoredPolicies, 'rejected'>): Scenario => ({
-    isRanked: true,
-    cases: asked.map(selection => ({
-      scenario: () => namespaceChoice(storedFor(selection)[part], namespacesFor(selection)),
-      assume: (other, deciding) => describeDifference(snapshot, selection, asked[other] ?? selection, deciding()),
-    })),
-  })
-
-  function* notesOn(answer: Answer<T>, shown: Selection, concerned: readonly Deployment[]): Task<string[]> {
-    if (!wordFor || question.isFinal?.(answer.value)) return []
-    const { switches, untried } = yield* switchesOf(snapshot, shown, concerned, policyKindsOf(analyzer.id))
-    const notes: string[] = []
-    for (const { title, selection } of switches) {
-      const { value } = yield* across(scenarioOf([selection], 'accepted'), question)
-      if (!question.isSame(value, answer.value)) notes.push(`With ${title}: ${wordFor(value)}`)
+    given === undefined ? targetNamespaces(selection, question.subjects, question.namespaces) : [given]
+  const ask: Asking<T>['ask'] = (asked, clusterOf = one => storedFor(one).accepted) => {
+    const scenario: Scenario = {
+      isRanked: true,
+      cases: asked.map(selection => ({
+        scenario: () => namespaceChoice(clusterOf(selection), namespacesFor(selection)),
+        assume: (other, deciding) => describeDifference(snapshot, selection, asked[other] ?? selection, deciding()),
+      })),
     }
-    return untried > 0 ? [...notes, `${untried} more files that are switched off were not tried`] : notes
+    return across(scenario, question)
   }
-
-  return { storedFor, namespacesFor, scenarioOf, notesOn }
+  return { snapshot, question, storedFor, namespacesFor, ask }
 }
 
-/** The deployments that contain a subject or an object that decides. If there are none, the only one that is built. */
-function concernedIn(selection: Selection, subjects: readonly Subject[], deciding: readonly KubernetesObject[]) {
-  const { deployments } = selection
-  const paths = new Set(sourcesOf(deciding, selection))
-  const homes = subjects.filter(one => isNamed(one) || one.type === 'pods').flatMap(one => homesOf(one, deployments))
-  const concerned = deployments.filter(one => paths.has(one.path) || homes.includes(one))
-  const built = deployments.filter(({ source }) => source !== 'files')
-  return concerned.length > 0 ? concerned : built.length === 1 ? built : []
+function* findRejected<T>({ question, storedFor, ask }: Asking<T>, asked: readonly Selection[], answer: Answer<T>) {
+  const rejected = asked.flatMap(one => storedFor(one).rejected)
+  const [first] = rejected
+  if (!first) return undefined
+  const { value } = yield* ask(asked, one => storedFor(one).all)
+  if (question.isSame(value, answer.value)) return undefined
+  const deciding = question.decidingObjects(value)
+  return { object: rejected.find(one => deciding.some(same => isSameObject(same, one))) ?? first, value }
+}
+
+/** Whether the answer depends on the conditions of a template that is not rendered. */
+function* conditionsOf<T>(asking: Asking<T>, asked: readonly Selection[], answer: Answer<T>): Task<Assumption[]> {
+  const { snapshot, question, storedFor, ask } = asking
+  const restOf = (selection: Selection) => withoutConditions(storedFor(selection).accepted, snapshot)
+  const rests = asked.flatMap(one => restOf(one) ?? [])
+  if (rests.length === 0) return []
+  const { value } = yield* ask(asked, one => restOf(one)?.cluster ?? storedFor(one).accepted)
+  // One condition can add a policy that isolates a pod, and another one the rule that allows the connection.
+  const isMixed = ({ branches, changed }: (typeof rests)[number]) =>
+    branches > 1 && question.decidingObjects(answer.value).some(({ outer }) => changed.has(outer))
+  const canDiffer = question.analyzer.id === 'network-policy' && rests.some(isMixed)
+  return canDiffer || !question.isSame(value, answer.value) ? [WITH_CONDITIONS] : []
+}
+
+/** What is switched off, and would change the answer. */
+function* notesOn<T>({ snapshot, question, ask }: Asking<T>, shown: Selection, answer: Answer<T>): Task<string[]> {
+  const { wordFor, analyzer } = question
+  if (!wordFor || question.isFinal?.(answer.value)) return []
+  const { switches, untried } = yield* switchesOf(snapshot, shown, policyKindsOf(analyzer.id))
+  const notes: string[] = []
+  for (const { title, selection } of switches) {
+    const { value } = yield* ask([selection])
+    if (!question.isSame(value, answer.value)) notes.push(`With ${title}: ${wordFor(value)}`)
+  }
+  return untried > 0 ? [...notes, `Not tried: ${untried} more of the files that are switched off`] : notes
 }

@@ -5,7 +5,6 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { Cluster } from '../cluster.ts'
 import { RBAC_KINDS } from '../combinations.ts'
 import { titleOf } from '../kustomize/kustomization.ts'
 import { type Gap, nameOf } from '../kustomize/resource.ts'
@@ -66,9 +65,7 @@ export function* gapsOf<T>(
 ): Task<Assumption[]> {
   const changed = asked.flatMap(one => changedIn(one, analyzer.id, subjects))
   const deciding = () => answer.values.flatMap(decidingObjects)
-  const hasTemplates = asked.some(one => one.cluster().memo(hasUnrendered))
-  const conditions = hasTemplates && deciding().some(one => hasConditions(one, snapshot)) ? [WITH_CONDITIONS] : []
-  if (isFinal?.(answer.value)) return [...conditions, ...describeGap(changed.length > 0 ? deciding() : [], undefined)]
+  if (isFinal?.(answer.value)) return describeGap(changed.length > 0 ? deciding() : [], undefined)
   const { isComplete } = yield* snapshot.deployments()
   const gaps = asked.flatMap(({ deployments }) => {
     const homes = deployments.some(({ gaps }) => gaps.length > 0) ? subjects.map(one => homesOf(one, deployments)) : []
@@ -76,23 +73,12 @@ export function* gapsOf<T>(
     return (isKnown ? homes.flat() : deployments).flatMap(({ gaps }) => gaps)
   })
   const gap = gaps.find(one => canConcern(one, analyzer.id, subjects))
-  return [...conditions, ...describeGap(changed, isComplete ? gap?.reason : 'the objects from further overlays')]
+  return describeGap(changed, isComplete ? gap?.reason : 'the objects from further overlays')
 }
 
 const canConcern = ({ kinds, namespace }: Gap, analyzer: AnalyzerId, subjects: readonly Subject[]): boolean =>
   (kinds?.some(kind => policyKindsOf(analyzer).includes(kind)) ?? true) &&
   (namespace === undefined || subjects.length === 0 || subjects.some(one => (one.namespace ?? namespace) === namespace))
-
-const WITH_CONDITIONS: Assumption = {
-  reason: "the template's conditions",
-  condition: "the template's conditions are true",
-}
-
-const hasUnrendered = ({ policies }: Cluster): boolean => policies.some(({ object }) => object.document.template)
-
-/** A template of Jinja or another tool is read with all of its branches. A condition can start in an earlier document. */
-const hasConditions = ({ uri, document }: KubernetesObject, { files }: Snapshot): boolean =>
-  document.template && /\{[{%][-+]?\s*(?:if|for|range|with)\b/.test(files.get(uri)?.text() ?? '')
 
 /** An unknown change of one of the objects, or else the other reason. */
 function describeGap(objects: readonly KubernetesObject[], other: string | undefined): Assumption[] {

@@ -6,7 +6,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { partOf } from '../cluster.ts'
-import type { Deployment } from '../deployments.ts'
+import type { Deployment } from '../deployment.ts'
 import { nameOf } from '../kustomize/resource.ts'
 
 /**

@@ -3,7 +3,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import type { ChartDeployment } from '../charts/chart-deployment.ts'
 import { kindsIn } from '../charts/install.ts'
-import type { Deployment } from '../deployments.ts'
+import type { Deployment } from '../deployment.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { type Selection, select } from './selections.ts'
 
@@ -16,11 +16,10 @@ export interface Switch {
 
 export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
 
-/** Those that add objects of these kinds to some of the deployments. `untried`: the number of those above the limit. */
+/** Those that add objects of these kinds. `untried`: the number of those above the limit. */
 export function* switchesOf(
   snapshot: Snapshot,
   { deployments, parts }: Selection,
-  concerned: readonly Deployment[],
   kinds: readonly string[],
 ): Task<{ switches: Switch[]; untried: number }> {
   const optional = new Set(
@@ -30,7 +29,7 @@ export function* switchesOf(
       ),
     ),
   )
-  const templates = concerned
+  const templates = deployments
     .filter(isChart)
     .flatMap(chart => chart.silent.map(template => ({ chart, template })))
     .filter(

@@ -1,22 +1,23 @@
 /** The tree of a template that is not rendered has all of its branches. */
-import { createObject, type KubernetesObject } from '../../objects/object.ts'
-import { readerOf } from '../../objects/struct-reader.ts'
-import { isDeep } from '../../yaml/deep.ts'
-import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
-import { findParts } from '../../yaml/template/find-parts.ts'
-import { regionsOf } from '../../yaml/template/regions.ts'
-import type { Node, Span } from '../../yaml/tree.ts'
 
-const branchesOf = ({ document }: KubernetesObject) => branchesIn(document.text, [])
+import { isDeep } from '../yaml/deep.ts'
+import { type Branch, branchesIn } from '../yaml/template/branches.ts'
+import { findParts } from '../yaml/template/find-parts.ts'
+import { regionsOf } from '../yaml/template/regions.ts'
+import type { Node, Span } from '../yaml/tree.ts'
+import { createObject, type KubernetesObject } from './object.ts'
+import { readerOf } from './struct-reader.ts'
+
 export const regionsIn = ({ document }: KubernetesObject) => regionsOf(findParts(document.text))
 const UNSEEN: Branch = ['a condition in a document that was not read']
 
-/** The object with some of the branches. Returns the same object if nothing is omitted. */
+/** The object with some of the branches; its document starts in `before`. Returns the same object if nothing is omitted. */
 export function takenPart(
   object: KubernetesObject,
   isTaken: (branch: Branch) => boolean,
+  before: Branch = [],
 ): KubernetesObject | undefined {
-  const branchAt = object.memo(branchesOf)
+  const branchAt = branchesIn(object.document.text, before)
   let isWhole = true
   const isKept = ({ start }: Span): boolean => {
     const branch = branchAt(start)

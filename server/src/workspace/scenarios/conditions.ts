@@ -1,0 +1,60 @@
+/** A template of Jinja or another tool is not rendered. It is read as written, with all of its branches. */
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { takenPart } from '../../objects/taken-part.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
+import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
+import { type Cluster, createCluster } from '../cluster.ts'
+import type { Snapshot } from '../snapshot.ts'
+import type { SourceFile } from '../source-file.ts'
+import type { Assumption } from './scenario.ts'
+
+export const WITH_CONDITIONS: Assumption = {
+  reason: "the template's conditions",
+  condition: "the template's conditions are true",
+}
+
+export interface Unconditional {
+  /** What is left if no condition is true. */
+  cluster: Cluster
+  /** The documents of the objects that are not whole in it. */
+  changed: ReadonlySet<YamlDocument>
+  /** The number of different branches. */
+  branches: number
+}
+
+/** undefined if no policy has or is in a condition. */
+export const withoutConditions = (cluster: Cluster, snapshot: Snapshot): Unconditional | undefined =>
+  cluster.memo(createRemover)(snapshot)
+
+const createRemover = ({ policies, manifests }: Cluster) =>
+  memoizeByObject(({ files }: Snapshot): Unconditional | undefined => {
+    const branches = new Set<string>()
+    const isTaken = (branch: Branch) => branch.length === 0 || !branches.add(branch.join())
+    const restOf = (object: KubernetesObject) => {
+      const file = object.rendered ? undefined : files.get(object.uri)
+      const before = (file && branchesBefore(file).get(object.outer)) ?? []
+      return object.document.template ? takenPart(object, isTaken, before) : isTaken(before) && object
+    }
+    const all = policies.map(({ object, analyzer }) => ({ object, analyzer, rest: restOf(object) }))
+    if (branches.size === 0) return undefined
+    return {
+      cluster: createCluster(
+        all.flatMap(({ rest, analyzer }) => (rest ? { object: rest, analyzer } : [])),
+        manifests,
+      ),
+      changed: new Set(all.flatMap(({ object, rest }) => (object === rest ? [] : object.outer))),
+      branches: branches.size,
+    }
+  })
+
+/** A condition can contain several documents. Returns the branch in which each one starts. */
+const branchesBefore = memoizeByObject((file: SourceFile) => {
+  const starts = new Map<YamlDocument, Branch>()
+  let branch: Branch = []
+  for (const { document } of file.stream().documents) {
+    starts.set(document, branch)
+    if (document.template) branch = branchesIn(document.text, branch)(document.text.length)
+  }
+  return starts
+})

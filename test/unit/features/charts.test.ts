@@ -1,0 +1,192 @@
+import assert from 'node:assert/strict'
+import { describe, it } from 'vitest'
+import { type ExplainOptions, openWorkspace, type TraceStep } from '../../../server/src/index.ts'
+
+const workload = (name: string) => `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: {{ include "shop.name" . }}-${name} }
+spec:
+  template:
+    metadata: { labels: { app: ${name}, release: {{ .Release.Name }} } }
+`
+
+const SHOP: Readonly<Record<string, string>> = {
+  'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+  'values.yaml': 'isolate: false\nport: 5432\nrules:\n  - apiGroups: [""]\n    resources: [pods]\n    verbs: [get]\n',
+  'templates/_helpers.tpl': `{{- define "shop.name" -}}
+{{- if contains .Chart.Name .Release.Name }}{{ .Release.Name }}{{ else }}{{ .Release.Name }}-shop{{ end }}
+{{- end }}
+{{- define "shop.peer" -}}
+podSelector:
+  matchLabels: { app: web }
+{{- end }}
+`,
+  'templates/workloads.yaml': ['web', 'db', 'jobs'].map(workload).join('---\n'),
+  'templates/policy.yaml': `{{- if .Values.isolate }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: db }
+spec:
+  podSelector: { matchLabels: { app: db, release: {{ .Release.Name }} } }
+  ingress:
+    - from:
+        - {{ include "shop.peer" . | indent 10 | trim }}
+      ports: [{ port: {{ required "port is required" .Values.port }} }]
+{{- end }}
+`,
+  'templates/rbac.yaml': `apiVersion: v1
+kind: ServiceAccount
+metadata: { name: {{ include "shop.name" . }} }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: reader }
+rules:
+  {{- toYaml .Values.rules | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: reader }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader }
+subjects: [{ kind: ServiceAccount, name: {{ include "shop.name" . }}, namespace: {{ .Release.Namespace }} }]
+`,
+}
+
+const inFolder = (folder: string, files: Readonly<Record<string, string>>) =>
+  Object.entries(files).map(([path, text]) => ({ uri: `${folder}/${path}`, text }))
+
+const shopWith = (changed: Record<string, string> = {}) => openWorkspace(inFolder('shop', { ...SHOP, ...changed }))
+const valuesWith = (from: string, to: string) => ({ 'values.yaml': SHOP['values.yaml']?.replace(from, to) ?? '' })
+const ISOLATED = valuesWith('false', 'true')
+
+function ask(request: string, changed: Record<string, string> = {}, options: ExplainOptions = {}) {
+  const [answer] = shopWith(changed).explain(request, options)
+  assert.ok(answer && 'allowed' in answer.outcome)
+  return { ...answer, ...answer.outcome }
+}
+
+const linesOf = (steps: readonly TraceStep[]): string[] =>
+  steps.flatMap(({ uri, range, steps = [] }) => [`${uri}:${range.start.line + 1}`, ...linesOf(steps)])
+
+describe('A question tells the release and the namespace', () => {
+  const CASES: [request: string, release: string, namespace: string][] = [
+    ['shop-jobs -> shop-db 5432', 'shop', 'default'],
+    ['eu/shop-jobs -> eu/shop-db 5432', 'shop', 'eu'],
+    ['eu/blue-shop-jobs -> eu/blue-shop-db 5432', 'blue', 'eu'],
+    ['eu/shop-2-jobs -> eu/shop-2-db 5432', 'shop-2', 'eu'],
+    ['eu/(app=jobs) -> eu/(app=db,release=blue) 5432', 'blue', 'eu'],
+    ['ops/(app=probe) -> eu/blue-shop-db 5432', 'blue', 'eu'],
+    ['get pods -n billing --as system:serviceaccount:eu:blue-shop', 'blue', 'eu'],
+  ]
+  for (const [request, release, namespace] of CASES)
+    it(request, () => {
+      const { allowed, assumptions, deployments } = ask(request, ISOLATED)
+      assert.deepEqual(
+        { allowed, assumptions, deployments },
+        {
+          allowed: false,
+          assumptions: ['chart shop with values.yaml', `release ${release}`, `namespace ${namespace}`],
+          deployments: ['shop'],
+        },
+      )
+    })
+
+  it('but not if its definition has them', () => {
+    const deployment = { helm: 'shop', release: 'green', namespace: 'us', set: ['isolate=true'] }
+    assert.deepEqual(ask('us/(app=jobs) -> us/(app=db,release=blue) 5432', {}, { deployment }).assumptions, [
+      'chart shop with values.yaml + isolate=true',
+      'release green',
+      'namespace us',
+    ])
+  })
+})
+
+describe('A policy that the values switch off', () => {
+  it('gets a note if it would change the answer', () => {
+    const { allowed, notes } = ask('shop-jobs -> shop-db 5432')
+    assert.deepEqual([allowed, notes], [true, ['With isolate=true: denied']])
+    assert.deepEqual(ask('shop-web -> shop-db 5432').notes, [])
+  })
+  it('is switched on while its template is open', () => {
+    const { allowed, assumptions } = ask('shop-jobs -> shop-db 5432', {}, { openFile: 'shop/templates/policy.yaml' })
+    assert.deepEqual([allowed, assumptions[0]], [false, 'chart shop with values.yaml + isolate=true'])
+  })
+})
+
+describe('A value leads back', () => {
+  it('to the definition that prints it', () => {
+    assert.ok(linesOf(ask('shop-web -> shop-db 5432', ISOLATED).trace).includes('shop/templates/_helpers.tpl:5'))
+  })
+  it('to the values that toYaml prints', () => {
+    const [permission] = shopWith().permissions({ user: 'system:serviceaccount:eu:shop' }).permissions
+    assert.deepEqual([permission?.uri, permission?.range.start.line], ['shop/values.yaml', 3])
+  })
+})
+
+describe('The problems of a chart', () => {
+  const problemsOf = (changed: Record<string, string>) =>
+    shopWith(changed)
+      .check()
+      .filter(({ uri }) => !uri.endsWith('workloads.yaml'))
+      .map(({ uri, range, rule }) => `${uri}:${range.start.line + 1} ${rule}`)
+  it('are none if it is right', () => assert.deepEqual(problemsOf({}), []))
+  it('are in the values file if it has the mistake', () => {
+    assert.deepEqual(problemsOf(valuesWith('[pods]', '[pod]')), ['shop/values.yaml:5 rbac/unknown-resource'])
+  })
+  it('are at the action that prints the value, also if the template is switched off', () => {
+    assert.deepEqual(problemsOf(valuesWith('5432', '99999')), ['shop/templates/policy.yaml:10 apiserver/invalid'])
+  })
+  it('are reported once if the text has them too', () => {
+    const text = SHOP['templates/rbac.yaml']?.replace('kind: Role, name', 'kind: Roll, name') ?? ''
+    assert.deepEqual(problemsOf({ 'templates/rbac.yaml': text }), ['shop/templates/rbac.yaml:14 apiserver/invalid'])
+  })
+})
+
+describe('A template that fails', () => {
+  const failing = valuesWith('false\nport: 5432', 'true')
+  it('is a gap with its line and reason', () => {
+    const { allowed, dependsOn } = ask('shop-jobs -> shop-db 5432', failing)
+    assert.equal(allowed, 'depends')
+    assert.match(dependsOn.join(), /templates\/policy\.yaml:10: .*port is required/)
+    assert.match(shopWith(failing).deployments()[0]?.gaps.join() ?? '', /port is required/)
+  })
+  it('does not matter to answers about other kinds', () => {
+    assert.equal(ask('get secrets -n eu --as system:serviceaccount:eu:shop', failing).allowed, false)
+  })
+})
+
+describe('Among several charts', () => {
+  const blog = {
+    'Chart.yaml': 'apiVersion: v2\nname: blog\nversion: 1.0.0\n',
+    'templates/all.yaml': `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: deny }
+spec: { podSelector: {} }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: {{ .Release.Name }} }
+`,
+  }
+  const workspace = openWorkspace([...inFolder('shop', SHOP), ...inFolder('blog', blog)])
+  const answerTo = (request: string) =>
+    workspace.explain(request).map(one => [one.verdict.split(/:| at/)[0], one.deployments])
+  it('only those are asked that have what the question names', () => {
+    assert.deepEqual(answerTo('eu/blue-shop-web -> eu/blue-shop-db 80'), [['Allowed', ['shop']]])
+    assert.deepEqual(answerTo('eu/shop-web -> eu/blog 80'), [['Denied', ['blog', 'shop']]])
+  })
+  it('each is a deployment', () => {
+    assert.deepEqual(
+      workspace.deployments().map(({ name, source }) => `${source} ${name}`),
+      ['chart shop', 'chart blog'],
+    )
+  })
+})
+
+it('A test of a chart is not installed', () => {
+  const hook = (name: string) => ({
+    'templates/hook.yaml': `apiVersion: v1\nkind: Pod\nmetadata: { name: a, annotations: { helm.sh/hook: ${name} } }\n`,
+  })
+  const count = (changed: Record<string, string>) => shopWith(changed).deployments()[0]?.objects ?? 0
+  assert.deepEqual([count(hook('test')), count(hook('pre-install'))], [count({}), count({}) + 1])
+})
