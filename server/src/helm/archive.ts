@@ -56,7 +56,7 @@ export const unpack = memoizeByObject(
         text: once(() => decode(bytes)),
         bytes,
       }))
-      return { files, size: tar.length }
+      return files.length > 0 ? { files, size: tar.length } : 'damaged'
     } catch {
       return 'damaged'
     }

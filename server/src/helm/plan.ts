@@ -45,7 +45,8 @@ export function planOf(chart: LoadedChart, release: Release): Plan {
         value: add(child, `${path}/charts/${child.name}`, isDict(inner) ? inner : new Map()),
       })
     }
-    const Values = Object.assign(own, { type: 'common.Values' })
+    // The values of a subchart are also an ordinary map in those of its parent.
+    const Values = Object.assign(own, { type: instance === root ? 'common.Values' : 'map[string]interface {}' })
     const scope = dictOf(
       { ...shared, Values, Subcharts, Chart: chartObjectOf(instance, instance === root), Files: filesObjectOf(chart) },
       'common.Values',

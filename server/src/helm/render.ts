@@ -1,7 +1,7 @@
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
-import { shorten } from '../base/wording.ts'
 import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
+import { shorten } from '../base/wording.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
 import { attempt, createBudget, RenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'

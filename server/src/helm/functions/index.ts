@@ -51,6 +51,11 @@ const printFiles = (encode: (text: string) => string) =>
     toYaml(new Map([...files.keys()].map(path => [baseName(path), { value: encode(textAt(files, path)) }]))),
   )
 
+const VALUES_METHODS: Functions = {
+  AsMap: define('d', values => new Map(values)),
+  YAML: define('d', values => `${toYaml(values).text}\n`),
+}
+
 /** By Go's type. The first argument is the receiver. */
 const METHODS: Readonly<Record<string, Functions>> = {
   'engine.files': {
@@ -68,10 +73,8 @@ const METHODS: Readonly<Record<string, Functions>> = {
     AsConfig: printFiles(text => text),
     AsSecrets: printFiles(encodeBase64),
   },
-  'common.Values': {
-    AsMap: define('d', values => new Map(values)),
-    YAML: define('d', values => `${toYaml(values).text}\n`),
-  },
+  'common.Values': VALUES_METHODS,
+  'map[string]interface {}': VALUES_METHODS,
   'common.VersionSet': { Has: define('ls', (versions, wanted) => versions.some(({ value }) => value === wanted)) },
   'common.KubeVersion': {
     GitVersion: define('d', version => textAt(version, 'Version')),

@@ -6,7 +6,9 @@ import { define, type Functions, isUnknown, known } from './signature.ts'
 /** int and int64 can be compared with each other, but not with float64. */
 function comparable(a: Value, b: Value): [Value, Value] {
   const [x, y] = [integerOf(a) ?? a, integerOf(b) ?? b]
-  return kindOf(x) === kindOf(y) ? [x, y] : fail(`incompatible types for comparison: ${typeOf(known(a))} and ${typeOf(known(b))}`)
+  return kindOf(x) === kindOf(y)
+    ? [x, y]
+    : fail(`incompatible types for comparison: ${typeOf(known(a))} and ${typeOf(known(b))}`)
 }
 
 function equals(a: Value, b: Value): boolean {
@@ -36,15 +38,25 @@ function sequence(args: readonly number[]): string {
     : steps(start, end + direction, args.length === 3 ? (args[1] ?? 0) : direction).join(' ')
 }
 
-const divisor = <T extends bigint | number>(value: T): T => (Number(value) === 0 ? fail('division by zero') : value)
+const divisor = (value: bigint): bigint => (value === 0n ? fail('division by zero') : value)
+
+const ONE = 10n ** 40n
+
+function toDecimal(value: number): bigint {
+  const [mantissa = '', exponent] = value.toExponential().split('e')
+  const shift = Number(exponent) - (mantissa.split('.')[1]?.length ?? 0)
+  const digits = BigInt(mantissa.replace('.', '')) * ONE
+  return shift < 0 ? digits / 10n ** BigInt(-shift) : digits * 10n ** BigInt(shift)
+}
 
 /** Sprig computes with decimals, so 0.1 + 0.2 is 0.3. */
-const decimal = (operate: (a: number, b: number) => number) =>
-  define('ff*', (first, others) => others.reduce((a, b) => operate(a, b), first))
+const decimal = (operate: (a: bigint, b: bigint) => bigint) =>
+  define('ff*', (first, others) => others.reduce((a, b) => Number(`${operate(toDecimal(a), toDecimal(b))}e-40`), first))
 
-const rounded = (value: number): number => {
-  const short = Number(value.toPrecision(15))
-  return Number.isInteger(value) || Math.abs(short - value) > Math.abs(value) * 2 ** -51 ? value : short
+/** Rounds to 16 decimal places. */
+function divide(a: bigint, b: bigint): bigint {
+  const doubled = (2n * 10n ** 16n * a) / divisor(b)
+  return (doubled - doubled / 2n) * 10n ** 24n
 }
 
 const extreme = (sign: bigint) =>
@@ -83,12 +95,12 @@ export const NUMBER_FUNCTIONS: Functions = {
   mod: define('nn', (a, b) => int64(a % divisor(b))),
   max: extreme(1n),
   min: extreme(-1n),
-  addf: decimal((a, b) => rounded(a + b)),
-  subf: decimal((a, b) => rounded(a - b)),
-  mulf: decimal((a, b) => rounded(a * b)),
-  divf: decimal((a, b) => Number(rounded(a / divisor(b)).toFixed(16))),
-  maxf: decimal(Math.max),
-  minf: decimal(Math.min),
+  addf: decimal((a, b) => a + b),
+  subf: decimal((a, b) => a - b),
+  mulf: decimal((a, b) => (a * b) / ONE),
+  divf: decimal(divide),
+  maxf: define('ff*', (first, others) => Math.max(first, ...others)),
+  minf: define('ff*', (first, others) => Math.min(first, ...others)),
   floor: define('f', Math.floor),
   ceil: define('f', Math.ceil),
   round: define('fi', (value, digits) => Math.round(value * 10 ** digits) / 10 ** digits),

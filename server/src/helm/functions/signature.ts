@@ -29,7 +29,9 @@ function toInteger(value: Value): bigint {
 }
 
 const wrongType = (expected: string, value: Value, name: string): never =>
-  fail(`wrong type for an argument of ${name}: expected ${expected}, got ${value === null ? 'nil' : typeOf(known(value))}`)
+  fail(
+    `wrong type for an argument of ${name}: expected ${expected}, got ${value === null ? 'nil' : typeOf(known(value))}`,
+  )
 
 /** The letters of a signature. */
 const PARAMETERS = {
