@@ -29,15 +29,21 @@ export const withoutConditions = (cluster: Cluster, snapshot: Snapshot): Uncondi
 
 const createRemover = ({ policies, manifests }: Cluster) =>
   memoizeByObject(({ files }: Snapshot): Unconditional | undefined => {
-    const branches = new Set<string>()
-    const isTaken = (branch: Branch) => branch.length === 0 || !branches.add(branch.join())
-    const restOf = (object: KubernetesObject) => {
+    const partOf = (object: KubernetesObject, isTaken: (branch: Branch) => boolean) => {
       const file = object.rendered ? undefined : files.get(object.uri)
       const before = (file && branchesBefore(file).get(object.outer)) ?? []
-      return object.document.template ? takenPart(object, isTaken, before) : isTaken(before) && object
+      if (object.document.template) return takenPart(object, isTaken, before)
+      return isTaken(before) ? object : undefined
     }
-    const all = policies.map(({ object, analyzer }) => ({ object, analyzer, rest: restOf(object) }))
+    const branches = new Set<string>()
+    for (const { object } of policies)
+      partOf(object, branch => branch.length === 0 || Boolean(branches.add(branch.join())))
     if (branches.size === 0) return undefined
+    const all = policies.map(({ object, analyzer }) => ({
+      object,
+      analyzer,
+      rest: partOf(object, ({ length }) => length === 0),
+    }))
     return {
       cluster: createCluster(
         all.flatMap(({ rest, analyzer }) => (rest ? { object: rest, analyzer } : [])),
