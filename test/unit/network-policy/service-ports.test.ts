@@ -17,7 +17,7 @@ const ROWS: [what: string, objects: string[], verdict: RegExp][] = [
     /^Allowed if the/,
   ],
   ['no workload', [SERVICE], /^Allowed if the targetPort of shop\/web is 8080: /],
-  ['no Service', [], /^Allowed if the targetPort of shop\/web is 8080: /],
+  ['no Service', [], /^Service shop\/web is not in these files\. Allowed if the targetPort of shop\/web is 8080: /],
 ]
 for (const [what, objects, verdict] of ROWS) {
   test(`the port of a Service, with ${what}`, () => {
