@@ -70,8 +70,8 @@ test('pages without rows say so', () => {
   assert.match(holdersPage('', whoMay([], 'get pods'), 'n'), /No one, according to these files/)
 })
 
-test('pages say that their answer depends on the namespace', () => {
-  const condition = /<li>Depends on the namespace that these files are applied to\.<\/li>/
+test('pages say which namespace they assume', () => {
+  const condition = /<li>Assumes: namespace shop<\/li>/
   const open = { uri: ROLES.uri, text: ROLES.text.replaceAll(', namespace: shop', '') }
   assert.match(holdersPage('', whoMay([open], 'get pods web-0 -n shop'), 'n'), condition)
   assert.doesNotMatch(holdersPage('', whoMay([ROLES], 'get pods web-0 -n shop'), 'n'), condition)

@@ -121,6 +121,8 @@ describe('Who may do something', () => {
       byDefault: [],
       dependsOn: [],
       deployments: [],
+      assumptions: [],
+      notes: [],
       problem: { message: 'This is not a request to the API server.', offset: 0 },
     })
   })
@@ -144,9 +146,15 @@ subjects: [{kind: ServiceAccount, name: server}]
 
   it('allow what follows if they are applied to the namespace in the question', () => {
     const can = permissions(files, { user: server })
-    assert.deepEqual([can.dependsOn, can.permissions.map(({ via }) => via)], [APPLIED, ['RoleBinding cd/server']])
+    assert.deepEqual(
+      [can.dependsOn, can.assumptions, can.permissions.map(({ via }) => via)],
+      [[], ['namespace cd'], ['RoleBinding cd/server']],
+    )
     const who = whoMay(files, request)
-    assert.deepEqual([who.dependsOn, who.holders.map(({ namespace }) => namespace)], [APPLIED, ['cd']])
+    assert.deepEqual(
+      [who.dependsOn, who.assumptions, who.holders.map(({ namespace }) => namespace)],
+      [[], ['namespace cd'], ['cd']],
+    )
   })
 
   it('have definite answers if their namespace is known or does not matter', () => {

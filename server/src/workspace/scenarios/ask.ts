@@ -127,7 +127,8 @@ function* conditionsOf<T>(asking: Asking<T>, asked: readonly Selection[], answer
   const { snapshot, question, storedFor, ask } = asking
   const restOf = (selection: Selection) => withoutConditions(storedFor(selection).accepted, snapshot)
   const rests = asked.flatMap(one => restOf(one) ?? [])
-  if (rests.length === 0) return []
+  // The answer about a mount has its own words for a template.
+  if (rests.length === 0 || question.analyzer.id === 'csi-driver') return []
   const { value } = yield* ask(asked, one => restOf(one)?.cluster ?? storedFor(one).accepted)
   // One condition can add a policy that isolates a pod, and another one the rule that allows the connection.
   const isMixed = ({ branches, changed }: (typeof rests)[number]) =>
