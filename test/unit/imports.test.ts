@@ -23,7 +23,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   workspace: 'api base yaml helm kubernetes objects cluster request analyzers',
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
   output: 'api base objects analyzers @dagrejs',
-  node: 'api base yaml kubernetes objects request analyzers rules config workspace features node:',
+  node: 'api base yaml helm kubernetes objects request analyzers rules config workspace features node:',
   cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node:',
   lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver',
   generated: 'ajv',

@@ -1,14 +1,10 @@
-import { resolve } from 'node:path'
 import type { CheckOptions, Preset, Problem, Severity } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
-import { INPUT_LIMITS } from '../base/limits.ts'
 import { listOr } from '../base/wording.ts'
 import { checkSnapshot } from '../features/check/diagnostics.ts'
 import { isCause } from '../features/fix/fix-rounds.ts'
 import { fixTexts } from '../features/fix/fix-texts.ts'
 import { formatMinor, NEWEST } from '../kubernetes/version.ts'
-import { decodeText } from '../node/files/decode.ts'
-import { readFile } from '../node/files/read-file.ts'
 import { PRESETS } from '../rules/presets.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { hasSupportedObjects } from '../workspace/supported-objects.ts'
@@ -154,9 +150,8 @@ interface GroupResult {
   rejected: string[]
 }
 
-/** Nothing is reported about the kustomizations that were only read because they are around the files. */
-const checkIn = (snapshot: Snapshot, { around }: FileGroup, options: CheckOptions): Problem[] =>
-  checkSnapshot(snapshot, options).filter(({ uri }) => !around.some(one => one.uri === uri))
+const checkIn = (snapshot: Snapshot, { unchecked }: FileGroup, options: CheckOptions): Problem[] =>
+  checkSnapshot(snapshot, options, file => !unchecked.has(file))
 
 const checkTexts = (files: readonly SourceText[], group: FileGroup, options: CheckOptions): Problem[] =>
   checkIn(snapshotOf([{ ...group, files }], options), group, options)
@@ -226,7 +221,7 @@ function writeLeft(problems: readonly Problem[], unsafe: boolean, terminal: Term
 }
 
 function toReport(
-  { groups, ignored, unread, toSources }: FilesToCheck,
+  { groups, ignored, unread }: FilesToCheck,
   results: GroupResult[],
   given: CheckOptions,
   terminal: Terminal,
@@ -235,12 +230,12 @@ function toReport(
   const configs = groups.flatMap(({ config }) => (config ? [config] : []))
   const texts = results.flatMap(result => result.texts)
   const versions = groups.map(group => optionsOf(group, given).kubernetesVersion ?? formatMinor(NEWEST))
-  const found = toSources(results.flatMap(result => result.problems))
+  const found = results.flatMap(result => result.problems)
   const problems = [...configs.flatMap(config => config.problems), ...found]
-  const known = new Set(texts.map(({ uri }) => uri))
-  const led = [...new Set(found.map(({ uri }) => uri))]
-    .filter(uri => !known.has(uri))
-    .map(uri => ({ uri, text: decodeText(readFile(resolve(terminal.cwd, uri), INPUT_LIMITS.foundFileBytes)).text }))
+  const withProblems = new Set(found.map(({ uri }) => uri))
+  const led = groups
+    .flatMap(({ around }) => around.filter(({ uri }) => withProblems.has(uri)))
+    .map(file => ({ uri: file.uri, text: file.text() }))
   return {
     kubernetesVersion: [...new Set(versions)].join(', ') || (given.kubernetesVersion ?? formatMinor(NEWEST)),
     problems,

@@ -1,5 +1,5 @@
-import { realpathSync } from 'node:fs'
-import { dirname, relative } from 'node:path'
+import { dirname, relative, resolve } from 'node:path'
+import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import type { Deployment } from '../config/deployments.ts'
@@ -9,7 +9,6 @@ import { inFolder } from '../node/deployments/paths.ts'
 import { render } from '../node/deployments/render.ts'
 import { deploymentTitle, renderedText } from '../node/deployments/rendering.ts'
 import { RenderError } from '../node/deployments/run-tool.ts'
-import { createSourceMap, type SourceMap } from '../node/deployments/source-map.ts'
 import { configurationFinder, withSlashes } from '../node/files/configuration.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
@@ -78,6 +77,17 @@ export interface DeploymentSource {
   deployment: Deployment
 }
 
+/** The deployments that the options define. Their paths start at the current folder, like the names of the files. */
+export function definitionsOf(given: DeploymentValues, cwd: string): DeploymentDefinition[] {
+  const { kustomize = [], helm, values, set, release, external } = given
+  const place = (path: string) => withSlashes(relative(cwd, resolve(cwd, path)))
+  if (external) return []
+  return [
+    ...kustomize.map(folder => ({ kustomize: place(folder) })),
+    ...(helm === undefined ? [] : [{ helm: place(helm), values: values?.map(place), set, release }]),
+  ]
+}
+
 export function deploymentSources({
   kustomize = [],
   helm,
@@ -93,21 +103,18 @@ export function deploymentSources({
       path,
       deployment: { kustomize: path },
     })),
-    ...(helm === undefined ? [] : [{ option: `--helm ${helm}`, path: helm, deployment: { ...values, helm } }]),
+    ...(helm === undefined || !external
+      ? []
+      : [{ option: `--helm ${helm}`, path: helm, deployment: { ...values, helm } }]),
     ...(context === undefined ? [] : [{ option: `--context ${context}`, path: '.', deployment: { context } }]),
   ]
-}
-
-export interface RenderedFile {
-  file: TextFile & Pick<SourceFile, 'lacks'>
-  toSources: SourceMap
 }
 
 export async function renderSource(
   { option, deployment }: DeploymentSource,
   { namespace, kubernetesVersion = '' }: CheckOptions,
   { cwd, fail }: Terminal,
-): Promise<RenderedFile> {
+): Promise<TextFile & Pick<SourceFile, 'lacks'>> {
   if (deployment.helm !== undefined && namespace === undefined)
     throw new CommandError('--helm needs --namespace NS, because templates can use it.')
   const version = formatMinor(parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
@@ -117,11 +124,7 @@ export async function renderSource(
     for (const problem of rendering.unread ?? [])
       fail(`${option}: some objects could not be read, so questions that need them have no answer.`, problem)
     const source = { uri: deploymentTitle(deployment), text: renderedText(rendering) }
-    const uriOf = (file: string) => withSlashes(relative(realpathSync(cwd), file))
-    return {
-      file: { ...source, path: undefined, byteOrderMark: false, writable: false, lacks: rendering.lacks },
-      toSources: createSourceMap(source, rendering, uriOf),
-    }
+    return { ...source, path: undefined, byteOrderMark: false, writable: false, lacks: rendering.lacks }
   } catch (error) {
     if (error instanceof RenderError) throw new CommandError(`${option}: ${error.message}`, error.details)
     throw error

@@ -153,13 +153,12 @@ async function createAnswers(
   options: ExplainOptions,
   terminal: Terminal,
 ): Promise<RequestContext & { answer(request: Request): Explanation[] }> {
-  const { groups, toSources } = await readFilesToCheck(paths, terminal, deployment, options)
+  const { groups } = await readFilesToCheck(paths, terminal, deployment, options)
   reportMissingBases(groups, terminal)
   const settings = groups.map(group => optionsOf(group, options))
   const snapshots = groups.map((group, i) => snapshotOf([group], settings[i] ?? {}))
   return {
-    answer: request =>
-      toSources(snapshots.flatMap((snapshot, i) => runSync(explainRequest(request, snapshot, settings[i])))),
+    answer: request => snapshots.flatMap((snapshot, i) => runSync(explainRequest(request, snapshot, settings[i]))),
     files: requestFilesOf(snapshots.length === 1 && snapshots[0] ? snapshots[0] : snapshotOf(groups, options)),
     namespace: settings[0]?.namespace,
   }

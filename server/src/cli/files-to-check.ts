@@ -1,31 +1,33 @@
-import { posix, relative, resolve } from 'node:path'
+import { resolve } from 'node:path'
+import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
-import { INPUT_LIMITS } from '../base/limits.ts'
+import { groupBy } from '../base/group-by.ts'
 import { limitToNewest } from '../kubernetes/version.ts'
-import type { SourceMap } from '../node/deployments/source-map.ts'
-import { type ConfigFile, configurationFinder, withSlashes } from '../node/files/configuration.ts'
-import { decodeText } from '../node/files/decode.ts'
-import { readFile } from '../node/files/read-file.ts'
-import { KUSTOMIZATION_FILES } from '../workspace/kustomize/kustomization.ts'
+import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
+import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
+import { isManifest } from '../node/files/read-file.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
-import { fileOfText } from '../workspace/source-file.ts'
-import { type DeploymentValues, deploymentSources, renderSource } from './deployment.ts'
-import { findFiles } from './files.ts'
-import { kustomizationFiles } from './kustomization-files.ts'
+import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { type DeploymentValues, definitionsOf, deploymentSources, renderSource } from './deployment.ts'
+import { deploymentFiles } from './deployment-files.ts'
+import { findFiles, type InputFile } from './files.ts'
+import { chartsAround, kustomizationsAround } from './files-around.ts'
 import { noteNewerVersions } from './options.ts'
 import type { Terminal } from './terminal.ts'
-import { readFiles, type TextFile } from './text-file.ts'
-import { typeAt } from './walk.ts'
+import { readFiles, reportUnread, type TextFile } from './text-file.ts'
 
 /** Files with the same configuration, which are checked together. */
 export interface FileGroup {
   config: ConfigFile | undefined
   files: TextFile[]
-  /** The kustomizations of files that are named one by one. Nothing is reported about them. */
-  around: SourceText[]
-  /** The kustomizations that options name. They replace the search. */
-  overlays: readonly string[] | undefined
+  /** What charts and kustomizations need in addition. These files are not counted, and never fixed. */
+  around: readonly SourceFile[]
+  /** Those of them that nothing is reported about. */
+  unchecked: ReadonlySet<SourceFile>
+  /** They replace the search. */
+  definitions: readonly DeploymentDefinition[] | undefined
 }
 
 export interface FilesToCheck {
@@ -34,8 +36,6 @@ export interface FilesToCheck {
   ignored: number
   /** The number of files that were not read. Each was reported. */
   unread: number
-  /** For answers about rendered manifests. */
-  toSources: SourceMap
 }
 
 /** Reads all readable files that the command line names, and what it asks to render for these options. */
@@ -45,63 +45,67 @@ export async function readFilesToCheck(
   deployment: DeploymentValues = {},
   given: CheckOptions = {},
 ): Promise<FilesToCheck> {
+  const { cwd } = terminal
   const sources = deploymentSources(deployment)
-  const configOf = configurationFinder(terminal.cwd, terminal.fail)
-  const groups = new Map<ConfigFile | undefined, TextFile[]>()
-  const overlays = deployment.external
-    ? undefined
-    : deployment.kustomize?.map(folder => withSlashes(relative(terminal.cwd, resolve(terminal.cwd, folder))))
-  const found = findFiles([...words, ...kustomizationFiles(overlays ?? [], terminal.cwd)], terminal.cwd)
+  const configOf = configurationFinder(cwd, terminal.fail)
+  const reader = createChartReader(cwd, (uri, error) => reportUnread(uri, error, terminal))
+  const named = definitionsOf(deployment, cwd).map(one => ({ definition: one, ...deploymentFiles(one, reader, cwd) }))
+  const found = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], cwd)
   const wanted = found.filter(file => !configOf(file)?.ignores(file))
   const read = await readFiles(wanted, terminal)
-  const add = (config: ConfigFile | undefined, file: TextFile): void => {
-    const group = groups.get(config)
-    if (group) group.push(file)
-    else groups.set(config, [file])
-  }
-  const ways: SourceMap[] = []
+  const groups = groupBy(read, configOf)
   for (const source of sources) {
-    const config = configOf({ path: resolve(terminal.cwd, source.path, 'rendered') })
-    const rendered = await renderSource(source, optionsOf({ config }, given), terminal)
-    add(config, rendered.file)
-    ways.push(rendered.toSources)
+    const config = configOf({ path: resolve(cwd, source.path, 'rendered') })
+    const file = await renderSource(source, optionsOf({ config }, given), terminal)
+    groups.set(config, [file, ...(groups.get(config) ?? [])])
   }
-  for (const file of read) add(configOf(file), file)
-  const list = Array.from(groups, ([config, files]) => ({
-    config,
-    files,
-    overlays,
-    around: overlays
-      ? []
-      : kustomizationsAround(
-          files.flatMap(({ uri, path }) => (path === undefined ? [] : [uri])),
-          terminal.cwd,
-        ),
-  }))
+  const inputs = groupBy(wanted, configOf)
+  const list = Array.from(groups, ([config, files]): FileGroup => {
+    if (named.length === 0) return { config, files, ...aroundOf(files, inputs.get(config) ?? [], reader, cwd) }
+    const around = missingIn(
+      files,
+      named.flatMap(({ others }) => others),
+    )
+    const values = new Set(named.flatMap(({ definition }) => definition.values ?? []))
+    const borrowed = new Set(named.flatMap(({ borrowed }) => borrowed))
+    const unchecked = around.filter(file => !values.has(file.uri) && (borrowed.has(file) || !isOtherTemplate(file)))
+    return { config, files, around, unchecked: new Set(unchecked), definitions: named.map(one => one.definition) }
+  })
   noteNewerVersions(
     list.map(({ config }) => given.kubernetesVersion ?? config?.config.kubernetesVersion),
     terminal,
   )
-  return {
-    groups: list,
-    ignored: found.length - wanted.length,
-    unread: wanted.length - read.length,
-    toSources: answer => ways.reduce((led, toSources) => toSources(led), answer),
-  }
+  return { groups: list, ignored: found.length - wanted.length, unread: wanted.length - read.length }
 }
 
-/** The files of one or more groups, with the kustomizations around them. */
-export const snapshotOf = (
+/** A template can have any extension. Manifests that are not among the files are ignored or too large. */
+const isOtherTemplate = ({ path }: SourceFile): boolean => /(?:^|\/)templates\//.test(path) && !isManifest(path)
+
+function missingIn(files: readonly { uri: string }[], needed: readonly SourceFile[]): SourceFile[] {
+  const known = new Set(files.map(({ uri }) => pathOf(uri)))
+  return needed.filter(({ path }) => !known.has(path) && known.add(path))
+}
+
+function aroundOf(files: readonly TextFile[], inputs: readonly InputFile[], reader: ChartReader, cwd: string) {
+  const uris = files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
+  const charts = chartsAround(inputs, reader, cwd)
+  const around = missingIn(files, [...kustomizationsAround(uris, cwd), ...charts.all])
+  const checked = new Set(charts.inPath.filter(isOtherTemplate))
+  return { around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
+}
+
+/** The files of one or more groups, with those around them. */
+export function snapshotOf(
   groups: readonly (Omit<FileGroup, 'files'> & { files: readonly SourceText[] })[],
   options: CheckOptions,
-): Snapshot =>
-  createSnapshot(
-    groups.flatMap(({ files, around }) => [...files, ...around]).map(file => fileOfText(file, options)),
-    {
-      ...options,
-      deployments: groups[0]?.overlays?.map(kustomize => ({ kustomize })),
-    },
+): Snapshot {
+  const files = groups.flatMap(group => group.files).map(file => fileOfText(file, options))
+  const around = missingIn(
+    files,
+    groups.flatMap(group => group.around),
   )
+  return createSnapshot([...files, ...around], { ...options, deployments: groups[0]?.definitions })
+}
 
 /** Command-line options override the configuration; presets and feature gates are merged one by one. */
 export function optionsOf({ config }: Pick<FileGroup, 'config'>, given: CheckOptions): CheckOptions {
@@ -117,32 +121,4 @@ export function optionsOf({ config }: Pick<FileGroup, 'config'>, given: CheckOpt
       bucketPermission: { ...bucketPermission, ...given.bucketPermission },
     }),
   }
-}
-
-/**
- * The kustomizations in the folders of the files and above them, up to the current folder. Without them, a patch that is
- * checked alone looks like an object with missing fields.
- */
-function kustomizationsAround(uris: readonly string[], cwd: string): SourceText[] {
-  const known = new Set(uris)
-  const folders = new Set(uris.flatMap(foldersAbove))
-  return [...folders]
-    .flatMap(folder => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)))
-    .filter(uri => !known.has(uri))
-    .flatMap(uri => {
-      try {
-        const path = resolve(cwd, uri)
-        return typeAt(path) === 'file'
-          ? [{ uri, text: decodeText(readFile(path, INPUT_LIMITS.foundFileBytes)).text }]
-          : []
-      } catch {
-        return []
-      }
-    })
-}
-
-function foldersAbove(uri: string): string[] {
-  const folder = posix.dirname(uri)
-  const isTop = folder === '.' || folder === '/' || posix.basename(folder) === '..'
-  return isTop || posix.isAbsolute(uri) ? [folder] : [folder, ...foldersAbove(folder)]
 }

@@ -3,8 +3,8 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isDamaged, isManifest } from '../node/files/read-file.ts'
+import { type FoundFile, filesBelow, typeAt } from '../node/files/walk.ts'
 import { CommandError } from './command.ts'
-import { type FoundFile, filesBelow, typeAt } from './walk.ts'
 
 /** An input: a file, or an open descriptor such as standard input. */
 export type InputFile = {

@@ -72,13 +72,13 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     throw new CommandError(`permissions needs either --as USER or a request in quotes, such as 'get secrets'.`)
   }
   const given = { namespace: namespaceOption(values.namespace) }
-  const { groups, toSources } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given)
+  const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given)
   reportMissingBases(groups, terminal)
   const options = groups[0] ? optionsOf(groups[0], given) : given
   const snapshot = snapshotOf(groups, options)
   if (request !== undefined) return tellHolders(request, snapshot, options, format, terminal)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
-  const found = toSources(runSync(listPermissions(who, snapshot, options)))
+  const found = runSync(listPermissions(who, snapshot, options))
   await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : permissionsText(found, terminal), format)
   return found.permissions.length > 0 ? 0 : 1
 }

@@ -80,12 +80,12 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     featureGates: gatesOption(values['feature-gates']),
     namespace: namespaceOption(values.namespace),
   }
-  const { groups, toSources } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options)
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options)
   reportMissingBases(groups, terminal)
   const settings = groups[0] ? optionsOf(groups[0], options) : options
   const snapshot = snapshotOf(groups, settings)
   const mostConnections = format === 'json' ? undefined : READABLE
-  const found = toSources(runSync(listConnections(snapshot, { ...settings, workload, mostConnections })))
+  const found = runSync(listConnections(snapshot, { ...settings, workload, mostConnections }))
   if (workload !== undefined) rejectAmbiguous(found, workload)
   if (found.inScope === 0) {
     if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload)

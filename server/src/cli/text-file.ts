@@ -5,10 +5,10 @@ import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/dec
 import { readFile, readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { replaceFile } from '../node/files/replace-file.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
+import { OutsideError } from '../node/files/walk.ts'
 import { createManifestRoom } from '../workspace/manifest-room.ts'
 import type { InputFile } from './files.ts'
 import type { Terminal } from './terminal.ts'
-import { OutsideError } from './walk.ts'
 
 /** A text, with what is needed to write it back to its file in the same encoding. */
 export interface TextFile extends DecodedText {
@@ -49,6 +49,10 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   }
   return read
 }
+
+/** A file that only a chart reads is no reason to fail. */
+export const reportUnread = (uri: string, error: unknown, { err }: Terminal): void =>
+  err(`whichrule: ${uri} was left out of its chart: ${systemReason(error)}.`)
 
 function describeSkipped([first, ...others]: readonly string[], reason: string): string {
   const rest = others.length > DISPLAY_LIMITS.items ? ` and ${others.length - DISPLAY_LIMITS.items} more` : ''

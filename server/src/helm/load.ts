@@ -76,12 +76,12 @@ function loadArchive(loader: Loader, archive: ChartFile, context: Context): Load
   return loadFiles(loader, archive.path, content.files, context)
 }
 
-/** undefined if it leaves the repository. */
+/** undefined for an absolute path, which means something else on each computer. */
 function resolve(folder: string, path: string): string | undefined {
-  const parts = folder.split('/').filter(Boolean)
+  const parts = folder === '' ? [] : folder.split('/')
   for (const part of path.split('/')) {
-    if (part === '..' && parts.pop() === undefined) return undefined
-    if (part !== '..' && part !== '.' && part !== '') parts.push(part)
+    if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop()
+    else if (part !== '.' && part !== '') parts.push(part)
   }
   return path.startsWith('/') ? undefined : parts.join('/')
 }

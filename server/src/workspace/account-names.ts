@@ -47,7 +47,9 @@ function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
   const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
   const likely = charts().filter(one => one.isNamed || charts().length === 1 || isSpelled(one))
   const choice = choiceOf({})
-  const releases = yield* mapTask(likely, one => (isSpelled(one) ? releaseFor(one, [subject], choice) : one.deploy(choice)))
+  const releases = yield* mapTask(likely, one =>
+    isSpelled(one) ? releaseFor(one, [subject], choice) : one.deploy(choice),
+  )
   // The namespace of a release is up to the question, unless the user has set it.
   return releases.flatMap((release, i) =>
     accountsIn([release]).map(one =>

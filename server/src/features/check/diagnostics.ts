@@ -34,11 +34,11 @@ import { suppressed } from './suppressed.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
 
-/** All problems of a snapshot, in the order of its files. */
-export function checkSnapshot(all: Snapshot, given: CheckOptions = {}): Problem[] {
+/** The problems of all files of a snapshot, or of some, in their order. */
+export function checkSnapshot(all: Snapshot, given: CheckOptions = {}, isChecked = (_: SourceFile) => true): Problem[] {
   const snapshot = snapshotFor(all, given)
   const options = keepValidOptions(given)
-  const files = [...snapshot.files.values()]
+  const files = [...snapshot.files.values()].filter(isChecked)
   const settings = { ...options, snapshot, findOld: createBaseline(options.baseline) }
   return [
     ...files

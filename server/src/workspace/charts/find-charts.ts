@@ -24,6 +24,13 @@ const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
 /** The start of the paths in a folder. */
 export const prefixOf = (folder: string): string => (folder === '' ? '' : `${folder}/`)
 
+/** The folders in which a Chart.yaml would make this file part of a chart or of its subcharts. */
+export const chartFoldersAround = (path: string): string[] =>
+  [...new Set(['', ...withFolders(path)])].filter(folder => {
+    const inner = path.slice(prefixOf(folder).length)
+    return OF_CHART.test(inner.replace(/^(?:charts\/[^/]+\/)+/, ''))
+  })
+
 export function findCharts(files: ReadonlyMap<string, SourceFile>, reuse: Reuse): Charts {
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
   const folders = new Set(chartFiles.map(({ path }) => pathOf(path, '..')))
@@ -33,7 +40,7 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, reuse: Reuse)
     at: path => files.get(path),
     below: memoize(folder => {
       const prefix = prefixOf(folder)
-      return all().filter(({ path }) => path.startsWith(prefix))
+      return all().filter(({ path }) => path.startsWith(prefix) && !path.startsWith('../', prefix.length))
     }),
     charts: () => chartFiles,
   }

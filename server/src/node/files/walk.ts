@@ -1,5 +1,6 @@
 import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs'
 import { isAbsolute, join, relative, sep } from 'node:path'
+import { once } from '../../base/memoize.ts'
 
 const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['.git', 'node_modules'])
 
@@ -19,31 +20,31 @@ export class OutsideError extends Error {
 }
 
 /**
- * All files in a folder and its subfolders, sorted by name, except in .git and node_modules. Follows links within the folder,
+ * All files in a folder and its subfolders, sorted by name, except in .git and node_modules. Follows links within `boundary`,
  * and enters each folder once.
  */
-export function filesBelow(top: string): FoundFile[] {
+export function filesBelow(top: string, boundary = top): FoundFile[] {
   const entered = new Set<string>()
+  const root = once(() => realpathSync(boundary))
   const below = (folder: string): FoundFile[] => {
     try {
       const real = realpathSync(folder)
       if (entered.has(real)) return []
-      const [root = real] = entered
-      requireWithin(root, real)
+      requireWithin(root(), real)
       entered.add(real)
       const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))
-      return entries.flatMap(entry => at(entry, join(folder, entry.name), root))
+      return entries.flatMap(entry => at(entry, join(folder, entry.name)))
     } catch (problem) {
       return [{ path: folder, isFile: false, problem }]
     }
   }
-  const at = (entry: Dirent, path: string, root: string): FoundFile[] => {
+  const at = (entry: Dirent, path: string): FoundFile[] => {
     const type = typeOf(entry, path)
     if (typeof type === 'object') return [{ path, isFile: false, ...type }]
     if (type === 'folder') return SKIPPED_FOLDERS.has(entry.name) ? [] : below(path)
     if (type !== 'file') return []
     try {
-      if (!entry.isFile()) requireWithin(root, realpathSync(path))
+      if (!entry.isFile()) requireWithin(root(), realpathSync(path))
       return [{ path, isFile: true }]
     } catch (problem) {
       return [{ path, isFile: true, problem }]
@@ -55,6 +56,16 @@ export function filesBelow(top: string): FoundFile[] {
 function requireWithin(folder: string, path: string): void {
   const way = relative(folder, path)
   if (way.split(sep)[0] === '..' || isAbsolute(way)) throw new OutsideError()
+}
+
+/** Whether there is a regular file, and no link leads it out of the folder. */
+export function isFileIn(folder: string, path: string): boolean {
+  try {
+    requireWithin(realpathSync(folder), realpathSync(path))
+    return typeAt(path) === 'file'
+  } catch {
+    return false
+  }
 }
 
 type FileType = 'file' | 'folder' | 'other'
