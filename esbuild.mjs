@@ -8,7 +8,23 @@ execFileSync(process.execPath, ['--import', 'tsx', 'scripts/compile-schemas.ts']
 
 for (const folder of ['server/dist', 'server/.cache']) rmSync(folder, { recursive: true, force: true })
 
+/** These packages fill tables when they load, which takes 10 ms. They load when a chart first uses their export. */
+const LAZY_EXPORTS = { re2js: 'RE2JS', 'fflate/browser': 'Gunzip' }
+const loadLater = {
+  name: 'load-later',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^(re2js|fflate\/browser)$/ }, ({ path, namespace }) =>
+      namespace === 'later' ? undefined : { path, namespace: 'later' },
+    )
+    onLoad({ filter: /./, namespace: 'later' }, ({ path }) => ({
+      contents: `module.exports = { get ${LAZY_EXPORTS[path]}() { return require('${path}').${LAZY_EXPORTS[path]} } }`,
+      resolveDir: '.',
+    }))
+  },
+}
+
 const common = {
+  plugins: [loadLater],
   bundle: true,
   format: 'esm',
   target: 'es2022',

@@ -10,11 +10,11 @@ export const INPUT_LIMITS = {
   /** The levels of kustomizations that take in each other. */
   kustomizationDepth: 50,
   /**
-   * One rendering of a Helm chart. A step is an action, an item or 16 characters, and all of them take about a second. `depth`
+   * One rendering of a Helm chart. A step is an action, an item or 16 characters, and all of them take a few seconds. `depth`
    * is that of templates that include each other, and `archiveBytes` is the size after unpacking.
    */
   chart: {
-    steps: 10_000_000,
+    steps: 5_000_000,
     depth: 200,
     outputLength: 20_000_000,
     subcharts: 500,

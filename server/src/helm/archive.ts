@@ -1,5 +1,6 @@
 /** Reads a packaged chart. */
-import { Gunzip } from 'fflate'
+// The build for Node loads worker_threads, which a browser's Worker does not have.
+import { Gunzip } from 'fflate/browser'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
 import type { ChartFile } from './types.ts'

@@ -1,9 +1,10 @@
 /** Prints values like Go's fmt and encoding/json. */
+import { once } from '../base/memoize.ts'
 import { formatShortest } from '../yaml/key.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../yaml/placeholder.ts'
 import { fail, spend, spendCharacters, unsupported } from './failure.ts'
 import { ESCAPES } from './template/scan.ts'
-import { integerOf, isBytes, isDict, isList, listOf, NIL_LIST, sortedEntries, typeOf, type Value } from './value.ts'
+import { integerOf, isBytes, isDict, isList, NIL_LIST, sortedEntries, typeOf, type Value } from './value.ts'
 
 export function formatFloat(value: number): string {
   if (Number.isFinite(value)) return formatShortest(value.toExponential())
@@ -31,7 +32,8 @@ export function formatValue(value: Value): string {
   if (typeof value === 'string') return value
   if (typeof value === 'number') return formatFloat(value)
   if (isList(value) || isDict(value)) return formatNested(value, formatValue)
-  if (isBytes(value)) return formatValue(listOf(Array.from(new TextEncoder().encode(value.read()), BigInt)))
+  // Go prints each byte as a number, which only happens by mistake.
+  if (isBytes(value)) return PLACEHOLDER
   return value === null ? '<nil>' : String(integerOf(value) ?? value)
 }
 
@@ -40,13 +42,22 @@ export const toText = (value: Value): string => (isBytes(value) ? value.read() :
 
 export const hex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0')
 
+/** As literals, classes of Unicode would delay each start by milliseconds. */
+const [letter, printable] = [unicodeClass('L'), unicodeClass('LMNPS')]
+
+function unicodeClass(categories: string): () => RegExp {
+  return once(() => new RegExp(`[${categories.replace(/./g, '\\p{$&}')}]`, 'u'))
+}
+
+export const isLetter = (char: string): boolean => (char > '~' ? letter() : /[a-z]/i).test(char)
+
 /** strconv.Quote */
 export function quote(text: string): string {
-  const escaped = text.replace(/["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu, char => {
-    if (char === PLACEHOLDER) return char
-    const letter = ESCAPES.letters[ESCAPES.characters.indexOf(char)]
+  const escaped = text.replace(/["\\]|[^ -~]/gu, char => {
+    if (char === PLACEHOLDER || (char > '~' && printable().test(char))) return char
+    const short = ESCAPES.letters[ESCAPES.characters.indexOf(char)]
     const code = char.codePointAt(0) ?? 0
-    return `\\${letter ?? (code < 0x80 ? `x${hex(code, 2)}` : code < 0x10000 ? `u${hex(code, 4)}` : `U${hex(code, 8)}`)}`
+    return `\\${short ?? (code < 0x80 ? `x${hex(code, 2)}` : code < 0x10000 ? `u${hex(code, 4)}` : `U${hex(code, 8)}`)}`
   })
   return `"${escaped}"`
 }

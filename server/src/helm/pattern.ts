@@ -26,7 +26,9 @@ export interface Match {
 export function* matchesOf(pattern: string, text: string): Generator<Match, undefined> {
   const compiled = compile(pattern)
   if (compiled instanceof Error) fail(compiled.message)
-  spendCharacters(compiled.programSize() * (16 + text.length))
+  spendCharacters(compiled.programSize() * (64 + text.length))
+  // With "a*b|a", each search reads the rest of the text.
+  const canReadAhead = /[*+}]./s.test(pattern)
   const matcher = compiled.matcher(text)
   const group = (name: string): string => {
     const index: unknown = /^\d+$/.test(name) ? Number(name) : compiled.namedGroups()[name]
@@ -34,8 +36,7 @@ export function* matchesOf(pattern: string, text: string): Generator<Match, unde
   }
   for (let last = -1; matcher.find(); last = matcher.end()) {
     const [start, end] = [matcher.start(), matcher.end()]
-    // Each search can read the rest of the text.
-    spend(4 + (text.length - end) / 32)
+    spend(4 + (canReadAhead ? (text.length - end) / 8 : 0))
     if (end > start || start !== last) yield { start, end, group }
   }
 }

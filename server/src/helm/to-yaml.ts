@@ -6,11 +6,9 @@ import { resolvePlain } from '../yaml/resolve.ts'
 import { resolveTagged } from '../yaml/resolve-tag.ts'
 import type { Span } from '../yaml/tree.ts'
 import { spendCharacters, unsupported } from './failure.ts'
-import { formatFloat, hex, toJson } from './format.ts'
+import { formatFloat, hex, isLetter, toJson } from './format.ts'
 import { joinPieces, NOWHERE, type Piece, type Traced } from './trace.ts'
 import { type Item, isDict, isList, isTrue, type Value } from './value.ts'
-
-const LETTER = /\p{L}/u
 
 /** Numbers in keys are compared by their value, and letters come after other characters. */
 function compareKeys(a: string, b: string): number {
@@ -19,7 +17,7 @@ function compareKeys(a: string, b: string): number {
   const [x, y] = [a[i], b[i]]
   if (x === undefined || y === undefined) return a.length - b.length
   const order = x < y ? -1 : 1
-  if (LETTER.test(x) || LETTER.test(y)) return Number(LETTER.test(x)) - Number(LETTER.test(y)) || order
+  if (isLetter(x) || isLetter(y)) return Number(isLetter(x)) - Number(isLetter(y)) || order
   let before = i - 1
   while (a[before] === '0') before--
   const lead = (x === '0' || y === '0') && /\d/.test(a.charAt(before)) ? '1' : '0'

@@ -49,15 +49,14 @@ function locateIn({ start, source, span, isLiteral }: Piece, part: Span): Origin
   return source.locate({ start: Math.max(moved.start, span.start), end: Math.min(moved.end, span.end) })
 }
 
-export function joinPieces(text: string, pieces: readonly Piece[]): Traced {
+/** `onlyComputes`: a definition without text of its own, for example for a name. The action that includes it says more. */
+export function joinPieces(text: string, pieces: readonly Piece[], onlyComputes = false): Traced {
   const locate = (span: Span): Origin | undefined => {
     const first = pieces[lastBefore(pieces, span.start)]
     const last = pieces[lastBefore(pieces, Math.max(span.start, span.end - 1))]
     if (!first || !last) return undefined
     const inner = first === last ? first.inner?.locate(shift(span, -first.start)) : undefined
-    if (inner) return inner
-    // If a definition only computes a value, such as a name, the action that includes it says more.
-    if (!first.isLiteral && pieces.length === 1 && !first.inner) return undefined
+    if (inner || onlyComputes) return inner
     const from = locateIn(first, span)
     const to = first === last ? from : locateIn(last, span)
     return from && to?.file === from.file && to.end > from.end ? { ...from, end: to.end } : from

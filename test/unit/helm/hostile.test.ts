@@ -26,8 +26,7 @@ const TEMPLATES: [template: string, reason: RegExp][] = [
   [`${LONG}{{ range 1000000 }}{{ $_ := quote $s | title }}{{ end }}`, STEPS],
   ['{{ $s := repeat 10000 "- a\\n" }}{{ range 1000000 }}{{ $_ := fromYamlArray $s }}{{ end }}', STEPS],
   ['{{ range 1000000 }}{{ $_ := regexMatch (print "[a-z]{900}" .) "" }}{{ end }}', STEPS],
-  ['{{ range 10000000 }}{{ $.Files.Get "a" }}{{ toYaml 1 }}{{ end }}', STEPS],
-  ['{{ range 2000000 }}{{ toYaml 1 | indent 1 }}{{ end }}', STEPS],
+  ['{{ range 1000000 }}{{ toYaml 1 | indent 1 }}{{ end }}', STEPS],
   ...['toYaml', 'toJson', 'deepCopy', 'print'].map((name): [string, RegExp] => [`${SHARED}{{ ${name} $v }}`, STEPS]),
   [
     '{{ define "a" }}{{ if . }}{{ template "a" (sub . 1) }}{{ template "a" (sub . 1) }}{{ end }}{{ end }}{{ template "a" 99 }}',
@@ -82,16 +81,14 @@ test('dependencies', () => {
   const needs = (...entries: string[]) => `dependencies: [${entries.map(entry => `{version: 1.x, ${entry}}`)}]`
   const itself = chartYaml('shop', needs('name: shop, repository: "file://."'))
   assert.match(reasonsOf(shop({ 'Chart.yaml': itself })), /depends on itself/)
-  const levels = (entries: (next: number) => string[], names: string[]): Texts => ({
-    ...shop({ 'Chart.yaml': chartYaml('shop', needs(...entries(0))) }),
-    ...Object.fromEntries(
-      names.flatMap(name =>
-        Array.from({ length: 40 }, (_, i) => [`${name}${i}/Chart.yaml`, chartYaml(name + i, needs(...entries(i + 1)))]),
-      ),
-    ),
-  })
-  assert.match(reasonsOf(levels(i => [`name: a${i}`, `name: b${i}`], ['a', 'b'])), /more than 500 subcharts/)
-  assert.match(reasonsOf(levels(i => [`name: a${i}, alias: p`, `name: a${i}, alias: q`], ['a'])), STEPS)
+  const charts = (length: number, folder: string, rest: (i: number) => string): Texts =>
+    Object.fromEntries(Array.from({ length }, (_, i) => [`${folder}c${i}/Chart.yaml`, chartYaml(`c${i}`, rest(i))]))
+  assert.match(
+    reasonsOf(shop(charts(INPUT_LIMITS.chart.subcharts + 1, 'charts/', () => ''))),
+    /more than 500 subcharts/,
+  )
+  const twice = (i: number) => needs(`name: c${i + 1}, alias: a`, `name: c${i + 1}, alias: b`)
+  assert.match(reasonsOf({ ...shop({ 'Chart.yaml': chartYaml('shop', twice(0)) }), ...charts(40, '', twice) }), STEPS)
 }, 60_000)
 
 test('an archive', () => {

@@ -50,6 +50,11 @@ const CASES: [template: string, text: string, origins: string[]][] = [
   ['a: {{ include "render" (dict "value" .Values.late "context" $) | nindent 2 }}', '1', ['values.yaml:9 "{{ 1 }}"']],
   ['{{ tpl (.Files.Get "files/role.yaml") . }}', 'Role', ['role.yaml:1 Role']],
   ['{{ tpl (.Files.Get "files/role.yaml") . }}', 'web', ['role.yaml:2 {{ .Release.Name }}']],
+  [
+    'a: {{ include "render" (dict "value" (list "z") "context" $) }}',
+    'z',
+    ['a.yaml:1 {{ include "render" (dict "value" (list "z") "context" $) }}'],
+  ],
   ['{{ include "lib" . }}', 'b', ['a.yaml:1 {{ include "lib" . }}']],
 ]
 

@@ -59,7 +59,7 @@ function isJson(text: string): boolean {
 function parse(input: Result, format: 'yaml' | 'json'): Value | undefined {
   const text = plain(input)
   if (typeof text !== 'string') throw new RenderError('wrong type for an argument: expected string')
-  spend(text.length / 4)
+  spend(text.length / 2)
   if (format === 'json' && !isJson(text)) return undefined
   // YAML lacks some of JSON's escapes.
   const hasEscapes = format === 'json' && /\\[/u]|\t/.test(text)

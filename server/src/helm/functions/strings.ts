@@ -178,7 +178,7 @@ export const STRING_FUNCTIONS: Functions = {
   hasSuffix: define('ss', (part, text) => text.endsWith(part)),
   lower: define('s', text => text.toLowerCase()),
   upper: define('s', text => text.toUpperCase()),
-  title: define('s', text => text.replace(/(?<![\p{L}\p{Nd}_])\p{L}/gu, char => char.toUpperCase())),
+  title: define('s', text => text.replace(/(?<![\w\u0080-\uffff])./g, char => char.toUpperCase())),
   untitle: define('s', text => text.replace(/(?<!\S)\S/g, char => char.toLowerCase())),
   nospace: define('s', text => text.replace(/\s/g, '')),
   kebabcase: define('s', text => wordsOf(text).join('-').toLowerCase()),

@@ -26,6 +26,8 @@ interface Frame extends Environment {
   variables: Result[]
   text: string
   pieces: Piece[]
+  /** It has printed literal text that is not only spaces. */
+  hasText?: boolean
 }
 
 export function execute({ body, source }: Template, dot: Result, environment: Environment): Traced {
@@ -34,7 +36,7 @@ export function execute({ body, source }: Template, dot: Result, environment: En
     unsupported(`including more than ${INPUT_LIMITS.chart.depth} levels of templates`)
   const frame: Frame = { find, onRead, depth: depth + 1, isCondition, source, variables: [dot], text: '', pieces: [] }
   runAll(frame, body, dot)
-  return joinPieces(frame.text, frame.pieces)
+  return joinPieces(frame.text, frame.pieces, depth > 0 && !frame.hasText)
 }
 
 export const withoutNoValue = (output: Traced): Traced => rewrite(output, /<no value>/g, '')
@@ -85,6 +87,7 @@ function print(frame: Frame, span: Statement, result: Result): undefined {
 function run(frame: Frame, statement: Statement, dot: Result): Jump {
   switch (statement.type) {
     case 'text':
+      frame.hasText ||= /\S/.test(statement.text)
       return print(frame, statement, statement.text)
     case 'action': {
       const result = evaluatePipeline(frame, statement.pipeline, dot)

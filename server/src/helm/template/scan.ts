@@ -15,7 +15,7 @@ export interface Part extends Span {
 }
 
 const TOKEN =
-  /"(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*'|:=|[=|(),]|[-+]?\.?\d(?:[eEpP][-+]|[\w.])*|[$.]?[\p{L}\p{Nd}_]+|[$.]/uy
+  /"(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*'|:=|[=|(),]|[-+]?\.?\d(?:[eEpP][-+]|[\w.])*|[$.]?[\w\u00c0-\uffff]+|[$.]/y
 
 const isSpace = (char: string | undefined): boolean => char === ' ' || char === '\n' || char === '\t' || char === '\r'
 
