@@ -5,7 +5,7 @@ import type { AboutDeployments } from './deployment.ts'
 /** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
 export const deploymentLines = ({ deployments, assumptions, notes }: AboutDeployments): string[] => [
   ...(deployments.length > 0 ? [`Deployment${deployments.length > 1 ? 's' : ''}: ${deployments.join(', ')}`] : []),
-  ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join(', ')}`] : []),
+  ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join('; ')}`] : []),
   ...notes,
 ]
 

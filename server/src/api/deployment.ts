@@ -25,7 +25,7 @@ export interface DeploymentSummary {
   path: string
   /** The number of its objects that can matter to a problem or an answer. */
   objects: number
-  /** Such as "values.yaml of chart shop". */
+  /** Such as "chart shop with values.yaml, release shop, namespace default". */
   assumptions: string[]
   /** What it has that is not in the files, or cannot be built. */
   gaps: string[]
@@ -35,7 +35,7 @@ export interface DeploymentSummary {
 export interface AboutDeployments {
   /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
   deployments: string[]
-  /** What the answer takes for granted: "values.yaml of chart shop", "release blog", "namespace blog". */
+  /** What the answer takes for granted: "chart shop with values.yaml, release blog, namespace blog". */
   assumptions: string[]
   /** What is switched off, and would change the answer: "With networkPolicy.enabled=true: denied". */
   notes: string[]

@@ -75,6 +75,7 @@ describe('A question tells the release and the namespace', () => {
     ['eu/blue-shop-jobs -> eu/blue-shop-db 5432', 'blue', 'eu'],
     ['eu/shop-2-jobs -> eu/shop-2-db 5432', 'shop-2', 'eu'],
     ['eu/(app=jobs) -> eu/(app=db,release=blue) 5432', 'blue', 'eu'],
+    ['eu/(app=jobs) -> eu/(app=db,release=blue,role=replica) 5432', 'blue', 'eu'],
     ['ops/(app=probe) -> eu/blue-shop-db 5432', 'blue', 'eu'],
     ['get pods -n billing --as system:serviceaccount:eu:blue-shop', 'blue', 'eu'],
   ]
@@ -85,7 +86,7 @@ describe('A question tells the release and the namespace', () => {
         { allowed, assumptions, deployments },
         {
           allowed: false,
-          assumptions: ['chart shop with values.yaml', `release ${release}`, `namespace ${namespace}`],
+          assumptions: [`chart shop with values.yaml, release ${release}, namespace ${namespace}`],
           deployments: ['shop'],
         },
       )
@@ -94,9 +95,7 @@ describe('A question tells the release and the namespace', () => {
   it('but not if its definition has them', () => {
     const deployment = { helm: 'shop', release: 'green', namespace: 'us', set: ['isolate=true'] }
     assert.deepEqual(ask('us/(app=jobs) -> us/(app=db,release=blue) 5432', {}, { deployment }).assumptions, [
-      'chart shop with values.yaml + isolate=true',
-      'release green',
-      'namespace us',
+      'chart shop with values.yaml + isolate=true, release green, namespace us',
     ])
   })
 })
@@ -109,7 +108,10 @@ describe('A policy that the values switch off', () => {
   })
   it('is switched on while its template is open', () => {
     const { allowed, assumptions } = ask('shop-jobs -> shop-db 5432', {}, { openFile: 'shop/templates/policy.yaml' })
-    assert.deepEqual([allowed, assumptions[0]], [false, 'chart shop with values.yaml + isolate=true'])
+    assert.deepEqual(
+      [allowed, assumptions[0]],
+      [false, 'chart shop with values.yaml + isolate=true, release shop, namespace default'],
+    )
   })
 })
 

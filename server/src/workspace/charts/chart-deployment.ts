@@ -103,9 +103,7 @@ function createInstallable(
       namespace,
       gaps: [...gaps, ...built.gaps],
       assumptions: [
-        `chart ${chart.name} with ${values}`,
-        `release ${name}`,
-        `namespace ${namespace}`,
+        `chart ${chart.name} with ${values}, release ${name}, namespace ${namespace}`,
         ...built.assumptions,
       ],
       *withTemplate(template) {

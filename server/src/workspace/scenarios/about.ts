@@ -1,15 +1,14 @@
 /** Says which deployments an answer is about, and what it takes for granted. */
 import type { AboutDeployments } from '../../api/deployment.ts'
 import type { Task } from '../../base/task.ts'
-import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Deployment } from '../deployment.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { sourcesOf } from './alternatives.ts'
+import { originsOf, sourcesOf } from './alternatives.ts'
 import type { Selection } from './selections.ts'
-import { homesOf, isNamed, type Subject } from './subjects.ts'
-import { hasObjectWithoutNamespace } from './target-namespaces.ts'
+import { homesOf, isNamed, membersFor, type Subject } from './subjects.ts'
 
 interface AskedSelection {
   selection: Selection
@@ -27,7 +26,10 @@ export function* describeDeployments(
   const isAsWritten =
     sets.length <= 1 && cases.every(({ selection }) => selection.deployments.every(({ source }) => source === 'files'))
   const concerned = cases.flatMap(one => concernedIn(one, subjects))
-  const assumptions = [...concerned.flatMap(one => one.assumptions), ...cases.flatMap(one => assumedIn(one, snapshot))]
+  const assumptions = [
+    ...concerned.flatMap(one => one.assumptions),
+    ...cases.flatMap(one => assumedIn(one, subjects, snapshot)),
+  ]
   return {
     deployments: isAsWritten ? [] : concerned.map(({ path }) => snapshot.nameOf(path)),
     assumptions: [...new Set(assumptions)],
@@ -44,9 +46,17 @@ function concernedIn({ selection, deciding }: AskedSelection, subjects: readonly
   return concerned.length > 0 ? concerned : built.length === 1 ? built : []
 }
 
-function assumedIn({ selection, deciding, namespaces }: AskedSelection, { nameOf }: Snapshot): string[] {
+function assumedIn(
+  { selection, deciding, namespaces }: AskedSelection,
+  subjects: readonly Subject[],
+  { nameOf }: Snapshot,
+): string[] {
   const [namespace = FILES_NAMESPACE, ...others] = namespaces
-  const isTold = namespace !== FILES_NAMESPACE && others.length === 0 && hasObjectWithoutNamespace(selection.cluster())
+  const members = subjects.flatMap(subject => selection.deployments.flatMap(one => membersFor(subject, one)))
+  const isUsed =
+    members.some(one => one.namespace === '' && ['account', 'pods'].includes(one.type)) ||
+    originsOf(deciding, selection).some(dependsOnTargetNamespace)
+  const isTold = namespace !== FILES_NAMESPACE && others.length === 0 && isUsed
   return [
     ...selection.parts.map(part => `${nameOf(part)} is applied`),
     ...deciding.flatMap(({ document, uri }) => (document.template ? `${nameOf(pathOf(uri))} as written` : [])),

@@ -12,7 +12,7 @@ import { homesOf, isNamed, type Subject } from './subjects.ts'
 const objectsByDocument = memoizeByObject(({ sources }: Selection) => groupBy(sources.keys(), ({ outer }) => outer))
 
 /** The objects in a selection that these ones are made from. Overlays can build several from the same text. */
-const originsOf = (objects: readonly KubernetesObject[], selection: Selection): KubernetesObject[] =>
+export const originsOf = (objects: readonly KubernetesObject[], selection: Selection): KubernetesObject[] =>
   objects.flatMap(object =>
     (objectsByDocument(selection).get(object.outer) ?? []).filter(one => {
       const [own, other] = [nameOf(object), nameOf(one)]

@@ -44,27 +44,43 @@ function candidatesFor(subject: Subject, probe: ChartDeployment, { chart }: Inst
   return [...new Set([...byName, ...byLabel])].sort((a, b) => a.length - b.length)
 }
 
-/** The release that contains most of the subjects. If several do, the one named like the chart, or the shortest name. */
+/** Pods that a controller starts are in no template, but have labels of the release: "release=blog". */
+const hasLabelOf = (deployment: ChartDeployment, { labels = {} }: Subject, probe: ChartDeployment): boolean =>
+  Object.entries(labels).some(
+    ([key, value]) =>
+      membersOf(probe).some(one => one.labels?.get(key)?.includes(PROBE)) &&
+      membersOf(deployment).some(one => one.labels?.get(key) === value),
+  )
+
+/** The release that explains most of the subjects. If several do, the one named like the chart, or the shortest name. */
 export function* releaseFor(
   chart: InstallableChart,
   subjects: readonly Subject[],
   choice: ReleaseChoice,
 ): Task<ChartDeployment> {
   let best = yield* deployFor(chart, subjects, choice)
-  const named = subjects.filter(isNamed)
+  const named = subjects.filter(isOfRelease)
   if (chart.definition.release !== undefined || countIn(best, named) === named.length) return best
   const probe = yield* chart.deploy({ kubernetesVersion: choice.kubernetesVersion, release: PROBE })
+  const scoreOf = (one: ChartDeployment) =>
+    named.reduce((sum, subject) => sum + (countIn(one, [subject]) || (hasLabelOf(one, subject, probe) ? 0.25 : 0)), 0)
   const candidates = named.map(subject => candidatesFor(subject, probe, chart))
   const votesFor = (release: string) => candidates.filter(some => some.includes(release)).length
   const ranked = [...new Set(candidates.flat())].sort((a, b) => votesFor(b) - votesFor(a) || a.length - b.length)
   const fixed = named.filter(one => membersLike(one, probe).length > 0).length
   for (const release of ranked) {
-    if (votesFor(release) + fixed <= countIn(best, named)) break
+    if (votesFor(release) + fixed <= scoreOf(best)) break
     const deployment = yield* deployFor(chart, subjects, { ...choice, release })
-    if (countIn(deployment, named) > countIn(best, named)) best = deployment
+    if (scoreOf(deployment) > scoreOf(best)) best = deployment
   }
   return best
 }
+
+/** Users and groups are named by people, and not after a release. */
+const isOfRelease = (subject: Subject): boolean => isNamed(subject) && ['account', 'pods'].includes(subject.type)
+
+const isIn = (all: readonly ChartDeployment[], subject: Subject): boolean =>
+  all.some(one => countIn(one, [subject]) > 0)
 
 /**
  * The releases of the charts that contain a subject. `isKnown`: another deployment has it. No release name is made up for such a
@@ -76,24 +92,41 @@ export function* releasesWith(
   choice: ReleaseChoice,
   isKnown: (subject: Subject) => boolean,
 ): Task<ChartDeployment[]> {
+  const wanted = subjects.filter(isOfRelease)
+  const texts = wanted.flatMap(({ name = '', labels = {} }) => [name, ...Object.values(labels)])
+  const users = subjects.flatMap(one => (isOfRelease(one) ? [] : (one.name ?? [])))
+  // A repository can have a hundred charts. If those that the question spells out explain its names, no other is rendered.
+  const likely = charts.filter(
+    ({ chart, definition }) =>
+      texts.some(text => text.includes(chart.name)) ||
+      users.some(name => definition.values || definition.set || chart.files.some(file => file.text().includes(name))),
+  )
+  const found = yield* releasesAmong(likely, subjects, choice, isKnown)
+  const isExplained =
+    found.length > 0 && wanted.every(one => one.name === undefined || isKnown(one) || isIn(found, one))
+  return isExplained || wanted.length === 0 ? found : yield* releasesAmong(charts, subjects, choice, isKnown)
+}
+
+function* releasesAmong(
+  ...[charts, subjects, choice, isKnown]: Parameters<typeof releasesWith>
+): Task<ChartDeployment[]> {
   const named = subjects.filter(isNamed)
-  const texts = named.flatMap(({ name = '', labels = {} }) => [name, ...Object.values(labels)])
-  // A repository can have a hundred charts. If those that the question spells out explain it, the others are not rendered.
-  const spelled = charts.filter(({ chart }) => texts.some(text => text.includes(chart.name)))
-  let found: ChartDeployment[] = []
-  for (const some of named.length > 0 ? [spelled, charts] : []) {
-    const asNamed = yield* mapTask(some, chart => deployFor(chart, subjects, choice))
-    const isIn = (all: readonly ChartDeployment[]) => (subject: Subject) => all.some(one => countIn(one, [subject]) > 0)
-    found = asNamed.filter(one => countIn(one, named) > 0)
-    const unknown = named.filter(one => ['account', 'pods'].includes(one.type) && !isKnown(one) && !isIn(found)(one))
-    const told = unknown.length > 0 ? yield* mapTask(some, chart => releaseFor(chart, subjects, choice)) : []
-    const [best] = told
-      .filter(one => countIn(one, unknown) > 0)
-      .sort((a, b) => countIn(b, named) - countIn(a, named) || a.release.length - b.release.length)
-    const equals = told.filter(one => one.release === best?.release && countIn(one, named) === countIn(best, named))
-    const added = found.filter(one => named.some(subject => isIn([one])(subject) && !isIn(equals)(subject)))
-    found = [...equals, ...added.filter(one => !equals.some(({ path }) => path === one.path))]
-    if (found.length > 0 && named.every(one => isKnown(one) || isIn(found)(one))) break
-  }
-  return found
+  const asNamed = yield* mapTask(charts, chart => deployFor(chart, subjects, choice))
+  const found = asNamed.filter(one => countIn(one, named) > 0)
+  const unknown = named.filter(one => isOfRelease(one) && !isKnown(one) && !isIn(found, one))
+  if (unknown.length === 0) return found
+  const told = yield* mapTask(charts, chart => releaseFor(chart, subjects, choice))
+  const [best] = told
+    .filter(one => countIn(one, unknown) > 0)
+    .sort((a, b) => countIn(b, named) - countIn(a, named) || a.release.length - b.release.length)
+  const equals = told.filter(
+    one => one.release === best?.release && countIn(one, unknown) > 0 && countIn(one, named) === countIn(best, named),
+  )
+  // A chart that has one subject under any name can still get its release from the labels of another.
+  const others = told.filter(
+    one =>
+      found.some(({ path }) => path === one.path) &&
+      named.some(subject => isIn([one], subject) && !isIn(equals, subject)),
+  )
+  return [...new Set([...equals, ...others])]
 }

@@ -92,7 +92,10 @@ function* joiningCharts(
 ): Task<Deployment[]> {
   if (charts.length === 0) return []
   const isKnown = (subject: Subject) => built.some(one => membersFor(subject, one).length > 0)
-  const named = yield* releasesWith(charts, subjects, choiceOf(options), isKnown)
+  // A user whom no other deployment knows can still get permissions as one of all users.
+  const isStranger = subjects.some(({ type }) => type === 'user') && !subjects.some(isKnown)
+  const implied: Subject[] = isStranger ? [{ type: 'group', name: 'system:authenticated' }] : []
+  const named = yield* releasesWith(charts, [...subjects, ...implied], choiceOf(options), isKnown)
   const isOnlySource = built.every(one => membersOf(one).length === 0)
   const isAllAsked = named.length === 0 && (isOnlySource || !subjects.some(isNamed))
   const others = charts.filter(

@@ -31,7 +31,7 @@ export function subjectsOf(request: Request): Subject[] {
     return name === undefined ? [] : [account ? { type: 'account', ...account } : { type: 'user', name }]
   })
   const groups = [request.user, request.actingAs, request]
-    .flatMap(one => (typeof one === 'object' && one?.groups) || [])
+    .flatMap(one => (typeof one === 'object' && Array.isArray(one?.groups) ? one.groups.map(String) : []))
     .flatMap((name): Subject[] => (name.startsWith('system:') ? [] : [{ type: 'group', name }]))
   const place: Subject[] = users.some(({ type }) => type === 'account')
     ? []
