@@ -7,8 +7,12 @@
 export const INPUT_LIMITS = {
   /** The objects that all kustomizations build together. Each level of kustomizations can double them. */
   builtObjects: 300_000,
-  /** The levels of kustomizations that take in each other. */
+  /** The levels of kustomizations that take in each other, or of applications that apply each other. */
   kustomizationDepth: 50,
+  /** The Kustomizations, HelmReleases and Applications that all entry points reach. Each can apply many others. */
+  applications: 10_000,
+  /** The characters that the variables of Flux add to one object. Further values are unknown. */
+  substitutedLength: 100_000,
   /**
    * One rendering of a Helm chart. A step is an action, an item or 16 characters, and all of them take a few seconds. `depth`
    * is that of templates that include each other, and `archiveBytes` is the size after unpacking.

@@ -5,6 +5,7 @@ import { isWorkload } from '../cluster/pod-places.ts'
 import { isNamespaced } from '../objects/applied-to.ts'
 import { canDiffer, type KubernetesObject } from '../objects/object.ts'
 import { readerOf } from '../objects/struct-reader.ts'
+import { deployerKindOf } from './gitops/kinds.ts'
 import { pathOf, withFolders } from './kustomize/kustomization.ts'
 import { nameOf, type Resource } from './kustomize/resource.ts'
 
@@ -21,7 +22,7 @@ const KINDS = new Set(['NetworkPolicy', 'Namespace', 'Service', ...RBAC_KINDS, '
 /** The same for objects that a cluster cannot have at once. A template can choose between objects with the same name. */
 export function identityOf(object: KubernetesObject): string | undefined {
   const { kind = '', apiVersion } = object
-  if (!(KINDS.has(kind) || isWorkload(object)) || canDiffer(object)) return undefined
+  if (!(KINDS.has(kind) || isWorkload(object) || deployerKindOf(object)) || canDiffer(object)) return undefined
   const { namespace, name } = nameOf(object)
   return name === '' ? undefined : `${apiVersion} ${kind} ${isNamespaced(object) ? namespace : ''}/${name}`
 }

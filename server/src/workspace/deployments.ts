@@ -5,7 +5,7 @@
 
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import { groupBy } from '../base/group-by.ts'
-import { memoize, once } from '../base/memoize.ts'
+import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { flatMapTask, mapTask, onceTask, runSync, type Task } from '../base/task.ts'
 import { inDefaultNamespace } from '../objects/applied-to.ts'
@@ -13,11 +13,14 @@ import { type InstallableChart, installableChart } from './charts/chart-deployme
 import { topCharts } from './charts/find-charts.ts'
 import { combine } from './combinations.ts'
 import type { Deployment } from './deployment.ts'
+import { findEntryPoints } from './gitops/entry-points.ts'
+import { hasApplications, readApplications } from './gitops/read-applications.ts'
+import { isInside, type Repository, readRepository } from './gitops/repository.ts'
+import { groupFiles } from './gitops/starts.ts'
 import { createBuilder } from './kustomize/build.ts'
-import { withTargetNamespaces } from './kustomize/deployers.ts'
 import { folderPath, pathOf } from './kustomize/kustomization.ts'
-import type { Project } from './kustomize/project.ts'
-import { objectsFrom, withUnknownChange } from './kustomize/resource.ts'
+import { type Project, pathsOf } from './kustomize/project.ts'
+import { objectsFrom } from './kustomize/resource.ts'
 
 export interface Deployments {
   /** Without charts, which are only rendered when they are needed. */
@@ -44,94 +47,140 @@ export interface DeploymentSettings {
 /** `structure` is the same as long as no object is added, removed or renamed. */
 export function* findDeployments(
   project: Project,
-  { deployments: definitions }: DeploymentSettings,
+  settings: DeploymentSettings,
   structure: object,
   reuse: Reuse,
 ): Task<Deployments> {
-  const folders = yield* reuse('folders', [structure], () => onceTask(() => groupPlainFiles(project)))()
-  const plain = folders.map(({ path, files }): Deployment => {
+  const { deployments: definitions } = settings
+  const repository = once(() => reuse('repository', [structure], () => readRepository(project)))
+  const entries = yield* findEntryPoints(project, repository, settings, reuse)
+  const followed = [...entries.deployed, ...entries.unused]
+  const isReached = (path: string) => followed.some(({ files }) => files.has(path))
+  const findOthers = onceTask(function* () {
+    const built = [
+      ...(yield* buildOverlays(project, definitions, isReached, reuse)),
+      ...unknownDefinitions(project, definitions).map(unknownDeployment),
+      ...(yield* readPlainFiles(project, isReached, structure, reuse)),
+    ]
+    const all = [...entries.unused, ...built.map(one => withGaps(one, project, repository, reuse))]
+    const paths = JSON.stringify([...followed, ...built].map(({ path }) => path))
+    const { sets, isComplete } = yield* reuse('sets', [structure, paths], () => onceTask(() => combine(all)))()
+    const files = built.map(({ source, files }) => source === 'files' && [...files])
+    return {
+      all: [...entries.deployed, ...all],
+      sets: [
+        ...entries.deployed.map(one => [one]),
+        ...(all.length > 0 || followed.length === 0 ? sets : []).map(set => set.flatMap(index => all[index] ?? [])),
+      ],
+      isComplete,
+      layout: reuse('layout', [paths, JSON.stringify([files, sets])], createReuse),
+    }
+  })
+  const charts = once(() => {
+    const found = () => reuse('charts', [structure], () => topCharts(project.charts)).map(helm => ({ helm }))
+    const named = definitions?.filter(({ helm }) => helm !== undefined)
+    return (named ?? found())
+      .flatMap(one => installableChart(one, named !== undefined, project, reuse) ?? [])
+      .filter(({ chart, isNamed }) => isNamed || !chart.files.every(({ path }) => isReached(path)))
+  })
+  if (entries.deployed.length === 0) {
+    const others = yield* findOthers()
+    return { ...others, deployed: others.all, charts }
+  }
+  // Most questions need nothing that the entry points do not reach.
+  const others = () => runSync(findOthers())
+  const overlays = definitions ? yield* buildOverlays(project, definitions, isReached, reuse) : []
+  return {
+    deployed: overlays.length > 0 ? others().all.filter(({ source }) => source !== 'files') : entries.deployed,
+    charts,
+    isComplete: true,
+    get all() {
+      return others().all
+    },
+    get sets() {
+      return others().sets
+    },
+    get layout() {
+      return others().layout
+    },
+  }
+}
+
+/** The folders of the definitions that have no kustomization, entry point or chart. */
+export const unknownDefinitions = (project: Project, definitions: readonly DeploymentDefinition[] = []): string[] =>
+  definitions.flatMap(({ kustomize, helm }) => {
+    if (helm !== undefined) return project.charts.folders.has(folderPath(helm)) ? [] : helm
+    if (kustomize === undefined || project.kustomizationAt(folderPath(kustomize))) return []
+    return project.entryFiles().some(path => isInside(path, folderPath(kustomize))) ? [] : kustomize
+  })
+
+const unknownDeployment = (path: string): Deployment => ({
+  source: 'files',
+  path,
+  files: new Set(),
+  resources: [],
+  gaps: [objectsFrom(path)],
+  assumptions: [],
+})
+
+function* readPlainFiles(project: Project, isReached: (path: string) => boolean, structure: object, reuse: Reuse) {
+  const paths = project.plainFiles.filter(path => !isReached(path))
+  const group = () =>
+    flatMapTask(
+      groupBy(paths, path => pathOf(path, '..')),
+      ([folder, files]) => groupFiles(folder, files, project),
+    )
+  const folders = yield* reuse('folders', [structure, ...paths], () => onceTask(group))()
+  return folders.map(({ path, files }): Deployment => {
     const resources = files.map(project.resourcesAt)
     const own = { source: 'files', path, gaps: [], assumptions: [] } as const
     return reuse(`files ${path}`, resources, () => ({ ...own, files: new Set(files), resources: resources.flat() }))
   })
-  const unknown = unknownDefinitions(project, definitions).map(
-    (path): Deployment => ({
-      source: 'files',
-      path,
-      files: new Set(),
-      resources: [],
-      gaps: [objectsFrom(path)],
-      assumptions: [],
-    }),
-  )
-  const all = [...(yield* buildOverlays(project, definitions, reuse)), ...unknown, ...plain]
-  const { sets, isComplete } = yield* reuse('sets', [structure], () => onceTask(() => combine(all)))()
-  const layout = reuse('layout', [JSON.stringify([folders, all.map(({ path }) => path), sets])], createReuse)
-  const charts = once(() => {
-    const found = () => reuse('charts', [structure], () => topCharts(project.charts)).map(helm => ({ helm }))
-    const named = definitions?.filter(({ helm }) => helm !== undefined)
-    return (named ?? found()).flatMap(one => installableChart(one, named !== undefined, project, reuse) ?? [])
-  })
-  return {
-    all,
-    deployed: all,
-    charts,
-    sets: sets.map(set => set.flatMap(index => all[index] ?? [])),
-    isComplete,
-    layout,
-  }
-}
-
-/** The folders of the definitions that have no kustomization or chart. */
-export const unknownDefinitions = (project: Project, definitions: readonly DeploymentDefinition[] = []): string[] =>
-  definitions.flatMap(({ kustomize, helm }) => {
-    if (helm !== undefined) return project.charts.folders.has(folderPath(helm)) ? [] : helm
-    return kustomize === undefined || project.kustomizationAt(folderPath(kustomize)) ? [] : kustomize
-  })
-
-function groupPlainFiles({ plainFiles, resourcesAt }: Project): Task<{ path: string; files: string[] }[]> {
-  return flatMapTask(
-    groupBy(
-      plainFiles.filter(path => resourcesAt(path).length > 0),
-      path => pathOf(path, '..'),
-    ),
-    ([path, files]) => {
-      const alone = files.map(file => ({ path: file, files: [file], resources: resourcesAt(file) }))
-      const areTogether = files.length > 1 && runSync(combine(alone, 1)).isComplete
-      return areTogether ? [{ path, files }] : alone.map(({ path, files }) => ({ path, files }))
-    },
-  )
 }
 
 function buildOverlays(
   project: Project,
   definitions: readonly DeploymentDefinition[] | undefined,
+  isReached: (path: string) => boolean,
   reuse: Reuse,
 ): Task<Deployment[]> {
   const build = createBuilder(project, reuse)
-  return mapTask(withTargetNamespaces(project, reuse), overlay => {
+  const overlays = project.overlays.filter(({ object }) => !isReached(pathOf(object.uri)))
+  return mapTask(overlays, overlay => {
     const { folder, isComponent } = overlay
     const own = definitions?.find(({ kustomize }) => kustomize !== undefined && folderPath(kustomize) === folder)
     const path = own?.name ?? folder
     const inputs = project.filesFor(overlay)
-    return reuse(`overlay ${path}`, [overlay, ...inputs], () =>
+    return reuse(`overlay ${path}`, inputs, () =>
       onceTask(function* (): Task<Deployment> {
-        const { unreadPatchIn, ...built } = yield* build(overlay)
+        const built = yield* build(overlay)
         const resources = built.resources.map(one => {
-          const changed = unreadPatchIn === undefined ? one : withUnknownChange(one, unreadPatchIn)
           const { namespace } = own ?? {}
-          const placed =
-            namespace === undefined ? changed : { ...changed, object: inDefaultNamespace(changed.object, namespace) }
+          const placed = namespace === undefined ? one : { ...one, object: inDefaultNamespace(one.object, namespace) }
           return isComponent ? { optional: folder, ...placed } : placed
         })
-        const files = inputs.map(one =>
-          typeof one === 'string' ? one : 'path' in one ? one.path : pathOf(one.object.uri),
-        )
-        return { ...built, source: 'kustomization', path, files: new Set(files), resources, assumptions: [] }
+        return { ...built, source: 'kustomization', path, files: new Set(pathsOf(inputs)), resources, assumptions: [] }
       }),
     )()
   })
 }
+
+/** With the charts, remote applications and generated objects that its objects ask for. */
+function withGaps(deployment: Deployment, project: Project, repository: () => Repository, reuse: Reuse): Deployment {
+  const gaps = askingIn(deployment).flatMap(object =>
+    readApplications(object, repository(), project).flatMap(({ gap, cluster }) => (cluster === '' && gap) || []),
+  )
+  if (gaps.length === 0) return deployment
+  const inputs = [deployment, ...gaps.map(({ reason }) => reason)]
+  return reuse(`gaps ${deployment.source} ${deployment.path}`, inputs, () => ({
+    ...deployment,
+    gaps: [...deployment.gaps, ...gaps],
+  }))
+}
+
+const askingIn = memoizeByObject(({ resources }: Deployment) =>
+  resources.flatMap(({ object, optional }) => (optional === undefined && hasApplications(object) ? object : [])),
+)
 
 /** Names deployments and their parts for people. URIs and absolute paths are shortened by the folder that all share. */
 export function createNamer(paths: readonly string[]): (path: string) => string {

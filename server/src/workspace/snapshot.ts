@@ -109,7 +109,7 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
     },
     revisions,
     revisionOf: source =>
-      project().isPlain(files.get(source.uri)?.path ?? '')
+      project().isPlain(files.get(source.uri)?.path ?? '') && project().entryFiles().length === 0
         ? findRevision(source, revisions, snapshot.written)
         : revisions.latest,
     reader,

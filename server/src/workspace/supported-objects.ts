@@ -11,7 +11,7 @@ import { appliedTo } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { StreamDocument } from '../yaml/document.ts'
 import { parseStream } from '../yaml/stream.ts'
-import { mayHaveDeployer } from './kustomize/deployers.ts'
+import { mayHaveDeployer } from './gitops/kinds.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import { type FindKustomizeUse, kustomized } from './kustomize/kustomize-use.ts'
 

@@ -6,12 +6,13 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
 import { type Kustomization, titleOf } from './kustomization.ts'
 import { renamed } from './names.ts'
 import { generatedBy, toOutput } from './output.ts'
 import { patched, patchedSilently, readPatches } from './patches.ts'
 import type { Project } from './project.ts'
-import { type Build, objectsFrom, type Resource } from './resource.ts'
+import { type Build, type Gap, objectsFrom, type Resource, withUnknownChange } from './resource.ts'
 import { configured, replaced, transformed } from './transformers.ts'
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
@@ -29,11 +30,16 @@ interface Changes {
   hasUnreadPatch: boolean
 }
 
-function readChanges(by: Kustomization, { documentsAt }: Project): Changes {
+function* patchesOf(by: Kustomization, key: string, project: Project) {
+  if (project.kustomizationAt(by.folder)) yield* readPatches(by, key, project)
+  if (by.edit && key === 'patches') yield* readPatches(by.edit, key, project, by.edit.patches)
+}
+
+function readChanges(by: Kustomization, project: Project): Changes {
   let hasUnreadPatch = false
   const stepsOf = (changes: Record<string, typeof patched>) =>
     Object.entries(changes).flatMap(([key, apply]) =>
-      Array.from(readPatches(by, key, documentsAt), patch => {
+      Array.from(patchesOf(by, key, project), patch => {
         hasUnreadPatch ||= patch.isUnread === true && !patch.item.given('target')
         return (resource: Resource) => apply(resource, patch, by.folder)
       }),
@@ -53,6 +59,10 @@ function asOptional(resource: Resource, optional: string): Resource {
 }
 
 const lacking = (build: Build, source: string): Build => ({ ...build, gaps: [...build.gaps, objectsFrom(source)] })
+
+const distinct = (gaps: readonly Gap[]): Gap[] => [
+  ...new Map(gaps.map(gap => [`${gap.namespace} ${gap.reason}`, gap])).values(),
+]
 
 /** Builds each kustomization only once. */
 export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomization) => Task<Build> {
@@ -87,7 +97,7 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
     let all: Build = {
       resources: [...taken.flatMap(one => one.resources), ...optional.flat(), ...generatedBy(by)],
       hasVars: by.hasVars || taken.some(one => one.hasVars),
-      gaps: [...new Set([...by.remote.map(objectsFrom), ...taken.flatMap(one => one.gaps)])],
+      gaps: distinct([...by.remote, ...taken.flatMap(one => one.gaps)]),
       unreadPatchIn: taken.find(one => one.unreadPatchIn !== undefined)?.unreadPatchIn,
     }
     for (const path of by.components) {
@@ -99,7 +109,7 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
 
   function* change(before: Build, by: Kustomization): Task<Build> {
     const inputs = [by, ...by.patches.flatMap(project.documentsAt)]
-    const changes = reuse(`changes ${by.folder}`, inputs, () => readChanges(by, project))
+    const changes = (by.edit?.reuse ?? reuse)(`changes ${by.folder}`, inputs, () => readChanges(by, project))
     const results = resultsOf(changes)
     for (const resource of before.resources) {
       if (results.has(resource)) continue
@@ -108,10 +118,18 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
       yield
     }
     const resources = before.resources.flatMap(one => results.get(one) ?? [])
-    return { ...before, resources, ...(changes.hasUnreadPatch && { unreadPatchIn: by.folder }) }
+    const namespace = isDns1123Label(by.namespace) ? by.namespace : undefined
+    const gaps = by.namespace === '' ? before.gaps : before.gaps.map(gap => ({ ...gap, namespace }))
+    return { ...before, resources, gaps, ...(changes.hasUnreadPatch && { unreadPatchIn: by.folder }) }
   }
 
   return function* (overlay) {
-    return toOutput(yield* build(overlay, []), overlay.folder, reuse)
+    const { unreadPatchIn, ...built } = toOutput(
+      yield* build(overlay, []),
+      overlay.folder,
+      overlay.edit?.reuse ?? reuse,
+    )
+    if (unreadPatchIn === undefined) return built
+    return { ...built, resources: built.resources.map(one => withUnknownChange(one, unreadPatchIn)) }
   }
 }

@@ -12,7 +12,7 @@ import type { Project } from './project.ts'
 
 export function findKustomizeUses(project: Project, { all }: Deployments): FindKustomizeUse {
   const ways = all.flatMap(({ source, resources }) => {
-    if (source !== 'kustomization') return []
+    if (source === 'files') return []
     const written = resources.flatMap(({ object, names }) =>
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
     )

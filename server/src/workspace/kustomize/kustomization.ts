@@ -1,7 +1,10 @@
 import { wholeObject } from '../../analyzers/whole-object.ts'
+import type { Reuse } from '../../base/reuse.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
 import { toValue } from '../../yaml/value.ts'
+import { type Gap, objectsFrom } from './resource.ts'
 
 /** The parts of a kustomization.yaml that say what happens to other files. All paths are as `pathOf` returns them. */
 export interface Kustomization {
@@ -22,10 +25,17 @@ export interface Kustomization {
   /** The files with patches and other changes. */
   patches: readonly string[]
   /** The URLs, Git repositories, Helm charts and generators from which it gets more resources. */
-  remote: readonly string[]
+  remote: readonly Gap[]
   isComponent: boolean
   object: KubernetesObject
+  /** Flux or Argo CD appends the "patches" of this struct. Many can edit the same folder, so each keeps its own results. */
+  edit?: { object: KubernetesObject; patches: StructReader; reuse: Reuse }
 }
+
+export const emptyKustomization = (folder: string, object: KubernetesObject): Kustomization => ({
+  ...{ folder, object, namespace: '', prefix: '', suffix: '', hasVars: false, isComponent: false },
+  ...{ labels: [], annotations: [], resources: [], components: [], commented: [], patches: [], remote: [] },
+})
 
 export const KUSTOMIZATION_FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
@@ -34,7 +44,11 @@ export const isKustomization = (uri: string): boolean =>
 
 export function readKustomization({ uri, document }: SourceDocument): Kustomization[] {
   const object = isKustomization(uri) ? wholeObject(uri, document) : undefined
-  if (!object) return []
+  return object ? [kustomizationOf(object)] : []
+}
+
+export function kustomizationOf(object: KubernetesObject): Kustomization {
+  const { uri, document } = object
   const written = fieldsOf(toValue(object.root))
   // kustomize ignores the case of keys.
   const field = (key: string) => Object.entries(written).find(([own]) => own.toLowerCase() === key.toLowerCase())?.[1]
@@ -46,31 +60,34 @@ export function readKustomization({ uri, document }: SourceDocument): Kustomizat
       return path === '' || path.includes('\n') || REMOTE.test(path) ? [] : [pathOf(uri, `../${path}`)]
     })
   const taken = RESOURCES.flatMap(key => listOf(field(key)).map(textOf))
-  const charts = listOf(written.helmCharts).map(chart => `the chart ${textOf(fieldsOf(chart).name)}`)
-  const generators = listOf(written.generators).map(() => `the generators of ${titleOf(folder)}`)
-  const commented = document.document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
-  return [
-    {
-      folder,
-      namespace: textOf(field('namespace')),
-      prefix: textOf(field('namePrefix')),
-      suffix: textOf(field('nameSuffix')),
-      labels: labelsIn(field('labels'), field('commonLabels'), folder),
-      annotations: pairsOf(field('commonAnnotations')),
-      hasVars: listOf(field('vars')).length > 0,
-      resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
-      components: [...new Set(pathsIn('components'))],
-      commented: commented.map(path => pathOf(uri, `../${path}`)),
-      patches: [...new Set(PATCHES.flatMap(pathsIn))],
-      remote: [
-        ...taken.filter(path => REMOTE.test(path)).map(url => url.replace(/\?.*/, '')),
-        ...charts,
-        ...generators,
-      ],
-      isComponent: written.kind === 'Component',
-      object,
-    },
-  ]
+  const charts = listOf(written.helmCharts)
+    .map(fieldsOf)
+    .map(({ name, namespace }) => ({
+      ...objectsFrom(`the chart ${textOf(name)}`),
+      namespace: textOf(namespace) || undefined,
+    }))
+  const generators = listOf(written.generators).map(() => objectsFrom(`the generators of ${titleOf(folder)}`))
+  const commented = document.comments.flatMap(({ text }) => /^# *- +([\w./-]+) *$/.exec(text)?.[1] ?? [])
+  return {
+    folder,
+    namespace: textOf(field('namespace')),
+    prefix: textOf(field('namePrefix')),
+    suffix: textOf(field('nameSuffix')),
+    labels: labelsIn(field('labels'), field('commonLabels'), folder),
+    annotations: pairsOf(field('commonAnnotations')),
+    hasVars: listOf(field('vars')).length > 0,
+    resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
+    components: [...new Set(pathsIn('components'))],
+    commented: commented.map(path => pathOf(uri, `../${path}`)),
+    patches: [...new Set(PATCHES.flatMap(pathsIn))],
+    remote: [
+      ...taken.filter(path => REMOTE.test(path)).map(url => objectsFrom(url.replace(/\?.*/, ''))),
+      ...charts,
+      ...generators,
+    ],
+    isComponent: written.kind === 'Component',
+    object,
+  }
 }
 
 /** All files and folders that a kustomization needs. */

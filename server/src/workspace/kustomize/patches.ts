@@ -1,7 +1,6 @@
 import { isNamespaced } from '../../objects/applied-to.ts'
 import { textOfField } from '../../objects/changed-tree.ts'
 import { type KubernetesObject, type PatchedValue, sourceOf } from '../../objects/object.ts'
-import type { SourceDocument } from '../../objects/source-documents.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { textObject } from '../../objects/text-object.ts'
 import { isDeep } from '../../yaml/deep.ts'
@@ -9,9 +8,11 @@ import { deref } from '../../yaml/fields.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
 import { parseStream } from '../../yaml/stream.ts'
 import type { MappingNode, Node, SequenceNode } from '../../yaml/tree.ts'
+import { withoutPlaceholders } from '../gitops/literal.ts'
 import { jsonPatch } from './json-patch.ts'
 import { type Kustomization, pathOf } from './kustomization.ts'
 import { directiveOf, mergePatch } from './merge-patch.ts'
+import type { Project } from './project.ts'
 import { type Resource, withNameKept, withRoot, withUnknownChange } from './resource.ts'
 import { isTarget } from './target.ts'
 
@@ -32,16 +33,20 @@ export interface Patch {
 export function* readPatches(
   { object }: Pick<Kustomization, 'object'>,
   key: string,
-  documentsAt: (path: string) => readonly SourceDocument[],
+  { documentsAt, read }: Pick<Project, 'documentsAt' | 'read'>,
   list = readerOf(object.root, []),
 ): Generator<Patch> {
   for (const { node, path } of list.items(key)) {
     const item = readerOf(node, path)
     const text = node.type === 'scalar' ? node.text : item.text('patch') || item.text('path')
     const found = /[:\n]/.test(text)
-      ? parseStream(text).documents.map(({ document }) => ({ document, object, at: path }))
+      ? parseStream(text).documents.map(({ document }) => ({
+          document: object.document.template ? document : withoutPlaceholders(document),
+          object,
+          at: path,
+        }))
       : documentsAt(pathOf(object.uri, `../${text}`)).map(({ uri, document }) => ({
-          document: document.document,
+          document: read(document.document),
           object: textObject(uri, document),
           at: [],
         }))

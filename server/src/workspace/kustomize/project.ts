@@ -3,11 +3,21 @@ import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
 import { type Charts, findCharts } from '../charts/find-charts.ts'
+import { deployerKindOf, mayHaveEntryPoint } from '../gitops/kinds.ts'
+import { literalDocument, literalObject } from '../gitops/literal.ts'
 import type { SourceFile } from '../source-file.ts'
-import { type GitOpsSource, readDeployers } from './deployers.ts'
 import { hasDirective } from './directives.ts'
-import { filesOf, folderPath, isKustomization, type Kustomization, pathOf, readKustomization } from './kustomization.ts'
+import {
+  filesOf,
+  folderPath,
+  isKustomization,
+  type Kustomization,
+  kustomizationOf,
+  pathOf,
+  readKustomization,
+} from './kustomization.ts'
 import { type Resource, toResource } from './resource.ts'
 
 /** The files and kustomizations, by their paths. */
@@ -17,7 +27,11 @@ export interface Project {
   charts: Charts
   /** The files that belong to no kustomization and no chart. */
   plainFiles: readonly string[]
-  deployers(): readonly GitOpsSource[]
+  files: readonly SourceFile[]
+  /** The files that can contain an entry point of Flux or Argo CD. */
+  entryFiles(): readonly string[]
+  /** A document as this project reads it. */
+  read(document: YamlDocument): YamlDocument
   kustomizationAt(folder: string): Kustomization | undefined
   fileAt(path: string): SourceFile | undefined
   documentsAt(path: string): readonly SourceDocument[]
@@ -28,6 +42,8 @@ export interface Project {
   filesFor(kustomization: Kustomization): readonly (SourceFile | Kustomization | string)[]
   has(path: string): boolean
   isPlain(path: string): boolean
+  /** It is next to a kustomization, and none takes it in or names it in a comment. */
+  isLeftOut(path: string): boolean
   isTaken(path: string): boolean
   isPatch(path: string): boolean
 }
@@ -35,12 +51,14 @@ export interface Project {
 const kustomizationsIn = memoizeByObject((file: SourceFile) =>
   isKustomization(file.uri) ? file.documents().flatMap(readKustomization).slice(0, 1) : [],
 )
-const deployersIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(one => one.memo(readDeployers)))
+const isEntryFile = memoizeByObject((file: SourceFile) => !isKustomization(file.path) && mayHaveEntryPoint(file.text()))
 const resourcesIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(one => one.memo(asResource)))
 const folderOf = memoizeByObject((file: SourceFile) => pathOf(file.path, '..'))
 
 const asResource = (object: KubernetesObject): Resource[] =>
-  object.outerPath.length === 0 && !hasDirective(object) ? [toResource(object)] : []
+  object.outerPath.length === 0 && !hasDirective(object)
+    ? [toResource(deployerKindOf(object) ? literalObject(object) : object)]
+    : []
 
 /** `chosen`: the folders of the overlays, instead of the kustomizations that no other one takes in. */
 export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: readonly string[]): Project {
@@ -60,6 +78,7 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
   const othersIn = once(() => groupBy(others, folderOf))
   const plain = new Set(others.flatMap(one => (byFolder.has(folderOf(one)) || commented.has(one.path) ? [] : one.path)))
   const optionalFor = memoize(({ folder, commented }: Kustomization) => {
+    if (!byFolder.has(folder)) return []
     const next = (othersIn().get(folder) ?? []).map(({ path }) => path)
     return [...new Set([...next, ...commented.filter(path => !taken.has(path))])]
   })
@@ -73,7 +92,9 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
           byFolder,
         ),
     plainFiles: [...plain],
-    deployers: once(() => all.filter(({ path }) => !charts.isOfChart(path)).flatMap(deployersIn)),
+    files: all,
+    entryFiles: once(() => all.flatMap(file => (isEntryFile(file) && !charts.isOfChart(file.path) ? file.path : []))),
+    read: document => document,
     kustomizationAt: folder => byFolder.get(folder),
     fileAt: path => files.get(path),
     documentsAt: path => files.get(path)?.documents() ?? [],
@@ -84,18 +105,45 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
     optionalFor,
     filesFor(overlay) {
       const paths = new Set([overlay.folder])
+      const at = (path: string) => (path === overlay.folder ? overlay : byFolder.get(path))
       for (const path of paths) {
-        const by = byFolder.get(path)
+        const by = at(path)
         for (const inner of by ? [...filesOf(by), ...optionalFor(by)] : []) paths.add(inner)
       }
-      return Array.from(paths, path => byFolder.get(path) ?? files.get(path) ?? path)
+      return Array.from(paths, path => at(path) ?? files.get(path) ?? path)
     },
     has: path => files.has(path),
     isPlain: path => plain.has(path),
+    isLeftOut: path => files.has(path) && !plain.has(path) && !taken.has(path) && !commented.has(path),
     isTaken: path => taken.has(path),
     isPatch: path => patches.has(path),
   }
 }
+
+/** The paths of the files in a result of `filesFor`. */
+export const pathsOf = (inputs: ReturnType<Project['filesFor']>): string[] =>
+  inputs.map(one => (typeof one === 'string' ? one : 'path' in one ? one.path : pathOf(one.object.uri)))
+
+const literalResources = memoizeByObject((all: readonly Resource[]) => all.map(literalResource))
+const literalResource = memoizeByObject((resource: Resource) => {
+  const object = literalObject(resource.object)
+  return object === resource.object ? resource : toResource(object)
+})
+const literalKustomization = memoizeByObject((written: Kustomization) => {
+  const object = literalObject(written.object)
+  return object === written.object ? written : kustomizationOf(object)
+})
+
+/** The files as Flux and Argo CD read them. */
+export const asLiteral = (project: Project): Project => ({
+  ...project,
+  read: literalDocument,
+  resourcesAt: path => literalResources(project.resourcesAt(path)),
+  kustomizationAt(folder) {
+    const written = project.kustomizationAt(folder)
+    return written && literalKustomization(written)
+  },
+})
 
 /** Kustomizations that only take in each other have no root, so the first one is used as the root. */
 function withCycles(roots: readonly Kustomization[], byFolder: ReadonlyMap<string, Kustomization>): Kustomization[] {

@@ -38,6 +38,12 @@ export interface Gap {
   kinds?: readonly string[] | undefined
   /** Its objects are in this namespace, or about the accounts in it. Default: any. */
   namespace?: string | undefined
+  /** Without a namespace, in an entry point: those of the other objects of its application. */
+  near?: readonly string[] | undefined
+  /** It also concerns what other deployments and applications contain. */
+  isClusterWide?: boolean
+  /** The one that makes a controller apply them. */
+  object?: KubernetesObject
 }
 
 export const objectsFrom = (source: string): Gap => ({ reason: `the objects from ${source}` })

@@ -22,9 +22,10 @@ export function* describeDeployments(
   cases: readonly AskedSelection[],
   subjects: readonly Subject[],
 ): Task<Omit<AboutDeployments, 'notes'>> {
-  const { sets } = yield* snapshot.deployments()
+  const found = yield* snapshot.deployments()
   const isAsWritten =
-    sets.length <= 1 && cases.every(({ selection }) => selection.deployments.every(({ source }) => source === 'files'))
+    cases.every(({ selection }) => selection.deployments.every(({ source }) => source === 'files')) &&
+    found.sets.length <= 1
   const concerned = cases.flatMap(one => concernedIn(one, subjects))
   const assumptions = [
     ...concerned.flatMap(one => one.assumptions),

@@ -43,18 +43,21 @@ export function* selectionsFor(
   const chosen = yield* chosenBy(snapshot, found, subjects, options)
   const isDeployed = chosen.length === 0 || chosen.some(one => found.deployed.includes(one))
   const built = isDeployed ? found.deployed : found.all.filter(one => !found.deployed.includes(one))
-  const isAlone =
-    chosen.some(({ source }) => source === 'chart') || built.some(({ source }) => source === 'entry point')
+  const isAlone = chosen.some(({ source }) => source === 'chart') || (isDeployed && built.some(isEntryPoint))
   const charts = isAlone ? [] : yield* joiningCharts(found.charts(), built, subjects, options)
   const all = [...new Set([...chosen, ...built, ...charts])]
-  const sets: Sets = all.some(({ source }) => source === 'chart') ? yield* setsOf(snapshot, all) : found.sets
+  const sets: Sets = all.some(({ source }) => source === 'chart')
+    ? yield* setsOf(snapshot, all)
+    : isDeployed && all.every(isEntryPoint) && all.length > 0
+      ? all.map(one => [one])
+      : found.sets
   const allowed = sets.filter(set => set.some(one => (chosen.length > 0 ? chosen : all).includes(one)))
   const named = subjects.filter(isNamed).map(subject => all.filter(one => membersFor(subject, one).length > 0))
   const scores = allowed.map(set => named.filter(homes => homes.some(one => set.includes(one))).length)
   const best = Math.max(...scores)
   const asked = allowed.length > 0 ? allowed.filter((_, i) => scores[i] === best) : [[]]
   // The sets are only some of the possible ones, so none may have all subjects.
-  const addable = chosen.length > 0 ? [] : all.filter(({ source }) => source !== 'entry point')
+  const addable = chosen.length > 0 ? [] : all.filter(one => !isEntryPoint(one))
   const homes = asked.length === sets.length && sets.length === 1 ? [] : subjects.map(one => homesOf(one, addable))
   return asked.map(set => {
     const added = homes.flatMap(some => (some.some(one => set.includes(one)) ? [] : some.slice(0, 1)))
@@ -62,6 +65,8 @@ export function* selectionsFor(
     return select(snapshot, deployments, neededParts(deployments, subjects, open))
   })
 }
+
+const isEntryPoint = ({ source }: Deployment): boolean => source === 'entry point'
 
 /** The deployments that the user has named, or that contain the open file. None if there is no such choice. */
 function* chosenBy(snapshot: Snapshot, found: Deployments, subjects: readonly Subject[], options: ExplainOptions) {
@@ -71,10 +76,9 @@ function* chosenBy(snapshot: Snapshot, found: Deployments, subjects: readonly Su
   const open = openFile === undefined ? undefined : pathOf(openFile)
   if (name === undefined && open === undefined) return []
   const isCalled = ({ path }: { path: string }) => path === folderPath(name ?? '') || snapshot.nameOf(path) === name
-  const built = found.all.filter(one => (name === undefined ? one.files.has(open ?? '') : isCalled(one)))
-  const deployed = built.filter(one => found.deployed.includes(one))
-  if (built.length > 0 && (name === undefined || !found.charts().some(isCalled)))
-    return deployed.length > 0 ? deployed : built
+  const isChosen = (one: Deployment) => (name === undefined ? one.files.has(open ?? '') : isCalled(one))
+  const built = (found.deployed.some(isChosen) ? found.deployed : found.all).filter(isChosen)
+  if (built.length > 0 && (name === undefined || !found.charts().some(isCalled))) return built
   const charts = found.charts().filter(one => (name === undefined ? isFileOf(one, open ?? '') : isCalled(one)))
   return yield* mapTask(charts, function* (chart): Task<Deployment> {
     const release = yield* releaseFor(chart, subjects, choiceOf(options))

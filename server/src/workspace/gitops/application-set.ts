@@ -1,0 +1,179 @@
+/** ApplicationSets of Argo CD 3.1: applicationset/generators and applicationset/utils. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { attempt, createBudget, fail, RenderError, spend, spendCharacters } from '../../helm/failure.ts'
+import { matchesGlob } from '../../helm/pattern.ts'
+import { mergeLayers, readNode, readYaml } from '../../helm/read-values.ts'
+import { execute } from '../../helm/template/execute.ts'
+import { parseTemplate } from '../../helm/template/parse.ts'
+import { NOWHERE } from '../../helm/trace.ts'
+import { type Dict, dictOf, isDict, isList, stringsOf, type Value } from '../../helm/value.ts'
+import { scalar } from '../../objects/changed-tree.ts'
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { prefixOf } from '../charts/find-charts.ts'
+import type { Project } from '../kustomize/project.ts'
+import { type Application, asGap, knownNamespace, titleOfObject } from './application.ts'
+import { readArgoApplication } from './argo.ts'
+import { specOf, structAt, structsIn } from './kinds.ts'
+import { replaceScalars } from './replace-scalars.ts'
+import { joinPath, literalPart, type Repository } from './repository.ts'
+
+interface Generating {
+  object: KubernetesObject
+  isGo: boolean
+  repository: Repository
+  project: Project
+}
+
+export function readApplicationSet(object: KubernetesObject, repository: Repository, project: Project): Application[] {
+  const spec = specOf(object)
+  const set = { object, isGo: spec.bool('goTemplate') === true, repository, project }
+  const title = titleOfObject(object)
+  const budget = createBudget()
+  return spec.items('generators').flatMap(({ node }, i) => {
+    const found = attempt(budget, () => {
+      if (spec.given('templatePatch')) fail('templatePatch is not supported')
+      return generate(node, set).flatMap(parameters => readArgoApplication(filledIn(parameters, set), repository))
+    })
+    if (!(found instanceof RenderError)) return found
+    const namespace = knownNamespace(structAt(spec, 'template', 'spec', 'destination').text('namespace'))
+    const gap = { reason: `the objects of ${title} (${found.message})`, namespace, isClusterWide: true }
+    return asGap({ object, title: `${title} ${i}`, cluster: '' }, gap)
+  })
+}
+
+function filledIn(parameters: Dict, set: Generating) {
+  const { object } = set
+  const texts: string[] = []
+  const template = nodeAt(object.root, ['spec', 'template']) ?? fail('it has no template')
+  const value = fillIn(template, parameters, set, texts)
+  const withEntry = (outer: Node | undefined, old: Node | undefined, value: Node) =>
+    outer?.type === 'mapping'
+      ? { ...outer, entries: outer.entries.map(one => (one.value === old ? { ...one, value } : one)) }
+      : fail('it has no template')
+  const spec = nodeAt(object.root, ['spec'])
+  const filled = createObject({ ...object, root: withEntry(object.root, spec, withEntry(spec, template, value)) })
+  const own = structAt(specOf(filled), 'template')
+  const name = structAt(own, 'metadata').text('name')
+  return { object: filled, name, spec: structAt(own, 'spec'), inputs: [object, JSON.stringify(texts)] }
+}
+
+/** Each string is a template of its own. `texts` gets the results. */
+function fillIn(node: Node, parameters: Dict, { isGo }: Generating, texts: string[] = []): Node {
+  const flat = new Map(isGo ? [] : flatten(parameters, ''))
+  return replaceScalars(node, old => {
+    spend(10)
+    if (!old.text.includes('{{')) return old
+    const text = isGo
+      ? runGoTemplate(old.text, parameters)
+      : old.text.replace(/\{\{([^{}]*)\}\}/g, (all, name: string) => {
+          spendCharacters(flat.get(name.trim())?.length ?? 0)
+          return flat.get(name.trim()) ?? all
+        })
+    texts.push(text)
+    return scalar(text, old)
+  })
+}
+
+function runGoTemplate(text: string, parameters: Dict): string {
+  spend(text.length)
+  const { body, error } = parseTemplate(text)
+  if (error) fail(error.message)
+  return execute({ body, source: NOWHERE }, parameters, { find: () => undefined, depth: 0 }).text
+}
+
+/** Without "goTemplate", the parameters are named "cluster.name" and "path[0]". */
+function flatten(value: Value, name: string): [string, string][] {
+  spend(1)
+  if (!isDict(value) && !isList(value)) return [[name, String(value ?? '')]]
+  return [...value.entries()].flatMap(([key, item]) => flatten(item.value, name === '' ? `${key}` : `${name}.${key}`))
+}
+
+/** The parameters of each Application. */
+function generate(node: Node, set: Generating): Dict[] {
+  const generator = readerOf(node, [])
+  const [kind = 'empty'] = [...((readNode(node, () => NOWHERE) as Dict | null)?.keys?.() ?? [])].filter(
+    key => key !== 'selector',
+  )
+  const own = structAt(generator, kind)
+  if (!['list', 'git', 'matrix'].includes(kind)) fail(`the generator "${kind}" cannot be computed from these files`)
+  if (generator.given('selector') || own.given('elementsYaml') || !structAt(own, 'template', 'spec').empty)
+    fail('a selector, template or elementsYaml of a generator is not supported')
+  if (kind === 'git') return generateFromGit(own, set)
+  if (kind === 'list') return own.items('elements').flatMap(one => dictsIn(readNode(one.node, () => NOWHERE)))
+  const [first, second] = own.items('generators')
+  if (!first || !second) fail('a matrix needs two generators')
+  let room: number = INPUT_LIMITS.applications
+  // The second generator can use the parameters of the first.
+  return generate(first.node, set).flatMap(outer => {
+    const isPlain = readerOf(second.node, []).given('list') && !set.isGo
+    const inner = generate(isPlain ? second.node : fillIn(second.node, outer, set), set)
+    room -= inner.length
+    return room < 0 ? fail('it has too many Applications') : inner.map(one => mergeLayers(one, outer))
+  })
+}
+
+const dictsIn = (value: Value): Dict[] => (isList(value) ? value.map(item => item.value) : [value]).filter(isDict)
+
+function generateFromGit(git: StructReader, set: Generating): Dict[] {
+  const { object, repository, project } = set
+  const isFiles = git.items('files').length > 0
+  const items = structsIn(git, isFiles ? 'files' : 'directories')
+  const [included = [], excluded = []] = [false, true].map(isExcluded =>
+    items.filter(one => (one.bool('exclude') ?? false) === isExcluded).map(one => joinPath('', one.text('path'))),
+  )
+  const root =
+    repository.rootOf(object, git.text('repoURL'), included[0] ?? '') ?? fail('its repository is not in these files')
+  const paths = [...new Set(included.map(glob => joinPath(root, literalPart(glob))))]
+  for (const path of paths) for (const one of repository.list(path) ?? []) paths.push(one)
+  spend(paths.length)
+  // For files, "*" also matches "/", as in "git ls-files".
+  const matches = (path: string) => (glob: string) =>
+    matchesGlob(isFiles ? glob.replace(/\*\*\/|\*+/g, '**') : glob.replace(/\*+/g, '*'), path)
+  const found = [...new Set(paths)]
+    .filter(path => (isFiles ? project.has(path) : repository.list(path)))
+    .map(path => path.slice(prefixOf(root).length))
+    .filter(path => (isFiles || !/(?:^|\/)\./.test(path)) && included.some(matches(path)))
+    .filter(path => !excluded.some(matches(path)))
+  if (found.length === 0) fail(`${included[0] ?? 'its path'} is not in these files`)
+  return found.sort().flatMap(path => {
+    const text = isFiles ? project.fileAt(joinPath(root, path))?.text() : undefined
+    if (text === '') fail(`${path} is not read`)
+    const contents = text === undefined ? [new Map()] : [...readYaml(text, NOWHERE)].flatMap(dictsIn)
+    return contents.map(content => withValues(mergeLayers(content, describePath(path, isFiles, git, set)), git, set))
+  })
+}
+
+function describePath(path: string, isFile: boolean, git: StructReader, { isGo }: Generating): Dict {
+  const segments = path.split('/')
+  const filename = isFile ? segments.pop() : undefined
+  const normalize = (name: string) => name.toLowerCase().replace(/[^a-z\d.-]/g, '-')
+  const basename = segments.at(-1) ?? '.'
+  const names = {
+    basename,
+    basenameNormalized: normalize(basename),
+    ...(filename !== undefined && { filename, filenameNormalized: normalize(filename) }),
+  }
+  const folder = segments.join('/') || '.'
+  const own = isGo
+    ? dictOf({ path: dictOf({ ...names, path: folder, segments: stringsOf(segments) }) })
+    : dictOf({
+        path: folder,
+        ...Object.fromEntries(Object.entries(names).map(([key, name]) => [`path.${key}`, name])),
+        ...Object.fromEntries(segments.map((name, i) => [`path[${i}]`, name])),
+      })
+  const prefix = git.text('pathParamPrefix')
+  return prefix === '' ? own : dictOf({ [prefix]: own })
+}
+
+function withValues(parameters: Dict, git: StructReader, set: Generating): Dict {
+  const values = Array.from(git.textMap('values'), ([key, text]) => {
+    const filled = fillIn(scalar(text), parameters, set)
+    return [key, filled.type === 'scalar' ? filled.text : ''] as const
+  })
+  return values.length > 0
+    ? mergeLayers(parameters, dictOf({ values: dictOf(Object.fromEntries(values)) }))
+    : parameters
+}

@@ -1,0 +1,146 @@
+/** What Flux and Argo CD have in common: an application builds one folder, and applies the result to one cluster. */
+import type { Reuse } from '../../base/reuse.ts'
+import { onceTask, type Task } from '../../base/task.ts'
+import type { Chart } from '../../helm/chart.ts'
+import type { ChartFile, Release, ValuesLayer } from '../../helm/types.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
+import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
+import { spanOf } from '../../yaml/locate.ts'
+import { atValue, type Path } from '../../yaml/path.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import type { Node } from '../../yaml/tree.ts'
+import { install } from '../charts/install.ts'
+import { emptyKustomization, type Kustomization, pathOf } from '../kustomize/kustomization.ts'
+import { type Project, pathsOf } from '../kustomize/project.ts'
+import { type Build, type Gap, nameOf, withUnknownChange } from '../kustomize/resource.ts'
+import type { Repository } from './repository.ts'
+
+export interface Application {
+  /** The Kustomization, HelmRelease, Application or ApplicationSet. */
+  object: KubernetesObject
+  /** "HelmRelease shop/db". A cluster has one application with each title. */
+  title: string
+  /** "" for the one that contains the object. */
+  cluster: string
+  /** Absent for a gap. */
+  folder?: string
+  /** The ConfigMaps and Secrets that it reads: "Secret shop/values". */
+  needs?: readonly string[]
+  /** Its objects before variables are substituted. They can contain what it needs. */
+  prepare?(context: Context): Task<Applied>
+  apply(context: Context): Task<Applied>
+  gap?: Gap
+}
+
+export interface Applied extends Build {
+  /** The paths of the files that it reads. */
+  files: readonly string[]
+  assumptions?: readonly string[]
+}
+
+export interface Context {
+  project: Project
+  repository: Repository
+  kubernetesVersion: string
+  build(kustomization: Kustomization): Task<Build>
+  /** It is the application's own. */
+  reuse: Reuse
+  find(title: string): KubernetesObject | undefined
+}
+
+export const titleOf = (kind: string, { namespace, name }: { namespace: string; name: string }): string =>
+  `${kind} ${namespace && `${namespace}/`}${name}`.trim()
+
+export const titleOfObject = (object: KubernetesObject): string => titleOf(object.kind ?? '', nameOf(object))
+
+/** A namespace with a variable can be any. */
+export const knownNamespace = (text: string): string | undefined => (isDns1123Label(text) ? text : undefined)
+
+/** An application that cannot be followed. */
+export function asGap(application: Pick<Application, 'object' | 'title' | 'cluster'>, { reason, ...rest }: Gap) {
+  const gap = { ...rest, object: application.object, reason: reason.replace(/\{\{.*?\}\}|\ue000/g, '…') }
+  const apply = function* (): Task<Applied> {
+    yield
+    return { resources: [], gaps: [], files: [] }
+  }
+  return { ...application, gap, apply } satisfies Application
+}
+
+export interface Edit extends Pick<Kustomization, 'namespace' | 'prefix' | 'suffix' | 'labels' | 'components'> {
+  /** For a folder without a kustomization. */
+  resources?: readonly string[]
+  /** The struct with "patches". */
+  patches: StructReader
+  object: KubernetesObject
+  /** The patches are the same as long as these are. */
+  inputs: readonly unknown[]
+}
+
+/** Both tools edit the kustomization of the folder, and do not wrap it. */
+export function buildEdited(folder: string, edit: Edit, { project, build, reuse }: Context): Task<Applied> {
+  const written = project.kustomizationAt(folder)
+  const { object, patches, resources = [] } = edit
+  const edited = reuse('kustomization', [written, folder, ...edit.inputs, ...resources], (): Kustomization => {
+    const own = written ?? { ...emptyKustomization(folder, object), resources }
+    return {
+      ...own,
+      namespace: edit.namespace || own.namespace,
+      prefix: edit.prefix || own.prefix,
+      suffix: edit.suffix || own.suffix,
+      labels: [...own.labels, ...edit.labels],
+      components: [...new Set([...own.components, ...edit.components])],
+      edit: { object, patches, reuse },
+    }
+  })
+  const inputs = project.filesFor(edited)
+  return reuse('build', inputs, () =>
+    onceTask(function* () {
+      return { ...(yield* build(edited)), files: pathsOf(inputs.slice(written ? 0 : 1)) }
+    }),
+  )()
+}
+
+/** The values below a path of an object. If they are parsed from a string there, all lead to that string. */
+export function valuesIn(object: KubernetesObject, path: Path, root: Node, { fileAt }: Project): ValuesLayer {
+  return {
+    root,
+    originOf(below) {
+      const { object: written, at } = sourceOf(object, atValue([...path, ...below]))
+      const file = fileAt(pathOf(written.uri))
+      const offset = file?.stream().documents.find(({ document }) => document === written.outer)?.offset
+      const { start, end } = at.span ?? spanOf(written.outer.root, at)
+      return file && offset !== undefined ? { file, start: offset + start, end: offset + end } : undefined
+    },
+  }
+}
+
+export interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
+  title: string
+  /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */
+  unknown: readonly string[]
+  /** The values that are not files are the same as long as these are. */
+  inputs: readonly unknown[]
+}
+
+export function installChart(chart: Chart, settings: ChartSettings, context: Context): Task<Applied> {
+  const { project, kubernetesVersion, reuse } = context
+  const { title, unknown, inputs, ...release } = settings
+  const layers = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
+  const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...layers]
+  return reuse('chart', [chart, ...files, ...inputs, ...unknown], () =>
+    onceTask(function* (): Task<Applied> {
+      const { resources, gaps, assumptions } = yield* install(chart, { ...release, kubernetesVersion }, project.fileAt)
+      const missing = unknown.map(one => ({
+        reason: `the values of ${title} from ${one.replaceAll(PLACEHOLDER, '…')}`,
+      }))
+      const [first] = unknown
+      return {
+        resources: first === undefined ? resources : resources.map(one => withUnknownChange(one, first)),
+        gaps: [...missing, ...gaps].map(gap => ({ ...gap, namespace: knownNamespace(release.namespace) })),
+        files: files.map(({ path }) => path),
+        assumptions,
+      }
+    }),
+  )()
+}

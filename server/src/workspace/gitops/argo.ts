@@ -1,0 +1,186 @@
+/** Applications of Argo CD 3.1: reposerver/repository/repository.go. */
+import { memoizeByObject } from '../../base/memoize.ts'
+import { createReuse } from '../../base/reuse.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { matchesGlob } from '../../helm/pattern.ts'
+import type { ValuesLayer } from '../../helm/types.ts'
+import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { parseDocument } from '../../yaml/parse-document.ts'
+import { prefixOf } from '../charts/find-charts.ts'
+import { type Gap, nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
+import {
+  type Application,
+  type Applied,
+  asGap,
+  buildEdited,
+  type Context,
+  installChart,
+  knownNamespace,
+  titleOf,
+  titleOfObject,
+  valuesIn,
+} from './application.ts'
+import { specOf, structAt, structsIn } from './kinds.ts'
+import { joinPath, type Repository } from './repository.ts'
+import { substituted } from './substitute.ts'
+
+/** An Application as it is written, or as an ApplicationSet fills it in. */
+export interface ArgoApplication {
+  object: KubernetesObject
+  name: string
+  spec: StructReader
+  /** `spec` is the same as long as these are. */
+  inputs: readonly unknown[]
+}
+
+export const asWritten = (object: KubernetesObject): ArgoApplication => ({
+  object,
+  name: nameOf(object).name,
+  spec: specOf(object),
+  inputs: [object],
+})
+
+const OWN_CLUSTER = /^(?:in-cluster|kubernetes\.default\.svc(?:\.cluster\.local)?(?::443)?)$/
+
+/** One for the sources that are in the files, and a gap for each of the others. */
+export function readArgoApplication(application: ArgoApplication, repository: Repository): Application[] {
+  const { object, name, spec } = application
+  const destination = structAt(spec, 'destination')
+  const cluster = (destination.text('name') || destination.text('server')).replace(/^https?:\/\/|\/$/g, '')
+  const title = titleOf('Application', { namespace: nameOf(object).namespace, name })
+  // A cluster with a variable in its name is unknown, so it may be this one.
+  const common = { object, title, cluster: OWN_CLUSTER.test(cluster) || /[{\ue000]/.test(cluster) ? '' : cluster }
+  const namespace = destination.text('namespace')
+  const sources = sourcesOf(spec)
+    .filter(source => !source.given('ref') || source.given('path') || source.given('chart'))
+    .map(source => ({ source, folder: folderOf(source, application, repository) }))
+  const local = sources.flatMap(({ source, folder }) => (typeof folder === 'string' ? { source, folder } : []))
+  const gaps = sources.flatMap(({ folder: gap }, i) =>
+    typeof gap === 'string'
+      ? []
+      : asGap({ ...common, title: `${title} ${i}` }, { ...gap, namespace: knownNamespace(namespace) }),
+  )
+  function* apply(context: Context): Task<Applied> {
+    const parts = yield* mapTask(local.entries(), ([i, { source, folder }]) =>
+      buildSource(source, folder, application, { ...context, reuse: context.reuse(`source ${i}`, [], createReuse) }),
+    )
+    const change = context.reuse('namespace', [namespace], () =>
+      memoizeByObject((resource: Resource) => {
+        const one = substituted(resource, undefined)
+        return namespace === '' ? one : withRoot(one, inDefaultNamespace(one.object, namespace).root)
+      }),
+    )
+    return context.reuse('sources', [change, ...parts], () => mergeSources(parts, change, knownNamespace(namespace)))
+  }
+  return local[0] ? [{ ...common, folder: local[0].folder, apply }, ...gaps] : gaps
+}
+
+const sourcesOf = (spec: StructReader): StructReader[] =>
+  spec.items('sources').length > 0 ? structsIn(spec, 'sources') : [structAt(spec, 'source')]
+
+function folderOf(source: StructReader, { object, name }: ArgoApplication, repository: Repository): string | Gap {
+  if (source.given('chart')) return { reason: `the chart of Application ${name} (not in these files)` }
+  const path = source.text('path')
+  const root = repository.rootOf(object, source.text('repoURL'), path)
+  const folder = root === undefined ? undefined : joinPath(root, path)
+  const files = folder === undefined ? undefined : repository.list(folder)
+  const isJsonnet = structAt(source, 'directory').given('jsonnet') && files?.every(file => !/\.ya?ml$/.test(file))
+  const tool = source.given('plugin') ? 'a plugin' : (isJsonnet || files?.some(isJsonnetFile)) && 'Jsonnet'
+  if (folder !== undefined && files && !tool) return folder
+  const cause = tool ? `${tool} builds them` : `${path || 'its source'} is not in these files`
+  return { reason: `the objects of Application ${name} (${cause})` }
+}
+
+const isJsonnetFile = (path: string): boolean => path.endsWith('.jsonnet')
+
+/** If several sources have an object, the last one wins. */
+function mergeSources(parts: readonly Applied[], change: (one: Resource) => Resource, namespace: string | undefined) {
+  const all = parts.map(({ resources }) => resources.map(change))
+  const keyOf = ({ object, optional }: Resource) => `${object.memo(titleOfObject)} ${optional}`
+  const last = new Map(all.flatMap((some, i) => some.map(one => [keyOf(one), i] as const)))
+  return {
+    resources: all.flatMap((some, i) => some.filter(one => last.get(keyOf(one)) === i)),
+    gaps: parts.flatMap(({ gaps }) => gaps.map(gap => ({ ...gap, namespace: gap.namespace ?? namespace }))),
+    files: parts.flatMap(({ files }) => files),
+    assumptions: parts.flatMap(({ assumptions = [] }) => assumptions),
+  }
+}
+
+function* buildSource(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
+  const { object, inputs } = application
+  const { project } = context
+  const chart = source.given('kustomize') ? undefined : project.charts.at(folder)
+  if (chart) return yield* installChart(chart, releaseOf(source, folder, application, context), context)
+  if (!project.kustomizationAt(folder)) return readDirectory(structAt(source, 'directory'), folder, context)
+  const own = structAt(source, 'kustomize')
+  const added = [...own.textMap('commonLabels')]
+  const to = !own.bool('labelWithoutSelector')
+    ? 'selectors'
+    : own.bool('labelIncludeTemplates')
+      ? 'templates'
+      : 'objects'
+  const edit = {
+    namespace: own.text('namespace'),
+    prefix: own.text('namePrefix'),
+    suffix: own.text('nameSuffix'),
+    labels: added.length > 0 ? [{ to, added, folder } as const] : [],
+    components: own.texts('components').map(one => joinPath(folder, one)),
+  }
+  return yield* buildEdited(folder, { ...edit, patches: own, object, inputs }, context)
+}
+
+function readDirectory(settings: StructReader, folder: string, { project, repository, reuse }: Context): Applied {
+  const paths = [...(repository.list(folder) ?? [])]
+  for (const path of settings.bool('recurse') ? paths : [])
+    for (const one of repository.list(path) ?? []) paths.push(one)
+  const matches = (key: string, path: string) =>
+    matchesGlob(settings.text(key).replace(/\*+/g, '**'), path.slice(prefixOf(folder).length))
+  const files = paths
+    .filter(path => /\.(?:ya?ml|json)$/.test(path) && !project.charts.isOfChart(path) && !matches('exclude', path))
+    .filter(path => settings.text('include') === '' || matches('include', path))
+  const resources = files.map(project.resourcesAt)
+  return reuse('directory', [...files, ...resources], () => ({ resources: resources.flat(), gaps: [], files }))
+}
+
+function releaseOf(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
+  const { object, name, spec, inputs } = application
+  const { project, repository } = context
+  const helm = structAt(source, 'helm')
+  const files = helm.texts('valueFiles').flatMap(written => {
+    const [, ref, path = written] = /^(?:\$([^/]*))?\/(.*)/.exec(written) ?? []
+    const other = ref === undefined ? source : sourcesOf(spec).find(one => one.text('ref') === ref)
+    const start =
+      path === written ? folder : other && repository.rootOf(object, other.text('repoURL'), other.text('path'))
+    const file = start === undefined ? undefined : project.fileAt(joinPath(start, path))
+    const isSkipped = start !== undefined && !written.includes('://') && helm.bool('ignoreMissingValueFiles')
+    return file ?? (isSkipped ? [] : written)
+  })
+  const key = helm.given('valuesObject') ? 'valuesObject' : 'values'
+  const path = [...helm.path, key]
+  const own =
+    key === 'values' ? parseDocument(helm.text(key)).root : nodeAt(object.root, path.slice(object.path.length))
+  const values: ValuesLayer[] = [
+    ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
+    ...(own ? [valuesIn(object, path, own, project)] : []),
+    ...structsIn(helm, 'parameters').map(toSetArgument),
+  ]
+  const others = helm.items('fileParameters').map(({ node }) => readerOf(node, []).text('path'))
+  return {
+    title: `Application ${name}`,
+    name: helm.text('releaseName') || name,
+    namespace: helm.text('namespace') || structAt(spec, 'destination').text('namespace') || 'default',
+    values,
+    unknown: [...files.filter(file => typeof file === 'string'), ...others],
+    inputs,
+  }
+}
+
+/** Argo CD escapes the commas of a value, unless it is a list. */
+function toSetArgument(parameter: StructReader): ValuesLayer {
+  const value = parameter.text('value')
+  const escaped = value.startsWith('{') && value.endsWith('}') ? value : value.replace(/(?<!\\),/g, '\\,')
+  return { set: `${parameter.text('name')}=${escaped}`, isString: parameter.bool('forceString') === true }
+}

@@ -1,0 +1,133 @@
+/** Kustomizations of Flux 2.7: kustomize-controller and pkg/kustomize/kustomize_generator.go. */
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { Task } from '../../base/task.ts'
+import { matchesGlob } from '../../helm/pattern.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { prefixOf } from '../charts/find-charts.ts'
+import type { Project } from '../kustomize/project.ts'
+import { nameOf, type Resource } from '../kustomize/resource.ts'
+import {
+  type Application,
+  type Applied,
+  asGap,
+  buildEdited,
+  type Context,
+  knownNamespace,
+  titleOf,
+  titleOfObject,
+} from './application.ts'
+import { specOf, structAt, structsIn } from './kinds.ts'
+import { foldersAround, joinPath, type Repository } from './repository.ts'
+import { substituted, type Variables } from './substitute.ts'
+
+/** With "kubeConfig", the objects go to another cluster. */
+export function clusterOf(spec: StructReader): string {
+  const config = structAt(spec, 'kubeConfig')
+  return structAt(config, 'secretRef').text('name') || structAt(config, 'configMapRef').text('name')
+}
+
+export function readFluxKustomization(object: KubernetesObject, repository: Repository): Application {
+  const spec = specOf(object)
+  const [path, namespace] = [spec.text('path'), spec.text('targetNamespace')]
+  const common = { object, title: titleOfObject(object), cluster: clusterOf(spec) }
+  const root = repository.rootOf(object, structAt(spec, 'sourceRef'), path)
+  const folder = root === undefined ? undefined : joinPath(root, path)
+  if (folder === undefined || !repository.list(folder))
+    return asGap(common, {
+      reason: `the objects of ${common.title} (${path || 'its source'} is not in these files)`,
+      namespace: knownNamespace(namespace),
+    })
+  const needs = structsIn(structAt(spec, 'postBuild'), 'substituteFrom').map(one => titleOfSource(one, object))
+  const prepare = (context: Context) => {
+    const labels = [...structAt(spec, 'commonMetadata').textMap('labels')]
+    const components = spec.texts('components').map(one => joinPath(folder, one))
+    const edit = {
+      namespace,
+      prefix: spec.text('namePrefix'),
+      suffix: spec.text('nameSuffix'),
+      labels: labels.length > 0 ? [{ to: 'objects', added: labels, folder } as const] : [],
+      components: components.filter(one => !spec.bool('ignoreMissingComponents') || repository.list(one)),
+      resources: context.project.kustomizationAt(folder) ? [] : manifestsBelow(folder, context.project, repository),
+    }
+    return buildEdited(folder, { ...edit, patches: spec, object, inputs: [object, ...edit.components] }, context)
+  }
+  function* apply(context: Context): Task<Applied> {
+    const variables = variablesOf(spec, needs.map(context.find))
+    return withVariables(yield* prepare(context), variables, context)
+  }
+  return { ...common, folder, needs, prepare, apply }
+}
+
+export function withVariables(built: Applied, variables: Variables | undefined, { reuse }: Pick<Context, 'reuse'>) {
+  const change = reuse('variables', [variables && JSON.stringify([...variables.values]), variables?.isComplete], () =>
+    memoizeByObject((resource: Resource) => substituted(resource, variables)),
+  )
+  return reuse('substituted', [built, change], (): Applied => ({ ...built, resources: built.resources.map(change) }))
+}
+
+/** An item of "substituteFrom" or "valuesFrom" names an object in the same namespace. */
+export const titleOfSource = (item: StructReader, owner: KubernetesObject): string =>
+  titleOf(item.text('kind'), { namespace: nameOf(owner).namespace, name: item.text('name') })
+
+/** The entries of a ConfigMap or Secret. What SOPS has encrypted is a placeholder. */
+export function dataOf({ root, kind }: KubernetesObject): Map<string, string> {
+  const own = readerOf(root, [])
+  const read = (key: string, decode = (text: string) => text) =>
+    Array.from(
+      own.textMap(key),
+      ([name, text]) => [name, text.startsWith('ENC[') ? PLACEHOLDER : decode(text)] as const,
+    )
+  return new Map(kind === 'Secret' ? [...read('data', fromBase64), ...read('stringData')] : read('data'))
+}
+
+function fromBase64(text: string): string {
+  try {
+    return new TextDecoder().decode(Uint8Array.from(atob(text), one => one.charCodeAt(0)))
+  } catch {
+    return PLACEHOLDER
+  }
+}
+
+function variablesOf(spec: StructReader, sources: readonly (KubernetesObject | undefined)[]): Variables | undefined {
+  const read = sources.flatMap(one => (one ? [...one.memo(dataOf)] : []))
+  const all = [...read, ...structAt(spec, 'postBuild').textMap('substitute')]
+  const values = new Map(all.map(([name, text]) => [name, text.replaceAll('\n', '')]))
+  const isComplete = !sources.includes(undefined) && !read.some(([, text]) => hasPlaceholder(text))
+  return values.size === 0 && isComplete ? undefined : { values, isComplete }
+}
+
+/** What Flux takes in without a kustomization: all YAML files, and a subfolder with a kustomization as a whole. */
+export function manifestsBelow(top: string, project: Project, { list }: Repository): string[] {
+  const isIgnored = (path: string) =>
+    foldersAround(path)
+      .reverse()
+      .flatMap(folder => {
+        const file = project.fileAt(`${prefixOf(folder)}.sourceignore`)
+        const own = path.slice(prefixOf(folder).length)
+        return file ? patternsIn(file).filter(({ globs }) => globs.some(glob => matchesGlob(glob, own))) : []
+      })
+      .at(-1)?.isIgnored === true
+  const found: string[] = []
+  const waiting = [top]
+  for (const folder of waiting) {
+    for (const path of list(folder) ?? []) {
+      const by = project.kustomizationAt(path)
+      if (list(path) && !by) waiting.push(path)
+      else if (by ? !isIgnored(`${path}/kustomization.yaml`) : /\.ya?ml$/.test(path) && !isIgnored(path))
+        found.push(path)
+    }
+  }
+  return found.filter(path => !project.charts.isOfChart(path))
+}
+
+/** The lines of a .sourceignore are those of a .gitignore. */
+const patternsIn = memoizeByObject(({ text }: { text(): string }) =>
+  Array.from(text().matchAll(/^(!?)([^#\s]\S*)/gm), ([, negation, line = '']) => {
+    const pattern = line.replace(/^\/|^\*\*\/|\/$/g, '')
+    const starts = /^(?!\*\*\/).*\/./.test(line) ? [pattern] : [pattern, `**/${pattern}`]
+    const globs = starts.flatMap(one => [one, one.replace('/**/', '/')]).flatMap(one => [one, `${one}/**`])
+    return { globs: [...new Set(globs)], isIgnored: negation === '' }
+  }),
+)

@@ -1,0 +1,125 @@
+/** Follows the applications among some objects, and those that they apply in turn. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import { createReuse, type Reuse } from '../../base/reuse.ts'
+import type { Task } from '../../base/task.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { pathOf } from '../kustomize/kustomization.ts'
+import { type Gap, nameOf, type Resource } from '../kustomize/resource.ts'
+import { type Application, type Applied, type Context, titleOfObject } from './application.ts'
+import { readApplications } from './read-applications.ts'
+import { isInside } from './repository.ts'
+
+/** What one application applies, or the objects at which the search starts. */
+export interface Part {
+  applied: Applied
+  /** "" for the one of the start. */
+  cluster: string
+  /** The file or folder that has to be switched on first. */
+  optional?: string | undefined
+  application?: Application
+  /** The number of applications that lead to it. */
+  depth: number
+}
+
+export interface Tools extends Omit<Context, 'find' | 'reuse'> {
+  /** What is left of the limits, for all entry points together. */
+  room: { applications: number; objects: number }
+}
+
+type Waiting = Omit<Part, 'applied'> & { application: Application; parent: Applied }
+
+/** The first part is the start. `reuse` is that of this start. */
+export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]> {
+  const parts: Part[] = []
+  const known = new Map<string, KubernetesObject>()
+  const done = new Set<string>()
+  let waiting: Waiting[] = []
+  const keyOf = ({ cluster, optional = '', application }: Waiting) => `${cluster} ${optional} ${application.title}`
+  const contextOf = (one: Waiting): Context => ({
+    ...tools,
+    reuse: reuse(keyOf(one), [], createReuse),
+    find: title => known.get(`${one.cluster} ${title}`),
+  })
+
+  function add(part: Part): void {
+    parts.push(part)
+    const { applied, cluster, depth } = part
+    for (const { object, optional = part.optional } of applied.resources) {
+      if (isData(object) && optional === undefined) known.set(`${cluster} ${titleOfObject(object)}`, object)
+      const found = readApplications(object, tools.repository, tools.project)
+      // An application that applies the start can change it.
+      if (found.length > 0 && depth === 1 && optional === undefined)
+        waiting = waiting.filter(one => one.depth > 1 || one.application.object.outer !== object.outer)
+      for (const application of found)
+        waiting.push({ application, cluster, optional, depth: depth + 1, parent: applied })
+    }
+  }
+
+  /** Those that can apply the start come first, and those that lack a ConfigMap or Secret last. */
+  function rankOf({ application: { object, folder, needs = [], prepare }, cluster, optional, depth }: Waiting): number {
+    if (optional !== undefined) return 4
+    if (depth === 1 && folder !== undefined && isInside(pathOf(object.uri), folder)) return 0
+    return needs.every(title => known.has(`${cluster} ${title}`)) ? 1 : prepare ? 2 : 3
+  }
+
+  add({ applied: start, cluster: '', depth: 0 })
+  while (waiting.length > 0) {
+    const best = waiting.reduce((least, one) => Math.min(least, rankOf(one)), 4)
+    const next = waiting.filter(one => rankOf(one) === best)
+    waiting = waiting.filter(one => rankOf(one) !== best)
+    const fresh = next.filter(one => !done.has(keyOf(one)) && done.add(keyOf(one)))
+    for (const one of best === 0 || best === 2 ? fresh : []) {
+      const built = hasRoom(one, tools) ? yield* one.application.prepare?.(contextOf(one)) ?? [] : undefined
+      for (const { object, optional } of built?.resources ?? [])
+        if (isData(object) && optional === undefined && !object.document.text.includes('${'))
+          known.set(`${one.cluster} ${titleOfObject(object)}`, object)
+    }
+    for (const one of fresh) {
+      const applied = yield* applyOne(one, contextOf(one), tools)
+      add({ ...one, applied, cluster: one.application.cluster || one.cluster })
+      yield
+    }
+  }
+  return parts
+}
+
+const isData = ({ kind }: KubernetesObject): boolean => kind === 'ConfigMap' || kind === 'Secret'
+
+const hasRoom = ({ depth }: Waiting, { room }: Tools): boolean =>
+  room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth
+
+function* applyOne(one: Waiting, context: Context, tools: Tools): Task<Applied> {
+  const { object, title, gap, apply } = one.application
+  const only = (gap: Gap, near: string[]) =>
+    context.reuse('gap', [gap.reason, gap.namespace, ...near, object.outer], () => ({
+      resources: [],
+      files: [],
+      gaps: [{ ...gap, near }],
+    }))
+  if (gap) return only(gap, gap.namespace === undefined ? namespacesIn(one.parent) : [])
+  if (!hasRoom(one, tools))
+    return only({ reason: `the objects of ${title} (too many to follow)`, isClusterWide: true, object }, [])
+  const applied = yield* apply(context)
+  tools.room.applications--
+  tools.room.objects -= applied.resources.length
+  return withPlacedGaps(applied)
+}
+
+const namespacesIn = memoizeByObject(({ resources }: Applied): string[] => [
+  ...new Set(resources.map(({ object }) => nameOf(object)[object.kind === 'Namespace' ? 'name' : 'namespace'])),
+])
+
+/** Without entry points, a gap is of one deployment. Here it is of one application, and not of the whole cluster. */
+export const withPlacedGaps = memoizeByObject((applied: Applied): Applied => {
+  const gaps = applied.gaps.map(gap => (gap.namespace === undefined ? { ...gap, near: namespacesIn(applied) } : gap))
+  return gaps.length === 0 ? applied : { ...applied, gaps }
+})
+
+/** The resources of a part, which are all switched off if its application is. */
+export const resourcesOf = ({ applied, optional }: Part): readonly Resource[] =>
+  optional === undefined ? applied.resources : asOptional(applied)(optional)
+
+const asOptional = memoizeByObject(({ resources }: Applied) =>
+  memoize((optional: string) => resources.map(one => ({ ...one, optional: one.optional ?? optional }))),
+)

@@ -1,0 +1,37 @@
+/** The objects of Flux, Argo CD and Kyverno that make a controller apply further objects. */
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+
+const GROUPS = {
+  Kustomization: 'kustomize.toolkit.fluxcd.io',
+  HelmRelease: 'helm.toolkit.fluxcd.io',
+  Application: 'argoproj.io',
+  ApplicationSet: 'argoproj.io',
+} as const
+
+export function deployerKindOf({ apiVersion, kind, outerPath }: KubernetesObject): keyof typeof GROUPS | undefined {
+  const own = kind as keyof typeof GROUPS
+  return outerPath.length === 0 && Object.hasOwn(GROUPS, own) && apiVersion?.startsWith(`${GROUPS[own]}/`)
+    ? own
+    : undefined
+}
+
+/** A quick search for Kustomizations of Flux, Applications and ApplicationSets. */
+export const mayHaveEntryPoint = (text: string): boolean =>
+  text.includes('kustomize.toolkit.fluxcd.io/v') ||
+  (text.includes('argoproj.io/v') && /kind["']?: *["']?Application/.test(text))
+
+/** The same for all objects that decide what is applied: also HelmReleases, sources and rules that generate objects. */
+export const mayHaveDeployer = (text: string): boolean =>
+  text.includes('.toolkit.fluxcd.io/v') ||
+  mayHaveEntryPoint(text) ||
+  (text.includes('kyverno.io/v') && text.includes('generate'))
+
+/** A struct that is missing is read as an empty one. */
+export const structAt = (owner: StructReader, ...keys: string[]): StructReader =>
+  keys.reduce((outer, key) => outer.struct(key) ?? readerOf(undefined, [...outer.path, key]), owner)
+
+export const structsIn = (owner: StructReader, key: string): StructReader[] =>
+  owner.items(key).map(({ node, path }) => readerOf(node, path))
+
+export const specOf = ({ root, path }: KubernetesObject): StructReader => structAt(readerOf(root, path), 'spec')

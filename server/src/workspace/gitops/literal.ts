@@ -1,0 +1,29 @@
+/**
+ * For an editor, "${port}" and "{{path}}" are placeholders. Flux and Argo CD read them as text, and replace them after
+ * kustomize has run. So documents with such parts are parsed once more. Their offsets stay the same.
+ */
+import { memoizeByObject } from '../../base/memoize.ts'
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
+import { deref } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { parseDocument } from '../../yaml/parse-document.ts'
+import { mayHaveDeployer } from './kinds.ts'
+
+/** The same document if it has no placeholder, or is no YAML without them. */
+export const withoutPlaceholders = memoizeByObject((document: YamlDocument): YamlDocument => {
+  const literal = document.template ? parseDocument(document.text) : document
+  return literal.problems.length === 0 ? literal : document
+})
+
+/** Other templates, such as those of Jinja, keep their placeholders. */
+export const literalDocument = (document: YamlDocument): YamlDocument =>
+  document.template && (document.text.includes('${') || mayHaveDeployer(document.text))
+    ? withoutPlaceholders(document)
+    : document
+
+export function literalObject(object: KubernetesObject): KubernetesObject {
+  const document = literalDocument(object.document)
+  const root = document === object.document ? undefined : deref(nodeAt(document.root, object.path))
+  return root?.type === 'mapping' ? createObject({ ...object, document, root }) : object
+}

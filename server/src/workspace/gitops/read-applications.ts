@@ -1,0 +1,53 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import { RBAC_KINDS } from '../combinations.ts'
+import type { Project } from '../kustomize/project.ts'
+import { nameOf } from '../kustomize/resource.ts'
+import { type Application, asGap, knownNamespace, titleOfObject } from './application.ts'
+import { readApplicationSet } from './application-set.ts'
+import { asWritten, readArgoApplication } from './argo.ts'
+import { readFluxKustomization } from './flux.ts'
+import { readHelmRelease } from './helm-release.ts'
+import { deployerKindOf, specOf, structAt, structsIn } from './kinds.ts'
+import type { Repository } from './repository.ts'
+
+export const hasApplications = (object: KubernetesObject): boolean =>
+  deployerKindOf(object) !== undefined || object.apiVersion?.startsWith('kyverno.io/') === true
+
+/** What controllers apply because an object is in a cluster. */
+export function readApplications(object: KubernetesObject, repository: Repository, project: Project) {
+  switch (deployerKindOf(object)) {
+    case 'Kustomization':
+      return [readFluxKustomization(object, repository)]
+    case 'HelmRelease':
+      return [readHelmRelease(object, repository, project)]
+    case 'Application':
+      return readArgoApplication(asWritten(object), repository)
+    case 'ApplicationSet':
+      return readApplicationSet(object, repository, project)
+    default:
+      return hasApplications(object) ? object.memo(readKyvernoRules) : []
+  }
+}
+
+const GENERATED = ['NetworkPolicy', ...RBAC_KINDS]
+
+/** Which objects a rule generates depends on what it matches in the cluster, so each is a gap. */
+function readKyvernoRules(object: KubernetesObject): Application[] {
+  const owner = object.kind === 'Policy' ? titleOfObject(object) : `${object.kind} ${nameOf(object).name}`
+  return structsIn(specOf(object), 'rules').flatMap(rule => {
+    const generate = structAt(rule, 'generate')
+    return [generate, ...structsIn(generate, 'foreach')].flatMap((one, i) => {
+      const cloned = structAt(one, 'cloneList').texts('kinds')
+      const kinds = [one.text('kind'), ...cloned.map(kind => kind.replace(/.*\//, ''))].filter(kind =>
+        GENERATED.includes(kind),
+      )
+      const title = `rule ${rule.text('name')} of ${owner}`
+      const namespace = knownNamespace(object.kind === 'Policy' ? nameOf(object).namespace : one.text('namespace'))
+      const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
+      const gap = { reason: `the objects that ${title} generates`, kinds, isClusterWide: true }
+      return kinds.length === 0
+        ? []
+        : asGap({ object, title: `${title} ${i}`, cluster: '' }, { ...gap, ...(isNamespaced && { namespace }) })
+    })
+  })
+}

@@ -1,0 +1,130 @@
+/** Decides which sources of Flux and Argo CD are this repository. Its URL is often unknown, so their paths decide. */
+import { groupBy } from '../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { StructReader } from '../../objects/struct-reader.ts'
+import { prefixOf } from '../charts/find-charts.ts'
+import { pathOf, withFolders } from '../kustomize/kustomization.ts'
+import type { Project } from '../kustomize/project.ts'
+import { nameOf } from '../kustomize/resource.ts'
+import type { SourceFile } from '../source-file.ts'
+import { deployerKindOf, specOf, structAt, structsIn } from './kinds.ts'
+
+/** A URL of Argo CD, or a "sourceRef" of Flux. */
+export type Source = string | StructReader
+
+export interface Repository {
+  /** The files and folders directly in a folder; undefined if there is no such folder. */
+  list(folder: string): readonly string[] | undefined
+  /** The folder at which the paths of a source start; undefined if it is another repository. `path` is one of them. */
+  rootOf(object: KubernetesObject, source: Source, path: string): string | undefined
+  /** Whether the path of an object in another folder leads to this one, or to a folder around it. */
+  isTarget(folder: string): boolean
+}
+
+export const joinPath = (root: string, path: string): string => pathOf(root === '' ? '.' : encodeURI(root), path)
+
+export const isInside = (path: string, folder: string): boolean => path === folder || path.startsWith(prefixOf(folder))
+
+/** The folders around a file, the nearest first. */
+export const foldersAround = (path: string): string[] => [...new Set(['', ...withFolders(path).slice(0, -1)])].reverse()
+
+/** Without scheme, user and ".git". undefined for a URL with variables. */
+function normalizeUrl(url: string): string | undefined {
+  const rest = url.replace(/^\w+:\/\//, '').replace(/^[^/@]*@/, '')
+  const plain = rest.replace(/:(?:\d+\/)?/, '/').replace(/(?:\.git)?\/?$/, '')
+  return /^[\w./~%-]+$/.test(plain) ? `git ${plain.toLowerCase()}` : undefined
+}
+
+/** The sources of an object, each with a path as far as it has no pattern or variable. */
+function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
+  const kind = deployerKindOf(object)
+  const spec = kind === 'ApplicationSet' ? structAt(specOf(object), 'template', 'spec') : specOf(object)
+  if (kind === 'Kustomization') return [{ source: structAt(spec, 'sourceRef'), path: spec.text('path') }]
+  return (kind ? [structAt(spec, 'source'), ...structsIn(spec, 'sources')] : []).flatMap(one =>
+    one.given('path') ? { source: one.text('repoURL'), path: one.text('path') } : [],
+  )
+}
+
+export function literalPart(path: string): string {
+  const steps = joinPath('', path).split('/')
+  const end = steps.findIndex(step => /[*?[{$\ue000]/.test(step))
+  return (end < 0 ? steps : steps.slice(0, end)).join('/')
+}
+
+function listFolders(files: Iterable<string>): Map<string, string[]> {
+  const folders = new Map<string, string[]>()
+  for (let path of files) {
+    for (let isNew = true; isNew && path !== ''; ) {
+      const folder = path.slice(0, Math.max(path.lastIndexOf('/'), 0))
+      isNew = !folders.has(folder)
+      if (isNew) folders.set(folder, [])
+      folders.get(folder)?.push(path)
+      path = folder
+    }
+  }
+  return folders
+}
+
+const hasSource = memoizeByObject(
+  (file: SourceFile) =>
+    /kind["']?: *["']?GitRepository/.test(file.text()) && file.text().includes('source.toolkit.fluxcd.io/'),
+)
+
+export function readRepository(project: Project): Repository {
+  const folders = listFolders(project.files.map(({ path }) => path))
+  const sources = project.files.flatMap(file =>
+    hasSource(file) && !project.charts.isOfChart(file.path) ? file.path : [],
+  )
+  const objects = [...new Set([...project.entryFiles(), ...sources])]
+    .flatMap(project.resourcesAt)
+    .map(({ object }) => object)
+  const defined = groupBy(
+    objects.filter(({ kind }) => kind === 'GitRepository'),
+    one => nameOf(one).name,
+  )
+  const urlOf = memoize((name: string) => {
+    const [url, ...others] = new Set(defined.get(name)?.flatMap(one => normalizeUrl(specOf(one).text('url')) ?? []))
+    return others.length === 0 ? url : undefined
+  })
+  const idOf = (source: Source): string =>
+    typeof source === 'string'
+      ? (normalizeUrl(source) ?? source)
+      : (source.text('kind') === 'GitRepository' && urlOf(source.text('name'))) ||
+        `${source.text('kind')}/${source.text('name')}`
+  const rootsFor = (file: string, path: string) => foldersAround(file).filter(root => folders.has(joinPath(root, path)))
+  const uses = objects.flatMap(object =>
+    object.memo(pathsOf).flatMap(({ source, path: written }) => {
+      const [file, path] = [pathOf(object.uri), literalPart(written)]
+      // "flux bootstrap" writes this file into the folder that it applies. Otherwise the top of any repository exists here.
+      const top = `/${file}`.endsWith('/flux-system/gotk-sync.yaml') ? foldersAround(file).slice(1, 2) : undefined
+      const roots = path === '' ? top : rootsFor(file, path)
+      return roots ? { id: idOf(source), file, path, roots, targets: roots.map(root => joinPath(root, path)) } : []
+    }),
+  )
+  const proved = new Set(uses.flatMap(({ id, file, targets }) => (targets.some(one => isInside(file, one)) ? id : [])))
+  const isUrl = (id: string) => id.startsWith('git ')
+  const isUrlKnown = [...proved].some(isUrl)
+  const usesById = groupBy(uses, ({ id }) => id)
+  const votesFor = memoize((id: string) => {
+    const own = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use.roots])).values()]
+    const isLikely = own.filter(roots => roots.length > 0).length * 2 >= own.length && !(isUrlKnown && isUrl(id))
+    return proved.has(id) || isLikely ? groupBy(own.flat(), root => root) : undefined
+  })
+  const users = groupBy(
+    uses.flatMap(({ id, file, targets }) => (votesFor(id) ? targets.map(target => ({ target, file })) : [])),
+    ({ target }) => target,
+  )
+  return {
+    list: folder => folders.get(folder),
+    rootOf({ uri }, source, written) {
+      const [votes, path] = [votesFor(idOf(source)), literalPart(written)]
+      const countOf = (root: string) => votes?.get(root)?.length ?? 0
+      const found = votes && path !== '' ? rootsFor(pathOf(uri), path) : []
+      const roots = found.length > 0 ? found : foldersAround(pathOf(uri)).filter(root => countOf(root) > 0)
+      return roots.sort((a, b) => countOf(b) - countOf(a))[0]
+    },
+    isTarget: folder =>
+      foldersAround(`${folder}/.`).some(one => users.get(one)?.some(({ file }) => !isInside(file, folder))),
+  }
+}

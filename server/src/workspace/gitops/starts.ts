@@ -1,0 +1,90 @@
+/** The places at which an entry point can begin: the outermost kustomization that includes it, or its folder. */
+import type { DeploymentDefinition } from '../../api/deployment.ts'
+import { groupBy } from '../../base/group-by.ts'
+import type { Reuse } from '../../base/reuse.ts'
+import { mapTask, onceTask, runSync, type Task } from '../../base/task.ts'
+import { combine } from '../combinations.ts'
+import { folderPath, pathOf } from '../kustomize/kustomization.ts'
+import { type Project, pathsOf } from '../kustomize/project.ts'
+import type { Applied } from './application.ts'
+import { manifestsBelow, withVariables } from './flux.ts'
+import { type Tools, withPlacedGaps } from './follow.ts'
+
+export interface Start {
+  path: string
+  /** Those that can contain an entry point. */
+  files: readonly string[]
+  definition?: DeploymentDefinition
+  build(reuse: Reuse): Task<Applied>
+}
+
+/** Those that another one is likely to reach come last, because they then need no build of their own. */
+export function findStarts(tools: Tools, definitions: readonly DeploymentDefinition[] | undefined): Start[] {
+  const { project, repository } = tools
+  const candidates = new Set(project.entryFiles())
+  const startAt = (path: string, taken: readonly string[]): Start => ({
+    path,
+    files: taken.flatMap(one => filesAt(one, project)).filter(file => candidates.has(file)),
+    build: reuse => buildAll(taken, tools, reuse),
+  })
+  if (definitions)
+    return definitions.flatMap(definition => {
+      if (definition.kustomize === undefined) return []
+      const folder = folderPath(definition.kustomize)
+      const taken = project.kustomizationAt(folder) ? [folder] : manifestsBelow(folder, project, repository)
+      const start = startAt(folder, taken)
+      return start.files.length > 0 ? { ...start, definition } : []
+    })
+  const folders = new Set(Array.from(candidates, path => pathOf(path, '..')))
+  const plain = groupBy(project.plainFiles, path => path.slice(0, Math.max(path.lastIndexOf('/'), 0)))
+  const starts = [
+    ...project.overlays.flatMap(({ folder, isComponent }) => (isComponent ? [] : startAt(folder, [folder]))),
+    ...[...plain].flatMap(([folder, files]) =>
+      folders.has(folder)
+        ? groupFiles(folder, files, project).map(one =>
+            startAt(one.files.length === files.length ? folder : one.path, one.files),
+          )
+        : [],
+    ),
+    // The first application is often next to a kustomization, and is applied by hand.
+    ...[...candidates].filter(project.isLeftOut).map(path => startAt(path, [path])),
+  ].filter(({ files }) => files.length > 0)
+  const rankOf = ({ path }: Start) => (project.isLeftOut(path) ? 2 : Number(repository.isTarget(path)))
+  return starts.sort((a, b) => rankOf(a) - rankOf(b) || a.path.length - b.path.length)
+}
+
+/** Without what is switched off. */
+function filesAt(path: string, project: Project): string[] {
+  const paths = new Set([path])
+  for (const one of paths) {
+    const { resources = [], components = [] } = project.kustomizationAt(one) ?? {}
+    for (const inner of [...resources, ...components]) paths.add(inner)
+  }
+  return [...paths]
+}
+
+/** The plain files of a folder are applied together, unless they repeat objects. */
+export function groupFiles(folder: string, all: readonly string[], { resourcesAt }: Project) {
+  const files = all.filter(path => resourcesAt(path).length > 0)
+  const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))
+  const areTogether = files.length > 1 && runSync(combine(alone, 1)).isComplete
+  return areTogether ? [{ path: folder, files }] : alone.map(({ path, files }) => ({ path, files }))
+}
+
+function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: Reuse): Task<Applied> {
+  const inputs = paths.flatMap(path => {
+    const by = project.kustomizationAt(path)
+    return by ? project.filesFor(by) : (project.fileAt(path) ?? path)
+  })
+  const all = yield* reuse('start', inputs, () =>
+    onceTask(function* (): Task<Applied> {
+      const builds = yield* mapTask(paths, function* (path) {
+        const by = project.kustomizationAt(path)
+        return by ? yield* build(by) : { resources: project.resourcesAt(path), gaps: [] }
+      })
+      const [resources, gaps] = [builds.flatMap(one => one.resources), builds.flatMap(one => one.gaps)]
+      return { resources, gaps, files: pathsOf(inputs) }
+    }),
+  )()
+  return withPlacedGaps(withVariables(all, undefined, { reuse }))
+}

@@ -1,0 +1,83 @@
+/** "postBuild" of a Kustomization: Flux 2.7, pkg/kustomize/kustomize_varsub.go and pkg/envsubst. */
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { scalar } from '../../objects/changed-tree.ts'
+import { createObject, type PatchedValue } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { parseDocument } from '../../yaml/parse-document.ts'
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { resolvePlain } from '../../yaml/resolve.ts'
+import type { Node, ScalarNode } from '../../yaml/tree.ts'
+import { type Resource, withRoot } from '../kustomize/resource.ts'
+import { deployerKindOf, structAt } from './kinds.ts'
+import { replaceScalars } from './replace-scalars.ts'
+
+export interface Variables {
+  values: ReadonlyMap<string, string>
+  /** Whether a variable without a value is undefined. Otherwise it is unknown. */
+  isComplete: boolean
+}
+
+/** The value of "${name…}". `rest` is what follows the name. Forms with patterns are unknown. */
+function expand(value: string, rest: string): string {
+  const [, fallback] = /^:?[-=](.*)$/s.exec(rest) ?? []
+  if (rest === '' || fallback !== undefined) return value || (fallback ?? '')
+  if (hasPlaceholder(value)) return PLACEHOLDER
+  if (rest === '^^' || rest === ',,') return rest === '^^' ? value.toUpperCase() : value.toLowerCase()
+  const [, start, length] = /^:(\d+)(?::(\d+))?$/.exec(rest) ?? []
+  if (start !== undefined) return value.slice(Number(start)).slice(0, Number(length ?? value.length))
+  const [, all, old, text = ''] = /^\/(\/?)([^/\\#%]+)\/([^/\\]*)$/.exec(rest) ?? []
+  if (old === undefined || value.length * text.length > INPUT_LIMITS.substitutedLength) return PLACEHOLDER
+  return all ? value.replaceAll(old, () => text) : value.replace(old, () => text)
+}
+
+/** A default can contain further variables. */
+const VARIABLE = /\$\$|\$\{([A-Za-z_]\w*)((?:[^{}]|\{[^{}]*\}){0,1000})\}/g
+
+function substituteText(text: string, variables: Variables, room: { length: number }): string {
+  return text.replace(VARIABLE, (_, name: string | undefined, rest: string) => {
+    if (name === undefined) return '$'
+    const value = variables.values.get(name) ?? (variables.isComplete ? '' : PLACEHOLDER)
+    const result = expand(value, substituteText(rest, variables, room))
+    room.length -= result.length
+    return room.length < 0 ? PLACEHOLDER : result
+  })
+}
+
+/** Flux prints the object first, and only quotes what needs it. So even "${port}" in quotes becomes a number. */
+function toNode(text: string, old: ScalarNode): Node {
+  const isQuoted = /^[\s!"#%&'*,>@[\]`{|}]|: | #|\n|[\s:]$/.test(old.text)
+  if (isQuoted || hasPlaceholder(text)) return scalar(text, old)
+  const { root, problems } = /^["'[{]/.test(text) ? parseDocument(text) : { root: undefined, problems: [] }
+  if (!root || problems.length > 0) return { ...scalar(text, old), value: resolvePlain(text.trim()) }
+  return { ...root, start: old.start, end: old.end }
+}
+
+const SWITCH = 'kustomize.toolkit.fluxcd.io/substitute'
+
+/**
+ * Without variables, Flux substitutes nothing. The files may lack the parent that adds them, or a script may run before, so
+ * each "${name}" is then a placeholder, as it is in other files.
+ */
+export function substituted(resource: Resource, variables: Variables | undefined): Resource {
+  const { object } = resource
+  if (!object.patches && !object.addedLabels && !object.document.text.includes('$')) return resource
+  const metadata = structAt(readerOf(object.root, []), 'metadata')
+  if (['labels', 'annotations'].some(key => structAt(metadata, key).text(SWITCH) === 'disabled')) return resource
+  // What a deployer passes on is substituted later.
+  if (!variables && (object.rendered || deployerKindOf(object))) return resource
+  const written: PatchedValue[] = []
+  const room = { length: INPUT_LIMITS.substitutedLength }
+  let isKnown = true
+  const root = replaceScalars(object.root, (old, pathOf) => {
+    if (!old.text.includes(variables ? '$' : '${')) return old
+    const text = substituteText(old.text, variables ?? { values: new Map(), isComplete: false }, room)
+    if (text === old.text) return old
+    isKnown &&= !hasPlaceholder(text)
+    // No fix must replace the variable.
+    if (!hasPlaceholder(text)) written.push({ path: pathOf(), object, at: [...object.path, ...pathOf()] })
+    return toNode(text, old)
+  })
+  const changed = withRoot(resource, root, written.length > 0 ? [...(object.patches ?? []), ...written] : undefined)
+  if (isKnown || object.rendered || deployerKindOf(object)) return changed
+  return { ...changed, object: createObject({ ...changed.object, document: object.outer }) }
+}
