@@ -163,6 +163,17 @@ for (const [title, files, verdict, notes = []] of CASES)
     assert.deepEqual([answer?.verdict.split(': ')[0], answer?.notes], [verdict, notes])
   })
 
+it('A role and its binding can both be switched off', () => {
+  const header = 'apiVersion: rbac.authorization.k8s.io/v1\nmetadata: { name: a }\n'
+  const texts = textsOf({
+    'kustomization.yaml': 'resources: [account.yaml]',
+    'account.yaml': 'apiVersion: v1\nkind: ServiceAccount\nmetadata: { name: a, namespace: shop }',
+    'role.yaml': `${header}kind: ClusterRole\nrules: [{ apiGroups: [""], resources: [pods], verbs: [get] }]`,
+    'binding.yaml': `${header}kind: ClusterRoleBinding\nroleRef: { kind: ClusterRole, name: a }\nsubjects: [{ kind: ServiceAccount, name: a, namespace: shop }]`,
+  })
+  assert.deepEqual(explain(texts, 'get pods a --as shop/a')[0]?.notes, ['With role.yaml and binding.yaml: allowed'])
+})
+
 it('Expectations are about the patched objects', () => {
   const unmet = (patch: string) =>
     check(

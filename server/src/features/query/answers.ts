@@ -85,7 +85,7 @@ function createQuestion(
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
     namespaces: namespacesIn(request),
     decidingObjects: (all: ExplanationDraft[]) =>
-      all.flatMap(({ object, trace }) => [object, ...matchingObjects(trace())]),
+      all.flatMap(one => (isByDefault(one) ? [] : [one.object, ...matchingObjects(one.trace())])),
   }
   if ('volume' in request) {
     const verdictsOf = (all: ExplanationDraft[]) => all.map(({ verdict }) => verdict()).join('\n')
@@ -107,6 +107,10 @@ function createQuestion(
     isFinal: all => !byDefault && resultOf(all) === true,
   }
 }
+
+/** No policy selects the pods, so the object of the answer is just any. */
+const isByDefault = (answer: ExplanationDraft): boolean =>
+  answer.kind === 'network-policy' && answer.outcome.allowed === true && answer.outcome.byPolicies.length === 0
 
 const matchingObjects = (steps: readonly StepDraft[]): KubernetesObject[] =>
   steps.flatMap(({ result, object, steps: inner = [] }) =>

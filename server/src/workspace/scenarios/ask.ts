@@ -6,7 +6,7 @@ import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { once } from '../../base/memoize.ts'
-import type { Task } from '../../base/task.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Cluster } from '../cluster.ts'
 import { versionsOf } from '../options.ts'
@@ -20,7 +20,7 @@ import type { Assumption, Scenario } from './scenario.ts'
 import { type Selection, selectionsFor, selectTogether, snapshotFor } from './selections.ts'
 import { storedIn } from './stored.ts'
 import type { Subject } from './subjects.ts'
-import { switchesOf } from './switches.ts'
+import { type Switch, switchesOf } from './switches.ts'
 import { namespaceChoice, targetNamespaces } from './target-namespaces.ts'
 
 export interface SnapshotQuestion<T> extends Question<T> {
@@ -141,11 +141,13 @@ function* conditionsOf<T>(asking: Asking<T>, asked: readonly Selection[], answer
 function* notesOn<T>({ snapshot, question, ask }: Asking<T>, shown: Selection, answer: Answer<T>): Task<string[]> {
   const { wordFor, analyzer } = question
   if (!wordFor || question.isFinal?.(answer.value)) return []
-  const { switches, untried } = yield* switchesOf(snapshot, shown, policyKindsOf(analyzer.id))
-  const notes: string[] = []
-  for (const { title, selection } of switches) {
+  const { switches, together, untried } = yield* switchesOf(snapshot, shown, policyKindsOf(analyzer.id))
+  const noteOn = function* ({ title, selection }: Switch) {
     const { value } = yield* ask([selection])
-    if (!question.isSame(value, answer.value)) notes.push(`With ${title}: ${wordFor(value)}`)
+    const isOther = !question.isSame(value, answer.value) && wordFor(value) !== 'depends'
+    return isOther ? [`With ${title}: ${wordFor(value)}`] : []
   }
+  const alone = (yield* mapTask(switches, noteOn)).flat()
+  const notes = alone.length === 0 && together ? yield* noteOn(together) : alone
   return untried > 0 ? [...notes, `Not tried: ${untried} more of the files that are switched off`] : notes
 }

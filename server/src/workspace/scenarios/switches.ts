@@ -1,4 +1,5 @@
 /** The policies, roles and bindings that are switched off: by the values of a chart, or because no kustomization takes them in. */
+import { joined } from '../../analyzers/quoting.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
 import type { ChartDeployment } from '../charts/chart-deployment.ts'
@@ -16,12 +17,20 @@ export interface Switch {
 
 export const isChart = (deployment: Deployment): deployment is ChartDeployment => deployment.source === 'chart'
 
-/** Those that add objects of these kinds. `untried`: the number of those above the limit. */
+interface Switches {
+  switches: Switch[]
+  /** All optional files at once, because a role and its binding can be in different ones. */
+  together: Switch | undefined
+  /** The number of those above the limit. */
+  untried: number
+}
+
+/** Those that add objects of these kinds. */
 export function* switchesOf(
   snapshot: Snapshot,
   { deployments, parts }: Selection,
   kinds: readonly string[],
-): Task<{ switches: Switch[]; untried: number }> {
+): Task<Switches> {
   const optional = new Set(
     deployments.flatMap(({ resources }) =>
       resources.flatMap(({ object, optional }) =>
@@ -50,5 +59,8 @@ export function* switchesOf(
     switches.push({ title, selection: select(snapshot, others, parts) })
   }
   const over = (count: number) => Math.max(count - INPUT_LIMITS.alternatives, 0)
-  return { switches, untried: over(optional.size) + over(templates.length) }
+  const title = joined([...optional], 'and', snapshot.nameOf)
+  const together =
+    optional.size > 1 ? { title, selection: select(snapshot, deployments, [...parts, ...optional]) } : undefined
+  return { switches, together, untried: over(optional.size) + over(templates.length) }
 }
