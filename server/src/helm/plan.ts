@@ -28,6 +28,8 @@ export interface Plan {
   values: Dict
 }
 
+export type Definitions = ReadonlyMap<string, Template>
+
 export const parsedOf = memoizeByObject((file: ChartFile) => parseTemplate(file.text()))
 
 export function planOf(chart: LoadedChart, release: Release): Plan {
@@ -65,7 +67,7 @@ export function planOf(chart: LoadedChart, release: Release): Plan {
 }
 
 /** Definitions are global, and the last one that is not empty wins. */
-export function definitionsOf({ templates }: Plan): Map<string, Template> {
+export function definitionsOf({ templates }: Plan): Definitions {
   const all = new Map<string, Template>()
   for (const { file, chart, name } of templates) {
     const { body, definitions, error } = parsedOf(file)
@@ -79,7 +81,7 @@ export function definitionsOf({ templates }: Plan): Map<string, Template> {
 
 export function runTemplate(
   template: PlannedTemplate,
-  definitions: ReadonlyMap<string, Template>,
+  definitions: Definitions,
   onRead?: Environment['onRead'],
 ): Traced {
   const { file, chart, name, basePath, scope, isPartial } = template

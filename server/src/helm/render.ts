@@ -3,10 +3,19 @@ import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
 import { shorten } from '../base/wording.ts'
 import { PLACEHOLDER } from '../yaml/placeholder.ts'
-import { attempt, createBudget, RenderError } from './failure.ts'
+import { attempt, createBudget, RenderError, toRenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { sourceIn } from './objects.ts'
-import { definitionsOf, hasContent, type Plan, type PlannedTemplate, parsedOf, planOf, runTemplate } from './plan.ts'
+import {
+  type Definitions,
+  definitionsOf,
+  hasContent,
+  type Plan,
+  type PlannedTemplate,
+  parsedOf,
+  planOf,
+  runTemplate,
+} from './plan.ts'
 import { isBlank } from './template/parse.ts'
 import { filesOf, rewrite, type Traced, traced } from './trace.ts'
 import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from './types.ts'
@@ -60,15 +69,19 @@ function gapsOfCharts({ instances }: Plan): RenderingGap[] {
   })
 }
 
-function gapOfTemplate(
-  error: RenderError,
-  { chart, file, isPartial }: PlannedTemplate,
-  isIncomplete: boolean,
-): RenderingGap {
-  const gap = gapOf(error, originOf(chart, file))
-  // An undefined template is only the fault of a dependency if one is missing.
-  const cause = gap.cause === 'dependency' && !isIncomplete ? 'failure' : gap.cause
-  return { ...gap, cause, ...(!isPartial && { template: file.text() }) }
+/** A missing dependency can be why a template fails: it uses an undefined template, or values that lack their defaults. */
+function runOrExplain(template: PlannedTemplate, definitions: Definitions, missing: ReadonlySet<unknown>): Traced {
+  let usesMissing = false
+  const onRead = (_: unknown, key: string) => {
+    usesMissing ||= missing.has(key)
+  }
+  try {
+    return runTemplate(template, definitions, missing.size > 0 ? onRead : undefined)
+  } catch (thrown) {
+    const { message, kind, origin } = toRenderError(thrown)
+    const isCaused = usesMissing || (kind === 'dependency' && missing.size > 0)
+    throw new RenderError(message, kind === 'unsupported' ? kind : isCaused ? 'dependency' : 'failure', origin)
+  }
 }
 
 function crdsOf({ instances }: Plan): Output[] {
@@ -96,18 +109,17 @@ export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
   const definitions = attempt(budget, () => definitionsOf(plan))
   if (definitions instanceof RenderError) return failed(definitions)
   const gaps = gapsOfCharts(plan)
-  const isIncomplete = gaps.length > 0
+  const missing = new Set(gaps.flatMap(({ dependency }) => dependency ?? []))
   const outputs: Output[] = []
   const isSilent = new Map<ChartFile, boolean>()
   let length = 0
   for (const template of plan.templates) {
     const { chart, file, name, isPartial } = template
-    const printed = attempt(budget, () => runTemplate(template, definitions))
+    const printed = attempt(budget, () => runOrExplain(template, definitions, missing))
     if (printed instanceof RenderError) {
       isSilent.set(file, false)
-      gaps.push(
-        budget.steps < 0 ? gapOf(printed, originOf(chart, file)) : gapOfTemplate(printed, template, isIncomplete),
-      )
+      const isAlone = !isPartial && budget.steps >= 0
+      gaps.push({ ...gapOf(printed, originOf(chart, file)), ...(isAlone && { template: file.text() }) })
       if (budget.steps < 0) break
     } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlank(parsedOf(file).body)) {
       length += printed.text.length

@@ -63,7 +63,10 @@ export function valueAt(root: Value | undefined, keys: readonly string[]): Value
   return keys.reduce((value, key) => (isDict(value) ? value.get(key)?.value : undefined), root)
 }
 
-export const sortedEntries = (dict: Dict): [string, Item][] => [...dict].sort(([a], [b]) => (a < b ? -1 : 1))
+export function sortedEntries(dict: Dict): [string, Item][] {
+  for (const key of dict.keys()) spend(1 + key.length / 64)
+  return [...dict].sort(([a], [b]) => (a < b ? -1 : 1))
+}
 
 /** reflect.Kind */
 export function kindOf(value: Value): string {

@@ -95,6 +95,22 @@ describe('dependencies outside of charts/', () => {
     assert.deepEqual([render().borrowed, loaded.subchartFolders], [[{ name: 'db', folder: 'new' }], []])
   })
 
+  it('a template that needs the defaults of a missing one is not at fault', () => {
+    const templates = {
+      'shop/templates/b.yaml': '{{ .Values.db.service.port }}',
+      'shop/templates/c.yaml': '{{ .Values.a.b }}',
+    }
+    const { gaps } = open({ ...chart('shop', 'shop', '1.0.0', needs('')), ...templates }).render()
+    assert.deepEqual(
+      gaps.map(({ cause, template }) => [cause, template]),
+      [
+        ['dependency', undefined],
+        ['failure', '{{ .Values.a.b }}'],
+        ['dependency', '{{ .Values.db.service.port }}'],
+      ],
+    )
+  })
+
   it('a missing one is a gap, unless it is switched off', () => {
     const texts = {
       ...chart('shop', 'shop', '1.0.0', needs('condition: db.enabled')),

@@ -49,9 +49,7 @@ function merge(target: Dict, source: Dict, overwrite: boolean): Dict {
   spend(source.size)
   for (const [key, item] of source) {
     const own = target.get(key)?.value ?? null
-    if (isDict(own) && isDict(item.value)) {
-      if (merge(own, item.value, overwrite).size > 0) continue
-    }
+    if (isDict(own) && isDict(item.value) && merge(own, item.value, overwrite).size > 0) continue
     if (overwrite || (item.value !== null && !isTrue(own))) target.set(key, item)
   }
   return target
@@ -76,9 +74,9 @@ function dig(args: readonly Value[]): Value {
   return value
 }
 
-function entriesOf(dict: Dict) {
-  spend(dict.size)
-  return sortedEntries(dict)
+function filterKeys(dict: Dict, keys: readonly string[], isKept: boolean): Dict {
+  const named = new Set(keys)
+  return new Map(sortedEntries(dict).filter(([key]) => named.has(key) === isKept))
 }
 
 const has = (list: List, wanted: Value): boolean => list.some(({ value }) => isEqual(value, wanted))
@@ -116,11 +114,11 @@ export const COLLECTION_FUNCTIONS: Functions = {
   }),
   hasKey: define('ds', (dict, key) => dict.has(key)),
   // Go's order is random.
-  keys: define('d*', dicts => stringsOf(dicts.flatMap(dict => entriesOf(dict).map(([key]) => key)))),
-  values: define('d', dict => entriesOf(dict).map(([, item]) => item)),
+  keys: define('d*', dicts => stringsOf(dicts.flatMap(dict => sortedEntries(dict).map(([key]) => key)))),
+  values: define('d', dict => sortedEntries(dict).map(([, item]) => item)),
   pluck: define('sd*', (key, dicts) => dicts.flatMap(dict => dict.get(key) ?? [])),
-  pick: define('ds*', (dict, keys) => new Map(entriesOf(dict).filter(([key]) => keys.includes(key)))),
-  omit: define('ds*', (dict, keys) => new Map(entriesOf(dict).filter(([key]) => !keys.includes(key)))),
+  pick: define('ds*', (dict, keys) => filterKeys(dict, keys, true)),
+  omit: define('ds*', (dict, keys) => filterKeys(dict, keys, false)),
   dig: define('a*', dig),
   merge: define('dd*', (target, sources) => sources.reduce((all, source) => merge(all, source, false), target)),
   mergeOverwrite: define('dd*', (target, sources) => sources.reduce((all, source) => merge(all, source, true), target)),

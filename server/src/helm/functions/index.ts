@@ -9,6 +9,7 @@ import { type Dict, int64, isBytes, stringsOf, structOf, valueAt } from '../valu
 import { COLLECTION_FUNCTIONS } from './collections.ts'
 import { ENCODING_FUNCTIONS, encodeBase64 } from './encodings.ts'
 import { NUMBER_FUNCTIONS } from './numbers.ts'
+import { PATTERN_FUNCTIONS } from './patterns.ts'
 import { define, type Functions, type TemplateFunction } from './signature.ts'
 import { baseName, STRING_FUNCTIONS } from './strings.ts'
 
@@ -24,6 +25,7 @@ function semver(text: string): Dict {
 
 const ALL: Functions = {
   ...STRING_FUNCTIONS,
+  ...PATTERN_FUNCTIONS,
   ...COLLECTION_FUNCTIONS,
   ...NUMBER_FUNCTIONS,
   ...ENCODING_FUNCTIONS,

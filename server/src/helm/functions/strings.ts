@@ -1,9 +1,8 @@
 /** The functions of Sprig 3.3 for strings. */
-import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { fail, spend, spendCharacters, unsupported } from '../failure.ts'
 import { formatValue, printf, quote, toText } from '../format.ts'
-import { isValidPattern, type Match, matchesOf, quotePattern } from '../pattern.ts'
-import { dictOf, isList, NIL_LIST, stringsOf, type Value } from '../value.ts'
+import { dictOf, isList, stringsOf, type Value } from '../value.ts'
 import { define, type Functions, known } from './signature.ts'
 
 /** Go counts bytes. A placeholder is one random character. */
@@ -57,7 +56,12 @@ function trimAll(characters: string, text: string): string {
   return start < 0 ? '' : all.slice(start, all.findLastIndex(char => !set.has(char)) + 1).join('')
 }
 
-const present = (values: readonly Value[]): string[] => values.filter(value => value !== null).map(toText)
+function present(values: readonly Value[]): string[] {
+  const texts = values.filter(value => value !== null).map(toText)
+  for (const { length } of texts) spendCharacters(length)
+  return texts
+}
+
 const toStrings = (value: Value): string[] => present(isList(value) ? value.map(item => item.value) : [value])
 
 /** xstrings has more rules for digits, punctuation and repeated separators. */
@@ -89,43 +93,6 @@ function cleanPath(path: string): string {
 }
 
 export const baseName = (path: string): string => path.split('/').findLast(Boolean) ?? (path ? '/' : '.')
-
-function replaceMatches(pattern: string, text: string, replacement: (match: Match) => string): string {
-  if (hasPlaceholder(text)) return PLACEHOLDER.repeat(text.length)
-  let [result, at] = ['', 0]
-  for (const match of matchesOf(pattern, text)) {
-    const part = replacement(match)
-    spendCharacters(part.length)
-    result += text.slice(at, match.start) + part
-    at = match.end
-  }
-  return result + text.slice(at)
-}
-
-const expand = (template: string, { group }: Match): string =>
-  template.replace(/\$(?:\$|(\w+)|\{(\w+)\})/g, (_, bare?: string, braced?: string) => {
-    const part = (bare ?? braced) ? group(bare ?? braced ?? '') : '$'
-    spendCharacters(16 + part.length)
-    return part
-  })
-
-function findAll(pattern: string, text: string, count: number): string[] {
-  const found: string[] = []
-  for (const { start, end } of matchesOf(pattern, known(text))) if (found.push(text.slice(start, end)) === count) break
-  return count === 0 ? [] : found
-}
-
-function splitAtMatches(pattern: string, text: string, count: number): string[] {
-  if (count === 0) return []
-  const parts: string[] = []
-  let [at, last] = [0, 0]
-  for (const { start, end } of matchesOf(pattern, known(text))) {
-    if (parts.length === count - 1) break
-    if (end > 0) parts.push(text.slice(at, start))
-    ;[at, last] = [end, start]
-  }
-  return last < text.length || text === '' ? [...parts, text.slice(at)] : parts
-}
 
 /** fmt.Sprint puts a space between two values if neither is a string. */
 const print = (values: readonly Value[]): string =>
@@ -200,14 +167,4 @@ export const STRING_FUNCTIONS: Functions = {
   clean: define('s', cleanPath),
   ext: define('s', path => /\.[^./]*$/.exec(path)?.[0] ?? ''),
   isAbs: define('s', path => path.startsWith('/')),
-  regexMatch: define('ss', (pattern, text) => isValidPattern(pattern) && findAll(pattern, text, 1).length > 0),
-  regexFind: define('ss', (pattern, text) => findAll(pattern, text, 1)[0] ?? ''),
-  regexFindAll: define('ssi', (pattern, text, count) => {
-    const found = findAll(pattern, text, count)
-    return found.length > 0 ? stringsOf(found) : NIL_LIST
-  }),
-  regexSplit: define('ssi', (pattern, text, count) => stringsOf(splitAtMatches(pattern, text, count))),
-  regexReplaceAll: define('sss', (pattern, text, by) => replaceMatches(pattern, text, match => expand(by, match))),
-  regexReplaceAllLiteral: define('sss', (pattern, text, by) => replaceMatches(pattern, text, () => by)),
-  regexQuoteMeta: define('s', quotePattern),
 }

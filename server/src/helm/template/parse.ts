@@ -50,13 +50,13 @@ interface Parser {
   tokens: Token[]
   /** The names that are in scope. The index is the slot, and -1 is that of the others. */
   variables: string[]
-  /** All names so far. Go accepts one of an "if" in its "else", and only fails if that runs. */
-  declared: Set<string>
+  /** The slots of all names so far. Go accepts one of an "if" in its "else", and only fails if that runs. */
+  declared: Map<string, number[]>
   loops: number
   definitions: Map<string, Statement[]>
 }
 
-const createScope = () => ({ variables: ['$'], declared: new Set<string>(), loops: 0 })
+const createScope = () => ({ variables: ['$'], declared: new Map([['$', [0]]]), loops: 0 })
 
 const peek = ({ tokens }: Parser, ahead = 0): string | undefined => tokens[tokens.length - 1 - ahead]?.text
 const next = ({ tokens }: Parser): string => tokens.pop()?.text ?? fail('missing value for command')
@@ -68,8 +68,14 @@ function expectEnd(parser: Parser): void {
 }
 
 function slotOf({ variables, declared }: Parser, name: string): number {
-  const slot = variables.lastIndexOf(name)
-  return slot < 0 && !declared.has(name) ? fail(`undefined variable "${name}"`) : slot
+  const slots = declared.get(name) ?? fail(`undefined variable "${name}"`)
+  while (slots.length > 0 && variables[slots.at(-1) ?? 0] !== name) slots.pop()
+  return slots.at(-1) ?? -1
+}
+
+function declare({ variables, declared }: Parser, name: string): number {
+  if (!declared.get(name)?.push(variables.length)) declared.set(name, [variables.length])
+  return variables.push(name) - 1
 }
 
 function parseTerm(parser: Parser): Operand {
@@ -99,7 +105,6 @@ function parsePipeline(parser: Parser): Pipeline {
     while (accept(parser, ','))
   }
   const isAssignment = names.length > 0 && next(parser) === '='
-  if (!isAssignment) for (const name of names) parser.declared.add(name)
   const commands: Command[] = []
   const isAtEnd = () => parser.tokens.length === 0 || peek(parser) === ')'
   do {
@@ -107,7 +112,7 @@ function parsePipeline(parser: Parser): Pipeline {
     while (!isAtEnd() && peek(parser) !== '|') command.args.push(parseOperand(parser))
     commands.push(command)
   } while (accept(parser, '|') && !isAtEnd())
-  return { slots: names.map(name => (isAssignment ? slotOf(parser, name) : parser.variables.push(name) - 1)), commands }
+  return { slots: names.map(name => (isAssignment ? slotOf : declare)(parser, name)), commands }
 }
 
 function parseLastPipeline(parser: Parser): Pipeline {

@@ -1,0 +1,56 @@
+/** The functions of Sprig 3.3 for regular expressions. */
+import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { spendCharacters } from '../failure.ts'
+import { isValidPattern, type Match, matchesOf, quotePattern } from '../pattern.ts'
+import { NIL_LIST, stringsOf } from '../value.ts'
+import { define, type Functions, known } from './signature.ts'
+
+function replaceMatches(pattern: string, text: string, replacement: (match: Match) => string): string {
+  if (hasPlaceholder(text)) return PLACEHOLDER.repeat(text.length)
+  let [result, at] = ['', 0]
+  for (const match of matchesOf(pattern, text)) {
+    const part = replacement(match)
+    spendCharacters(part.length)
+    result += text.slice(at, match.start) + part
+    at = match.end
+  }
+  return result + text.slice(at)
+}
+
+const expand = (template: string, { group }: Match): string =>
+  template.replace(/\$(?:\$|(\w+)|\{(\w+)\})/g, (_, bare?: string, braced?: string) => {
+    const part = (bare ?? braced) ? group(bare ?? braced ?? '') : '$'
+    spendCharacters(16 + part.length)
+    return part
+  })
+
+function findAll(pattern: string, text: string, count: number): string[] {
+  const found: string[] = []
+  for (const { start, end } of matchesOf(pattern, known(text))) if (found.push(text.slice(start, end)) === count) break
+  return count === 0 ? [] : found
+}
+
+function splitAtMatches(pattern: string, text: string, count: number): string[] {
+  if (count === 0) return []
+  const parts: string[] = []
+  let [at, last] = [0, 0]
+  for (const { start, end } of matchesOf(pattern, known(text))) {
+    if (parts.length === count - 1) break
+    if (end > 0) parts.push(text.slice(at, start))
+    ;[at, last] = [end, start]
+  }
+  return last < text.length || text === '' ? [...parts, text.slice(at)] : parts
+}
+
+export const PATTERN_FUNCTIONS: Functions = {
+  regexMatch: define('ss', (pattern, text) => isValidPattern(pattern) && findAll(pattern, text, 1).length > 0),
+  regexFind: define('ss', (pattern, text) => findAll(pattern, text, 1)[0] ?? ''),
+  regexFindAll: define('ssi', (pattern, text, count) => {
+    const found = findAll(pattern, text, count)
+    return found.length > 0 ? stringsOf(found) : NIL_LIST
+  }),
+  regexSplit: define('ssi', (pattern, text, count) => stringsOf(splitAtMatches(pattern, text, count))),
+  regexReplaceAll: define('sss', (pattern, text, by) => replaceMatches(pattern, text, match => expand(by, match))),
+  regexReplaceAllLiteral: define('sss', (pattern, text, by) => replaceMatches(pattern, text, () => by)),
+  regexQuoteMeta: define('s', quotePattern),
+}
