@@ -11,6 +11,7 @@ const SECTIONS = {
   Reference: {
     Rules: 'rules/README',
     Requests: 'requests',
+    Deployments: 'deployments',
     'Command line': 'cli',
     Configuration: 'cli#configuration',
     Library: 'library',
