@@ -25,6 +25,8 @@ export interface Application {
   cluster: string
   /** Absent for a gap. */
   folder?: string
+  /** The folder at which the paths of its source start. */
+  root?: string | undefined
   /** The ConfigMaps and Secrets that it reads: "Secret shop/values". */
   needs?: readonly string[]
   /** Its objects before variables are substituted. They can contain what it needs. */

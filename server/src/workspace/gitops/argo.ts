@@ -75,7 +75,9 @@ export function readArgoApplication(application: ArgoApplication, repository: Re
     )
     return context.reuse('sources', [change, ...parts], () => mergeSources(parts, change, knownNamespace(namespace)))
   }
-  return local[0] ? [{ ...common, folder: local[0].folder, apply }, ...gaps] : gaps
+  const [first] = local
+  const root = first && repository.rootOf(object, first.source.text('repoURL'), first.source.text('path'))
+  return first ? [{ ...common, folder: first.folder, root, apply }, ...gaps] : gaps
 }
 
 const sourcesOf = (spec: StructReader): StructReader[] =>

@@ -57,7 +57,7 @@ export function readFluxKustomization(object: KubernetesObject, repository: Repo
     const variables = variablesOf(spec, needs.map(context.find))
     return withVariables(yield* prepare(context), variables, context)
   }
-  return { ...common, folder, needs, prepare, apply }
+  return { ...common, folder, root, needs, prepare, apply }
 }
 
 export function withVariables(built: Applied, variables: Variables | undefined, { reuse }: Pick<Context, 'reuse'>) {

@@ -4,8 +4,8 @@ import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { pathOf } from '../kustomize/kustomization.ts'
-import { type Gap, nameOf, type Resource } from '../kustomize/resource.ts'
+import { pathOf, titleOf } from '../kustomize/kustomization.ts'
+import { type Gap, nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
 import { type Application, type Applied, type Context, titleOfObject } from './application.ts'
 import { readApplications } from './read-applications.ts'
 import { isInside } from './repository.ts'
@@ -103,7 +103,14 @@ function* applyOne(one: Waiting, context: Context, tools: Tools): Task<Applied> 
   const applied = yield* apply(context)
   tools.room.applications--
   tools.room.objects -= applied.resources.length
-  return withPlacedGaps(applied)
+  const { changedBy } = object
+  if (changedBy === undefined) return withPlacedGaps(applied)
+  // An unknown change of an application can change all that it applies.
+  return context.reuse('changed', [applied, changedBy], () => {
+    const reason = `the changes that ${titleOf(changedBy)} makes to ${title}`
+    const resources = applied.resources.map(one => withUnknownChange(one, changedBy))
+    return withPlacedGaps({ ...applied, resources, gaps: [...applied.gaps, { reason, object }] })
+  })
 }
 
 const namespacesIn = memoizeByObject(({ resources }: Applied): string[] => [

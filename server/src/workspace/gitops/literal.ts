@@ -5,6 +5,8 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createObject, type KubernetesObject } from '../../objects/object.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
+import { isDeep } from '../../yaml/deep.ts'
+import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
@@ -12,9 +14,16 @@ import { mayHaveDeployer } from './kinds.ts'
 
 /** The same document if it has no placeholder, or is no YAML without them. */
 export const withoutPlaceholders = memoizeByObject((document: YamlDocument): YamlDocument => {
-  const literal = document.template ? parseDocument(document.text) : document
-  return literal.problems.length === 0 ? literal : document
+  if (!document.template) return document
+  const literal = parseDocument(document.text)
+  const { root, problems } = literal
+  return problems.length > 0 || !root || isDeep(root) || hasMappingAsKey(root) ? document : literal
 })
+
+/** That is how YAML reads {{ name }} without quotes. */
+const hasMappingAsKey = (node: Node): boolean =>
+  isCollection(node) &&
+  childrenOf(node).some(child => ('key' in child && child.key.type === 'mapping') || hasMappingAsKey(child.value))
 
 /** Other templates, such as those of Jinja, keep their placeholders. */
 export const literalDocument = (document: YamlDocument): YamlDocument =>

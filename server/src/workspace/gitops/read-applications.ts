@@ -14,7 +14,14 @@ export const hasApplications = (object: KubernetesObject): boolean =>
   deployerKindOf(object) !== undefined || object.apiVersion?.startsWith('kyverno.io/') === true
 
 /** What controllers apply because an object is in a cluster. */
-export function readApplications(object: KubernetesObject, repository: Repository, project: Project) {
+export function readApplications(object: KubernetesObject, repository: Repository, project: Project): Application[] {
+  const all = readByKind(object, repository, project)
+  if (!object.document.template) return all
+  const reason = `the objects of ${titleOfObject(object)} (a template that is not rendered)`
+  return all.map(({ title, cluster, ...one }) => asGap({ object, title, cluster }, one.gap ?? { reason }))
+}
+
+function readByKind(object: KubernetesObject, repository: Repository, project: Project): Application[] {
   switch (deployerKindOf(object)) {
     case 'Kustomization':
       return [readFluxKustomization(object, repository)]

@@ -102,14 +102,21 @@ export function readRepository(project: Project): Repository {
       return roots ? { id: idOf(source), file, path, roots, targets: roots.map(root => joinPath(root, path)) } : []
     }),
   )
-  const proved = new Set(uses.flatMap(({ id, file, targets }) => (targets.some(one => isInside(file, one)) ? id : [])))
   const isUrl = (id: string) => id.startsWith('git ')
-  const isUrlKnown = [...proved].some(isUrl)
+  // The best proof is a path that contains the object itself. The files can be of several repositories, each with its root.
+  const proofs = uses.flatMap(({ id, file, roots, targets }) =>
+    roots.flatMap((root, i) => (isInside(file, targets[i] ?? '') ? { id, root } : [])),
+  )
+  const proofsAt = groupBy(proofs, ({ root }) => root)
+  const canBe = (id: string, root: string) => {
+    const urls = proofsAt.get(root)?.filter(one => isUrl(one.id)) ?? []
+    return !isUrl(id) || urls.length === 0 || urls.some(one => one.id === id)
+  }
   const usesById = groupBy(uses, ({ id }) => id)
   const votesFor = memoize((id: string) => {
     const own = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use.roots])).values()]
-    const isLikely = own.filter(roots => roots.length > 0).length * 2 >= own.length && !(isUrlKnown && isUrl(id))
-    return proved.has(id) || isLikely ? groupBy(own.flat(), root => root) : undefined
+    const isLikely = own.filter(roots => roots.length > 0).length * 2 >= own.length
+    return isLikely || proofs.some(one => one.id === id) ? groupBy(own.flat(), root => root) : undefined
   })
   const users = groupBy(
     uses.flatMap(({ id, file, targets }) => (votesFor(id) ? targets.map(target => ({ target, file })) : [])),
@@ -122,7 +129,7 @@ export function readRepository(project: Project): Repository {
       const countOf = (root: string) => votes?.get(root)?.length ?? 0
       const found = votes && path !== '' ? rootsFor(pathOf(uri), path) : []
       const roots = found.length > 0 ? found : foldersAround(pathOf(uri)).filter(root => countOf(root) > 0)
-      return roots.sort((a, b) => countOf(b) - countOf(a))[0]
+      return roots.filter(root => canBe(idOf(source), root)).sort((a, b) => countOf(b) - countOf(a))[0]
     },
     isTarget: folder =>
       foldersAround(`${folder}/.`).some(one => users.get(one)?.some(({ file }) => !isInside(file, folder))),

@@ -14,6 +14,8 @@ export interface Start {
   path: string
   /** Those that can contain an entry point. */
   files: readonly string[]
+  /** It is a file next to a kustomization that does not take it in. */
+  isLeftOut: boolean
   definition?: DeploymentDefinition
   build(reuse: Reuse): Task<Applied>
 }
@@ -25,6 +27,7 @@ export function findStarts(tools: Tools, definitions: readonly DeploymentDefinit
   const startAt = (path: string, taken: readonly string[]): Start => ({
     path,
     files: taken.flatMap(one => filesAt(one, project)).filter(file => candidates.has(file)),
+    isLeftOut: project.isLeftOut(path),
     build: reuse => buildAll(taken, tools, reuse),
   })
   if (definitions)
@@ -49,7 +52,7 @@ export function findStarts(tools: Tools, definitions: readonly DeploymentDefinit
     // The first application is often next to a kustomization, and is applied by hand.
     ...[...candidates].filter(project.isLeftOut).map(path => startAt(path, [path])),
   ].filter(({ files }) => files.length > 0)
-  const rankOf = ({ path }: Start) => (project.isLeftOut(path) ? 2 : Number(repository.isTarget(path)))
+  const rankOf = ({ path, isLeftOut }: Start) => (isLeftOut ? 2 : Number(repository.isTarget(path)))
   return starts.sort((a, b) => rankOf(a) - rankOf(b) || a.path.length - b.path.length)
 }
 

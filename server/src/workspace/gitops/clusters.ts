@@ -1,0 +1,86 @@
+/** Decides which entry points share a cluster. */
+import { groupBy } from '../../base/group-by.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { combine } from '../combinations.ts'
+import { type Part, resourcesOf } from './follow.ts'
+import type { Start } from './starts.ts'
+
+/** A start with all that it reaches. */
+export interface Entry {
+  start: Start
+  path: string
+  parts: readonly Part[]
+  /** The files that its applications read. */
+  reached: ReadonlySet<string>
+  /** That of its repository. undefined if all its paths are elsewhere: it is then only a gap of the others. */
+  root: string | undefined
+  /** It reaches itself, or the user has named it. */
+  isCluster: boolean
+  /** Its applications apply no further ones. */
+  isLeaf: boolean
+}
+
+export interface Group {
+  path: string
+  entries: readonly Entry[]
+}
+
+const alone = (entry: Entry): Group => ({ path: entry.path, entries: [entry] })
+
+/** `unused`: the single applications that a cluster which applies itself does not reach, or that a kustomization leaves out. */
+export function* groupEntries(all: readonly Entry[]): Task<{ groups: Group[]; unused: Group[] }> {
+  const gaps = all.filter(({ root }) => root === undefined).map(alone)
+  const byRoot = groupBy(
+    all.filter(({ root }) => root !== undefined),
+    ({ root }) => root,
+  )
+  const found = yield* mapTask(byRoot.values(), function* (entries) {
+    const clusters = entries.filter(({ isCluster }) => isCluster)
+    const isUnused = (one: Entry) =>
+      !one.isCluster &&
+      one.isLeaf &&
+      (clusters.length > 0 || (one.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
+    const others = yield* mergeByFolder(entries.filter(one => !one.isCluster && !isUnused(one)).map(alone))
+    const groups = yield* mapTask(clusters, one => withCompatible(alone(one), others))
+    const left = others.filter(({ entries: [one] }) => !groups.some(({ entries }) => one && entries.includes(one)))
+    const rest = yield* mapTask(left, one => withCompatible(one, clusters.length > 0 ? [] : gaps))
+    return { groups: [...groups, ...rest], unused: entries.filter(isUnused).map(alone) }
+  })
+  return { groups: found.flatMap(one => one.groups), unused: found.flatMap(one => one.unused) }
+}
+
+/** The sets of groups that define no common object. The first one has the first group. */
+function* setsOf(groups: readonly Group[], most: number): Task<Group[][]> {
+  const units = groups.map(({ path, entries }) => ({
+    path,
+    resources: entries.flatMap(({ parts }) => parts.flatMap(resourcesOf)),
+  }))
+  return (yield* combine(units, most)).sets.map(set => set.flatMap(index => groups[index] ?? []))
+}
+
+const entriesOf = (groups: readonly Group[]): Entry[] => [...new Set(groups.flatMap(({ entries }) => entries))]
+
+function* withCompatible(group: Group, others: readonly Group[]): Task<Group> {
+  const [set = []] = others.length > 0 ? yield* setsOf([group, ...others], 1) : [[group]]
+  return { path: group.path, entries: entriesOf(set) }
+}
+
+/** From the deepest folders up, so that "prod/apps" joins "prod/infra", and not "dev/infra". */
+function* mergeByFolder(all: readonly Group[], depth = 0): Task<Group[]> {
+  const [first] = all
+  if (!first || all.length === 1) return [...all]
+  const below = groupBy(all, one => one.path.split('/')[depth] ?? one)
+  const parts = (yield* mapTask(below.values(), some => mergeByFolder(some, depth + 1))).flat()
+  if (below.size === 1) return parts
+  const sets = yield* setsOf(parts, parts.length)
+  const left = new Set(parts)
+  return sets.flatMap(set => {
+    const added = set.filter(one => left.delete(one))
+    const own = added.filter(one => !sets.every(other => other.includes(one)))
+    const size = ({ entries }: Group) => entries.reduce((sum, { parts }) => sum + parts.length, 0)
+    const [largest] = (own.length > 0 ? own : added).sort((a, b) => size(b) - size(a))
+    const folder = first.path.split('/').slice(0, depth).join('/')
+    const isWhole = sets.length === 1 && folder !== largest?.entries[0]?.root
+    return largest ? { path: isWhole ? folder : largest.path, entries: entriesOf(set) } : []
+  })
+}
