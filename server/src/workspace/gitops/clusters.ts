@@ -3,6 +3,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { combine } from '../combinations.ts'
 import { type Part, resourcesOf } from './follow.ts'
+import { foldersAround, isInside } from './repository.ts'
 import type { Start } from './starts.ts'
 
 /** A start with all that it reaches. */
@@ -27,6 +28,9 @@ export interface Group {
 
 const alone = (entry: Entry): Group => ({ path: entry.path, entries: [entry] })
 
+const isClusterWide = ({ entries }: Group): boolean =>
+  entries.some(({ parts }) => parts.some(({ application }) => application?.gap?.isClusterWide))
+
 /** `unused`: the single applications that a cluster which applies itself does not reach, or that a kustomization leaves out. */
 export function* groupEntries(all: readonly Entry[]): Task<{ groups: Group[]; unused: Group[] }> {
   const gaps = all.filter(({ root }) => root === undefined).map(alone)
@@ -39,14 +43,23 @@ export function* groupEntries(all: readonly Entry[]): Task<{ groups: Group[]; un
     const isUnused = (one: Entry) =>
       !one.isCluster &&
       one.isLeaf &&
-      (clusters.length > 0 || (one.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
+      ((clusters.length > 0 && !clusters.some(cluster => isNextTo(one, cluster))) || (one.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
     const others = yield* mergeByFolder(entries.filter(one => !one.isCluster && !isUnused(one)).map(alone))
     const groups = yield* mapTask(clusters, one => withCompatible(alone(one), others))
     const left = others.filter(({ entries: [one] }) => !groups.some(({ entries }) => one && entries.includes(one)))
-    const rest = yield* mapTask(left, one => withCompatible(one, clusters.length > 0 ? [] : gaps))
+    // If an application applies others, one that it does not reach is likely a leftover, unless its files can be anywhere.
+    const gapsFor = ({ entries }: Group) =>
+      gaps.filter(gap => clusters.length === 0 && (entries.every(({ isLeaf }) => isLeaf) || isClusterWide(gap)))
+    const rest = yield* mapTask(left, one => withCompatible(one, gapsFor(one)))
     return { groups: [...groups, ...rest], unused: entries.filter(isUnused).map(alone) }
   })
   return { groups: found.flatMap(one => one.groups), unused: found.flatMap(one => one.unused) }
+}
+
+/** Of "clusters/dev" and "clusters/prod", only one may have the files that apply it. */
+function isNextTo(entry: Entry, { path, root = '' }: Entry): boolean {
+  const [parent = ''] = foldersAround(path)
+  return parent.length > root.length && isInside(entry.path, parent)
 }
 
 /** The sets of groups that define no common object. The first one has the first group. */
