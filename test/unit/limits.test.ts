@@ -68,6 +68,8 @@ function outcomeOfNested(depth: number, names: readonly string[]): string {
 /** These are tested with what they limit: helm/, rbac/, features/variants.test.ts, audit-policy/, audit-log/, lsp/ and cli/. */
 type TestedElsewhere =
   | 'chart'
+  | 'applications'
+  | 'substitutedLength'
   | 'aggregation'
   | 'listedPermissions'
   | 'resourcePairs'

@@ -22,10 +22,11 @@ export function reportMissingBases(groups: readonly FileGroup[], { cwd, err }: T
     readKustomization,
   )) {
     const { folder, remote } = kustomization
-    const missing = filesOf(kustomization).find(path => !given.has(path)) ?? remote[0]
+    const missing =
+      filesOf(kustomization).find(path => !given.has(path)) ?? remote[0]?.reason.replace('the objects from ', '')
     if (missing === undefined) continue
     const place = folder || '.'
-    const isRemote = missing === remote[0]
+    const isRemote = !filesOf(kustomization).includes(missing)
     const advice =
       isRemote || existsSync(resolve(cwd, missing))
         ? `is not in these files. To include it, use --kustomize ${place}${isRemote ? ' --external' : ''} instead`

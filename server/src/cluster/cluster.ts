@@ -6,6 +6,7 @@ import type { Labels } from '../objects/selectors.ts'
 import type { AccessObject } from './access.ts'
 import { type Chart, readChart } from './chart.ts'
 import { workloadAt } from './find-workload.ts'
+import type { Gap } from './gap.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
 import { hasTemplateLabels } from './pod-labels.ts'
 import { readAccess } from './read-access.ts'
@@ -30,6 +31,7 @@ export interface ClusterPart {
   charts: Chart[]
   otherPolicies: OtherPolicy[]
   definitions: Definition[]
+  gaps?: readonly Gap[]
   /** All objects of the part, if one of them depends on the namespace that the files are applied to. */
   open: readonly KubernetesObject[]
 }
@@ -50,6 +52,8 @@ export interface ManifestCluster {
   charts: readonly Chart[]
   otherPolicies: readonly OtherPolicy[]
   definitions: readonly Definition[]
+  /** What it has in addition. */
+  gaps: readonly Gap[]
   /** The Namespaces in the files, by name. */
   namespaces: ReadonlyMap<string, Namespace>
   workloadsIn(namespace: string): readonly Workload[]
@@ -128,6 +132,7 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
     charts: parts.flatMap(part => part.charts),
     otherPolicies: parts.flatMap(part => part.otherPolicies),
     definitions: parts.flatMap(part => part.definitions),
+    gaps: parts.flatMap(part => part.gaps ?? []),
     namespaces,
     workloadsIn: namespace => workloadsByNamespace.get(namespace) ?? [],
     servicesIn: namespace => servicesByNamespace.get(namespace) ?? [],

@@ -13,6 +13,8 @@ const POD_PLACES: Readonly<Record<string, { groups: readonly string[]; path: rea
   CronJob: { groups: ['batch'], path: ['spec', 'jobTemplate', 'spec', 'template'] },
 }
 
+export const WORKLOAD_KINDS = Object.keys(POD_PLACES)
+
 /** "" is the core group. */
 export const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
 

@@ -11,6 +11,7 @@ import { choiceOf, type InstallableChart, isFileOf, type ReleaseChoice } from '.
 import { isChartFile } from './charts/find-charts.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
+import { deployerKindOf } from './gitops/kinds.ts'
 import { hasDirective } from './kustomize/directives.ts'
 import type { Snapshot } from './snapshot.ts'
 import { objectsIn, type SourceFile } from './source-file.ts'
@@ -62,8 +63,10 @@ const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
 )
 
 function createFinder(snapshot: Snapshot) {
-  const { all, charts, sets, layout } = runSync(snapshot.deployments())
-  const isAsWritten = snapshot.project().charts.folders.size === 0 && all.every(({ source }) => source === 'files')
+  const { all, deployed, charts, sets, layout } = runSync(snapshot.deployments())
+  const isAsWritten =
+    snapshot.project().charts.folders.size === 0 &&
+    all.every(({ source, gaps }) => source === 'files' && gaps.length === 0)
   // A component is never applied alone, so if nothing takes it in, it is checked as it is written.
   const overlays = all.filter(
     ({ source, path }) => source !== 'files' && !snapshot.project().kustomizationAt(path)?.isComponent,
@@ -82,6 +85,7 @@ function createFinder(snapshot: Snapshot) {
       [...resources.map(({ object }) => object), ...snapshot.memo(embeddedObjects)],
       key,
       layout,
+      list.flatMap(i => numbered[i]?.gaps ?? []),
     )
   })
   const clusterWith = (some: readonly Deployment[], isWhole = true): Cluster =>
@@ -101,7 +105,11 @@ function createFinder(snapshot: Snapshot) {
     )
     const withCharts = (choice: ReleaseChoice) =>
       clusterWith([...(isChart ? all : charts().map(chart => runSync(chart.deploy(choice)))), ...companions()])
-    return { own, shared: once(() => clusterWith(companions())), withCharts }
+    const shared = once(() => clusterWith(companions()))
+    // An entry point has its charts. What none reaches can still be applied to any of their clusters.
+    if (deployed[0]?.source !== 'entry point') return { own, shared, withCharts }
+    const withEntryPoints = once(() => clusterWith([...deployed, ...companions()]))
+    return { own, shared, withCharts: deployed.includes(deployment) ? shared : withEntryPoints }
   })
 
   return (source: SourceDocument, releases: readonly Deployment[], choice: ReleaseChoice): BuiltObject[] => {
@@ -132,4 +140,8 @@ export function embeddedObjects({ files, project }: Snapshot): KubernetesObject[
   )
 }
 
-const embeddedIn = memoizeByObject((file: SourceFile) => file.objects().filter(({ outerPath }) => outerPath.length > 0))
+export const embeddedIn = memoizeByObject((file: SourceFile) => {
+  const deployers = new Set(file.objects().flatMap(one => (deployerKindOf(one) ? one.outer : [])))
+  // The values of a chart are not objects.
+  return file.objects().filter(({ outer, outerPath }) => outerPath.length > 0 && !deployers.has(outer))
+})

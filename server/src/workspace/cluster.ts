@@ -7,6 +7,7 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { createMemo, memoize, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import type { Reuse } from '../base/reuse.ts'
 import { type ClusterPart, clusterOf, clusterPart, EMPTY_PART, type ManifestCluster } from '../cluster/cluster.ts'
+import type { Gap } from '../cluster/gap.ts'
 import { appliedTo, dependsOnTargetNamespace } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SupportedObject } from './supported-objects.ts'
@@ -79,7 +80,7 @@ const readPart = (object: KubernetesObject): ClusterPart => clusterPart([object]
 export interface ClusterReader {
   policyOf(object: KubernetesObject): SupportedObject | undefined
   /** The last cluster with this key is kept if its objects are the same, and its manifests if only policies differ. */
-  read(objects: readonly KubernetesObject[], key: string, reuse: Reuse): Cluster
+  read(objects: readonly KubernetesObject[], key: string, reuse: Reuse, gaps?: readonly Gap[]): Cluster
 }
 
 export function createClusterReader(settings: DetectionSettings): ClusterReader {
@@ -89,10 +90,12 @@ export function createClusterReader(settings: DetectionSettings): ClusterReader 
   })
   return {
     policyOf,
-    read(objects, key, reuse) {
+    read(objects, key, reuse, gaps = []) {
       const policies = objects.map(policyOf).filter(one => one !== undefined)
       const parts = objects.map(partOf).filter(part => part !== EMPTY_PART)
-      const manifests = reuse(`manifests ${key}`, parts, () => clusterOf(parts))
+      const manifests = reuse(`manifests ${key}`, [...parts, ...gaps], () =>
+        clusterOf(gaps.length > 0 ? [...parts, { ...EMPTY_PART, gaps }] : parts),
+      )
       return reuse(`cluster ${key}`, [manifests, ...policies], () => createCluster(policies, manifests))
     },
   }

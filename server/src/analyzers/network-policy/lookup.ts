@@ -1,5 +1,7 @@
 import { memoize } from '../../base/memoize.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
+import { mayProvide } from '../../cluster/gap.ts'
+import { WORKLOAD_KINDS } from '../../cluster/pod-places.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import type { Service, Workload } from '../../cluster/workload.ts'
 import { type LabelSelector, type Labels, selects } from '../../objects/selectors.ts'
@@ -18,7 +20,7 @@ export interface PodLookup extends ClusterLookup {
 interface ClusterLookup {
   /** Namespaces with workloads. */
   namespaces: readonly string[]
-  /** Whether a template may add or change workloads in the namespace. */
+  /** Whether a template or a gap may add or change workloads in the namespace. */
   hasIncomplete(namespace: string): boolean
   /** Workloads whose pods the selector selects. */
   workloads(namespace: string, selector: LabelSelector): readonly Workload[]
@@ -42,7 +44,7 @@ function lookupInCluster(cluster: ManifestCluster): ClusterLookup {
   const incomplete = new Set(cluster.workloads.flatMap(one => (one.incomplete ? [one.namespace] : [])))
   return {
     namespaces,
-    hasIncomplete: namespace => incomplete.has(namespace),
+    hasIncomplete: namespace => incomplete.has(namespace) || mayProvide(cluster, WORKLOAD_KINDS, namespace),
     workloads: perNamespace(name => selectedBy(cluster.workloadsIn(name), ({ labels }) => labels)),
     owners: perNamespace(name => selectedBy(cluster.workloadsIn(name), ({ metadata }) => metadata.labels)),
     services: perNamespace(name => bucketsBySelector(cluster.servicesIn(name), ({ selector }) => selector)),

@@ -1,4 +1,5 @@
 import type { ManifestCluster } from '../../cluster/cluster.ts'
+import { mayProvide } from '../../cluster/gap.ts'
 import { runningLabels } from '../../cluster/pod-labels.ts'
 import { codeAt, folderOf } from '../../cluster/release.ts'
 import type { Workload } from '../../cluster/workload.ts'
@@ -27,10 +28,11 @@ export const isFinal = (object: KubernetesObject): boolean => !canDiffer(object)
 const toEndpoint = ({ namespace, labels }: LabeledPod, cluster: ManifestCluster): PodEndpoint =>
   podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] })
 
-/** Policies of other engines can allow or deny whatever NetworkPolicies say. */
+/** Policies of other engines can allow or deny whatever NetworkPolicies say, and a gap can add further ones. */
 export const isElsewhereDecided = (pod: LabeledPod, direction: Direction, cluster: ManifestCluster): boolean =>
-  cluster.otherPolicies.length > 0 &&
-  findOtherEngine(toEndpoint(pod, cluster), cluster.otherPolicies, sideOf(direction)) !== undefined
+  mayProvide(cluster, ['NetworkPolicy'], pod.namespace) ||
+  (cluster.otherPolicies.length > 0 &&
+    findOtherEngine(toEndpoint(pod, cluster), cluster.otherPolicies, sideOf(direction)) !== undefined)
 
 /** The policies that select a pod as written, in either direction. */
 export const policiesAsWritten = (pod: LabeledPod, { cluster, index }: ClusterContext): IndexedPolicy[] =>

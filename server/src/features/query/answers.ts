@@ -3,6 +3,7 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import type { AnalyzerId, ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
+import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { asWritten } from '../../api/answer-notes.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
@@ -81,6 +82,7 @@ function createQuestion(
 ): SnapshotQuestion<ExplanationDraft[]> {
   const common = {
     analyzer,
+    request,
     subjects: subjectsOf(request),
     ask: (cluster: Cluster) => explainIn(cluster, analyzer, options)(request),
     namespaces: namespacesIn(request),
@@ -103,6 +105,7 @@ function createQuestion(
     wordFor: all => (resultOf(all) === 'depends' ? 'depends' : resultOf(all) ? `allowed${onPorts(all[0])}` : 'denied'),
     isSame: (a, b) => resultOf(a) === resultOf(b) && portsOf(a[0]) === portsOf(b[0]),
     weightOf: all => (all.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(all))),
+    connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),
     // Further roles and bindings take no permission away.
     isFinal: all => !byDefault && resultOf(all) === true,
   }
@@ -120,6 +123,7 @@ const matchingObjects = (steps: readonly StepDraft[]): KubernetesObject[] =>
 /** An audit policy is not applied to a cluster, so each answers on its own. The flags of kube-apiserver add to its answer. */
 function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, options: AnswerOptions) {
   const { auditPolicies } = options
+  if (!auditPolicies && !snapshot.memo(hasPolicies)(analyzer)) return []
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   return (yield* askWritten(request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
     const added = once(() => analyzers.flatMap(other => completeAnswer(other, answer, snapshot)))
@@ -131,6 +135,14 @@ function completeAnswer(analyzer: Analyzer, answer: ExplanationDraft, snapshot: 
   const objects = analyzer.completes ? snapshot.written().deployed(analyzer).objects : []
   return objects.length > 0 ? (analyzer.completes?.(objects, answer) ?? []) : []
 }
+
+/** It spares building all deployments, and reading the files that those of the question do not have. */
+const hasPolicies = ({ files, settings, reader }: Snapshot) =>
+  memoize((analyzer: Analyzer) =>
+    [...files.values()]
+      .filter(file => mayContainSupportedObject(file.text(), [analyzer], settings))
+      .some(file => file.objects().some(object => reader.policyOf(object)?.analyzer === analyzer)),
+  )
 
 const writtenPolicies = (snapshot: Snapshot) =>
   memoize((analyzer: Analyzer) => {

@@ -1,10 +1,11 @@
 /** What Helm installs for a release of a chart. */
 import { flatMapTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import { type Build, type Gap, toResource } from '../kustomize/resource.ts'
+import { type Build, toResource } from '../kustomize/resource.ts'
 import { prefixOf } from './find-charts.ts'
 import { type FileAt, renderedObjects } from './rendered-objects.ts'
 

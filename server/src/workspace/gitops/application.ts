@@ -1,6 +1,7 @@
 /** What Flux and Argo CD have in common: an application builds one folder, and applies the result to one cluster. */
 import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
 import type { ChartFile, Release, ValuesLayer } from '../../helm/types.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
@@ -13,7 +14,7 @@ import type { Node } from '../../yaml/tree.ts'
 import { install } from '../charts/install.ts'
 import { emptyKustomization, type Kustomization, pathOf } from '../kustomize/kustomization.ts'
 import { type Project, pathsOf } from '../kustomize/project.ts'
-import { type Build, type Gap, nameOf, withUnknownChange } from '../kustomize/resource.ts'
+import { type Build, nameOf, withUnknownChange } from '../kustomize/resource.ts'
 import type { Repository } from './repository.ts'
 
 export interface Application {
@@ -118,6 +119,7 @@ export function valuesIn(object: KubernetesObject, path: Path, root: Node, { fil
 }
 
 export interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
+  object: KubernetesObject
   title: string
   /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */
   unknown: readonly string[]
@@ -127,19 +129,24 @@ export interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
 
 export function installChart(chart: Chart, settings: ChartSettings, context: Context): Task<Applied> {
   const { project, kubernetesVersion, reuse } = context
-  const { title, unknown, inputs, ...release } = settings
+  const { object, title, unknown, inputs, ...release } = settings
   const layers = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
   const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...layers]
   return reuse('chart', [chart, ...files, ...inputs, ...unknown], () =>
     onceTask(function* (): Task<Applied> {
       const { resources, gaps, assumptions } = yield* install(chart, { ...release, kubernetesVersion }, project.fileAt)
       const missing = unknown.map(one => ({
+        namespace: release.namespace,
         reason: `the values of ${title} from ${one.replaceAll(PLACEHOLDER, '…')}`,
       }))
       const [first] = unknown
       return {
         resources: first === undefined ? resources : resources.map(one => withUnknownChange(one, first)),
-        gaps: [...missing, ...gaps].map(gap => ({ ...gap, namespace: knownNamespace(release.namespace) })),
+        gaps: [...missing, ...gaps].map(gap => ({
+          ...gap,
+          namespace: knownNamespace(gap.namespace ?? ''),
+          near: [release.namespace], object,
+        })),
         files: files.map(({ path }) => path),
         assumptions,
       }

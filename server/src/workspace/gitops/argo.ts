@@ -2,6 +2,7 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import type { ValuesLayer } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
@@ -10,7 +11,7 @@ import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
 import { prefixOf } from '../charts/find-charts.ts'
-import { type Gap, nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
+import { nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
 import {
   type Application,
   type Applied,
@@ -73,7 +74,7 @@ export function readArgoApplication(application: ArgoApplication, repository: Re
         return namespace === '' ? one : withRoot(one, inDefaultNamespace(one.object, namespace).root)
       }),
     )
-    return context.reuse('sources', [change, ...parts], () => mergeSources(parts, change, knownNamespace(namespace)))
+    return context.reuse('sources', [change, ...parts], () => mergeSources(parts, change, namespace))
   }
   const [first] = local
   const root = first && repository.rootOf(object, first.source.text('repoURL'), first.source.text('path'))
@@ -99,13 +100,13 @@ function folderOf(source: StructReader, { object, name }: ArgoApplication, repos
 const isJsonnetFile = (path: string): boolean => path.endsWith('.jsonnet')
 
 /** If several sources have an object, the last one wins. */
-function mergeSources(parts: readonly Applied[], change: (one: Resource) => Resource, namespace: string | undefined) {
+function mergeSources(parts: readonly Applied[], change: (one: Resource) => Resource, namespace: string) {
   const all = parts.map(({ resources }) => resources.map(change))
   const keyOf = ({ object, optional }: Resource) => `${object.memo(titleOfObject)} ${optional}`
   const last = new Map(all.flatMap((some, i) => some.map(one => [keyOf(one), i] as const)))
   return {
     resources: all.flatMap((some, i) => some.filter(one => last.get(keyOf(one)) === i)),
-    gaps: parts.flatMap(({ gaps }) => gaps.map(gap => ({ ...gap, namespace: gap.namespace ?? namespace }))),
+    gaps: parts.flatMap(({ gaps }) => gaps.map(gap => ({ ...gap, near: gap.near ?? [namespace] }))),
     files: parts.flatMap(({ files }) => files),
     assumptions: parts.flatMap(({ assumptions = [] }) => assumptions),
   }
@@ -171,6 +172,7 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
   ]
   const others = helm.items('fileParameters').map(({ node }) => readerOf(node, []).text('path'))
   return {
+    object,
     title: `Application ${name}`,
     name: helm.text('releaseName') || name,
     namespace: helm.text('namespace') || structAt(spec, 'destination').text('namespace') || 'default',

@@ -3,9 +3,10 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import type { Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { pathOf, titleOf } from '../kustomize/kustomization.ts'
-import { type Gap, nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
+import { nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
 import { type Application, type Applied, type Context, titleOfObject } from './application.ts'
 import { readApplications } from './read-applications.ts'
 import { isInside } from './repository.ts'
@@ -119,7 +120,9 @@ const namespacesIn = memoizeByObject(({ resources }: Applied): string[] => [
 
 /** Without entry points, a gap is of one deployment. Here it is of one application, and not of the whole cluster. */
 export const withPlacedGaps = memoizeByObject((applied: Applied): Applied => {
-  const gaps = applied.gaps.map(gap => (gap.namespace === undefined ? { ...gap, near: namespacesIn(applied) } : gap))
+  const gaps = applied.gaps.map(gap =>
+    gap.namespace === undefined ? { ...gap, near: [...(gap.near ?? []), ...namespacesIn(applied)] } : gap,
+  )
   return gaps.length === 0 ? applied : { ...applied, gaps }
 })
 

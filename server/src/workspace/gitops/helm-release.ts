@@ -50,7 +50,7 @@ export function readHelmRelease(object: KubernetesObject, repository: Repository
     const missing = template.bool('ignoreMissingValuesFiles') ? [] : files.filter(one => typeof one === 'string')
     const own = nodeAt(object.root, ['spec', 'values'])
     const settings = {
-      title: common.title,
+      ...common,
       name: spec.text('releaseName') || [target, nameOf(object).name].filter(Boolean).join('-'),
       namespace: namespace || 'default',
       defaults: files.length > 0 ? files.filter(one => typeof one !== 'string') : undefined,

@@ -51,7 +51,13 @@ function readKyvernoRules(object: KubernetesObject): Application[] {
       const title = `rule ${rule.text('name')} of ${owner}`
       const namespace = knownNamespace(object.kind === 'Policy' ? nameOf(object).namespace : one.text('namespace'))
       const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
-      const gap = { reason: `the objects that ${title} generates`, kinds, isClusterWide: true }
+      const types = structAt(one, 'data', 'spec').texts('policyTypes')
+      const gap = {
+        reason: `the objects that ${title} generates`,
+        kinds,
+        policyTypes: types.length > 0 ? types : undefined,
+        isClusterWide: true,
+      }
       return kinds.length === 0
         ? []
         : asGap({ object, title: `${title} ${i}`, cluster: '' }, { ...gap, ...(isNamespaced && { namespace }) })

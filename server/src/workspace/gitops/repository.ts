@@ -114,9 +114,12 @@ export function readRepository(project: Project): Repository {
   }
   const usesById = groupBy(uses, ({ id }) => id)
   const votesFor = memoize((id: string) => {
-    const own = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use.roots])).values()]
-    const isLikely = own.filter(roots => roots.length > 0).length * 2 >= own.length
-    return isLikely || proofs.some(one => one.id === id) ? groupBy(own.flat(), root => root) : undefined
+    const own = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use])).values()]
+    const found = own.filter(({ roots }) => roots.length > 0)
+    // Many repositories have a folder such as "deploy".
+    const isLikely = found.length * 2 >= own.length || found.some(({ path }) => path.includes('/'))
+    const roots = found.flatMap(use => use.roots)
+    return isLikely || proofs.some(one => one.id === id) ? groupBy(roots, root => root) : undefined
   })
   const users = groupBy(
     uses.flatMap(({ id, file, targets }) => (votesFor(id) ? targets.map(target => ({ target, file })) : [])),

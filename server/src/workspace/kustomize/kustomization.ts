@@ -1,10 +1,11 @@
 import { wholeObject } from '../../analyzers/whole-object.ts'
 import type { Reuse } from '../../base/reuse.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
 import { toValue } from '../../yaml/value.ts'
-import { type Gap, objectsFrom } from './resource.ts'
+import { objectsFrom } from './resource.ts'
 
 /** The parts of a kustomization.yaml that say what happens to other files. All paths are as `pathOf` returns them. */
 export interface Kustomization {
@@ -84,7 +85,7 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
       ...taken.filter(path => REMOTE.test(path)).map(url => objectsFrom(url.replace(/\?.*/, ''))),
       ...charts,
       ...generators,
-    ],
+    ].map(gap => ({ ...gap, object })),
     isComponent: written.kind === 'Component',
     object,
   }

@@ -1,3 +1,4 @@
+import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import { createObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
@@ -28,22 +29,6 @@ export interface Build {
   unreadPatchIn?: string | undefined
   /** Texts such as $(NAME) may be replaced. */
   hasVars?: boolean
-}
-
-/** A source of further objects, which are not known. */
-export interface Gap {
-  /** What an answer then depends on: "the objects from https://example.com/app.yaml". */
-  reason: string
-  /** Default: any. */
-  kinds?: readonly string[] | undefined
-  /** Its objects are in this namespace, or about the accounts in it. Default: any. */
-  namespace?: string | undefined
-  /** Without a namespace, in an entry point: those of the other objects of its application. */
-  near?: readonly string[] | undefined
-  /** It also concerns what other deployments and applications contain. */
-  isClusterWide?: boolean
-  /** The one that makes a controller apply them. */
-  object?: KubernetesObject
 }
 
 export const objectsFrom = (source: string): Gap => ({ reason: `the objects from ${source}` })

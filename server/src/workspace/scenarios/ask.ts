@@ -4,7 +4,8 @@
  */
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
-import type { ExplainOptions } from '../../api/explanation.ts'
+import type { ConnectionOutcome, ExplainOptions } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
 import { once } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
@@ -30,6 +31,9 @@ export interface SnapshotQuestion<T> extends Question<T> {
   namespaces: readonly string[]
   /** Further objects cannot change this answer, as for a request that is granted. */
   isFinal?(value: T): boolean
+  /** Absent for a list. With `connectionOf`, it tells which gaps can change the answer. */
+  request?: Request
+  connectionOf?(value: T): ConnectionOutcome | undefined
   /** A value in one word: "denied". Without it, what is switched off is not tried. */
   wordFor?(value: T): string
   /** All deployments at once are also asked, even those that exclude each other. */
@@ -66,11 +70,11 @@ export function* askSnapshot<T>(
   const asking = createAsking(snapshot, question, options)
   const answer = yield* asking.ask(asked)
   const shown = asked[answer.cases.findIndex(({ value }) => value === answer.value)] as Selection
-  const byName = once(() => valuesByName(snapshot, asked, answer, question))
-  const unknown = [
-    ...(yield* conditionsOf(asking, asked, answer)),
-    ...(yield* gapsOf(snapshot, asked, answer, question)),
-  ]
+  const gaps = yield* gapsOf(snapshot, asked, answer, question)
+  const withGaps = answer.cases.map((one, i) => ({ ...one, assumptions: [...one.assumptions, ...(gaps[i] ?? [])] }))
+  const byName = once(() => valuesByName(snapshot, asked, { ...answer, cases: withGaps }, question))
+  const gap = [gaps[asked.indexOf(shown)] ?? [], ...gaps].flat().slice(0, 1)
+  const unknown = [...(yield* conditionsOf(asking, asked, answer)), ...gap]
   return {
     ...answer,
     assumptions: [...answer.assumptions, ...unknown],

@@ -1,18 +1,20 @@
 /** What a build could not follow, as far as it can change an answer. */
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
+import type { ConnectionOutcome } from '../../api/explanation.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../combinations.ts'
 import { titleOf } from '../kustomize/kustomization.ts'
-import { type Gap, nameOf } from '../kustomize/resource.ts'
+import { nameOf } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Answer, Question } from './across.ts'
+import { type Asked, decisiveGaps } from './decisive-gaps.ts'
 import type { Assumption } from './scenario.ts'
 import type { Selection } from './selections.ts'
-import { homesOf, type Subject } from './subjects.ts'
+import type { Subject } from './subjects.ts'
 
 /** The kinds that can always matter to the answers of an analyzer, and the objects that only do if the question names them. */
 const KINDS: Partial<Record<AnalyzerId, { always: readonly string[]; named(object: KubernetesObject): boolean }>> = {
@@ -50,43 +52,49 @@ function changedIn(selection: Selection, analyzer: AnalyzerId, subjects: readonl
 /** The kinds whose objects can always matter to the answers of an analyzer. */
 export const policyKindsOf = (analyzer: AnalyzerId): readonly string[] => KINDS[analyzer]?.always ?? []
 
-interface GapQuestion<T> extends Pick<Question<T>, 'decidingObjects'> {
+interface GapQuestion<T> extends Pick<Question<T>, 'decidingObjects'>, Omit<Asked, 'analyzer' | 'connection'> {
   analyzer: { id: AnalyzerId }
-  subjects: readonly Subject[]
   isFinal?(value: T): boolean
+  connectionOf?(value: T): ConnectionOutcome | undefined
 }
 
-/** The first gap that can change an answer. */
+/** For each selection, what is unknown and can change its answer. */
 export function* gapsOf<T>(
   snapshot: Snapshot,
   asked: readonly Selection[],
   answer: Answer<T>,
-  { analyzer, subjects, isFinal, decidingObjects }: GapQuestion<T>,
-): Task<Assumption[]> {
-  const changed = asked.flatMap(one => changedIn(one, analyzer.id, subjects))
-  const deciding = () => answer.values.flatMap(decidingObjects)
-  if (isFinal?.(answer.value)) return describeGap(changed.length > 0 ? deciding() : [], undefined)
+  { analyzer, subjects, request, isFinal, connectionOf, decidingObjects }: GapQuestion<T>,
+): Task<Assumption[][]> {
   const { isComplete } = yield* snapshot.deployments()
-  const gaps = asked.flatMap(({ deployments }) => {
-    const homes = deployments.some(({ gaps }) => gaps.length > 0) ? subjects.map(one => homesOf(one, deployments)) : []
-    const isKnown = homes.length > 0 && homes.every(some => some.length > 0)
-    return (isKnown ? homes.flat() : deployments).flatMap(({ gaps }) => gaps)
+  return asked.map((selection, i) => {
+    const { value, values } = answer.cases[i] ?? answer
+    const changed = changedIn(selection, analyzer.id, subjects)
+    if (isFinal?.(value)) return describeGap(changed.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
+    if (!isComplete) return describeGap(changed, 'the objects from further overlays')
+    const question = { analyzer: analyzer.id, subjects, request, connection: connectionOf?.(value) }
+    const gaps = decisiveGaps(selection.deployments, policyKindsOf(analyzer.id), question)
+    const [first, ...others] = new Set(gaps.map(({ reason }) => reason))
+    const more = others.length === 1 ? others[0] : `${others.length} more gaps`
+    return describeGap(changed, others.length > 0 ? `${first} and ${more}` : first, others.length > 0)
   })
-  const gap = gaps.find(one => canConcern(one, analyzer.id, subjects))
-  return describeGap(changed, isComplete ? gap?.reason : 'the objects from further overlays')
 }
 
-const canConcern = ({ kinds, namespace }: Gap, analyzer: AnalyzerId, subjects: readonly Subject[]): boolean =>
-  (kinds?.some(kind => policyKindsOf(analyzer).includes(kind)) ?? true) &&
-  (namespace === undefined || subjects.length === 0 || subjects.some(one => (one.namespace ?? namespace) === namespace))
-
 /** An unknown change of one of the objects, or else the other reason. */
-function describeGap(objects: readonly KubernetesObject[], other: string | undefined): Assumption[] {
+function describeGap(
+  objects: readonly KubernetesObject[],
+  other: string | undefined,
+  areSeveral = false,
+): Assumption[] {
   const changed = objects.find(({ changedBy }) => changedBy !== undefined)
   const reason = changed
     ? `the changes that ${titleOf(changed.changedBy ?? '')} makes to ${changed.kind} ${nameOf(changed).name}`
     : other
   return reason === undefined
     ? []
-    : [{ reason, condition: `${reason} ${/^the (?:objects|changes|values)/.test(reason) ? 'do' : 'does'} not matter` }]
+    : [
+        {
+          reason,
+          condition: `${reason} ${areSeveral || /^the (?:objects|changes|values)/.test(reason) ? 'do' : 'does'} not matter`,
+        },
+      ]
 }

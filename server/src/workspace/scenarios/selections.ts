@@ -4,7 +4,7 @@ import { memoize, once } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { embeddedObjects } from '../built-objects.ts'
+import { embeddedIn, embeddedObjects } from '../built-objects.ts'
 import { choiceOf, type InstallableChart, isFileOf } from '../charts/chart-deployment.ts'
 import type { Cluster } from '../cluster.ts'
 import { combine, identityOf } from '../combinations.ts'
@@ -146,14 +146,24 @@ export const selectTogether = (snapshot: Snapshot, all: readonly Selection[]): S
 export const select = (snapshot: Snapshot, deployments: readonly Deployment[], parts: readonly string[]): Selection =>
   snapshot.memo(cacheOf)(deployments, JSON.stringify(parts), () => {
     const sources = sourcesIn(deployments, parts)
-    const read = () => snapshot.reader.read([...sources.keys(), ...snapshot.memo(embeddedObjects)], '', createReuse())
+    const gaps = deployments.flatMap(one => one.gaps)
+    const read = () =>
+      snapshot.reader.read([...sources.keys(), ...embeddedFor(snapshot, deployments)], '', createReuse(), gaps)
     const count = deployments.reduce(
       (sum, { source, resources }) => sum + (source === 'files' ? resources.length : NaN),
       0,
     )
-    const isAsWritten = count === sources.size && count === snapshot.writtenObjects().length
+    const isAsWritten = count === sources.size && gaps.length === 0 && count === snapshot.writtenObjects().length
     return { deployments, parts, sources, cluster: isAsWritten ? snapshot.written : once(read) }
   })
+
+/** What no entry point reaches is not in its cluster. */
+function embeddedFor(snapshot: Snapshot, deployments: readonly Deployment[]): KubernetesObject[] {
+  if (!deployments.some(isEntryPoint)) return snapshot.memo(embeddedObjects)
+  const { fileAt, charts } = snapshot.project()
+  const paths = [...new Set(deployments.flatMap(({ files }) => [...files]))].filter(path => !charts.isOfChart(path))
+  return paths.flatMap(path => fileAt(path) ?? []).flatMap(embeddedIn)
+}
 
 /** If several deployments have an object, the first counts, and optional parts come last. */
 function sourcesIn(deployments: readonly Deployment[], parts: readonly string[]): Selection['sources'] {

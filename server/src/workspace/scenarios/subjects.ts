@@ -39,7 +39,7 @@ export function subjectsOf(request: Request): Subject[] {
   return [...place, ...users, ...groups]
 }
 
-const subjectAt = (end: Exclude<End, { ip: string }>): Subject => ({
+export const subjectAt = (end: Exclude<End, { ip: string }>): Subject => ({
   type: 'pods',
   namespace: end.namespace,
   name:

@@ -97,5 +97,12 @@ function answering({ egress, ingress }: EvaluatedConnection): KubernetesObject |
   )[0]
 }
 
-const anyOf = ({ workloads, namespaces, services, otherPolicies }: ManifestCluster): KubernetesObject | undefined =>
-  (workloads[0] ?? namespaces.values().next().value ?? services[0] ?? otherPolicies[0])?.object
+const anyOf = ({
+  workloads,
+  namespaces,
+  services,
+  otherPolicies,
+  gaps,
+}: ManifestCluster): KubernetesObject | undefined =>
+  (workloads[0] ?? namespaces.values().next().value ?? services[0] ?? otherPolicies[0] ?? gaps.find(one => one.object))
+    ?.object

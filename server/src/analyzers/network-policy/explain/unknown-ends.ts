@@ -1,5 +1,7 @@
 import type { Connection, End } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { mayProvide } from '../../../cluster/gap.ts'
+import { WORKLOAD_KINDS } from '../../../cluster/pod-places.ts'
 import { titleIn } from '../../../objects/applied-to.ts'
 import { canBecome } from '../../../yaml/placeholder.ts'
 import { describeUnknown, type UnknownName } from '../../unknown-names.ts'
@@ -21,6 +23,7 @@ function unknownEnd(end: End, found: Endpoint, cluster: ManifestCluster): Unknow
   const services = 'workload' in end ? [] : cluster.services
   const isDns = name === 'kube-dns' && found.namespace === 'kube-system'
   if (isDns || services.some(one => one.namespace === found.namespace && one.name === name)) return []
+  if (mayProvide(cluster, ['Service', ...WORKLOAD_KINDS], namespace)) return []
   const known = [...(isService ? [] : cluster.workloads), ...services]
   // A template that is not rendered can write this name.
   if (known.some(one => one.name !== name && canBecome(one.name, name))) return []

@@ -66,8 +66,8 @@ function withUnknownAccount(answer: ExplanationDraft, found: readonly UnknownNam
 }
 
 /** An answer needs an object to point to. */
-const firstObject = ({ workloads, namespaces, services }: ManifestCluster): KubernetesObject | undefined =>
-  (workloads[0] ?? [...namespaces.values()][0] ?? services[0])?.object
+const firstObject = ({ workloads, namespaces, services, gaps }: ManifestCluster): KubernetesObject | undefined =>
+  (workloads[0] ?? [...namespaces.values()][0] ?? services[0] ?? gaps.find(one => one.object))?.object
 
 function explanationOf(
   request: ApiRequest,

@@ -1,4 +1,5 @@
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { mayProvide } from '../../../cluster/gap.ts'
 import { podTexts } from '../../../cluster/read-containers.ts'
 import { serviceAccountOf, userOfAccount } from '../../../kubernetes/identities.ts'
 import { isDns1123Label, isDns1123Subdomain } from '../../../kubernetes/names.ts'
@@ -19,6 +20,7 @@ export function unknownAccount(user: string | undefined, index: RbacIndex, clust
   const asked = serviceAccountOf(user)
   if (!asked) return user === DEFAULT_USER ? [] : similarAccount(user, accountsIn(index, cluster))
   if (asked.name === 'default' || defaultGrants(index, { who: { user, groups: [] } }).length > 0) return []
+  if (mayProvide(cluster, ['ServiceAccount'], asked.namespace)) return []
   const known = accountsIn(index, cluster)
   if (known.some(one => canBecome(one.namespace, asked.namespace) && canBecome(one.name, asked.name))) return []
   return [describeUnknown(`ServiceAccount ${titleIn(asked.namespace, asked.name)}`, asked, known)]

@@ -1,4 +1,5 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
+import { mayProvide } from '../../../cluster/gap.ts'
 import { isPathSegmentName } from '../../../kubernetes/names.ts'
 import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
@@ -105,6 +106,7 @@ function missingRole(
 ): MissingRole | undefined {
   const { name, kind } = binding.roleRef
   if (name === '' || hasPlaceholder(name) || hasPlaceholder(kind) || isBuiltInRole(name)) return undefined
+  if (mayProvide(deployed.cluster, [kind], kind === 'Role' ? binding.metadata.namespace : '')) return undefined
   const known = deployed.memo(knownRoles)
   const named = known.byName.get(name) ?? []
   if (named.some(role => canGive(binding, role)) || isTemplatedName(known, kind, name)) return undefined

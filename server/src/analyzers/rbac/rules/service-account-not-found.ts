@@ -1,3 +1,4 @@
+import { mayProvide } from '../../../cluster/gap.ts'
 import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
@@ -42,7 +43,8 @@ export default defineRule<RbacContext>()({
     for (const subject of model.subjects) {
       const { name, path } = subject
       const namespace = subject.namespace || model.metadata.namespace
-      if (!isCertain(subject, namespace)) continue
+      if (!isCertain(subject, namespace) || mayProvide(context.deployed().cluster, ['ServiceAccount'], namespace))
+        continue
       const same = known.named(name)
       if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace))) continue
       const similar = [...same, ...findSimilar(name, known.in(namespace), object)]

@@ -1,0 +1,36 @@
+import { FILES_NAMESPACE } from '../objects/applied-to.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
+
+/** A source of further objects, which are not known. */
+export interface Gap {
+  /** What an answer then depends on: "the objects from https://example.com/app.yaml". */
+  reason: string
+  /** Default: any. */
+  kinds?: readonly string[] | undefined
+  /** Those of its NetworkPolicies. Default: both. */
+  policyTypes?: readonly string[] | undefined
+  /** Its objects are in this namespace, or about the accounts in it. Default: any. */
+  namespace?: string | undefined
+  /** Without a namespace, in an entry point: those of its application. It is not a gap of other applications. */
+  near?: readonly string[] | undefined
+  /** It also concerns what other deployments and applications contain. */
+  isClusterWide?: boolean
+  /** The one that makes a controller apply them. */
+  object?: KubernetesObject
+}
+
+export const canHaveKind = ({ kinds }: Gap, wanted: readonly string[]): boolean =>
+  kinds?.some(kind => wanted.includes(kind)) ?? true
+
+/**
+ * Whether a gap can contain an object of one of these kinds. Then nothing of the sort is missing, or misspelled. Without a
+ * namespace, the object can be anywhere.
+ */
+export function mayProvide({ gaps }: { gaps: readonly Gap[] }, kinds: readonly string[], namespace = ''): boolean {
+  const isAnywhere = namespace === '' || namespace === FILES_NAMESPACE || hasPlaceholder(namespace)
+  return gaps.some(gap => {
+    const places = gap.namespace === undefined ? (gap.isClusterWide ? undefined : gap.near) : [gap.namespace]
+    return canHaveKind(gap, kinds) && (isAnywhere || (places?.includes(namespace) ?? true))
+  })
+}

@@ -1,0 +1,97 @@
+/** Finds the gaps that can change an answer. */
+import type { AnalyzerId } from '../../analyzers/explanation.ts'
+import type { ConnectionOutcome } from '../../api/explanation.ts'
+import type { Connection, Request } from '../../api/request.ts'
+import { canHaveKind, type Gap } from '../../cluster/gap.ts'
+import { isDns1123Label } from '../../kubernetes/names.ts'
+import type { Deployment } from '../deployment.ts'
+import { nameOf } from '../kustomize/resource.ts'
+import { homesOf, isNamed, membersFor, membersOf, type Subject, subjectAt } from './subjects.ts'
+
+export interface Asked {
+  analyzer: AnalyzerId
+  subjects: readonly Subject[]
+  /** Absent for a list. */
+  request?: Request | undefined
+  /** The answer without the gaps. */
+  connection?: ConnectionOutcome | undefined
+}
+
+/** Those whose name is in that of a subject come first. `kinds`: those that can matter. */
+export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly string[], asked: Asked): Gap[] {
+  const { analyzer, subjects, request } = asked
+  if (deployments.every(({ gaps }) => gaps.length === 0)) return []
+  const gaps = gapsAround(deployments, subjects).filter(gap => canHaveKind(gap, kinds))
+  const places = subjects.flatMap(one => namespacesOf(one, deployments))
+  // A list of connections has the pods of all namespaces, and the policies of their side count too.
+  const isList = analyzer === 'network-policy' && request === undefined
+  const peers = isList ? deployments.flatMap(membersOf).flatMap(one => (one.type === 'pods' ? one.namespace : [])) : []
+  const found =
+    analyzer === 'rbac'
+      ? gaps.filter(gap => canGrant(gap, asked))
+      : request && 'from' in request
+        ? gapsOfConnection(gaps, request, asked.connection, deployments)
+        : gaps.filter(gap => subjects.length === 0 || isIn(gap, [...places, ...peers.filter(Boolean)]))
+  const isLikely = ({ object }: Gap) => object && subjects.some(({ name }) => name?.includes(nameOf(object).name || '/'))
+  return [...found.filter(isLikely), ...found.filter(gap => !isLikely(gap))]
+}
+
+/** "" stands for any namespace. */
+function namespacesOf(subject: Subject, deployments: readonly Deployment[]): string[] {
+  if (subject.namespace) return [subject.namespace]
+  const found = deployments.flatMap(one => membersFor(subject, one)).map(({ namespace }) => namespace)
+  return found.length > 0 ? found : ['']
+}
+
+const isIn = ({ namespace }: Gap, places: readonly string[]): boolean =>
+  namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
+
+/** A gap without a namespace can contain anything. If the files have all subjects, only those that come with them count. */
+function gapsAround(deployments: readonly Deployment[], subjects: readonly Subject[]): Gap[] {
+  const homes = subjects.filter(one => one.namespace || isNamed(one)).map(one => homesOf(one, deployments))
+  const isKnown = homes.length > 0 && homes.every(some => some.length > 0)
+  const places = subjects.flatMap(one => (one.type === 'pods' ? namespacesOf(one, deployments) : (one.namespace ?? [])))
+  return deployments.flatMap(deployment =>
+    deployment.gaps.filter(({ namespace, isClusterWide, near }) => {
+      if (!isKnown || namespace !== undefined || isClusterWide) return true
+      return near ? near.some(one => places.includes(one)) : homes.some(some => some.includes(deployment))
+    }),
+  )
+}
+
+/** A chart binds its accounts anywhere, anyone in its namespace, and the subjects that its values list. */
+function canGrant(gap: Gap, { subjects, request }: Asked): boolean {
+  const own = request && 'verb' in request ? request.namespace : subjects.find(one => !isNamed(one))?.namespace
+  if (!canHaveKind(gap, ['ClusterRole', 'ClusterRoleBinding']) && gap.isClusterWide)
+    return own ? isIn(gap, [own]) : request === undefined
+  const named = subjects.filter(isNamed)
+  // Its accounts can be among all who have a permission.
+  if (request === undefined && named.length === 0) return true
+  const text = gap.object?.document.text ?? ''
+  const words = /\bsubjects\b/.test(text) ? text.split(/[\s"',[\]{}]+/) : []
+  const places = [own, ...named.map(({ namespace }) => namespace)].flatMap(one => one || [])
+  return isIn(gap, places) || named.some(({ name = '' }) => words.includes(name))
+}
+
+/** A further policy can isolate a pod that none selects, and allow what the others deny. It takes no allowed connection away. */
+function gapsOfConnection(
+  gaps: readonly Gap[],
+  { from, to }: Connection,
+  outcome: ConnectionOutcome | undefined,
+  deployments: readonly Deployment[],
+): Gap[] {
+  const ends = [['egress', from] as const, ['ingress', to] as const]
+  const sides = ends.flatMap(([direction, end]) => {
+    if ('ip' in end) return []
+    const places = namespacesOf(subjectAt(end), deployments)
+    const hasType = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
+    const own = gaps.filter(gap => canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places))
+    return { own, result: outcome?.[direction], isOpen: outcome?.defaultAllow.includes(direction) ?? true }
+  })
+  // The labels of a Namespace can change what any policy allows.
+  const ofLabels = gaps.filter(({ kinds }) => kinds?.includes('Namespace'))
+  const denied = sides.filter(({ result }) => result === 'denied')
+  if (denied.some(({ own }) => own.length === 0)) return ofLabels
+  const open = sides.filter(({ result, isOpen }) => isOpen || result !== 'allowed' || outcome?.ports !== undefined)
+  return [...(denied.length > 0 ? denied : open).flatMap(({ own }) => own), ...ofLabels]
+}
