@@ -65,7 +65,7 @@ function outcomeOfNested(depth: number, names: readonly string[]): string {
   )
 }
 
-/** These are tested with what they limit: helm/, rbac/, features/variants.test.ts, audit-policy/, audit-log/, lsp/ and cli/. */
+/** These are tested with what they limit: helm/, gitops/, rbac/, features/variants.test.ts, audit-policy/, audit-log/, lsp/ and cli/. */
 type TestedElsewhere =
   | 'chart'
   | 'applications'

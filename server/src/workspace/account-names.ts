@@ -11,8 +11,8 @@ import { choiceOf, type InstallableChart } from './charts/chart-deployment.ts'
 import type { Deployment } from './deployment.ts'
 import { releaseFor } from './scenarios/releases.ts'
 import { type Member, membersFor } from './scenarios/subjects.ts'
-import type { SourceFile } from './source-file.ts'
 import type { Snapshot } from './snapshot.ts'
+import type { SourceFile } from './source-file.ts'
 
 /** A user of this very name in a binding or an audit policy wins. `likely` is the namespace of the question. */
 export function meantUser(user: string, snapshot: Snapshot, likely = 'default'): MeantUser {
@@ -20,7 +20,9 @@ export function meantUser(user: string, snapshot: Snapshot, likely = 'default'):
   const [name = '', namespace] = [parts.at(-1), parts.at(-2)]
   const isAccount = parts.length < 3 && isDns1123Subdomain(name) && isDns1123Label(namespace ?? 'default')
   const hasUser = (file: SourceFile) =>
-    file.text().includes(user) && /\b(?:User|users)\b/.test(file.text()) && file.objects().some(object => object.memo(usersIn).includes(user))
+    file.text().includes(user) &&
+    /\b(?:User|users)\b/.test(file.text()) &&
+    file.objects().some(object => object.memo(usersIn).includes(user))
   if (!isAccount || [...snapshot.files.values()].some(hasUser)) return { user }
   if (namespace !== undefined) return { user: userOfAccount(namespace, name) }
   const named = runSync(accountsNamed(name, snapshot))

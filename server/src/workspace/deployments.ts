@@ -8,14 +8,16 @@ import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { flatMapTask, mapTask, onceTask, runSync, type Task } from '../base/task.ts'
+import { createBudget } from '../helm/failure.ts'
 import { inDefaultNamespace } from '../objects/applied-to.ts'
 import { type InstallableChart, installableChart } from './charts/chart-deployment.ts'
 import { topCharts } from './charts/find-charts.ts'
 import { combine } from './combinations.ts'
 import type { Deployment } from './deployment.ts'
+import type { Reading } from './gitops/application.ts'
 import { findEntryPoints } from './gitops/entry-points.ts'
 import { hasApplications, readApplications } from './gitops/read-applications.ts'
-import { isInside, type Repository, readRepository } from './gitops/repository.ts'
+import { isInside, readRepository } from './gitops/repository.ts'
 import { groupFiles } from './gitops/starts.ts'
 import { createBuilder } from './kustomize/build.ts'
 import { folderPath, pathOf } from './kustomize/kustomization.ts'
@@ -62,7 +64,8 @@ export function* findDeployments(
       ...unknownDefinitions(project, definitions).map(unknownDeployment),
       ...(yield* readPlainFiles(project, isReached, structure, reuse)),
     ]
-    const all = [...entries.unused, ...built.map(one => withGaps(one, project, repository, reuse))]
+    const reading = once(() => ({ project, repository: repository(), budget: createBudget() }))
+    const all = [...entries.unused, ...built.map(one => withGaps(one, reading, reuse))]
     const paths = JSON.stringify([...followed, ...built].map(({ path }) => path))
     const { sets, isComplete } = yield* reuse('sets', [structure, paths], () => onceTask(() => combine(all)))()
     const files = built.map(({ source, files }) => source === 'files' && [...files])
@@ -166,9 +169,9 @@ function buildOverlays(
 }
 
 /** With the charts, remote applications and generated objects that its objects ask for. */
-function withGaps(deployment: Deployment, project: Project, repository: () => Repository, reuse: Reuse): Deployment {
+function withGaps(deployment: Deployment, reading: () => Reading, reuse: Reuse): Deployment {
   const gaps = askingIn(deployment).flatMap(object =>
-    readApplications(object, repository(), project).flatMap(({ gap, cluster }) => (cluster === '' && gap) || []),
+    readApplications(object, reading()).flatMap(({ gap, cluster }) => (cluster === '' && gap) || []),
   )
   if (gaps.length === 0) return deployment
   const inputs = [deployment, ...gaps.map(({ reason }) => reason)]

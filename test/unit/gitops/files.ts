@@ -27,7 +27,13 @@ export const gitRepository = (name: string, url: string) =>
 export const helmRelease = (name: string, namespace: string, chart: string, rest = '') => {
   const source = `sourceRef: {kind: ${chart.includes('/') ? 'GitRepository' : 'HelmRepository'}, name: flux-system}`
   const spec = chart.includes(',') ? `{chart: ${chart}, ${source}}` : `{chart: "${chart}", ${source}}`
-  return object('helm.toolkit.fluxcd.io/v2', 'HelmRelease', name, lines('spec:', `chart: {spec: ${spec}}`, rest), `namespace: ${namespace}`)
+  return object(
+    'helm.toolkit.fluxcd.io/v2',
+    'HelmRelease',
+    name,
+    lines('spec:', `chart: {spec: ${spec}}`, rest),
+    `namespace: ${namespace}`,
+  )
 }
 
 export const URL = 'repoURL: "https://example.com/cluster.git"'
@@ -37,7 +43,11 @@ export const argo = (name: string, source: string, destination = 'namespace: sho
     'argoproj.io/v1alpha1',
     'Application',
     name,
-    lines('spec:', source.startsWith('[') ? `sources: ${source}` : `source: {${URL}, ${source}}`, `destination: {${destination}}`),
+    lines(
+      'spec:',
+      source.startsWith('[') ? `sources: ${source}` : `source: {${URL}, ${source}}`,
+      `destination: {${destination}}`,
+    ),
   )
 
 export const applicationSet = (generator: string, name: string, path: string, rest = '') =>
@@ -65,10 +75,22 @@ export const binding = (name = 'ada', role = 'view', metadata = '') =>
   )
 
 export const pod = (name: string, namespace = 'shop') =>
-  object('v1', 'Pod', name, 'spec: {containers: [{name: main, image: main}]}', `namespace: ${namespace}, labels: {app: ${name}}`)
+  object(
+    'v1',
+    'Pod',
+    name,
+    'spec: {containers: [{name: main, image: main}]}',
+    `namespace: ${namespace}, labels: {app: ${name}}`,
+  )
 
 export const policy = (name: string, spec: string, namespace = 'shop') =>
-  object('networking.k8s.io/v1', 'NetworkPolicy', name, lines('spec:', 'podSelector: {}', spec), `namespace: ${namespace}`)
+  object(
+    'networking.k8s.io/v1',
+    'NetworkPolicy',
+    name,
+    lines('spec:', 'podSelector: {}', spec),
+    `namespace: ${namespace}`,
+  )
 
 export const data = (kind: string, name: string, rest: string, namespace = 'flux-system') =>
   object('v1', kind, name, rest, `namespace: ${namespace}`)

@@ -1,6 +1,6 @@
 /** ApplicationSets of Argo CD 3.1: applicationset/generators and applicationset/utils. */
 import { INPUT_LIMITS } from '../../base/limits.ts'
-import { attempt, createBudget, fail, RenderError, spend, spendCharacters } from '../../helm/failure.ts'
+import { attempt, fail, RenderError, spend, spendCharacters } from '../../helm/failure.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import { mergeLayers, readNode, readYaml } from '../../helm/read-values.ts'
 import { execute } from '../../helm/template/execute.ts'
@@ -13,25 +13,22 @@ import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { prefixOf } from '../charts/find-charts.ts'
-import type { Project } from '../kustomize/project.ts'
-import { type Application, asGap, knownNamespace, titleOfObject } from './application.ts'
+import { type Application, asGap, knownNamespace, type Reading, titleOfObject } from './application.ts'
 import { readArgoApplication } from './argo.ts'
 import { specOf, structAt, structsIn } from './kinds.ts'
 import { replaceScalars } from './replace-scalars.ts'
-import { joinPath, literalPart, type Repository } from './repository.ts'
+import { joinPath, literalPart } from './repository.ts'
 
-interface Generating {
+interface Generating extends Reading {
   object: KubernetesObject
   isGo: boolean
-  repository: Repository
-  project: Project
 }
 
-export function readApplicationSet(object: KubernetesObject, repository: Repository, project: Project): Application[] {
+export function readApplicationSet(object: KubernetesObject, reading: Reading): Application[] {
   const spec = specOf(object)
-  const set = { object, isGo: spec.bool('goTemplate') === true, repository, project }
+  const set = { object, isGo: spec.bool('goTemplate') === true, ...reading }
   const title = titleOfObject(object)
-  const budget = createBudget()
+  const { budget, repository } = reading
   return spec.items('generators').flatMap(({ node }, i) => {
     const found = attempt(budget, () => {
       if (spec.given('templatePatch')) fail('templatePatch is not supported')
@@ -39,7 +36,11 @@ export function readApplicationSet(object: KubernetesObject, repository: Reposit
     })
     if (!(found instanceof RenderError)) return found
     const namespace = knownNamespace(structAt(spec, 'template', 'spec', 'destination').text('namespace'))
-    const gap = { reason: `the objects of ${title} (${found.message})`, namespace, isClusterWide: true }
+    const gap = {
+      reason: `the objects of ${title} (${budget.steps < 0 ? 'too many to follow' : found.message})`,
+      namespace,
+      isClusterWide: true,
+    }
     return asGap({ object, title: `${title} ${i}`, cluster: '' }, gap)
   })
 }
@@ -47,6 +48,7 @@ export function readApplicationSet(object: KubernetesObject, repository: Reposit
 function filledIn(parameters: Dict, set: Generating) {
   const { object } = set
   const texts: string[] = []
+  spend(INPUT_LIMITS.chart.steps / INPUT_LIMITS.applications / 2)
   const template = nodeAt(object.root, ['spec', 'template']) ?? fail('it has no template')
   const value = fillIn(template, parameters, set, texts)
   const withEntry = (outer: Node | undefined, old: Node | undefined, value: Node) =>
@@ -105,13 +107,12 @@ function generate(node: Node, set: Generating): Dict[] {
   if (kind === 'list') return own.items('elements').flatMap(one => dictsIn(readNode(one.node, () => NOWHERE)))
   const [first, second] = own.items('generators')
   if (!first || !second) fail('a matrix needs two generators')
-  let room: number = INPUT_LIMITS.applications
   // The second generator can use the parameters of the first.
   return generate(first.node, set).flatMap(outer => {
     const isPlain = readerOf(second.node, []).given('list') && !set.isGo
     const inner = generate(isPlain ? second.node : fillIn(second.node, outer, set), set)
-    room -= inner.length
-    return room < 0 ? fail('it has too many Applications') : inner.map(one => mergeLayers(one, outer))
+    spend(100 * inner.length)
+    return inner.map(one => mergeLayers(one, outer))
   })
 }
 

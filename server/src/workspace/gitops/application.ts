@@ -3,6 +3,7 @@ import type { Reuse } from '../../base/reuse.ts'
 import { onceTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import type { Chart } from '../../helm/chart.ts'
+import type { Budget } from '../../helm/failure.ts'
 import type { ChartFile, Release, ValuesLayer } from '../../helm/types.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
@@ -42,9 +43,15 @@ export interface Applied extends Build {
   assumptions?: readonly string[]
 }
 
-export interface Context {
+/** What is needed to read the applications of an object. */
+export interface Reading {
   project: Project
   repository: Repository
+  /** The steps that all ApplicationSets have left. */
+  budget: Budget
+}
+
+export interface Context extends Reading {
   kubernetesVersion: string
   build(kustomization: Kustomization): Task<Build>
   /** It is the application's own. */
@@ -145,7 +152,8 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
         gaps: [...missing, ...gaps].map(gap => ({
           ...gap,
           namespace: knownNamespace(gap.namespace ?? ''),
-          near: [release.namespace], object,
+          near: [release.namespace],
+          object,
         })),
         files: files.map(({ path }) => path),
         assumptions,

@@ -5,6 +5,7 @@ import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
+import { createBudget } from '../../helm/failure.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { identityOf } from '../combinations.ts'
@@ -39,6 +40,7 @@ export function* findEntryPoints(
     repository: repository(),
     kubernetesVersion: formatMinor(versionsOf(settings.kubernetesVersion).to),
     build: createBuilder(project, reuse('literal', [], createReuse)),
+    budget: createBudget(),
     room: { applications: INPUT_LIMITS.applications, objects: INPUT_LIMITS.builtObjects },
   }
   let entries: Entry[] = []
@@ -89,11 +91,11 @@ function toDeployments({ path, entries }: Group, names: Set<string>, reuse: Reus
   // The start alone says nothing about the cluster in which the tool runs.
   if (targets.size > 1 && !targets.has('')) clusters.delete('')
   const namespace = entries[0]?.start.definition?.namespace
+  const base = names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
+  names.add(base)
   return [...clusters].flatMap(([cluster, parts]) => {
     if (cluster !== '' && parts.every(({ applied }) => applied.resources.length + applied.gaps.length === 0)) return []
-    const base = names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
     const name = cluster === '' ? base : `${base || '.'}@${cluster}`
-    names.add(name)
     const inputs = parts.flatMap(({ applied, optional }) => [applied, optional])
     return reuse(`cluster ${name}`, inputs, () => joinParts(name, parts, namespace))
   })

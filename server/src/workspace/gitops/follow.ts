@@ -48,7 +48,7 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
     const { applied, cluster, depth } = part
     for (const { object, optional = part.optional } of applied.resources) {
       if (isData(object) && optional === undefined) known.set(`${cluster} ${titleOfObject(object)}`, object)
-      const found = readApplications(object, tools.repository, tools.project)
+      const found = readApplications(object, tools)
       // An application that applies the start can change it.
       if (found.length > 0 && depth === 1 && optional === undefined)
         waiting = waiting.filter(one => one.depth > 1 || one.application.object.outer !== object.outer)

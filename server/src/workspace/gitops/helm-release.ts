@@ -18,14 +18,15 @@ import {
   type Context,
   installChart,
   knownNamespace,
+  type Reading,
   titleOfObject,
   valuesIn,
 } from './application.ts'
 import { clusterOf, dataOf, titleOfSource } from './flux.ts'
 import { specOf, structAt, structsIn } from './kinds.ts'
-import { joinPath, type Repository } from './repository.ts'
+import { joinPath } from './repository.ts'
 
-export function readHelmRelease(object: KubernetesObject, repository: Repository, project: Project): Application {
+export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
   const spec = specOf(object)
   const template = structAt(spec, 'chart', 'spec')
   const [path, source] = [template.text('chart'), structAt(template, 'sourceRef')]

@@ -1,36 +1,34 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../combinations.ts'
-import type { Project } from '../kustomize/project.ts'
 import { nameOf } from '../kustomize/resource.ts'
-import { type Application, asGap, knownNamespace, titleOfObject } from './application.ts'
+import { type Application, asGap, knownNamespace, type Reading, titleOfObject } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
 import { asWritten, readArgoApplication } from './argo.ts'
 import { readFluxKustomization } from './flux.ts'
 import { readHelmRelease } from './helm-release.ts'
 import { deployerKindOf, specOf, structAt, structsIn } from './kinds.ts'
-import type { Repository } from './repository.ts'
 
 export const hasApplications = (object: KubernetesObject): boolean =>
   deployerKindOf(object) !== undefined || object.apiVersion?.startsWith('kyverno.io/') === true
 
 /** What controllers apply because an object is in a cluster. */
-export function readApplications(object: KubernetesObject, repository: Repository, project: Project): Application[] {
-  const all = readByKind(object, repository, project)
+export function readApplications(object: KubernetesObject, reading: Reading): Application[] {
+  const all = readByKind(object, reading)
   if (!object.document.template) return all
   const reason = `the objects of ${titleOfObject(object)} (a template that is not rendered)`
   return all.map(({ title, cluster, ...one }) => asGap({ object, title, cluster }, one.gap ?? { reason }))
 }
 
-function readByKind(object: KubernetesObject, repository: Repository, project: Project): Application[] {
+function readByKind(object: KubernetesObject, reading: Reading): Application[] {
   switch (deployerKindOf(object)) {
     case 'Kustomization':
-      return [readFluxKustomization(object, repository)]
+      return [readFluxKustomization(object, reading.repository)]
     case 'HelmRelease':
-      return [readHelmRelease(object, repository, project)]
+      return [readHelmRelease(object, reading)]
     case 'Application':
-      return readArgoApplication(asWritten(object), repository)
+      return readArgoApplication(asWritten(object), reading.repository)
     case 'ApplicationSet':
-      return readApplicationSet(object, repository, project)
+      return readApplicationSet(object, reading)
     default:
       return hasApplications(object) ? object.memo(readKyvernoRules) : []
   }

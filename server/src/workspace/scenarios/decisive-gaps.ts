@@ -32,7 +32,8 @@ export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly
       : request && 'from' in request
         ? gapsOfConnection(gaps, request, asked.connection, deployments)
         : gaps.filter(gap => subjects.length === 0 || isIn(gap, [...places, ...peers.filter(Boolean)]))
-  const isLikely = ({ object }: Gap) => object && subjects.some(({ name }) => name?.includes(nameOf(object).name || '/'))
+  const isLikely = ({ object }: Gap) =>
+    object && subjects.some(({ name }) => name?.includes(nameOf(object).name || '/'))
   return [...found.filter(isLikely), ...found.filter(gap => !isLikely(gap))]
 }
 
