@@ -46,7 +46,7 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
   ],
   [
     'warning rbac/escalating-grant',
-    'prod',
+    'kube-system',
     'shop',
     second => ({
       argo: ['shop', second]

@@ -9,7 +9,6 @@ const ALLOW = DENY.replace('podSelector: {}', 'podSelector: {}, ingress: [{}]')
 const DELETE = "patches: [{ target: { kind: NetworkPolicy }, patch: '$patch: delete' }]"
 const FLUX = 'apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nspec:\n  path: ./apps\n  '
 const APPS = { 'apps/db.yaml': POD, 'apps/deny.yaml': DENY }
-const CHANGED = 'Denied if the changes that sync.yaml makes to NetworkPolicy deny do not matter'
 const REQUEST = 'shop/(app=web) -> shop/db 5432'
 
 const textsOf = (files: Record<string, string>) => Object.entries(files).map(([uri, text]) => ({ uri, text }))
@@ -107,7 +106,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
     'Allowed',
     ['With strict: denied'],
   ],
-  ['Flux can patch a folder', { ...APPS, 'sync.yaml': FLUX + DELETE }, CHANGED],
+  ['Flux can patch a folder', { ...APPS, 'sync.yaml': FLUX + DELETE }, 'Allowed'],
   [
     'Flux changes nothing with the same namespace',
     { ...APPS, 'sync.yaml': `${FLUX}targetNamespace: shop` },
@@ -117,9 +116,10 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
     'Argo CD can patch a folder',
     {
       ...APPS,
+      'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]',
       'sync.yaml': `apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: { source: { path: apps, kustomize: { ${DELETE} } } }`,
     },
-    CHANGED,
+    'Allowed',
   ],
   [
     'Each optional policy also counts alone',

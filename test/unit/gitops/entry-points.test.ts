@@ -112,6 +112,13 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
     sync('targetNamespace: shop\nnamePrefix: a-\nnameSuffix: -z', OVERLAY),
     'home: shop/a-ada-z=view',
   ],
+  [
+    'A selector can exclude objects',
+    sync(`patches: [${TO_EDIT.replace('kind: RoleBinding', 'labelSelector: "a!=b"')}]`, {
+      'apps/web/all.yaml': join(binding('a', 'view', 'labels: {a: b}'), binding('b')),
+    }),
+    'home: /a=view, /b=edit',
+  ],
   ['Patches are appended', sync(`patches: [${TO_EDIT}]`, OVERLAY), 'home: own/own-ada=edit'],
   [
     'Components are relative to the path',

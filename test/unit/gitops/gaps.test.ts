@@ -158,6 +158,6 @@ for (const [rule, objects] of MISSING)
       'charts/web/Chart.yaml': `${CHART['charts/web/Chart.yaml']}dependencies: [{name: db, version: 1.0.0}]`,
       'home/a.yaml': join(argo('a', 'path: charts/web', 'namespace: notes'), argo('b', 'path: .')),
     }
-    const gaps = [{}, { 'gap.yaml': helmRelease('a', 'blog', 'a') }, { 'gap.yaml': NOTES }, wrapper]
+    const gaps: Files[] = [{}, { 'gap.yaml': helmRelease('a', 'blog', 'a') }, { 'gap.yaml': NOTES }, wrapper]
     assert.deepEqual(gaps.map(isReported), [true, true, false, false])
   })

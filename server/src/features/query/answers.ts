@@ -3,7 +3,6 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { ExplainContext } from '../../analyzers/context.ts'
 import type { AnalyzerId, ExplanationDraft, StepDraft } from '../../analyzers/explanation.ts'
-import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { asWritten } from '../../api/answer-notes.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
@@ -136,11 +135,14 @@ function completeAnswer(analyzer: Analyzer, answer: ExplanationDraft, snapshot: 
   return objects.length > 0 ? (analyzer.completes?.(objects, answer) ?? []) : []
 }
 
+/** An audit policy in another object can omit its apiVersion. */
+const AUDIT_RULE = /\blevel[\\"']*: *[\\"']*(?:None|Metadata|Request|[{$])/i
+
 /** It spares building all deployments, and reading the files that those of the question do not have. */
-const hasPolicies = ({ files, settings, reader }: Snapshot) =>
+const hasPolicies = ({ files, reader }: Snapshot) =>
   memoize((analyzer: Analyzer) =>
     [...files.values()]
-      .filter(file => mayContainSupportedObject(file.text(), [analyzer], settings))
+      .filter(file => file.text().includes(analyzer.group) || AUDIT_RULE.test(file.text()))
       .some(file => file.objects().some(object => reader.policyOf(object)?.analyzer === analyzer)),
   )
 

@@ -10,7 +10,8 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
-import { prefixOf } from '../charts/find-charts.ts'
+import { isChartFile, prefixOf } from '../charts/find-charts.ts'
+import { isKustomization } from '../kustomize/kustomization.ts'
 import { nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
 import {
   type Application,
@@ -90,14 +91,16 @@ function folderOf(source: StructReader, { object, name }: ArgoApplication, repos
   const root = repository.rootOf(object, source.text('repoURL'), path)
   const folder = root === undefined ? undefined : joinPath(root, path)
   const files = folder === undefined ? undefined : repository.list(folder)
-  const isJsonnet = structAt(source, 'directory').given('jsonnet') && files?.every(file => !/\.ya?ml$/.test(file))
-  const tool = source.given('plugin') ? 'a plugin' : (isJsonnet || files?.some(isJsonnetFile)) && 'Jsonnet'
-  if (folder !== undefined && files && !tool) return folder
-  const cause = tool ? `${tool} builds them` : `${path || 'its source'} is not in these files`
-  return { reason: `the objects of Application ${name} (${cause})` }
+  const gap = (cause: string) => ({ reason: `the objects of Application ${name} (${cause})` })
+  if (folder === undefined || !files) return gap(`${path || 'its source'} is not in these files`)
+  if (source.given('plugin')) return gap('a plugin builds them')
+  if (files.some(file => isKustomization(file) || isChartFile(file))) return folder
+  if (['kustomize', 'helm'].some(key => !structAt(source, key).empty))
+    return gap(`${path} has no kustomization or chart`)
+  // The files of Jsonnet may not have been read.
+  const isJsonnet = !structAt(source, 'directory', 'jsonnet').empty || files.some(file => file.endsWith('.jsonnet'))
+  return isJsonnet ? gap('Jsonnet builds them') : folder
 }
-
-const isJsonnetFile = (path: string): boolean => path.endsWith('.jsonnet')
 
 /** If several sources have an object, the last one wins. */
 function mergeSources(parts: readonly Applied[], change: (one: Resource) => Resource, namespace: string) {

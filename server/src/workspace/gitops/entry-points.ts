@@ -86,15 +86,17 @@ const ENTRY_KINDS = /^(?:Kustomization|Application)/
 /** Applications can name other clusters. If all name the same one, it is the one of the entry point. */
 function toDeployments({ path, entries }: Group, names: Set<string>, reuse: Reuse): Deployment[] {
   const all = entries.flatMap(({ parts }) => parts)
-  const targets = new Set(all.flatMap(({ application, cluster }) => (application ? cluster : [])))
-  const clusters = groupBy(all, ({ cluster }) => (targets.size === 1 ? '' : cluster))
+  const targets = new Set(
+    all.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
+  )
+  const clusters = groupBy(all, ({ cluster }) => (targets.size === 1 && targets.has(cluster) ? '' : cluster))
   // The start alone says nothing about the cluster in which the tool runs.
   if (targets.size > 1 && !targets.has('')) clusters.delete('')
   const namespace = entries[0]?.start.definition?.namespace
   const base = names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
   names.add(base)
   return [...clusters].flatMap(([cluster, parts]) => {
-    if (cluster !== '' && parts.every(({ applied }) => applied.resources.length + applied.gaps.length === 0)) return []
+    if (parts.every(({ optional }) => optional !== undefined)) return []
     const name = cluster === '' ? base : `${base || '.'}@${cluster}`
     const inputs = parts.flatMap(({ applied, optional }) => [applied, optional])
     return reuse(`cluster ${name}`, inputs, () => joinParts(name, parts, namespace))

@@ -6,6 +6,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { prefixOf } from '../charts/find-charts.ts'
+import { withFolders } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { nameOf, type Resource } from '../kustomize/resource.ts'
 import {
@@ -106,7 +107,7 @@ export function manifestsBelow(top: string, project: Project, { list }: Reposito
       .flatMap(folder => {
         const file = project.fileAt(`${prefixOf(folder)}.sourceignore`)
         const own = path.slice(prefixOf(folder).length)
-        return file ? patternsIn(file).filter(({ globs }) => globs.some(glob => matchesGlob(glob, own))) : []
+        return file ? patternsIn(file).filter(({ matches }) => matches(own)) : []
       })
       .at(-1)?.isIgnored === true
   const found: string[] = []
@@ -122,12 +123,13 @@ export function manifestsBelow(top: string, project: Project, { list }: Reposito
   return found.filter(path => !project.charts.isOfChart(path))
 }
 
-/** The lines of a .sourceignore are those of a .gitignore. */
+/** The lines of a .sourceignore are those of a .gitignore. A name without a slash matches at any depth. */
 const patternsIn = memoizeByObject(({ text }: { text(): string }) =>
   Array.from(text().matchAll(/^(!?)([^#\s]\S*)/gm), ([, negation, line = '']) => {
-    const pattern = line.replace(/^\/|^\*\*\/|\/$/g, '')
-    const starts = /^(?!\*\*\/).*\/./.test(line) ? [pattern] : [pattern, `**/${pattern}`]
-    const globs = starts.flatMap(one => [one, one.replace('/**/', '/')]).flatMap(one => [one, `${one}/**`])
-    return { globs: [...new Set(globs)], isIgnored: negation === '' }
+    const glob = line.replace(/^\/|\/$/g, '')
+    const globs = [...new Set([glob, glob.replace(/(^|\/)\*\*\//, '$1')])]
+    const partsOf = (path: string) => (/\/./.test(line) ? withFolders(path) : path.split('/'))
+    const matches = (path: string) => partsOf(path).some(part => globs.some(one => matchesGlob(one, part)))
+    return { matches, isIgnored: negation === '' }
   }),
 )

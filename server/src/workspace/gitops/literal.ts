@@ -12,7 +12,7 @@ import { parseDocument } from '../../yaml/parse-document.ts'
 import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
 import { mayHaveDeployer } from './kinds.ts'
 
-/** The same document if it has no placeholder, or is no YAML without them. */
+/** The same document if it has no placeholder, or is not YAML without them. */
 export const withoutPlaceholders = memoizeByObject((document: YamlDocument): YamlDocument => {
   if (!document.template) return document
   const literal = parseDocument(document.text)

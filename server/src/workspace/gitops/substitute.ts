@@ -60,7 +60,10 @@ const SWITCH = 'kustomize.toolkit.fluxcd.io/substitute'
  */
 export function substituted(resource: Resource, variables: Variables | undefined): Resource {
   const { object } = resource
-  if (!object.patches && !object.addedLabels && !object.document.text.includes('$')) return resource
+  const mark = variables ? '$' : '${'
+  const hasMark =
+    object.document.text.includes(mark) || JSON.stringify([resource.names, resource.labels]).includes(mark)
+  if (!(hasMark || object.patches) || object.kind === 'CustomResourceDefinition') return resource
   const metadata = structAt(readerOf(object.root, []), 'metadata')
   if (['labels', 'annotations'].some(key => structAt(metadata, key).text(SWITCH) === 'disabled')) return resource
   // What a deployer passes on is substituted later.
@@ -69,7 +72,7 @@ export function substituted(resource: Resource, variables: Variables | undefined
   const room = { length: INPUT_LIMITS.substitutedLength }
   let isKnown = true
   const root = replaceScalars(object.root, (old, pathOf) => {
-    if (!old.text.includes(variables ? '$' : '${')) return old
+    if (!old.text.includes(mark)) return old
     const text = substituteText(old.text, variables ?? { values: new Map(), isComplete: false }, room)
     if (text === old.text) return old
     isKnown &&= !hasPlaceholder(text)

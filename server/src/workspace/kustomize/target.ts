@@ -48,12 +48,12 @@ function matches(pattern: string, texts: readonly string[]): boolean | undefined
 const isLike = (pattern: string, text: string): boolean =>
   pattern.length === text.length && [...pattern].every((one, i) => one === '.' || one === text[i])
 
-/** Selectors such as "app=web,tier". */
+/** Selectors such as "app=web,tier!=db,!old". */
 function hasPairs(selector: string, pairs: ReadonlyMap<string, string> | undefined): boolean | undefined {
   if (selector === '') return true
-  if (/[^\w.,=/-]/.test(selector)) return undefined
+  if (/[^\w.,=!/-]/.test(selector)) return undefined
   return selector.split(',').every(term => {
-    const [key = '', value] = term.split(/==?/)
-    return value === undefined ? pairs?.has(key) === true : pairs?.get(key) === value
+    const [key = '', value] = term.replace('!', '').split(/==?/)
+    return (value === undefined ? pairs?.has(key) === true : pairs?.get(key) === value) !== term.includes('!')
   })
 }

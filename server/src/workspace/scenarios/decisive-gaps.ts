@@ -37,7 +37,7 @@ export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly
   return [...found.filter(isLikely), ...found.filter(gap => !isLikely(gap))]
 }
 
-/** "" stands for any namespace. */
+/** "" means any namespace. */
 function namespacesOf(subject: Subject, deployments: readonly Deployment[]): string[] {
   if (subject.namespace) return [subject.namespace]
   const found = deployments.flatMap(one => membersFor(subject, one)).map(({ namespace }) => namespace)
