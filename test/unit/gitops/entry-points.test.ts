@@ -372,6 +372,17 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
     'clusters/dev: dev/ada=view',
   ],
   [
+    'An Application that only applies itself hides no other',
+    { ...application('path: apps/web'), 'own/all.yaml': join(argo('own', 'path: own'), binding('own')) },
+    'home: shop/ada=view, shop/own=view',
+  ],
+  [
+    'A folder next to a cluster is one, even if it does not reach itself',
+    { ...APP, ...cluster('dev'), 'clusters/prod/web.yaml': flux('web', './apps/web') },
+    'clusters/dev: dev/ada=view',
+    'clusters/prod: /ada=view',
+  ],
+  [
     'Once one URL is proved, the others are remote',
     {
       ...APP,

@@ -15,7 +15,7 @@ export interface Entry {
   reached: ReadonlySet<string>
   /** That of its repository. undefined if all its paths are elsewhere: it is then only a gap of the others. */
   root: string | undefined
-  /** It reaches itself, or the user has named it. */
+  /** It reaches itself and other applications, or the user has named it. */
   isCluster: boolean
   /** Its applications apply no further ones. */
   isLeaf: boolean
@@ -31,7 +31,7 @@ const alone = (entry: Entry): Group => ({ path: entry.path, entries: [entry] })
 const isClusterWide = ({ entries }: Group): boolean =>
   entries.some(({ parts }) => parts.some(({ application }) => application?.gap?.isClusterWide))
 
-/** `unused`: the single applications that a cluster which applies itself does not reach, or that a kustomization leaves out. */
+/** `unused`: the single files of applications that a cluster which applies itself does not reach, or that a kustomization leaves out. */
 export function* groupEntries(all: readonly Entry[]): Task<{ groups: Group[]; unused: Group[] }> {
   const gaps = all.filter(({ root }) => root === undefined).map(alone)
   const byRoot = groupBy(
@@ -43,6 +43,7 @@ export function* groupEntries(all: readonly Entry[]): Task<{ groups: Group[]; un
     const isUnused = (one: Entry) =>
       !one.isCluster &&
       one.isLeaf &&
+      one.start.files.length === 1 &&
       ((clusters.length > 0 && !clusters.some(cluster => isNextTo(one, cluster))) ||
         (one.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
     const others = yield* mergeByFolder(entries.filter(one => !one.isCluster && !isUnused(one)).map(alone))
@@ -72,11 +73,18 @@ function* setsOf(groups: readonly Group[], most: number): Task<Group[][]> {
   return (yield* combine(units, most)).sets.map(set => set.flatMap(index => groups[index] ?? []))
 }
 
+const sizeOf = ({ entries }: Group): number => entries.reduce((sum, { parts }) => sum + parts.length, 0)
+
+const largestOf = (groups: readonly Group[]) => groups.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0]
+
 const entriesOf = (groups: readonly Group[]): Entry[] => [...new Set(groups.flatMap(({ entries }) => entries))]
 
 function* withCompatible(group: Group, others: readonly Group[]): Task<Group> {
   const [set = []] = others.length > 0 ? yield* setsOf([group, ...others], 1) : [[group]]
-  return { path: group.path, entries: entriesOf(set) }
+  return {
+    path: largestOf(set.filter(({ entries }) => entries[0]?.root !== undefined))?.path ?? group.path,
+    entries: entriesOf(set),
+  }
 }
 
 /** From the deepest folders up, so that "prod/apps" joins "prod/infra", and not "dev/infra". */
@@ -91,8 +99,7 @@ function* mergeByFolder(all: readonly Group[], depth = 0): Task<Group[]> {
   return sets.flatMap(set => {
     const added = set.filter(one => left.delete(one))
     const own = added.filter(one => !sets.every(other => other.includes(one)))
-    const size = ({ entries }: Group) => entries.reduce((sum, { parts }) => sum + parts.length, 0)
-    const [largest] = (own.length > 0 ? own : added).sort((a, b) => size(b) - size(a))
+    const largest = largestOf(own.length > 0 ? own : added)
     const folder = first.path.split('/').slice(0, depth).join('/')
     const isWhole = sets.length === 1 && folder !== largest?.entries[0]?.root
     return largest ? { path: isWhole ? folder : largest.path, entries: entriesOf(set) } : []

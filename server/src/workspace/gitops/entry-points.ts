@@ -76,7 +76,7 @@ function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | und
     parts: [first, ...others],
     reached: new Set(others.flatMap(({ applied }) => applied.files)),
     root: followed[0]?.application?.root,
-    isCluster: followed.length > 0 && (own !== undefined || definition !== undefined),
+    isCluster: definition ? followed.length > 0 : own !== undefined && followed.length > 1,
     isLeaf: followed.every(({ depth }) => depth === 1),
   }
 }

@@ -1,5 +1,5 @@
 /** Kustomizations of Flux 2.7: kustomize-controller and pkg/kustomize/kustomize_generator.go. */
-import { memoizeByObject } from '../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { matchesGlob } from '../../helm/pattern.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -129,7 +129,7 @@ const patternsIn = memoizeByObject(({ text }: { text(): string }) =>
     const glob = line.replace(/^\/|\/$/g, '')
     const globs = [...new Set([glob, glob.replace(/(^|\/)\*\*\//, '$1')])]
     const partsOf = (path: string) => (/\/./.test(line) ? withFolders(path) : path.split('/'))
-    const matches = (path: string) => partsOf(path).some(part => globs.some(one => matchesGlob(one, part)))
+    const matches = memoize((path: string) => partsOf(path).some(part => globs.some(one => matchesGlob(one, part))))
     return { matches, isIgnored: negation === '' }
   }),
 )

@@ -1,3 +1,4 @@
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../combinations.ts'
 import { nameOf } from '../kustomize/resource.ts'
@@ -7,6 +8,7 @@ import { asWritten, readArgoApplication } from './argo.ts'
 import { readFluxKustomization } from './flux.ts'
 import { readHelmRelease } from './helm-release.ts'
 import { deployerKindOf, specOf, structAt, structsIn } from './kinds.ts'
+import type { Repository } from './repository.ts'
 
 export const hasApplications = (object: KubernetesObject): boolean =>
   deployerKindOf(object) !== undefined || object.apiVersion?.startsWith('kyverno.io/') === true
@@ -21,18 +23,26 @@ export function readApplications(object: KubernetesObject, reading: Reading): Ap
 
 function readByKind(object: KubernetesObject, reading: Reading): Application[] {
   switch (deployerKindOf(object)) {
-    case 'Kustomization':
-      return [readFluxKustomization(object, reading.repository)]
     case 'HelmRelease':
       return [readHelmRelease(object, reading)]
+    case 'Kustomization':
     case 'Application':
-      return readArgoApplication(asWritten(object), reading.repository)
+      return readerFor(reading.repository)(object)
     case 'ApplicationSet':
       return readApplicationSet(object, reading)
     default:
       return hasApplications(object) ? object.memo(readKyvernoRules) : []
   }
 }
+
+/** These depend on no other file, and a repository stays the same during most edits. */
+const readerFor = memoizeByObject((repository: Repository) =>
+  memoizeByObject((object: KubernetesObject) =>
+    object.kind === 'Application'
+      ? readArgoApplication(asWritten(object), repository)
+      : [readFluxKustomization(object, repository)],
+  ),
+)
 
 const GENERATED = ['NetworkPolicy', ...RBAC_KINDS]
 
