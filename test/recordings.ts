@@ -1,4 +1,4 @@
-/** What the real kubectl and Helm print. `npm run test:cluster` checks that it is current, so other tests need neither program. */
+/** What the real kubectl prints. `npm run test:cluster` checks that it is current, so other tests do not need it. */
 import { readFileSync } from 'node:fs'
 import { root } from '../scripts/paths.ts'
 import type { SourceText } from '../server/src/index.ts'

@@ -1,36 +1,29 @@
-/** The files in test/cases/rendered are what the real kubectl and Helm print. UPDATE_RECORDINGS=1 writes them again. */
+/** The files in test/cases/rendered are what the real kubectl prints. UPDATE_RECORDINGS=1 writes them again. */
 import assert from 'node:assert/strict'
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { onTestFinished, test, vi } from 'vitest'
 import { parseAllDocuments } from 'yaml'
+import { runKustomize } from '../../server/src/node/deployments/external.ts'
 import { RECORDINGS, readRecording, recordingFile } from '../recordings.ts'
 import { ALL_OVERLAY_PROJECTS, type OverlayProject, recordingName } from '../unit/features/overlays.ts'
-import { projects, renderedDeployments } from '../unit/project-questions.ts'
 import { pathWithRenderers } from './control-plane/renderers.ts'
-import { renderText } from './render-text.ts'
 
 const PATH = await pathWithRenderers()
 
-const renderers = new Map([
-  ...projects.flatMap(project =>
-    project.questions
-      .flatMap(question => renderedDeployments(project, question))
-      .map(({ name, deployment }) => [name, () => renderText(deployment, fileURLToPath(project.files))] as const),
-  ),
-  ...ALL_OVERLAY_PROJECTS.flatMap(project =>
+const renderers = new Map(
+  ALL_OVERLAY_PROJECTS.flatMap(project =>
     project.overlays.map(
-      kustomize => [recordingName(project, kustomize), () => renderText({ kustomize }, write(project))] as const,
+      folder => [recordingName(project, folder), () => runKustomize(folder, write(project))] as const,
     ),
   ),
-])
+)
 
 for (const [name, render] of renderers) {
   test(`the recording of ${name} is current`, async () => {
     vi.stubEnv('PATH', PATH)
-    const { text } = await render()
+    const text = await render()
     if (process.env.UPDATE_RECORDINGS === '1') writeFileSync(`${RECORDINGS}/${recordingFile(name)}`, text)
     assert.deepEqual(parseObjects(text), parseObjects(readRecording(name).text))
   })

@@ -1,28 +1,28 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { readArguments } from '../../server/src/cli/arguments.ts'
-import { DEPLOYMENT_OPTIONS, deploymentSources } from '../../server/src/cli/deployment.ts'
-import { NAMESPACE_OPTION } from '../../server/src/cli/options.ts'
-import type { Deployment } from '../../server/src/config/deployments.ts'
-import type { Reach, SourceText, Workspace } from '../../server/src/index.ts'
+import { Readable } from 'node:stream'
+import { fileURLToPath } from 'node:url'
+import { run } from '../../server/src/cli/run.ts'
+import type { Explanation, Holders, Problem, Reach, SourceText } from '../../server/src/index.ts'
 import { allowedPortsInWords } from '../../server/src/output/connections/words.ts'
-import { mainRequest, parseRequest } from '../../server/src/request/parse-request.ts'
 
 /** A question about a project (cases/projects/README.md). */
 export interface Question {
   id: string
-  command: 'explain' | 'reach' | 'check'
+  command: 'explain' | 'permissions' | 'reach' | 'check'
   args: string[]
   because: string
   request?: string
-  allowed?: boolean | 'depends' | (boolean | 'depends')[]
+  allowed?: boolean | 'depends' | 'fails' | (boolean | 'depends')[]
   dependsOn?: string[]
+  byDeployment?: Record<string, boolean>
+  holders?: string[]
   says?: string[]
   saysNot?: string[]
   of?: string
   reachedBy?: Reached
   reaches?: Reached
-  problem?: { rule?: string | string[]; severity?: string; file?: string }
+  problem?: { rule?: string | string[]; severity?: string | string[]; file?: string | string[] }
   reported?: boolean
 }
 
@@ -50,54 +50,95 @@ export const projects: readonly Project[] = readdirSync(folder)
     questions: JSON.parse(readFileSync(new URL(`${name}/questions.json`, folder), 'utf8')).questions,
   }))
 
-/** The options and paths of a question. */
-export const argumentsOf = ({ args }: Question) =>
-  readArguments(args, { ...NAMESPACE_OPTION, ...DEPLOYMENT_OPTIONS, preset: { type: 'string', multiple: true } })
-
-/** What kustomize or Helm renders for a question, each with the name of its recording. */
-export function renderedDeployments(project: Project, question: Question): { name: string; deployment: Deployment }[] {
-  const { values } = argumentsOf(question)
-  return deploymentSources({ ...values, external: true }).map(({ deployment }) => ({
-    name: [project.name, ...Object.values(deployment).flat()].filter(Boolean).join(' '),
-    deployment,
-  }))
+/** Runs the command line in this process. */
+export async function runIn(cwd: string, args: string[]) {
+  const result = { stdout: '', stderr: '', hasFailed: false }
+  const err = (line: string, details = '') => {
+    result.stderr += `${line}\n${details}`
+  }
+  const status = await run(args, {
+    cwd,
+    color: false,
+    async out(text) {
+      result.stdout += text
+    },
+    err,
+    fail(line, details) {
+      result.hasFailed = true
+      err(`whichrule: ${line}`, details)
+    },
+    hasFailed: () => result.hasFailed,
+    isClosed: () => false,
+    progress() {},
+    stdin: Readable.from([]),
+  })
+  return { stdout: result.stdout, stderr: result.stderr, status }
 }
 
-/** Asks the workspace, and compares the answer. */
-export function ask(question: Question, workspace: Workspace): void {
-  if (question.command === 'explain') assertAnswer(question, workspace)
-  else if (question.command === 'check') assertProblem(question, workspace)
-  else assertReach(question, workspace.reach({ workload: question.of ?? '' }))
+type Run = (...options: string[]) => ReturnType<typeof runIn>
+
+/** Asks the command line, and compares the answer. */
+export async function ask(question: Question, project: Project): Promise<void> {
+  const { command, args, request, of, says = [], saysNot = [], byDeployment = {} } = question
+  const asked = [...(request ? ['--request', request] : []), ...(of ? ['--workload', of] : [])]
+  const runWith: Run = (...options) => runIn(fileURLToPath(project.files), [command, ...asked, ...options, ...args])
+  const words = [...says, ...Object.keys(byDeployment)]
+  if (words.length + saysNot.length > 0) {
+    const { stdout, stderr } = await runWith()
+    const text = (stdout + stderr).toLowerCase()
+    for (const word of words) assert(text.includes(word.toLowerCase()), `${word} in ${text}`)
+    for (const word of saysNot) assert(!text.includes(word.toLowerCase()), `${word} in ${text}`)
+  }
+  if (command === 'explain') return assertAnswer(question, runWith)
+  const { stdout, stderr, status } = await runWith('--format', 'json')
+  assert.notEqual(status, 2, stderr)
+  if (command === 'check') assertProblem(question, JSON.parse(stdout).problems)
+  else if (command === 'permissions') assertHolders(question, JSON.parse(stdout))
+  else assertReach(question, JSON.parse(stdout))
 }
 
-function assertAnswer(
-  { request = '', allowed, dependsOn = [], says = [], saysNot = [] }: Question,
-  workspace: Workspace,
-): void {
-  const asked = mainRequest(parseRequest(request)) ?? request
-  const [answer] = workspace.explain(asked).filter(({ kind }) => kind === 'rbac' || kind === 'network-policy')
-  assert(answer?.kind === 'rbac' || answer?.kind === 'network-policy')
-  const { outcome, verdict } = answer
-  assert([allowed].flat().includes(outcome.allowed), verdict)
-  const text = JSON.stringify(answer).toLowerCase()
-  for (const word of says) assert(text.includes(word.toLowerCase()), word)
-  for (const word of saysNot) assert(!text.includes(word.toLowerCase()), word)
-  if (outcome.allowed !== 'depends') return
-  const reasons = outcome.dependsOn.join()
-  assert.notEqual(reasons, '')
-  for (const word of dependsOn) assert(reasons.includes(word), `${word} in ${reasons}`)
+/** The answer about the connection, or about the main request to the API server. */
+async function answerOf(runWith: Run, ...options: string[]) {
+  const { stdout, stderr, status } = await runWith('--format', 'json', ...options)
+  const lines: { main?: true; explanations: Explanation[] }[] = stdout.match(/.+/g)?.map(line => JSON.parse(line)) ?? []
+  const { explanations = [] } = lines.find(({ main }) => main) ?? lines[0] ?? {}
+  const answer = explanations.find(one => one.kind === 'rbac' || one.kind === 'network-policy')
+  const allowed = answer?.outcome.allowed ?? 'fails'
+  assert.equal(status === 0, answer !== undefined, stdout + stderr)
+  return { answer, allowed, text: answer?.verdict ?? stderr }
 }
 
-function assertProblem({ problem = {}, reported }: Question, workspace: Workspace): void {
+async function assertAnswer({ allowed: wanted, dependsOn = [], byDeployment = {} }: Question, runWith: Run) {
+  const { answer, allowed, text } = await answerOf(runWith)
+  assert(
+    [wanted].flat().some(one => one === allowed),
+    text,
+  )
+  if (answer?.outcome.allowed === 'depends') {
+    const reasons = answer.outcome.dependsOn.join()
+    assert.notEqual(reasons, '')
+    for (const word of dependsOn) assert(reasons.includes(word), `${word} in ${reasons}`)
+  }
+  for (const [word, value] of Object.entries(byDeployment)) {
+    const name = answer?.deployments.find(one => one.includes(word))
+    assert(name, `${word} in ${answer?.deployments}`)
+    assert.equal((await answerOf(runWith, '--deployment', name)).allowed, value, name)
+  }
+}
+
+function assertHolders({ holders: wanted = [] }: Question, { holders }: Holders): void {
+  const names = holders.map(({ kind, namespace, name }) => `${kind} ${namespace && `${namespace}/`}${name}`)
+  assert.deepEqual(new Set(names), new Set(wanted))
+}
+
+function assertProblem({ problem = {}, reported }: Question, problems: readonly Problem[]): void {
   const { rule, severity, file } = problem
-  const found = workspace
-    .check()
-    .filter(
-      one =>
-        [rule ?? one.rule].flat().includes(one.rule) &&
-        one.severity === (severity ?? one.severity) &&
-        one.uri === (file ?? one.uri),
-    )
+  const found = problems.filter(
+    one =>
+      [rule ?? one.rule].flat().includes(one.rule) &&
+      [severity ?? one.severity].flat().includes(one.severity) &&
+      [file ?? one.uri].flat().includes(one.uri),
+  )
   assert.equal(found.length > 0, reported, found[0]?.message)
 }
 

@@ -20,7 +20,8 @@ export interface DeploymentDefinition {
 export interface DeploymentSummary {
   /** For the option `deployment`: "overlays/prod". */
   name: string
-  source: 'entry point' | 'kustomization' | 'chart' | 'files'
+  /** "output" is what kubectl or Helm prints for the command line. */
+  source: 'entry point' | 'kustomization' | 'chart' | 'files' | 'output'
   /** Its folder or file. */
   path: string
   /** The number of its objects that can matter to a problem or an answer. */

@@ -6,17 +6,25 @@ import { isCause } from '../features/fix/fix-rounds.ts'
 import { fixTexts } from '../features/fix/fix-texts.ts'
 import { formatMinor, NEWEST } from '../kubernetes/version.ts'
 import { PRESETS } from '../rules/presets.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { hasSupportedObjects } from '../workspace/supported-objects.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { readArguments } from './arguments.ts'
 import { readBaseline } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, isRendered, pathsOrDefault, withDeployment } from './deployment.ts'
+import {
+  chooseDeployment,
+  DEPLOYMENT_HELP,
+  DEPLOYMENT_OPTIONS,
+  isExternal,
+  pathsOrDefault,
+  withDeployment,
+} from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { type FileGroup, type FilesToCheck, optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
+import { type FilesToCheck, readFilesToCheck } from './files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from './formats/index.ts'
-import { reportMissingBases, reportUnknownChanges } from './gaps.ts'
+import { deploymentsFor, reportGaps } from './gaps.ts'
+import { type FileGroup, type OpenGroup, openGroup, optionsOf } from './group.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
@@ -103,8 +111,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     as: choiceOption('as', values.as, ['audit-policy'] as const),
   }
   if (values.fix && positionals.includes('-')) throw new CommandError('--fix cannot be used with standard input.')
-  if (isRendered(values) && (values.fix || values.baseline?.startsWith('git:')))
-    throw new CommandError('--fix and --baseline git:REV cannot be used with rendered manifests.')
+  if (isExternal(values) && (values.fix || values.baseline?.startsWith('git:')))
+    throw new CommandError('--fix and --baseline git:REV cannot be used with --external or --context.')
   if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
   const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
   const presets = workload.groups.flatMap(group => optionsOf(group, given).presets ?? [])
@@ -112,12 +120,14 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const files = workload.groups.flatMap(group => group.files)
   const baseline = values.baseline === undefined ? undefined : await readBaseline(values.baseline, files, terminal)
   if (values.fix) failIncomplete(workload.groups, terminal)
-  reportMissingBases(workload.groups, terminal)
-  const results = workload.groups.map(group =>
-    checkGroup(group, { ...given, baseline }, { ...values, least }, terminal),
-  )
+  const opened = chooseDeployment(
+    workload.groups.map(group => openGroup(group, { ...given, baseline })),
+    values.deployment,
+  ).map(withOwnFiles)
+  const results = opened.map(one => checkGroup(one, { ...values, least }))
+  reportGaps(opened, terminal)
   const written: GroupResult[] = []
-  for (const result of results) written.push(await writeFixed(result, { ...given, baseline }, terminal))
+  for (const result of results) written.push(await writeFixed(result, terminal))
   if (values.fix)
     writeLeft(
       written.flatMap(({ problems }) => problems.filter(isAtLeast(least))),
@@ -142,45 +152,45 @@ interface FixOptions {
   unsafe?: boolean | undefined
 }
 
-interface GroupResult {
-  group: FileGroup
-  texts: SourceText[]
+interface GroupResult extends OpenGroup {
+  texts: readonly SourceText[]
   problems: Problem[]
   fixed: ReadonlyMap<string, string[]>
   rejected: string[]
 }
 
-const checkIn = (snapshot: Snapshot, { unchecked }: FileGroup, options: CheckOptions): Problem[] =>
-  checkSnapshot(snapshot, options, file => !unchecked.has(file))
+/** With --deployment, the files of other deployments are only read. */
+function withOwnFiles(opened: OpenGroup): OpenGroup {
+  const { group, snapshot, deployment } = opened
+  if (deployment === undefined) return opened
+  const own = new Set(deploymentsFor(opened).flatMap(({ files }) => [...files]))
+  const others = [...snapshot.files.values()].filter(({ path }) => !own.has(path))
+  const files = group.files.filter(({ uri }) => own.has(pathOf(uri)))
+  const around = [...new Set([...group.around, ...others])]
+  return { ...opened, group: { ...group, files, around, unchecked: new Set([...group.unchecked, ...others]) } }
+}
 
-const checkTexts = (files: readonly SourceText[], group: FileGroup, options: CheckOptions): Problem[] =>
-  checkIn(snapshotOf([{ ...group, files }], options), group, options)
+const checkIn = ({ snapshot, group, options, deployment }: OpenGroup): Problem[] =>
+  checkSnapshot(snapshot, { ...options, deployment }, file => !group.unchecked.has(file))
 
-function checkGroup(
-  group: FileGroup,
-  given: CheckOptions,
-  { fix, unsafe = false, least }: FixOptions,
-  terminal: Terminal,
-): GroupResult {
-  const options = optionsOf(group, given)
-  const texts = group.files.map(({ uri, text }) => ({ uri, text }))
-  const snapshot = snapshotOf([group], options)
-  reportUnknownChanges(snapshot, terminal)
-  const checkAmong = (changed: readonly SourceText[]) => checkTexts(changed, group, options)
-  if (!fix || group.config?.isComplete === false)
-    return { group, texts, problems: checkIn(snapshot, group, options), fixed: new Map(), rejected: [] }
-  const writable = new Set(group.files.filter(file => file.writable).map(({ uri }) => uri))
-  return {
-    group,
-    ...fixTexts(texts, checkAmong, { isWritable: uri => writable.has(uri), unsafe, isShown: isAtLeast(least) }),
-  }
+const checkTexts = (texts: readonly SourceText[], opened: OpenGroup): Problem[] =>
+  checkIn({ ...opened, ...openGroup(opened.group, opened.options, texts) })
+
+function checkGroup(opened: OpenGroup, { fix, unsafe = false, least }: FixOptions): GroupResult {
+  const { files, config } = opened.group
+  if (!fix || config?.isComplete === false)
+    return { ...opened, texts: files, problems: checkIn(opened), fixed: new Map(), rejected: [] }
+  const writable = new Set(files.filter(file => file.writable).map(({ uri }) => uri))
+  const texts = files.map(({ uri, text }) => ({ uri, text }))
+  const settings = { isWritable: (uri: string) => writable.has(uri), unsafe, isShown: isAtLeast(least) }
+  return { ...opened, ...fixTexts(texts, changed => checkTexts(changed, opened), settings) }
 }
 
 /**
  * Writes the changed files and reports the fixes on standard error. Files that cannot be written are reported
  * unchanged.
  */
-async function writeFixed(result: GroupResult, given: CheckOptions, terminal: Terminal): Promise<GroupResult> {
+async function writeFixed(result: GroupResult, terminal: Terminal): Promise<GroupResult> {
   const { group, fixed, rejected } = result
   const files = new Map<string, TextFile>(group.files.map(file => [file.uri, file]))
   const write = async (source: SourceText): Promise<SourceText> => {
@@ -198,7 +208,7 @@ async function writeFixed(result: GroupResult, given: CheckOptions, terminal: Te
   for (const source of result.texts) texts.push(await write(source))
   for (const uri of rejected) terminal.err(`stopped fixing ${uri}: a fix would have made it invalid`)
   const isWritten = texts.every((source, i) => source === result.texts[i])
-  return isWritten ? result : { ...result, texts, problems: checkTexts(texts, group, optionsOf(group, given)) }
+  return isWritten ? result : { ...result, texts, problems: checkTexts(texts, result) }
 }
 
 /** A configuration with a mistake may mean to ignore files, so nothing that it applies to is fixed. */
@@ -221,11 +231,12 @@ function writeLeft(problems: readonly Problem[], unsafe: boolean, terminal: Term
 }
 
 function toReport(
-  { groups, ignored, unread }: FilesToCheck,
+  { ignored, unread }: FilesToCheck,
   results: GroupResult[],
   given: CheckOptions,
   terminal: Terminal,
 ): CheckReport {
+  const groups = results.map(({ group }) => group)
   const files = groups.flatMap(group => group.files)
   const configs = groups.flatMap(({ config }) => (config ? [config] : []))
   const texts = results.flatMap(result => result.texts)

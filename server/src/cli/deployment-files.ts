@@ -12,6 +12,7 @@ import { CommandError } from './command.ts'
 
 /** The files that a deployment is built from. */
 export interface DeploymentFiles {
+  definition: DeploymentDefinition
   /** They are checked like those that PATH names. */
   manifests: string[]
   /** Only Helm reads these. */
@@ -20,34 +21,36 @@ export interface DeploymentFiles {
   borrowed: SourceFile[]
 }
 
+export function loadChart(folder: string, reader: ChartReader) {
+  const loaded = reader.load(folder)
+  if (!loaded) throw new CommandError(`--helm ${folder || '.'}: this folder has no ${CHART_FILE}.`)
+  return loaded
+}
+
 export function deploymentFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
   const { kustomize = '', helm, values = [] } = definition
-  if (helm === undefined) return { manifests: kustomizationFiles([kustomize], cwd), others: [], borrowed: [] }
-  const loaded = reader.load(helm)
-  if (!loaded) throw new CommandError(`--helm ${helm || '.'}: this folder has no ${CHART_FILE}.`)
+  if (helm === undefined) return { definition, manifests: kustomizationFiles(kustomize, cwd), others: [], borrowed: [] }
+  const loaded = loadChart(helm, reader)
   const missing = values.find(uri => typeAt(resolve(cwd, uri)) !== 'file')
   if (missing !== undefined) throw new CommandError(`--values ${missing}: no such file.`)
   const own = new Set([helm, ...loaded.chart.subchartFolders])
   const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => own.has(folder))
   const manifests = loaded.files.filter(file => isOwn(file) && isManifest(file.uri))
   return {
+    definition,
     manifests: manifests.map(({ uri }) => uri),
     others: [...loaded.files, ...values.map(reader.fileAt)],
     borrowed: loaded.files.filter(file => !isOwn(file)),
   }
 }
 
-/** The files that kustomize reads to build these folders. What is missing or remote is a gap of the deployment. */
-function kustomizationFiles(folders: readonly string[], cwd: string): string[] {
+/** The files that kustomize reads to build this folder. What is missing or remote is a gap of the deployment. */
+function kustomizationFiles(folder: string, cwd: string): string[] {
   const isFile = (path: string) => typeAt(resolve(cwd, path)) === 'file'
   const kustomizationIn = (folder: string) => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)).find(isFile)
-  const files = new Set<string>()
-  for (const folder of folders) {
-    const file = kustomizationIn(folder)
-    if (file === undefined)
-      throw new CommandError(`--kustomize ${folder || '.'}: this folder has no kustomization.yaml.`)
-    files.add(file)
-  }
+  const top = kustomizationIn(folder)
+  if (top === undefined) throw new CommandError(`--kustomize ${folder || '.'}: this folder has no kustomization.yaml.`)
+  const files = new Set([top])
   for (const uri of files) {
     if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
     const { text } = decodeText(readFile(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))

@@ -7,6 +7,7 @@ import { requestFilesOf } from '../workspace/request-files.ts'
 import { readArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import {
+  chooseDeployment,
   DEPLOYMENT_HELP,
   DEPLOYMENT_OPTIONS,
   type DeploymentValues,
@@ -14,9 +15,10 @@ import {
   withDeployment,
 } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
+import { readFilesToCheck } from './files-to-check.ts'
 import { answersAs, EXPLANATION_FORMATS } from './formats/explanation.ts'
 import { reportMissingBases } from './gaps.ts'
+import { openGroup, openTogether } from './group.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
@@ -154,12 +156,16 @@ async function createAnswers(
   terminal: Terminal,
 ): Promise<RequestContext & { answer(request: Request): Explanation[] }> {
   const { groups } = await readFilesToCheck(paths, terminal, deployment, options)
-  reportMissingBases(groups, terminal)
-  const settings = groups.map(group => optionsOf(group, options))
-  const snapshots = groups.map((group, i) => snapshotOf([group], settings[i] ?? {}))
+  const opened = groups.map(group => openGroup(group, options))
+  const chosen = chooseDeployment(opened, deployment.deployment)
+  reportMissingBases(chosen, terminal)
+  const { snapshot } = chosen.length === 1 && chosen[0] ? chosen[0] : openTogether(groups, options)
   return {
-    answer: request => snapshots.flatMap((snapshot, i) => runSync(explainRequest(request, snapshot, settings[i]))),
-    files: requestFilesOf(snapshots.length === 1 && snapshots[0] ? snapshots[0] : snapshotOf(groups, options)),
-    namespace: settings[0]?.namespace,
+    answer: request =>
+      chosen.flatMap(({ snapshot, options, deployment }) =>
+        runSync(explainRequest(request, snapshot, { ...options, deployment })),
+      ),
+    files: requestFilesOf(snapshot),
+    namespace: chosen[0]?.options.namespace,
   }
 }

@@ -1,34 +1,21 @@
 import { resolve } from 'node:path'
-import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { CheckOptions } from '../api/problem.ts'
-import type { SourceText } from '../api/text.ts'
 import { groupBy } from '../base/group-by.ts'
-import { limitToNewest } from '../kubernetes/version.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
 import { isManifest } from '../node/files/read-file.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
-import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
-import { type DeploymentValues, definitionsOf, deploymentSources, renderSource } from './deployment.ts'
-import { deploymentFiles } from './deployment-files.ts'
+import { CommandError } from './command.ts'
+import { type DeploymentValues, deploymentsIn, deploymentsOf } from './deployment.ts'
+import { type DeploymentFiles, deploymentFiles } from './deployment-files.ts'
+import { readOutput } from './external.ts'
 import { findFiles, type InputFile } from './files.ts'
 import { chartsAround, kustomizationsAround } from './files-around.ts'
+import { type FileGroup, missingIn, optionsOf } from './group.ts'
 import { noteNewerVersions } from './options.ts'
 import type { Terminal } from './terminal.ts'
 import { readFiles, reportUnread, type TextFile } from './text-file.ts'
-
-/** Files with the same configuration, which are checked together. */
-export interface FileGroup {
-  config: ConfigFile | undefined
-  files: TextFile[]
-  /** What charts and kustomizations need in addition. These files are not counted, and never fixed. */
-  around: readonly SourceFile[]
-  /** Those of them that nothing is reported about. */
-  unchecked: ReadonlySet<SourceFile>
-  /** They replace the search. */
-  definitions: readonly DeploymentDefinition[] | undefined
-}
 
 export interface FilesToCheck {
   groups: FileGroup[]
@@ -38,87 +25,102 @@ export interface FilesToCheck {
   unread: number
 }
 
-/** Reads all readable files that the command line names, and what it asks to render for these options. */
+/** Reads all readable files that the command line names, those of its deployments, and what it asks kubectl or Helm for. */
 export async function readFilesToCheck(
   words: readonly string[],
   terminal: Terminal,
-  deployment: DeploymentValues = {},
+  values: DeploymentValues = {},
   given: CheckOptions = {},
 ): Promise<FilesToCheck> {
   const { cwd } = terminal
-  const sources = deploymentSources(deployment)
   const configOf = configurationFinder(cwd, terminal.fail)
+  const configIn = (folder = '.') => configOf({ path: resolve(cwd, folder, 'file') })
   const reader = createChartReader(cwd, (uri, error) => reportUnread(uri, error, terminal))
-  const named = definitionsOf(deployment, cwd).map(one => ({ definition: one, ...deploymentFiles(one, reader, cwd) }))
+  const all = deploymentsOf(values, cwd)
+  const external = all.filter(({ context }) => values.external || context !== undefined)
+  const named = all.filter(one => !external.includes(one)).map(one => deploymentFiles(one, reader, cwd))
   const found = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], cwd)
   const wanted = found.filter(file => !configOf(file)?.ignores(file))
   const read = await readFiles(wanted, terminal)
-  const groups = groupBy(read, configOf)
-  for (const source of sources) {
-    const config = configOf({ path: resolve(cwd, source.path, 'rendered') })
-    const file = await renderSource(source, optionsOf({ config }, given), terminal)
-    groups.set(config, [file, ...(groups.get(config) ?? [])])
+
+  // All files of a deployment are in one group, even if a base has a configuration of its own.
+  const namedBy = groupBy(named, ({ definition }) => configIn(definition.helm ?? definition.kustomize))
+  const owners = new Map(
+    [...namedBy].flatMap(([config, some]) =>
+      some.flatMap(one => one.manifests.map(uri => [resolve(cwd, uri), config])),
+    ),
+  )
+  const groupOf = ({ path = '' }: { path: string | undefined }) =>
+    owners.has(path) ? owners.get(path) : configOf({ path: path || undefined })
+  const [inputs, texts] = [groupBy(wanted, groupOf), groupBy(read, groupOf)]
+  for (const deployment of external) {
+    const config = configIn(deployment.helm ?? deployment.kustomize)
+    const file = await readOutput(deployment, optionsOf({ config }, given), reader, terminal)
+    texts.set(config, [file, ...(texts.get(config) ?? [])])
   }
-  const inputs = groupBy(wanted, configOf)
-  const list = Array.from(groups, ([config, files]): FileGroup => {
-    if (named.length === 0) return { config, files, ...aroundOf(files, inputs.get(config) ?? [], reader, cwd) }
-    const around = missingIn(
-      files,
-      named.flatMap(({ others }) => others),
-    )
-    const values = new Set(named.flatMap(({ definition }) => definition.values ?? []))
-    const borrowed = new Set(named.flatMap(({ borrowed }) => borrowed))
-    const unchecked = around.filter(file => !values.has(file.uri) && (borrowed.has(file) || !isOtherTemplate(file)))
-    return { config, files, around, unchecked: new Set(unchecked), definitions: named.map(one => one.definition) }
-  })
+  const groups: FileGroup[] = []
+  for (const config of new Set([...texts.keys(), ...namedBy.keys()])) {
+    const files = texts.get(config) ?? []
+    const group =
+      named.length > 0 || values.external
+        ? withNamed({ config, files }, namedBy.get(config) ?? [])
+        : await withConfigured(withFound({ config, files }, inputs.get(config) ?? [], reader, cwd), reader, terminal)
+    groups.push(group)
+  }
   noteNewerVersions(
-    list.map(({ config }) => given.kubernetesVersion ?? config?.config.kubernetesVersion),
+    groups.map(({ config }) => given.kubernetesVersion ?? config?.config.kubernetesVersion),
     terminal,
   )
-  return { groups: list, ignored: found.length - wanted.length, unread: wanted.length - read.length }
+  return { groups, ignored: found.length - wanted.length, unread: wanted.length - read.length }
 }
+
+type Files = { config: ConfigFile | undefined; files: readonly TextFile[] }
 
 /** A template can have any extension. Manifests that are not among the files are ignored or too large. */
 const isOtherTemplate = ({ path }: SourceFile): boolean => /(?:^|\/)templates\//.test(path) && !isManifest(path)
 
-function missingIn(files: readonly { uri: string }[], needed: readonly SourceFile[]): SourceFile[] {
-  const known = new Set(files.map(({ uri }) => pathOf(uri)))
-  return needed.filter(({ path }) => !known.has(path) && known.add(path))
+/** With the deployments of the options. */
+function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
+  const needed = named.flatMap(({ others }) => others)
+  const around = missingIn(group.files, needed)
+  const values = named.flatMap(({ definition }) => definition.values ?? [])
+  const borrowed = new Set(named.flatMap(({ borrowed }) => borrowed))
+  const unchecked = around.filter(file => !values.includes(file.uri) && (borrowed.has(file) || !isOtherTemplate(file)))
+  return { ...group, around, unchecked: new Set(unchecked), definitions: named.map(({ definition }) => definition) }
 }
 
-function aroundOf(files: readonly TextFile[], inputs: readonly InputFile[], reader: ChartReader, cwd: string) {
-  const uris = files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
+/** With the charts and kustomizations that the files belong to. */
+function withFound(group: Files, inputs: readonly InputFile[], reader: ChartReader, cwd: string): FileGroup {
+  const uris = group.files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
   const charts = chartsAround(inputs, reader, cwd)
-  const around = missingIn(files, [...kustomizationsAround(uris, cwd), ...charts.all])
+  const around = missingIn(group.files, [...kustomizationsAround(uris, cwd), ...charts.all])
   const checked = new Set(charts.inPath.filter(isOtherTemplate))
-  return { around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
+  return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
 }
 
-/** The files of one or more groups, with those around them. */
-export function snapshotOf(
-  groups: readonly (Omit<FileGroup, 'files'> & { files: readonly SourceText[] })[],
-  options: CheckOptions,
-): Snapshot {
-  const files = groups.flatMap(group => group.files).map(file => fileOfText(file, options))
-  const around = missingIn(
-    files,
-    groups.flatMap(group => group.around),
-  )
-  return createSnapshot([...files, ...around], { ...options, deployments: groups[0]?.definitions })
-}
-
-/** Command-line options override the configuration; presets and feature gates are merged one by one. */
-export function optionsOf({ config }: Pick<FileGroup, 'config'>, given: CheckOptions): CheckOptions {
-  const { kubernetesVersion, featureGates, namespace, presets = [], rules, bucketPermission } = config?.config ?? {}
-  return {
-    ...given,
-    kubernetesVersion: limitToNewest(given.kubernetesVersion ?? kubernetesVersion),
-    featureGates: { ...featureGates, ...given.featureGates },
-    namespace: given.namespace ?? namespace,
-    presets: [...presets, ...(given.presets ?? [])],
-    ...(rules && { rules }),
-    ...((bucketPermission || given.bucketPermission) && {
-      bucketPermission: { ...bucketPermission, ...given.bucketPermission },
-    }),
-  }
+/** With those deployments of the configuration that are built from one of the files. If there are none, the search remains. */
+async function withConfigured(group: FileGroup, reader: ChartReader, terminal: Terminal): Promise<FileGroup> {
+  const { config, files } = group
+  const { cwd } = terminal
+  const paths = new Set(files.map(({ path }) => path))
+  const used = deploymentsIn(config, cwd).flatMap(deployment => {
+    try {
+      const found = deployment.context === undefined ? [deploymentFiles(deployment, reader, cwd)] : []
+      return found.filter(({ manifests }) =>
+        [...manifests, ...(deployment.values ?? [])].some(uri => paths.has(resolve(cwd, uri))),
+      )
+    } catch (error) {
+      if (!(error instanceof CommandError)) throw error
+      terminal.fail(`${config?.uri}: deployment ${deployment.name}: ${error.message.replace(/^--/, '')}`)
+      return []
+    }
+  })
+  if (used.length === 0) return group
+  const known = new Set(files.map(({ uri }) => pathOf(uri)))
+  const missing = used.flatMap(({ manifests }) => manifests.filter(uri => !known.has(pathOf(uri))))
+  const rest = await readFiles(findFiles(missing, cwd), terminal)
+  const needed = [...rest.map(file => fileOfText(file)), ...used.flatMap(({ others }) => others)]
+  const around = missingIn(files, [...group.around.filter(file => !group.unchecked.has(file)), ...needed])
+  const unchecked = around.filter(file => group.unchecked.has(file) || !group.around.includes(file))
+  return { ...group, around, unchecked: new Set(unchecked), definitions: used.map(({ definition }) => definition) }
 }

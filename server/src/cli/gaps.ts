@@ -1,55 +1,69 @@
+/** What could not be built, on standard error, because no rule has seen it. */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { runSync } from '../base/task.ts'
-import { sourceDocuments } from '../objects/source-documents.ts'
-import {
-  filesOf,
-  isKustomization,
-  pathOf,
-  readKustomization,
-  withFolders,
-} from '../workspace/kustomize/kustomization.ts'
-import { nameOf } from '../workspace/kustomize/resource.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
-import type { FileGroup } from './files-to-check.ts'
+import { allDeployments } from '../features/query/deployments.ts'
+import type { Deployment } from '../workspace/deployment.ts'
+import { type Gap, nameOf } from '../workspace/kustomize/resource.ts'
+import type { OpenGroup } from './group.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Reports a kustomization that uses other files than the given ones, because answers then leave them out. */
-export function reportMissingBases(groups: readonly FileGroup[], { cwd, err }: Terminal): void {
-  const files = groups.flatMap(group => group.files)
-  const given = new Set(files.flatMap(({ uri }) => withFolders(pathOf(uri))))
-  for (const kustomization of sourceDocuments(files.filter(({ uri }) => isKustomization(uri))).flatMap(
-    readKustomization,
-  )) {
-    const { folder, remote } = kustomization
-    const missing = filesOf(kustomization).find(path => !given.has(path)) ?? remote[0]
-    if (missing === undefined) continue
-    const place = folder || '.'
-    const isRemote = missing === remote[0]
-    const advice =
-      isRemote || existsSync(resolve(cwd, missing))
-        ? `is not in these files. To include it, use --kustomize ${place}${isRemote ? ' --external' : ''} instead`
-        : 'does not exist'
-    err(`whichrule: ${place} also uses ${missing}, which ${advice}.`)
-    return
-  }
+interface Note {
+  name: string
+  reason: string
+  advice?: string | undefined
 }
 
-/** Reports the first policy with a change that only kustomize itself can make, because no rule has seen the result. */
-export function reportUnknownChanges(snapshot: Snapshot, { err }: Terminal): void {
-  const changes = runSync(snapshot.deployments()).all.flatMap(({ path, resources }) =>
-    resources.flatMap(({ object, optional }) => {
-      const isKustomize = object.changedBy !== undefined && snapshot.project().kustomizationAt(object.changedBy)
-      return isKustomize && optional === undefined && snapshot.reader.policyOf(object)
-        ? { object, place: path || '.' }
-        : []
-    }),
+/** The deployments that a command is about. Charts are rendered for this. */
+export const deploymentsFor = ({ snapshot, options, deployment }: OpenGroup): Deployment[] =>
+  runSync(allDeployments(snapshot, options)).filter(
+    ({ path }) => deployment === undefined || snapshot.nameOf(path) === deployment,
   )
-  const [first] = changes
-  if (!first) return
-  const { object, place } = first
-  const others = changes.length > 1 ? ` and ${changes.length - 1} more` : ''
-  err(
-    `whichrule: some changes to ${object.kind} ${nameOf(object).name}${others} were not checked. To let kubectl make them, use --kustomize ${place} --external.`,
+
+/** The first gap of the first deployments. A repository can have a hundred charts. */
+export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal): void {
+  const all = groups.flatMap(group => deploymentsFor(group).map(one => notesOn(one, group, cwd)))
+  const shown = all.flatMap(notes => notes.slice(0, 1)).slice(0, DISPLAY_LIMITS.names)
+  for (const { name, reason, advice = '' } of shown) err(`whichrule: ${name} is incomplete without ${reason}.${advice}`)
+  const others = all.flat().length - shown.length
+  if (others > 0)
+    err(`whichrule: "whichrule deployments" also lists ${others === 1 ? '1 more gap' : `${others} more gaps`}.`)
+}
+
+/** An answer names its gaps, but not the option that closes one: a base that exists, and is not among the files. */
+export function reportMissingBases(groups: readonly OpenGroup[], { cwd, err }: Terminal): void {
+  const notes = groups.flatMap(group =>
+    runSync(group.snapshot.deployments()).deployed.flatMap(one => notesOn(one, group, cwd)),
   )
+  const first = notes.find(({ advice }) => advice?.endsWith(' instead.'))
+  if (first) err(`whichrule: ${first.name} is incomplete without ${first.reason}.${first.advice}`)
+}
+
+/** Nothing is reported about the kustomizations and templates that were only read because they are around the files. */
+function notesOn(deployment: Deployment, { snapshot, group }: OpenGroup, cwd: string): Note[] {
+  const { path, source, resources, files } = deployment
+  const unchecked = [...group.unchecked].filter(file => files.has(file.path))
+  const own = source === 'kustomization' ? snapshot.project().kustomizationAt(path)?.object.uri : undefined
+  if ([...group.unchecked].some(({ uri }) => uri === own)) return []
+  const isAround = ({ template }: Gap) =>
+    template !== undefined && unchecked.some(file => file.path.includes('templates/') && file.text() === template)
+  const name = snapshot.nameOf(path)
+  const external = own === undefined ? undefined : ` To let kubectl build it, use --kustomize ${name} --external.`
+  const adviceFor = ({ missing }: Gap): string | undefined => {
+    if (missing === undefined) return external
+    const exists = own !== undefined && existsSync(resolve(cwd, missing))
+    return exists ? ` To include them, use --kustomize ${name} instead.` : undefined
+  }
+  const gaps = deployment.gaps.flatMap(gap =>
+    isAround(gap) ? [] : { name, reason: gap.reason, advice: adviceFor(gap) },
+  )
+  const changed = resources.find(
+    ({ object, optional }) =>
+      object.changedBy !== undefined && optional === undefined && snapshot.reader.policyOf(object),
+  )?.object
+  const changes = changed
+    ? [{ name, reason: `some changes to ${changed.kind} ${nameOf(changed).name}`, advice: external }]
+    : []
+  return [...new Map(gaps.map(gap => [gap.reason, gap])).values(), ...changes]
 }

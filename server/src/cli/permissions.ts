@@ -10,9 +10,10 @@ import { readArguments } from './arguments.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
+import { readFilesToCheck } from './files-to-check.ts'
 import { holdersText, permissionsText } from './formats/permissions.ts'
 import { reportMissingBases } from './gaps.ts'
+import { openTogether } from './group.ts'
 import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption } from './options.ts'
 import { splitRequest } from './requests.ts'
 import type { Terminal } from './terminal.ts'
@@ -73,9 +74,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   }
   const given = { namespace: namespaceOption(values.namespace) }
   const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given)
-  reportMissingBases(groups, terminal)
-  const options = groups[0] ? optionsOf(groups[0], given) : given
-  const snapshot = snapshotOf(groups, options)
+  const opened = openTogether(groups, given, values.deployment)
+  reportMissingBases([opened], terminal)
+  const { snapshot, options } = opened
   if (request !== undefined) return tellHolders(request, snapshot, options, format, terminal)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   const found = runSync(listPermissions(who, snapshot, options))

@@ -12,8 +12,9 @@ import { paintFor } from './color.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
+import { readFilesToCheck } from './files-to-check.ts'
 import { reportMissingBases } from './gaps.ts'
+import { openTogether } from './group.ts'
 import {
   CLUSTER_OPTIONS,
   choiceOption,
@@ -81,9 +82,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     namespace: namespaceOption(values.namespace),
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options)
-  reportMissingBases(groups, terminal)
-  const settings = groups[0] ? optionsOf(groups[0], options) : options
-  const snapshot = snapshotOf(groups, settings)
+  const opened = openTogether(groups, options, values.deployment)
+  reportMissingBases([opened], terminal)
+  const { snapshot, options: settings } = opened
   const mostConnections = format === 'json' ? undefined : READABLE
   const found = runSync(listConnections(snapshot, { ...settings, workload, mostConnections }))
   if (workload !== undefined) rejectAmbiguous(found, workload)

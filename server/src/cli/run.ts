@@ -2,6 +2,7 @@ import { nearest } from '../kubernetes/nearest.ts'
 import { checkCommand } from './check.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { coverageCommand } from './coverage.ts'
+import { deploymentsCommand } from './deployments.ts'
 import { explainCommand } from './explain.ts'
 import { lspCommand } from './lsp.ts'
 import { permissionsCommand } from './permissions.ts'
@@ -17,6 +18,7 @@ const COMMANDS: readonly Command[] = [
   permissionsCommand,
   reachCommand,
   coverageCommand,
+  deploymentsCommand,
   servedCommand,
   rulesCommand,
   lspCommand,

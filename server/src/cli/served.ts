@@ -1,11 +1,33 @@
-import { serveText } from '../features/query/as-served.ts'
+import type { CheckOptions } from '../api/problem.ts'
+import { type Served, serveBuilt, serveText } from '../features/query/as-served.ts'
+import { inDefaultNamespace } from '../objects/applied-to.ts'
+import { isKustomization } from '../workspace/kustomize/kustomization.ts'
+import { createSnapshot } from '../workspace/snapshot.ts'
+import { wholeFile } from '../workspace/source-file.ts'
 import { readArguments } from './arguments.ts'
 import type { Command, ExitStatus } from './command.ts'
-import { pathsOrDefault } from './deployment.ts'
+import {
+  chooseDeployment,
+  DEPLOYMENT_HELP,
+  DEPLOYMENT_OPTIONS,
+  definesDeployment,
+  pathsOrDefault,
+  withDeployment,
+} from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
-import { optionsOf, readFilesToCheck } from './files-to-check.ts'
+import { readFilesToCheck } from './files-to-check.ts'
 import { servedYaml } from './formats/served.ts'
-import { CLUSTER_OPTIONS, GATES_HELP, gatesOption, oneVersion, VERSION_HELP } from './options.ts'
+import { deploymentsFor, reportGaps } from './gaps.ts'
+import { type FileGroup, openGroup, optionsOf } from './group.ts'
+import {
+  CLUSTER_OPTIONS,
+  GATES_HELP,
+  gatesOption,
+  NAMESPACE_HELP,
+  namespaceOption,
+  oneVersion,
+  VERSION_HELP,
+} from './options.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule served: print objects as the API server stores them.
@@ -16,9 +38,11 @@ ${PATHS_HELP}
 
 Prints the NetworkPolicies, roles, bindings, ServiceAccounts and CSIDrivers in the files as YAML, with
 defaults and without unknown fields. A comment explains each difference. Fields that only the API server
-sets, such as uid, are left out.
+sets, such as uid, are left out. With the options of a deployment, all objects that it builds are printed.
 
 Options:
+${NAMESPACE_HELP}
+${DEPLOYMENT_HELP}
 ${VERSION_HELP}
 ${GATES_HELP}
   --help                     Show this help.
@@ -28,6 +52,7 @@ Exit status: 0 success, 1 an object is rejected or depends on a template, or the
 
 Examples:
   whichrule served network-policy.yaml
+  whichrule served --helm charts/shop --set web.replicas=2
   kubectl create role reader --verb get --resource pods --dry-run=client -o yaml | whichrule served -
 `
 
@@ -39,28 +64,61 @@ export const servedCommand: Command = {
 }
 
 async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
-  const { values, positionals } = readArguments(args, CLUSTER_OPTIONS)
-  const options = {
+  const { values: typed, positionals } = readArguments(args, { ...CLUSTER_OPTIONS, ...DEPLOYMENT_OPTIONS })
+  const values = withDeployment(typed, terminal)
+  const given = {
     kubernetesVersion: oneVersion(values['kubernetes-version'], 'served'),
     featureGates: gatesOption(values['feature-gates']),
+    namespace: namespaceOption(values.namespace),
   }
-  const { groups } = await readFilesToCheck(pathsOrDefault(positionals), terminal, {}, options)
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
+  const results =
+    definesDeployment(values) || values.deployment !== undefined
+      ? serveDeployments(groups, given, values.deployment, terminal)
+      : groups.flatMap(group => group.files.map(file => serveText(file, optionsOf(group, given))))
   let printed = 0
-  let rejected = 0
-  for (const group of groups) {
-    for (const file of group.files) {
-      const { served, rejections } = serveText(file, optionsOf(group, options))
-      for (const object of served) await terminal.out((printed++ > 0 ? '---\n' : '') + servedYaml(object))
-      for (const {
-        range: { start },
-        message,
-      } of rejections) {
-        terminal.err(`${file.uri}:${start.line + 1}:${start.character + 1}: ${message}`)
-      }
-      rejected += rejections.length
-    }
+  for (const { served, rejections } of results) {
+    for (const object of served) await terminal.out((printed++ > 0 ? '---\n' : '') + servedYaml(object))
+    for (const { uri, range, message } of rejections)
+      terminal.err(`${uri}:${range.start.line + 1}:${range.start.character + 1}: ${message}`)
   }
-  if (printed + rejected === 0)
+  const isRejected = results.some(({ rejections }) => rejections.length > 0)
+  if (printed === 0 && !isRejected)
     terminal.err('whichrule: no NetworkPolicies, roles, bindings, ServiceAccounts or CSIDrivers in these files.')
-  return printed > 0 && rejected === 0 ? 0 : 1
+  return printed > 0 && !isRejected ? 0 : 1
+}
+
+/** What no answer needs, and so only kustomize itself builds. */
+const NOT_BUILT = /^(?:images|replicas|configMapGenerator|secretGenerator):/m
+
+function serveDeployments(
+  groups: readonly FileGroup[],
+  given: CheckOptions,
+  name: string | undefined,
+  terminal: Terminal,
+): Served[] {
+  const whole = groups.map(group => {
+    const { snapshot, ...opened } = openGroup(group, given)
+    const files = [...snapshot.files.values()].map(file =>
+      group.around.includes(file) && file.objects().length === 0 ? { ...file, isWhole: true } : wholeFile(file),
+    )
+    return { ...opened, snapshot: createSnapshot(files, snapshot.settings) }
+  })
+  const chosen = chooseDeployment(whole, name)
+  reportGaps(chosen, terminal)
+  return chosen.flatMap(opened =>
+    deploymentsFor(opened).map(({ path, files, resources }) => {
+      const { fileAt } = opened.snapshot.project()
+      if ([...files].some(one => isKustomization(one) && NOT_BUILT.test(fileAt(one)?.text() ?? '')))
+        terminal.err(
+          `whichrule: "images", "replicas" and generators are not applied in ${opened.snapshot.nameOf(path)}. --external applies them.`,
+        )
+      const applied = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
+      const { namespace } = opened.options
+      const objects = applied.map(({ object }) =>
+        namespace === undefined ? object : inDefaultNamespace(object, namespace),
+      )
+      return serveBuilt(objects, opened.options)
+    }),
+  )
 }

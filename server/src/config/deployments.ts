@@ -1,22 +1,15 @@
+import type { DeploymentDefinition } from '../api/deployment.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import { type Examples, readTexts } from './read-texts.ts'
 import { invalidSetting, type Located, type SettingContext } from './reading.ts'
 
-/** What kubectl or Helm can render. The keys are those of the command line's options. */
-export interface Deployment {
-  /** A folder with a kustomization.yaml. */
-  kustomize?: string
-  /** The folder of a chart, and what `helm template` needs in addition. */
-  helm?: string
-  values?: readonly string[]
-  set?: readonly string[]
-  release?: string
-  namespace?: string
+/** A deployment of the configuration or the command line, which can also be a running cluster. */
+export interface Deployment extends DeploymentDefinition {
   /** A context of kubectl. */
-  context?: string
+  context?: string | undefined
 }
 
-export const DEPLOYMENT_EXAMPLES: Examples<Required<Deployment>> = {
+export const DEPLOYMENT_EXAMPLES: Examples<Required<Omit<Deployment, 'name'>>> = {
   kustomize: 'overlays/production',
   helm: 'charts/shop',
   values: ['values-production.yaml'],
@@ -30,7 +23,7 @@ const SOURCES = ['kustomize', 'helm', 'context'] as const
 const OF_HELM = ['values', 'set', 'release'] as const
 
 export function readDeployment(value: Located, reading: SettingContext): Deployment | undefined {
-  const deployment = readTexts<Deployment>(value, reading, DEPLOYMENT_EXAMPLES)
+  const deployment = readTexts<Omit<Deployment, 'name'>>(value, reading, DEPLOYMENT_EXAMPLES)
   if (!deployment) return undefined
   const problem = problemOf(deployment)
   if (problem === undefined) return deployment

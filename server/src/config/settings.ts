@@ -49,7 +49,7 @@ export const settings: { [K in keyof Config]-?: Setting<NonNullable<Config[K]>> 
   },
   deployments: {
     description:
-      'Names for what "whichrule --deployment NAME" and VS Code answer about: a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
+      'The deployments that problems and answers are about, by name. They replace the search for kustomizations and charts. Each is a kustomization, a Helm chart with values, or a context of kubectl. Paths are relative to the folder of this file.',
     read: (value, reading) => readMap(value, reading, (_, one) => readDeployment(one, reading)),
   },
   operations: {

@@ -64,7 +64,7 @@ export function* findDeployments(
       assumptions: [],
     }),
   )
-  const all = [...(yield* buildOverlays(project, definitions, reuse)), ...unknown, ...plain]
+  const all = [...(yield* buildOverlays(project, definitions, reuse)), ...outputsIn(project), ...unknown, ...plain]
   const { sets, isComplete } = yield* reuse('sets', [structure], () => onceTask(() => combine(all)))()
   const layout = reuse('layout', [JSON.stringify([folders, all.map(({ path }) => path), sets])], createReuse)
   const charts = once(() => {
@@ -87,6 +87,14 @@ export const unknownDefinitions = (project: Project, definitions: readonly Deplo
   definitions.flatMap(({ kustomize, helm }) => {
     if (helm !== undefined) return project.charts.folders.has(folderPath(helm)) ? [] : helm
     return kustomize === undefined || project.kustomizationAt(folderPath(kustomize)) ? [] : kustomize
+  })
+
+const outputsIn = ({ outputs, resourcesAt }: Project): Deployment[] =>
+  outputs.map(({ path, outputOf: { name = path, assumptions = [], namespace } = {} }) => {
+    const resources = resourcesAt(path).map(one =>
+      namespace === undefined ? one : { ...one, object: inDefaultNamespace(one.object, namespace) },
+    )
+    return { source: 'output', path: name, files: new Set([path]), resources, gaps: [], assumptions }
   })
 
 function groupPlainFiles({ plainFiles, resourcesAt }: Project): Task<{ path: string; files: string[] }[]> {

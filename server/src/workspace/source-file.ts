@@ -17,6 +17,10 @@ export interface SourceFile {
   path: string
   /** For a live cluster: the analyzers whose objects could not be read. They give no answers. */
   lacks?: readonly AnalyzerId[] | undefined
+  /** For what kubectl or Helm prints: the deployment that it is, and the namespace of its objects that name none. */
+  outputOf?: { name: string; assumptions: readonly string[]; namespace?: string } | undefined
+  /** All of its objects are built, even those that can matter to no problem or answer. */
+  isWhole?: boolean
   text(): string
   /** The content of an archive. */
   bytes?: Uint8Array | undefined
@@ -28,14 +32,14 @@ export interface SourceFile {
 
 /** A file that is parsed on demand. The ranges of its objects are those in the file. */
 export function fileOfText(
-  source: SourceText & Pick<SourceFile, 'lacks'>,
+  source: SourceText & Pick<SourceFile, 'lacks' | 'outputOf'>,
   settings: DetectionSettings = {},
 ): SourceFile {
-  const { uri, text, bytes, lacks } = source
+  const { uri, text, bytes, lacks, outputOf } = source
   const stream = once(() => parseStream(text))
   const documents = once(() => stream().documents.map(document => ({ uri, document })))
   const objects = once(() => (mayBeManifest(source, settings) ? documents().flatMap(objectsIn) : []))
-  return { uri, path: pathOf(uri), lacks, text: () => text, bytes, stream, documents, objects }
+  return { uri, path: pathOf(uri), lacks, outputOf, text: () => text, bytes, stream, documents, objects }
 }
 
 /**
@@ -55,6 +59,13 @@ export function fileOfStream(
   const text = once(() => stream.documents.map(({ document }) => document.text).join(''))
   return { uri, path: pathOf(uri), text, stream: () => stream, documents, objects }
 }
+
+/** The same file for printing what is built from it. */
+export const wholeFile = (file: SourceFile): SourceFile => ({
+  ...file,
+  isWhole: true,
+  objects: once(() => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))),
+})
 
 const standalones = new WeakMap<YamlDocument, SourceDocument>()
 

@@ -1,5 +1,6 @@
 import { isCollection, isScalar } from 'yaml'
 import type { ServedObject } from '../../api/served-object.ts'
+import { collapsePlaceholders, PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { createDocument, printDocument } from '../../yaml/print.ts'
 
 /** The object as YAML, with a comment at each difference from the file. */
@@ -14,5 +15,6 @@ export function servedYaml({ object, differences }: ServedObject): string {
     const before = node.comment ? `${node.comment}${isCollection(node) && !node.flow ? '\n' : ';'}` : ''
     node.comment = `${before} ${isRemoved ? 'removed: ' : ''}${reason.replaceAll('\n', ' ')}`
   }
-  return printDocument(document, { indentSeq: false })
+  // Only Helm or the cluster knows a random value, a certificate or a hash.
+  return collapsePlaceholders(printDocument(document, { indentSeq: false })).replaceAll(PLACEHOLDER, 'UNKNOWN')
 }

@@ -1,5 +1,5 @@
 import type { CheckContext } from '../../analyzers/context.ts'
-import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
+import { findAnalyzer, mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import type { Finding } from '../../analyzers/finding.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { schemaOf } from '../../analyzers/schemas.ts'
@@ -8,6 +8,7 @@ import type { CheckOptions } from '../../api/problem.ts'
 import type { ServedDifference, ServedObject } from '../../api/served-object.ts'
 import type { Range, SourceText } from '../../api/text.ts'
 import { type Minor, NEWEST } from '../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { schemaAt } from '../../objects/schema-terms.ts'
 import { createBaseline } from '../../workspace/baseline.ts'
@@ -22,8 +23,14 @@ import { syntaxFindings } from '../check/syntax.ts'
 
 /** Why an object has no stored form. */
 interface Rejection {
+  uri: string
   range: Range
   message: string
+}
+
+export interface Served {
+  served: ServedObject[]
+  rejections: Rejection[]
 }
 
 /**
@@ -34,47 +41,70 @@ export const asServed = (text: string, options: CheckOptions = {}): ServedObject
   serveText({ uri: 'file:///manifest.yaml', text }, options).served
 
 /** The same with the reasons for omitted objects. */
-export function serveText(
-  { uri, text }: SourceText,
-  options: CheckOptions = {},
-): { served: ServedObject[]; rejections: Rejection[] } {
+export function serveText({ uri, text }: SourceText, options: CheckOptions = {}): Served {
+  const serve = createServer(options)
+  const results = parseStream(text).documents.flatMap((document): (ServedObject | Rejection)[] =>
+    document.document.problems.length > 0
+      ? unreadable(uri, document)
+      : supportedObjects(uri, document, options).flatMap(serve),
+  )
+  return split(results)
+}
+
+/** All objects that a deployment builds. Those of other kinds are as they are applied. */
+export function serveBuilt(objects: readonly KubernetesObject[], options: CheckOptions): Served {
+  const serve = createServer(options)
+  return split(
+    objects.flatMap(object => {
+      if (object.document.problems.length > 0)
+        return syntaxFindings(object.document).map(({ at, message }) => rejectionOf(object, at, message))
+      const analyzer = findAnalyzer(object, STORED, options)
+      if (analyzer) return serve({ object, analyzer })
+      return { object: toValue(object.root) as ServedObject['object'], differences: [] }
+    }),
+  )
+}
+
+const split = (results: readonly (ServedObject | Rejection)[]): Served => ({
+  served: results.filter(result => 'object' in result),
+  rejections: results.filter(result => 'message' in result),
+})
+
+function createServer(options: CheckOptions): (one: SupportedObject) => (ServedObject | Rejection)[] {
   const { to: version } = versionsOf(options.kubernetesVersion)
   const { featureGates: gates = {}, bucketPermission } = options
   const findOld = createBaseline(options.baseline)
-  const results = parseStream(text).documents.flatMap((document): (ServedObject | Rejection)[] => {
-    if (document.document.problems.length > 0) return unreadable(document)
-    return supportedObjects(uri, document, options).flatMap(one =>
-      serve(one, { version, gates, bucketPermission, old: findOld(one.object, one.analyzer) }),
-    )
-  })
-  return {
-    served: results.filter(result => 'object' in result),
-    rejections: results.filter(result => 'message' in result),
-  }
+  return one => serveObject(one, { version, gates, bucketPermission, old: findOld(one.object, one.analyzer) })
 }
+
+const rejectionOf = (object: KubernetesObject, at: Place, message: string): Rejection => ({
+  uri: object.uri,
+  range: rangeOfPlace(object, at),
+  message,
+})
 
 const STORED = analyzers.filter(analyzer => analyzer.applyDefaults)
 
-const unreadable = (at: StreamDocument): Rejection[] =>
+const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
   mayContainSupportedObject(at.document.text, STORED)
     ? syntaxFindings(at.document).map(({ message, at: { span } }) => ({
+        uri,
         range: rangeOf(at, span ?? { start: 0, end: 0 }),
         message,
       }))
     : []
 
-function serve(one: SupportedObject, context: CheckContext): (ServedObject | Rejection)[] {
+function serveObject(one: SupportedObject, context: CheckContext): (ServedObject | Rejection)[] {
   const { object, analyzer } = one
   if (!analyzer.applyDefaults) return []
-  const reject = (at: Place, message: string): Rejection => ({ range: rangeOfPlace(object, at), message })
-  if (object.document.template) return [reject(atEntry(object.path), TEMPLATE)]
+  if (object.document.template) return [rejectionOf(object, atEntry(object.path), TEMPLATE)]
   const stored = analyzer.applyDefaults(object, context) ?? serveLeniently(one, context)
-  if (Array.isArray(stored)) return stored.map(({ at, message }) => reject(at, message))
+  if (Array.isArray(stored)) return stored.map(({ at, message }) => rejectionOf(object, at, message))
   const { apiVersion, kind: name } = object
   return [{ object: { apiVersion, kind: name, ...stored }, differences: differencesOf(one, stored, context.version) }]
 }
 
-const TEMPLATE = 'This object depends on a template. Render the template first.'
+const TEMPLATE = 'This object depends on a template. For a chart, use --helm. Otherwise, render it first.'
 
 /**
  * Only kubectl rejects an object because of unknown fields. For other clients, the API server drops them. Returns the

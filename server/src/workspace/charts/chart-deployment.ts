@@ -85,7 +85,7 @@ function createInstallable(
   const gaps = valuesFiles.flatMap(file =>
     typeof file === 'string' ? { reason: `the values in ${file}, which is not in these files` } : [],
   )
-  const shortPath = ({ file }: { file: ChartFile }) => file.path.replace(prefixOf(chart.folder), '')
+  const paths = layers.map(({ file }) => file.path)
 
   function* deployOnce(choice: ReleaseChoice): Task<ChartDeployment> {
     const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
@@ -93,7 +93,6 @@ function createInstallable(
     const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
     const built = yield* install(chart, release, path => files.get(path))
     const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
-    const values = ['values.yaml', ...layers.map(shortPath), ...set].join(' + ')
     return {
       ...built,
       source: 'chart',
@@ -102,12 +101,7 @@ function createInstallable(
       release: name,
       namespace,
       gaps: [...gaps, ...built.gaps],
-      assumptions: [
-        `chart ${chart.name} with ${values}`,
-        `release ${name}`,
-        `namespace ${namespace}`,
-        ...built.assumptions,
-      ],
+      assumptions: [...assumptionsOf(chart, paths, set, release), ...built.assumptions],
       *withTemplate(template) {
         const set = yield* switches(template)()
         return set && { set, deployment: yield* deploy({ ...choice, set: [...added, ...set] }) }
@@ -122,6 +116,17 @@ function createInstallable(
     return deployments(JSON.stringify({ kubernetesVersion, release, namespace, set }))()
   }
   return { chart, definition, isNamed, path, deploy }
+}
+
+/** What an answer says about a release with these files of values and arguments of --set. */
+export function assumptionsOf(
+  chart: Chart,
+  files: readonly string[],
+  set: readonly string[],
+  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+): string[] {
+  const values = ['values.yaml', ...files.map(path => path.replace(prefixOf(chart.folder), '')), ...set]
+  return [`chart ${chart.name} with ${values.join(' + ')}`, `release ${name}`, `namespace ${namespace}`]
 }
 
 /** Whether a file is the chart's own, one of a subchart, or has values for it. */

@@ -54,7 +54,7 @@ function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Ch
   if (dependency !== undefined)
     return { reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`, namespace }
   const kinds = template === undefined ? undefined : kindsIn(template)
-  return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds }
+  return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds, template }
 }
 
 /** The kinds that a template can print; undefined if one is computed, or a document may come from elsewhere. */

@@ -17,11 +17,12 @@ export type FileAt = (path: string) => SourceFile | undefined
 const INSTALLED_HOOK = /^(?:pre|post)-(?:install|upgrade|rollback|delete)$/
 
 export function renderedObjects(output: Output, fileAt: FileAt): KubernetesObject[] {
+  const isWhole = fileAt(output.origin.file.path)?.isWhole
   return cutDocuments(output.text).flatMap(({ start, end }) => {
     const text = output.text.slice(start, end)
     const toWritten = (span: Span) =>
       writtenSpanOf(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
-    return mayBeManifest({ uri: '', text }) ? objectsIn(text, toWritten, output.origin, fileAt) : []
+    return isWhole || mayBeManifest({ uri: '', text }) ? objectsIn(text, toWritten, output.origin, fileAt) : []
   })
 }
 

@@ -11,7 +11,7 @@ import { renamed } from './names.ts'
 import { generatedBy, toOutput } from './output.ts'
 import { patched, patchedSilently, readPatches } from './patches.ts'
 import type { Project } from './project.ts'
-import { type Build, objectsFrom, type Resource } from './resource.ts'
+import { type Build, type Gap, objectsFrom, type Resource } from './resource.ts'
 import { configured, replaced, transformed } from './transformers.ts'
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
@@ -52,6 +52,8 @@ function asOptional(resource: Resource, optional: string): Resource {
   return known.last
 }
 
+const missingAt = (path: string): Gap => ({ ...objectsFrom(titleOf(path)), missing: path })
+
 const lacking = (build: Build, source: string): Build => ({ ...build, gaps: [...build.gaps, objectsFrom(source)] })
 
 /** Builds each kustomization only once. */
@@ -68,7 +70,7 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
   function* take(path: string, parents: readonly string[]): Task<Build> {
     const inner = project.kustomizationAt(path)
     if (inner) return yield* build(inner, parents)
-    return { resources: project.resourcesAt(path), gaps: project.has(path) ? [] : [objectsFrom(titleOf(path))] }
+    return { resources: project.resourcesAt(path), gaps: project.has(path) ? [] : [missingAt(path)] }
   }
 
   /** A component gets the resources that were taken in before it. */
@@ -92,7 +94,7 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
     }
     for (const path of by.components) {
       const component = project.kustomizationAt(path)
-      all = component ? yield* addTo(all, component, way) : lacking(all, titleOf(path))
+      all = component ? yield* addTo(all, component, way) : { ...all, gaps: [...all.gaps, missingAt(path)] }
     }
     return yield* change(all, by)
   }

@@ -17,6 +17,8 @@ export interface Project {
   charts: Charts
   /** The files that belong to no kustomization and no chart. */
   plainFiles: readonly string[]
+  /** The files that kubectl or Helm has printed. */
+  outputs: readonly SourceFile[]
   deployers(): readonly GitOpsSource[]
   kustomizationAt(folder: string): Kustomization | undefined
   fileAt(path: string): SourceFile | undefined
@@ -56,7 +58,9 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
   const patches = new Set(kustomizations.flatMap(one => one.patches))
   const commented = new Set(kustomizations.flatMap(one => one.commented))
   const charts = findCharts(files, reuse)
-  const others = all.filter(({ path }) => !taken.has(path) && !isKustomization(path) && !charts.isOfChart(path))
+  const others = all.filter(
+    ({ path, outputOf }) => !outputOf && !taken.has(path) && !isKustomization(path) && !charts.isOfChart(path),
+  )
   const othersIn = once(() => groupBy(others, folderOf))
   const plain = new Set(others.flatMap(one => (byFolder.has(folderOf(one)) || commented.has(one.path) ? [] : one.path)))
   const optionalFor = memoize(({ folder, commented }: Kustomization) => {
@@ -73,6 +77,7 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
           byFolder,
         ),
     plainFiles: [...plain],
+    outputs: all.filter(({ outputOf }) => outputOf),
     deployers: once(() => all.filter(({ path }) => !charts.isOfChart(path)).flatMap(deployersIn)),
     kustomizationAt: folder => byFolder.get(folder),
     fileAt: path => files.get(path),

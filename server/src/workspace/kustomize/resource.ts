@@ -38,6 +38,10 @@ export interface Gap {
   kinds?: readonly string[] | undefined
   /** Its objects are in this namespace, or about the accounts in it. Default: any. */
   namespace?: string | undefined
+  /** The path of a file or folder that is not among the files. */
+  missing?: string
+  /** The text of the template that fails. */
+  template?: string | undefined
 }
 
 export const objectsFrom = (source: string): Gap => ({ reason: `the objects from ${source}` })

@@ -1,0 +1,53 @@
+/** The deployments that another program prints. Each becomes a file, and places in answers are lines of this output. */
+import type { CheckOptions } from '../api/problem.ts'
+import type { Deployment } from '../config/deployments.ts'
+import { renderCluster } from '../node/deployments/cluster.ts'
+import { runHelm, runKustomize } from '../node/deployments/external.ts'
+import { renderedText } from '../node/deployments/rendering.ts'
+import { RenderError } from '../node/deployments/run-tool.ts'
+import type { ChartReader } from '../node/files/chart-files.ts'
+import { uninterrupted } from '../node/files/uninterrupted.ts'
+import { assumptionsOf, choiceOf } from '../workspace/charts/chart-deployment.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
+import { CommandError } from './command.ts'
+import { optionOf } from './deployment.ts'
+import { loadChart } from './deployment-files.ts'
+import type { Terminal } from './terminal.ts'
+import type { TextFile } from './text-file.ts'
+
+type Output = Pick<TextFile, 'uri' | 'text'> & Pick<SourceFile, 'lacks' | 'outputOf'>
+
+export async function readOutput(
+  deployment: Deployment,
+  options: CheckOptions,
+  reader: ChartReader,
+  terminal: Terminal,
+): Promise<TextFile & Output> {
+  try {
+    const output = await uninterrupted(() => run(deployment, options, reader, terminal))
+    return { ...output, path: undefined, byteOrderMark: false, writable: false }
+  } catch (error) {
+    if (error instanceof RenderError) throw new CommandError(`${optionOf(deployment)}: ${error.message}`, error.details)
+    throw error
+  }
+}
+
+async function run(deployment: Deployment, options: CheckOptions, reader: ChartReader, { cwd, fail }: Terminal) {
+  const { name, kustomize, helm, context = '', values = [], set = [] } = deployment
+  const { kubernetesVersion, namespace = 'default' } = choiceOf(options)
+  if (kustomize !== undefined) {
+    const outputOf = { name: name ?? kustomize, assumptions: [] }
+    return { uri: `<kubectl kustomize ${kustomize || '.'}>`, text: await runKustomize(kustomize, cwd), outputOf }
+  }
+  if (helm !== undefined) {
+    const { chart } = loadChart(helm, reader)
+    const release = { name: deployment.release ?? chart.name, namespace, kubernetesVersion, values, set }
+    const outputOf = { name: name ?? helm, namespace, assumptions: assumptionsOf(chart, values, set, release) }
+    return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
+  }
+  const cluster = await renderCluster(context, { cwd, kubernetesVersion })
+  for (const problem of cluster.unread ?? [])
+    fail(`--context ${context}: some objects could not be read, so questions that need them have no answer.`, problem)
+  const uri = `cluster ${context}`
+  return { uri, text: renderedText(cluster), lacks: cluster.lacks, outputOf: { name: name ?? uri, assumptions: [] } }
+}

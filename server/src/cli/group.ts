@@ -1,0 +1,90 @@
+/** How the files that were read become snapshots. */
+import type { DeploymentDefinition } from '../api/deployment.ts'
+import type { CheckOptions } from '../api/problem.ts'
+import type { SourceText } from '../api/text.ts'
+import { runSync } from '../base/task.ts'
+import { limitToNewest } from '../kubernetes/version.ts'
+import type { ConfigFile } from '../node/files/configuration.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { chooseDeployment } from './deployment.ts'
+import type { TextFile } from './text-file.ts'
+
+/** Files with the same configuration, which are checked together. */
+export interface FileGroup {
+  config: ConfigFile | undefined
+  files: readonly TextFile[]
+  /** What charts and kustomizations need in addition. These files are not counted, and never fixed. */
+  around: readonly SourceFile[]
+  /** Those of them that nothing is reported about. */
+  unchecked: ReadonlySet<SourceFile>
+  /** They replace the search. */
+  definitions: readonly DeploymentDefinition[] | undefined
+}
+
+export interface OpenGroup {
+  group: FileGroup
+  options: CheckOptions
+  snapshot: Snapshot
+  /** The name of the only deployment that the command is about. */
+  deployment?: string
+}
+
+/** `texts` are its files after changes. */
+export function openGroup(
+  group: FileGroup,
+  given: CheckOptions,
+  texts: readonly SourceText[] = group.files,
+): OpenGroup {
+  const options = optionsOf(group, given)
+  const files = [...texts.map(text => fileOfText(text, options)), ...group.around]
+  return { group, options, snapshot: createSnapshot(files, { ...options, deployments: group.definitions }) }
+}
+
+/** All files as one cluster, with the configuration of the first one. The options name the deployment of --deployment. */
+export function openTogether(groups: readonly FileGroup[], given: CheckOptions, typed?: string): OpenGroup {
+  const files = groups.flatMap(group => group.files)
+  const around = groups.flatMap(group => group.around)
+  const isSearched = groups.every(({ definitions }) => definitions === undefined)
+  const all = {
+    config: groups[0]?.config,
+    files,
+    around: missingIn(files, around),
+    unchecked: new Set(groups.flatMap(group => [...group.unchecked])),
+    definitions: isSearched ? undefined : groups.flatMap(group => group.definitions ?? foundIn(group, given)),
+  }
+  const [opened] = chooseDeployment([openGroup(all, given)], typed) as [OpenGroup]
+  return { ...opened, options: { ...opened.options, deployment: opened.deployment } }
+}
+
+/** The definitions of one configuration do not replace the search in the files of another. */
+function foundIn(group: FileGroup, given: CheckOptions): DeploymentDefinition[] {
+  const { deployed, charts } = runSync(openGroup(group, given).snapshot.deployments())
+  return [
+    ...deployed.flatMap(({ source, path }) => (source === 'files' || source === 'output' ? [] : { kustomize: path })),
+    ...charts().map(({ definition }) => definition),
+  ]
+}
+
+/** Those that are needed and not among the files, each once. */
+export function missingIn(files: readonly SourceText[], needed: readonly SourceFile[]): SourceFile[] {
+  const known = new Set(files.map(({ uri }) => pathOf(uri)))
+  return needed.filter(({ path }) => !known.has(path) && known.add(path))
+}
+
+/** Command-line options override the configuration; presets and feature gates are merged one by one. */
+export function optionsOf({ config }: Pick<FileGroup, 'config'>, given: CheckOptions): CheckOptions {
+  const { kubernetesVersion, featureGates, namespace, presets = [], rules, bucketPermission } = config?.config ?? {}
+  return {
+    ...given,
+    kubernetesVersion: limitToNewest(given.kubernetesVersion ?? kubernetesVersion),
+    featureGates: { ...featureGates, ...given.featureGates },
+    namespace: given.namespace ?? namespace,
+    presets: [...presets, ...(given.presets ?? [])],
+    ...(rules && { rules }),
+    ...((bucketPermission || given.bucketPermission) && {
+      bucketPermission: { ...bucketPermission, ...given.bucketPermission },
+    }),
+  }
+}
