@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { Readable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
-import { run } from '../../server/src/cli/run.ts'
 import type { Explanation, Holders, Problem, Reach, SourceText } from '../../server/src/index.ts'
 import { allowedPortsInWords } from '../../server/src/output/connections/words.ts'
+import { runIn } from './cli/in-process.ts'
 
 /** A question about a project (cases/projects/README.md). */
 export interface Question {
@@ -49,31 +48,6 @@ export const projects: readonly Project[] = readdirSync(folder)
     files: new URL(`${name}/files/`, folder),
     questions: JSON.parse(readFileSync(new URL(`${name}/questions.json`, folder), 'utf8')).questions,
   }))
-
-/** Runs the command line in this process. */
-export async function runIn(cwd: string, args: string[]) {
-  const result = { stdout: '', stderr: '', hasFailed: false }
-  const err = (line: string, details = '') => {
-    result.stderr += `${line}\n${details}`
-  }
-  const status = await run(args, {
-    cwd,
-    color: false,
-    async out(text) {
-      result.stdout += text
-    },
-    err,
-    fail(line, details) {
-      result.hasFailed = true
-      err(`whichrule: ${line}`, details)
-    },
-    hasFailed: () => result.hasFailed,
-    isClosed: () => false,
-    progress() {},
-    stdin: Readable.from([]),
-  })
-  return { stdout: result.stdout, stderr: result.stderr, status }
-}
 
 type Run = (...options: string[]) => ReturnType<typeof runIn>
 

@@ -64,7 +64,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
   const opened = groups.map(group => openGroup(group, given))
   const deployments = chooseDeployment(opened, values.deployment).flatMap(({ snapshot, options, deployment }) =>
-    runSync(listDeployments(snapshot, options)).filter(({ name }) => name === (deployment ?? name)),
+    runSync(listDeployments(snapshot, { ...options, deployment })).filter(({ name }) => name === (deployment ?? name)),
   )
   if (deployments.length === 0) terminal.err('whichrule: no deployments in these files.')
   const text = deployments.map(one => deploymentText(one, terminal)).join('')

@@ -2,68 +2,73 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
+import { once } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
-import { allDeployments } from '../features/query/deployments.ts'
+import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
 import type { Deployment } from '../workspace/deployment.ts'
-import { type Gap, nameOf } from '../workspace/kustomize/resource.ts'
+import type { Gap } from '../workspace/kustomize/resource.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
 import type { OpenGroup } from './group.ts'
 import type { Terminal } from './terminal.ts'
 
-interface Note {
-  name: string
-  reason: string
-  advice?: string | undefined
-}
+const isAbout = ({ snapshot, deployment }: OpenGroup, { path }: Deployment): boolean =>
+  deployment === undefined || snapshot.nameOf(path) === deployment
 
 /** The deployments that a command is about. Charts are rendered for this. */
-export const deploymentsFor = ({ snapshot, options, deployment }: OpenGroup): Deployment[] =>
-  runSync(allDeployments(snapshot, options)).filter(
-    ({ path }) => deployment === undefined || snapshot.nameOf(path) === deployment,
+export const deploymentsFor = (opened: OpenGroup): Deployment[] =>
+  runSync(allDeployments(opened.snapshot, { ...opened.options, deployment: opened.deployment })).filter(one =>
+    isAbout(opened, one),
   )
 
-/** The first gap of the first deployments. A repository can have a hundred charts. */
+/** A few gaps, first of different deployments, because a repository can have a hundred charts. */
 export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal): void {
-  const all = groups.flatMap(group => deploymentsFor(group).map(one => notesOn(one, group, cwd)))
-  const shown = all.flatMap(notes => notes.slice(0, 1)).slice(0, DISPLAY_LIMITS.names)
-  for (const { name, reason, advice = '' } of shown) err(`whichrule: ${name} is incomplete without ${reason}.${advice}`)
-  const others = all.flat().length - shown.length
-  if (others > 0)
-    err(`whichrule: "whichrule deployments" also lists ${others === 1 ? '1 more gap' : `${others} more gaps`}.`)
+  const all = groups
+    .flatMap(opened =>
+      deploymentsFor(opened).flatMap(deployment =>
+        gapsToReport(deployment, opened).map((gap, rank) => ({ rank, text: describe(gap, deployment, opened, cwd) })),
+      ),
+    )
+    .sort((a, b) => a.rank - b.rank)
+  for (const { text } of all.slice(0, DISPLAY_LIMITS.names)) err(text)
+  if (all.length > DISPLAY_LIMITS.names) err(`whichrule: "whichrule deployments" lists all ${all.length} gaps.`)
 }
 
 /** An answer names its gaps, but not the option that closes one: a base that exists, and is not among the files. */
 export function reportMissingBases(groups: readonly OpenGroup[], { cwd, err }: Terminal): void {
-  const notes = groups.flatMap(group =>
-    runSync(group.snapshot.deployments()).deployed.flatMap(one => notesOn(one, group, cwd)),
+  const [first] = groups.flatMap(opened =>
+    runSync(opened.snapshot.deployments()).deployed.flatMap(deployment =>
+      deployment.gaps.some(gap => isOnDisk(gap, cwd)) && isAbout(opened, deployment)
+        ? gapsToReport(deployment, opened).flatMap(gap =>
+            isOnDisk(gap, cwd) ? describe(gap, deployment, opened, cwd) : [],
+          )
+        : [],
+    ),
   )
-  const first = notes.find(({ advice }) => advice?.endsWith(' instead.'))
-  if (first) err(`whichrule: ${first.name} is incomplete without ${first.reason}.${first.advice}`)
+  if (first !== undefined) err(first)
 }
 
+const isOnDisk = ({ missing }: Gap, cwd: string): boolean => missing !== undefined && existsSync(resolve(cwd, missing))
+
 /** Nothing is reported about the kustomizations and templates that were only read because they are around the files. */
-function notesOn(deployment: Deployment, { snapshot, group }: OpenGroup, cwd: string): Note[] {
-  const { path, source, resources, files } = deployment
-  const unchecked = [...group.unchecked].filter(file => files.has(file.path))
-  const own = source === 'kustomization' ? snapshot.project().kustomizationAt(path)?.object.uri : undefined
-  if ([...group.unchecked].some(({ uri }) => uri === own)) return []
-  const isAround = ({ template }: Gap) =>
-    template !== undefined && unchecked.some(file => file.path.includes('templates/') && file.text() === template)
-  const name = snapshot.nameOf(path)
-  const external = own === undefined ? undefined : ` To let kubectl build it, use --kustomize ${name} --external.`
-  const adviceFor = ({ missing }: Gap): string | undefined => {
-    if (missing === undefined) return external
-    const exists = own !== undefined && existsSync(resolve(cwd, missing))
-    return exists ? ` To include them, use --kustomize ${name} instead.` : undefined
-  }
-  const gaps = deployment.gaps.flatMap(gap =>
-    isAround(gap) ? [] : { name, reason: gap.reason, advice: adviceFor(gap) },
+function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): Gap[] {
+  const { kustomizationAt, fileAt } = snapshot.project()
+  const isAround = (file: SourceFile | undefined) => file !== undefined && group.unchecked.has(file)
+  const own = deployment.source === 'kustomization' ? kustomizationAt(deployment.path) : undefined
+  if (own && isAround(snapshot.files.get(own.object.uri))) return []
+  const templates = once(() => [...deployment.files].filter(path => path.includes('templates/')).map(fileAt))
+  return allGapsOf(deployment, snapshot).filter(
+    ({ template }) => template === undefined || !templates().some(file => isAround(file) && file?.text() === template),
   )
-  const changed = resources.find(
-    ({ object, optional }) =>
-      object.changedBy !== undefined && optional === undefined && snapshot.reader.policyOf(object),
-  )?.object
-  const changes = changed
-    ? [{ name, reason: `some changes to ${changed.kind} ${nameOf(changed).name}`, advice: external }]
-    : []
-  return [...new Map(gaps.map(gap => [gap.reason, gap])).values(), ...changes]
+}
+
+function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: OpenGroup, cwd: string): string {
+  const name = snapshot.nameOf(path)
+  const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
+  if (source === 'chart' && gap.dependency !== undefined) {
+    const neighbors = group.definitions ? '' : `, or use --helm ${name} if it is next to this chart`
+    return `${start} Run "helm dependency build"${neighbors}.`
+  }
+  if (source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
+  if (gap.missing === undefined) return `${start} To let kubectl build it, use --kustomize ${name} --external.`
+  return isOnDisk(gap, cwd) && !group.definitions ? `${start} To include them, use --kustomize ${name} instead.` : start
 }

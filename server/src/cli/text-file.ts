@@ -50,7 +50,7 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   return read
 }
 
-/** A file that only a chart reads is no reason to fail. */
+/** A file that only a chart reads is not a reason to fail. */
 export const reportUnread = (uri: string, error: unknown, { err }: Terminal): void =>
   err(`whichrule: ${uri} was left out of its chart: ${systemReason(error)}.`)
 

@@ -3,27 +3,42 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { choiceOf } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import { titleOf } from '../../workspace/kustomize/kustomization.ts'
+import { type Gap, nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-/** All deployments, those that are deployed first. Charts have their default release. */
+/** All deployments, those that are deployed first. Charts have their default release, and are left out if `options` name another. */
 export function* allDeployments(snapshot: Snapshot, options: ExplainOptions): Task<Deployment[]> {
   const { all, deployed, charts } = yield* snapshot.deployments()
-  const rendered = yield* mapTask(charts(), chart => chart.deploy(choiceOf(options)))
+  const { deployment: name } = options
+  const wanted = charts().filter(({ path }) => typeof name !== 'string' || snapshot.nameOf(path) === name)
+  const rendered = yield* mapTask(wanted, chart => chart.deploy(choiceOf(options)))
   return [...new Set([...deployed, ...all, ...rendered])]
 }
 
+/** Each gap once, and the changes to policies that only kustomize itself can make. */
+export function allGapsOf({ gaps, resources }: Deployment, { reader }: Snapshot): Gap[] {
+  const changes = resources.flatMap(({ object, optional }) =>
+    object.changedBy !== undefined && optional === undefined && reader.policyOf(object)
+      ? { reason: `the changes that ${titleOf(object.changedBy)} makes to ${object.kind} ${nameOf(object).name}` }
+      : [],
+  )
+  return [...new Map([...gaps, ...changes].map(gap => [gap.reason, gap])).values()]
+}
+
 export function* listDeployments(snapshot: Snapshot, options: ExplainOptions): Task<DeploymentSummary[]> {
-  return (yield* allDeployments(snapshot, options)).flatMap(({ source, path, resources, assumptions, gaps }) => {
+  return (yield* allDeployments(snapshot, options)).flatMap(deployment => {
+    const { source, path, resources, assumptions } = deployment
+    const gaps = allGapsOf(deployment, snapshot)
     const objects = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
     if (source === 'files' && objects.length + gaps.length === 0) return []
-    const reasons = [...new Set(gaps.map(({ reason }) => reason))]
     return {
       name: snapshot.nameOf(path),
       source,
       path,
       objects: objects.length,
       assumptions: [...assumptions],
-      gaps: reasons,
+      gaps: gaps.map(({ reason }) => reason),
     }
   })
 }

@@ -18,7 +18,7 @@ export interface ChartReader {
   filesIn(folder: string, boundary?: string): SourceFile[]
   /** The files that Helm reads, also of file:// dependencies and of the charts next to it that can replace a missing one. */
   load(folder: string): { chart: Chart; files: SourceFile[] } | undefined
-  /** One file that is no manifest, such as values. */
+  /** One file that is not a manifest, such as values. */
   fileAt(uri: string): SourceFile
 }
 

@@ -4,6 +4,7 @@ import { type Chart, renderChart } from '../../helm/chart.ts'
 import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import { pathOf } from '../kustomize/kustomization.ts'
 import { type Build, type Gap, toResource } from '../kustomize/resource.ts'
 import { prefixOf } from './find-charts.ts'
 import { type FileAt, renderedObjects } from './rendered-objects.ts'
@@ -20,7 +21,7 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
   const { outputs, gaps, borrowed, silent } = yield* renderChart(chart, release)
   const objects = yield* flatMapTask(outputs, output => renderedObjects(output, fileAt))
   // kubectl cannot read such an object, and what error recovery makes of it is a guess.
-  const broken = objects.flatMap(({ document, rendered, kind }): Gap[] => {
+  const broken = objects.flatMap(({ uri, document, rendered, kind }): Gap[] => {
     const [problem] = document.problems
     const written = problem && rendered?.sourceOf(problem)
     if (!written) return []
@@ -30,6 +31,7 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
       {
         reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
         kinds: [kind ?? ''],
+        template: fileAt(pathOf(uri))?.text(),
       },
     ]
   })
@@ -52,7 +54,11 @@ const placeOf = ({ file, start }: Origin, chart: Chart): string =>
 function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Chart, { namespace }: Release): Gap {
   const place = placeOf(origin, chart)
   if (dependency !== undefined)
-    return { reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`, namespace }
+    return {
+      reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`,
+      namespace,
+      dependency,
+    }
   const kinds = template === undefined ? undefined : kindsIn(template)
   return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds, template }
 }

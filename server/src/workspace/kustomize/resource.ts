@@ -40,6 +40,8 @@ export interface Gap {
   namespace?: string | undefined
   /** The path of a file or folder that is not among the files. */
   missing?: string
+  /** The name of a dependency that a chart lacks. */
+  dependency?: string
   /** The text of the template that fails. */
   template?: string | undefined
 }
