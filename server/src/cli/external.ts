@@ -7,7 +7,7 @@ import { renderedText } from '../node/deployments/rendering.ts'
 import { RenderError } from '../node/deployments/run-tool.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
-import { assumptionsOf, choiceOf } from '../workspace/charts/chart-deployment.ts'
+import { assumptionOf, choiceOf } from '../workspace/charts/chart-deployment.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { CommandError } from './command.ts'
 import { optionOf } from './deployment.ts'
@@ -42,7 +42,7 @@ async function run(deployment: Deployment, options: CheckOptions, reader: ChartR
   if (helm !== undefined) {
     const { chart } = loadChart(helm, reader)
     const release = { name: deployment.release ?? chart.name, namespace, kubernetesVersion, values, set }
-    const outputOf = { name: name ?? helm, namespace, assumptions: assumptionsOf(chart, values, set, release) }
+    const outputOf = { name: name ?? helm, namespace, assumptions: [assumptionOf(chart, values, set, release)] }
     return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
   }
   const cluster = await renderCluster(context, { cwd, kubernetesVersion })

@@ -101,7 +101,7 @@ function createInstallable(
       release: name,
       namespace,
       gaps: [...gaps, ...built.gaps],
-      assumptions: [...assumptionsOf(chart, paths, set, release), ...built.assumptions],
+      assumptions: [assumptionOf(chart, paths, set, release), ...built.assumptions],
       *withTemplate(template) {
         const set = yield* switches(template)()
         return set && { set, deployment: yield* deploy({ ...choice, set: [...added, ...set] }) }
@@ -119,14 +119,14 @@ function createInstallable(
 }
 
 /** What an answer says about a release with these files of values and arguments of --set. */
-export function assumptionsOf(
+export function assumptionOf(
   chart: Chart,
   files: readonly string[],
   set: readonly string[],
   { name, namespace }: Pick<Release, 'name' | 'namespace'>,
-): string[] {
+): string {
   const values = ['values.yaml', ...files.map(path => path.replace(prefixOf(chart.folder), '')), ...set]
-  return [`chart ${chart.name} with ${values.join(' + ')}`, `release ${name}`, `namespace ${namespace}`]
+  return `chart ${chart.name} with ${values.join(' + ')}, release ${name}, namespace ${namespace}`
 }
 
 /** Whether a file is the chart's own, one of a subchart, or has values for it. */
