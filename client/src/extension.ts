@@ -40,7 +40,7 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   if (door.runsPrograms) openAuditLogs(context, server, policies)
   createReaching(context, server)
   sendBaselines(context, server)
-  if (door.runsPrograms) createDeployments(context, server, policies)
+  createDeployments(context, server, policies)
   const templates = offerTemplates(snippetFilesOf(context))
   const activated = () => {
     templates.dispose()

@@ -1,11 +1,18 @@
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
+import {
+  chartFoldersIn,
+  isArchive,
+  isManifestName,
+  isSkippedFolder,
+  mostBytesOf,
+} from '../../server/src/lsp/file-kinds.ts'
 
 /** What the server asks about files that it cannot read itself. Files are named by URI. */
 export interface Files {
-  /** Files that may be manifests. If there are more than the limit, the server tells the user. */
+  /** Files that may be manifests, and then the other files of charts. If there are too many, the server tells the user. */
   list(): Promise<string[]>
-  /** undefined: there is no such file. Rejects if it is too large for a manifest, which the server logs. */
-  read(uri: string): Promise<string | undefined>
+  /** null: there is no such file. Rejects if it is too large, which the server logs. */
+  read(uri: string): Promise<{ text: string } | { base64: string } | null>
 }
 
 /** The editor's file access. */
@@ -18,10 +25,8 @@ export interface FileAccess {
   folders(): string[]
   entries(folder: string): Promise<{ name: string; uri: string; isFolder: boolean }[]>
   bytes(uri: string): Promise<number>
-  read(uri: string): Promise<string>
+  read(uri: string): Promise<Uint8Array>
 }
-
-const MANIFEST = /\.(?:yaml|yml|json)$|^Kustomization$/i
 
 /** `patience`: how long the search can take, in milliseconds. */
 export const openFiles = (access: FileAccess, patience = 3000): Files => ({
@@ -30,31 +35,33 @@ export const openFiles = (access: FileAccess, patience = 3000): Files => ({
       .find('**/{*.yaml,*.yml,*.json,Kustomization}', '**/node_modules/**', INPUT_LIMITS.workspaceFiles + 1)
       .catch(() => [])
     const found = await Promise.race([searching, nothingAfter(patience)])
-    return found.length > 0 ? found : await walk(access)
+    const manifests = found.length > 0 ? found : await walk(access, access.folders(), isManifestName)
+    const { all, chartFileOf } = chartFoldersIn(manifests)
+    const charts = [...all].filter(uri => chartFileOf(uri) === uri).map(uri => uri.slice(0, uri.lastIndexOf('/')))
+    return [...new Set([...manifests, ...(await walk(access, charts, () => true))])]
   },
   async read(uri) {
-    const bytes = await access.bytes(uri).catch(() => undefined)
-    if (bytes === undefined) return undefined
-    if (bytes > INPUT_LIMITS.foundFileBytes)
-      throw new Error(`it is larger than ${INPUT_LIMITS.foundFileBytes / 1_000_000} MB`)
-    return access.read(uri).catch(() => undefined)
+    const size = await access.bytes(uri).catch(() => undefined)
+    if (size === undefined) return null
+    if (size > mostBytesOf(uri)) throw new Error(`it is larger than ${mostBytesOf(uri) / 1_000_000} MB`)
+    const bytes = await access.read(uri).catch(() => undefined)
+    if (!bytes) return null
+    return isArchive(uri)
+      ? { base64: btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join('')) }
+      : { text: new TextDecoder().decode(bytes) }
   },
 })
 
 const nothingAfter = (milliseconds: number): Promise<string[]> =>
   new Promise(resolve => setTimeout(resolve, milliseconds, []))
 
-/**
- * Reads folder by folder, because file systems of extensions usually have no search. Hidden folders contain tools, not
- * manifests.
- */
-async function walk(access: FileAccess): Promise<string[]> {
+/** Reads folder by folder, because file systems of extensions usually have no search. */
+async function walk(access: FileAccess, folders: string[], isWanted: (uri: string) => boolean): Promise<string[]> {
   const found: string[] = []
-  const folders = access.folders()
   for (const folder of folders) {
     for (const { name, uri, isFolder } of await access.entries(folder).catch(() => [])) {
-      if (!isFolder && MANIFEST.test(name)) found.push(uri)
-      if (isFolder && !name.startsWith('.') && name !== 'node_modules') folders.push(uri)
+      if (!isFolder && isWanted(uri)) found.push(uri)
+      if (isFolder && !isSkippedFolder(name)) folders.push(uri)
     }
     if (found.length > INPUT_LIMITS.workspaceFiles) break
   }

@@ -30,8 +30,12 @@ const LEVEL = /\blevel["']?[ \t]*:[ \t]*["']?(?:None|Metadata|Request)/i
 const BEGUN = /(?:^|\n---[^\n]*\n)(?:[ \t]*(?:#[^\n]*)?\n)*apiVersion:[^\r\n]*[\r\n]*$/
 
 /**
- * Whether a file may contain a supported object, or is a configuration file. The check is fast and rather too broad
+ * Whether a file may contain a supported object, or belongs to a chart, or is a configuration file. The check is fast and rather too broad
  * than too narrow, because it only decides whether the server starts.
  */
 export const mayContainSupportedObject = (path: string, text: string): boolean =>
-  path.endsWith('/.whichrule.yaml') || WORDS.some(word => text.includes(word)) || LEVEL.test(text) || BEGUN.test(text)
+  /\/(?:\.whichrule|values|Chart)\.yaml$/.test(path) ||
+  text.includes('.Values.') ||
+  WORDS.some(word => text.includes(word)) ||
+  LEVEL.test(text) ||
+  BEGUN.test(text)

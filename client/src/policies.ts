@@ -1,6 +1,6 @@
 import { commands, type Event, EventEmitter, type ExtensionContext, type TextDocument, window, workspace } from 'vscode'
 import type { DocumentInfo } from '../../server/src/lsp/protocol.ts'
-import { LANGUAGES } from './languages.ts'
+import { isSentToServer } from './languages.ts'
 import { serially } from './serially.ts'
 import type { Server } from './server.ts'
 
@@ -19,7 +19,7 @@ export interface Policies {
 /**
  * After changes to settings and configuration files, asks a moment later, because the server has to be notified first.
  */
-export const SETTLED = 300
+const SETTLED = 300
 
 /** Keeps track of the active file's contents, and sets the context keys for menus and views. */
 export function watchPolicies(context: ExtensionContext, server: Server): Policies {
@@ -28,7 +28,7 @@ export function watchPolicies(context: ExtensionContext, server: Server): Polici
 
   const look = serially(async () => {
     const document = window.activeTextEditor?.document
-    const supported = document !== undefined && LANGUAGES.includes(document.languageId)
+    const supported = document !== undefined && isSentToServer(document)
     const info = supported
       ? await server.ask<DocumentInfo>('whichrule/document', { textDocument: { uri: String(document.uri) } })
       : undefined

@@ -18,7 +18,7 @@ export interface ServerLauncher {
   open(options: LanguageClientOptions): Promise<RunningServer>
   /** Whether the server reads a folder's files itself. If not, it asks the client for them. */
   reads(folder: Uri): boolean
-  /** Whether the server can run kubectl and Helm. */
+  /** Whether the server can run kubectl and read logs. */
   runsPrograms: boolean
 }
 
@@ -38,9 +38,8 @@ export interface Server {
   tell(method: string, params: object): Promise<void>
   /** The server has started or restarted. */
   readonly onDidStart: Event<void>
-  /** Answers can be different, because the server has started, or because of what they are about. */
+  /** Answers can be different, because the server has started, or because of settings, the deployment or files that are not open. */
   readonly onDidChangeAnswers: Event<void>
-  answersChanged(): void
   showOutput(): void
 }
 
@@ -57,6 +56,7 @@ export function openServer(context: ExtensionContext, door: ServerLauncher, opti
     const running = await door.open({ ...options, ...channels, initializationOptions: { files, commands: true } })
     const { client } = running
     answerAboutFiles(client)
+    client.onNotification('whichrule/answersChanged', () => changed.fire())
     client.onDidChangeState(() => {
       if (!client.isRunning()) return
       started.fire()
@@ -96,7 +96,6 @@ export function openServer(context: ExtensionContext, door: ServerLauncher, opti
     },
     onDidStart: started.event,
     onDidChangeAnswers: changed.event,
-    answersChanged: () => changed.fire(),
     showOutput: () => output?.show(),
   }
 }

@@ -6,10 +6,7 @@ import { type FileAccess, openFiles } from './files.ts'
 export function answerAboutFiles(client: BaseLanguageClient): void {
   const files = openFiles(access)
   client.onRequest('whichrule/files', async () => ({ uris: await files.list() }))
-  client.onRequest('whichrule/file', async ({ uri }: { uri: string }) => {
-    const text = await files.read(uri)
-    return text === undefined ? null : { text }
-  })
+  client.onRequest('whichrule/file', ({ uri }: { uri: string }): Promise<unknown> => files.read(uri))
 }
 
 const access: FileAccess = {
@@ -26,5 +23,5 @@ const access: FileAccess = {
     }))
   },
   bytes: async uri => (await workspace.fs.stat(Uri.parse(uri, true))).size,
-  read: async uri => new TextDecoder().decode(await workspace.fs.readFile(Uri.parse(uri, true))),
+  read: async uri => await workspace.fs.readFile(Uri.parse(uri, true)),
 }

@@ -23,6 +23,7 @@ test('After a change of a role, a binding is checked again, but not another role
   const sources: LookupSources = {
     converter,
     workspace: { current: () => ({ snapshot, isRead: true }) },
+    selections: { of: () => undefined },
     baselines: { find: () => undefined },
   }
   const fileContext = () => fileContextOf(sources, uri, options)

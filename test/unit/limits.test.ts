@@ -48,6 +48,18 @@ const openFiles = (length: number): Promise<string> =>
     }).then(client => client.open(AUDIT, `${folder}/policy.yaml`), reject)
   })
 
+/** The first message that the server shows for a chart with a file of this length. */
+const openChartFile = (length: number): Promise<string> =>
+  new Promise((resolve, reject) => {
+    const files = {
+      list: async () => ['file:///a/Chart.yaml', 'file:///a/b.tgz'],
+      read: async (uri: string) => (uri.endsWith('.tgz') ? new Uint8Array(length) : ''),
+    }
+    startClient({ host: { files } }, connection => {
+      connection.onNotification('window/showMessage', ({ message }: ShowMessageParams) => resolve(message))
+    }).catch(reject)
+  })
+
 const REQUEST = 'shop/web -> shop/db 80'
 const DENY =
   'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny, namespace: shop}\nspec: {podSelector: {}}\n'
@@ -87,6 +99,7 @@ const CASES: Record<
   kustomizationDepth: { resultFor: size => outcomeOfNested(size, ['a']), says: /too large/ },
   foundFileBytes: { resultFor: size => checkFile(size, '.'), says: /large\.yaml was skipped: it is larger than 1 MB/ },
   namedFileBytes: { resultFor: size => checkFile(size, 'large.yaml'), says: /large\.yaml.* larger than 256 MB/ },
+  chartFilesLength: { resultFor: openChartFile, says: /more than 200 MB/ },
   workspaceFiles: { resultFor: openFiles, says: /more than 20,000 YAML and JSON files/ },
   objectValues: {
     resultFor: size => messagesOf(`${AUDIT}- {level: None, users: [${'a,'.repeat(size)}]}`, 'yaml/too-large'),

@@ -1,62 +1,93 @@
-import { l10n, type QuickPickItem, QuickPickItemKind, ThemeIcon, window } from 'vscode'
-import type { DeploymentChoice } from '../../../server/src/lsp/protocol.ts'
+import { l10n, type QuickPickItem, QuickPickItemKind, ThemeIcon, Uri, window, workspace } from 'vscode'
+import type { CurrentDeployment, DeploymentChoice, DeploymentOffer } from '../../../server/src/lsp/protocol.ts'
+import { type Choosing, chooseName, chooseValues, save } from './release.ts'
+import { lastStep, titleOf } from './texts.ts'
 
-interface DeploymentItem extends QuickPickItem {
-  choice?: DeploymentChoice | null | 'rendered'
+interface ActionItem extends QuickPickItem {
+  run?(): PromiseLike<unknown>
 }
 
-/** null: the files; "rendered": the text that answers are about now; undefined: nothing was selected. */
-export async function chooseDeployment(
-  choices: Promise<readonly DeploymentChoice[]>,
-  current: DeploymentChoice | undefined,
-): Promise<DeploymentItem['choice']> {
-  const picked = await window.showQuickPick<DeploymentItem>(
-    choices.then(found => itemsOf(found, current)),
-    { title: l10n.t('Select what answers are about'), matchOnDescription: true },
-  )
-  const choice = picked?.choice
-  return choice && choice !== 'rendered' ? withNamespace(choice) : choice
+/** The settings of the current deployment come first, and then the other deployments. */
+export async function chooseDeployment(choosing: Choosing): Promise<void> {
+  const { server, textDocument } = choosing
+  const items = Promise.all([
+    server.ask<CurrentDeployment | null>('whichrule/currentDeployment', { textDocument }),
+    server.ask<DeploymentOffer[]>('whichrule/deployments', { textDocument, clusters: workspace.isTrusted }),
+  ]).then(([current, offers = []]) => (current ? itemsOf(choosing, current, offers) : []))
+  const picked = await window.showQuickPick(items, {
+    title: l10n.t('Select what answers are about'),
+    matchOnDescription: true,
+  })
+  await picked?.run?.()
 }
 
-function itemsOf(choices: readonly DeploymentChoice[], current: DeploymentChoice | undefined): DeploymentItem[] {
-  const now = l10n.t('now')
-  const groups = new Map<string, DeploymentItem[]>()
-  for (const choice of choices) {
-    const { title, description = title === current?.title ? now : undefined } = choice
-    const heading = headingOf(choice)
-    groups.set(heading, [...(groups.get(heading) ?? []), { label: title, description, choice }])
+const HEADINGS: Record<DeploymentOffer['source'], string> = {
+  configuration: '.whichrule.yaml',
+  'entry point': l10n.t('entry points of Flux and Argo CD'),
+  kustomization: l10n.t('kustomizations'),
+  chart: l10n.t('charts'),
+  cluster: l10n.t('clusters'),
+}
+
+const section = (label: string, items: readonly ActionItem[]): ActionItem[] =>
+  items.length > 0 ? [{ label, kind: QuickPickItemKind.Separator }, ...items] : []
+
+const keyOf = ({ name, kustomize, helm, context }: DeploymentChoice = {}) => name ?? kustomize ?? helm ?? context
+
+function itemsOf(choosing: Choosing, current: CurrentDeployment, offers: readonly DeploymentOffer[]): ActionItem[] {
+  const toItem = ({ source, title, description, choice }: DeploymentOffer): ActionItem => {
+    const isNow = current.isSelected && keyOf(choice) === keyOf(current.choice)
+    return {
+      label: title,
+      description: [description ?? [], isNow ? l10n.t('now') : []].flat().join(' · '),
+      async run() {
+        const chosen = isNow && source === 'chart' ? (current.choice ?? choice) : choice
+        await choosing.select(chosen)
+        if (source === 'chart') await chooseValues(choosing, chosen, 'if found')
+      },
+    }
+  }
+  const automatic: ActionItem = {
+    label: l10n.t('Automatic'),
+    description: current.isSelected
+      ? l10n.t('the deployment of the open file')
+      : l10n.t('the deployment of the open file · now {0}', titleOf(current)),
+    iconPath: new ThemeIcon('layers'),
+    run: () => choosing.select(null),
   }
   return [
-    { label: l10n.t('files'), description: current ? undefined : now, choice: null },
-    ...(current
-      ? [
-          {
-            label: l10n.t('Open Rendered Manifests'),
-            iconPath: new ThemeIcon('go-to-file'),
-            choice: 'rendered' as const,
-          },
-        ]
-      : []),
-    ...[...groups].flatMap(([label, items]) => [{ label, kind: QuickPickItemKind.Separator }, ...items]),
+    automatic,
+    ...section(current.names.join(), settingsOf(choosing, current)),
+    ...Object.entries(HEADINGS).flatMap(([source, heading]) =>
+      section(heading, offers.filter(one => one.source === source).map(toItem)),
+    ),
   ]
 }
 
-function headingOf({ description, deployment: { kustomize, helm } }: DeploymentChoice): string {
-  if (description !== undefined) return '.whichrule.yaml'
-  if (kustomize !== undefined) return l10n.t('kustomizations')
-  return helm === undefined ? l10n.t('clusters') : l10n.t('charts')
-}
-
-/** Templates can use the namespace of the release. */
-async function withNamespace(choice: DeploymentChoice): Promise<DeploymentChoice | undefined> {
-  const { deployment } = choice
-  if (deployment.helm === undefined || deployment.namespace !== undefined) return choice
-  const namespace = await window.showInputBox({
-    title: l10n.t('Enter the namespace of the release'),
-    validateInput: text =>
-      /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(text)
-        ? undefined
-        : l10n.t('Enter the name of a namespace, such as shop.'),
+function settingsOf(choosing: Choosing, { choice, configuration, objectsUri }: CurrentDeployment): ActionItem[] {
+  if (!choice) return []
+  const item = (icon: string, label: string, description: string, run: ActionItem['run']): ActionItem => ({
+    ...{ label, description, run },
+    iconPath: new ThemeIcon(icon),
   })
-  return namespace === undefined ? undefined : { ...choice, deployment: { ...deployment, namespace } }
+  // After a change, it is no longer what the configuration has under this name.
+  const { name, ...own } = choice
+  const open = l10n.t('as the question tells')
+  const values = ['values.yaml', ...(own.values ?? []).map(lastStep)].join(' + ')
+  const ofChart = [
+    item('files', l10n.t('Values Files...'), values, () => chooseValues(choosing, own, 'always')),
+    item('tag', l10n.t('Release Name...'), own.release ?? open, () => chooseName(choosing, own, 'release')),
+    item('symbol-namespace', l10n.t('Namespace...'), own.namespace ?? open, () =>
+      chooseName(choosing, own, 'namespace'),
+    ),
+  ]
+  return [
+    ...(own.helm === undefined ? [] : ofChart),
+    ...(objectsUri === undefined
+      ? []
+      : [item('go-to-file', l10n.t('Open Its Objects'), '', () => window.showTextDocument(Uri.parse(objectsUri)))]),
+    ...(name === undefined
+      ? [item('save', l10n.t('Save to .whichrule.yaml...'), '', () => save(choosing, own, Uri.parse(configuration)))]
+      : []),
+  ]
 }

@@ -1,7 +1,7 @@
-import { Disposable, type Event, EventEmitter, type ExtensionContext, l10n, Uri, workspace } from 'vscode'
+import { type Event, EventEmitter, type ExtensionContext, l10n, Uri, workspace } from 'vscode'
 import type { ExplainResult } from '../../../server/src/lsp/protocol.ts'
-import { LANGUAGES } from '../languages.ts'
-import { type Policies, SETTLED } from '../policies.ts'
+import { isSentToServer } from '../languages.ts'
+import type { Policies } from '../policies.ts'
 import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
 import { type Explained, type ExplainedRequest, explained, withUris } from './explained.ts'
@@ -44,7 +44,6 @@ export function createSession(context: ExtensionContext, server: Server, policie
   context.subscriptions.push(
     changed,
     server.onDidChangeAnswers(refresh),
-    watchManifests(() => question && refresh()),
     policies.onDidChange(() => {
       if (!question || !policies.active) return
       const { info } = policies.active
@@ -52,7 +51,7 @@ export function createSession(context: ExtensionContext, server: Server, policie
       version = info.kubernetesVersion
     }),
     workspace.onDidChangeTextDocument(({ document }) => {
-      if (question && LANGUAGES.includes(document.languageId)) refresh()
+      if (question && isSentToServer(document)) refresh()
     }),
     workspace.onDidOpenTextDocument(({ uri }) => {
       if (isAbout(uri)) refresh()
@@ -89,18 +88,6 @@ async function isLoaded(uri: string): Promise<boolean> {
     () => true,
     () => false,
   )
-}
-
-/** Changes of files that are not open are handled a moment later, because the server has to be notified first. */
-function watchManifests(changed: () => void): Disposable {
-  const watcher = workspace.createFileSystemWatcher('**/{*.yaml,*.yml,*.json,Kustomization}')
-  let timer: ReturnType<typeof setTimeout> | undefined
-  const later = () => {
-    clearTimeout(timer)
-    timer = setTimeout(changed, SETTLED)
-  }
-  const listening = [watcher.onDidChange(later), watcher.onDidCreate(later), watcher.onDidDelete(later)]
-  return Disposable.from(watcher, ...listening, { dispose: () => clearTimeout(timer) })
 }
 
 /** Asks the server; undefined if it does not answer. URIs in the answer are written as in VS Code. */

@@ -7,7 +7,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { LANGUAGES } from '../languages.ts'
+import { isSentToServer } from '../languages.ts'
 import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
 import { REVEAL } from './html.ts'
@@ -69,7 +69,7 @@ export function openPanel<Q>({ context, server, viewType, commands = [], html }:
   context.subscriptions.push(
     server.onDidChangeAnswers(refreshSoon),
     workspace.onDidChangeTextDocument(({ document }) => {
-      if (panel && LANGUAGES.includes(document.languageId)) refreshSoon()
+      if (panel && isSentToServer(document)) refreshSoon()
     }),
     { dispose: () => clearTimeout(timer) },
     { dispose: () => panel?.dispose() },

@@ -9,6 +9,7 @@ import { withRequest } from '../explain/history.ts'
 import { HOLDERS_TEXTS } from '../explain/kind-texts.ts'
 import { openPanel } from '../page/panel.ts'
 import type { Policies } from '../policies.ts'
+import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
 import { holderName, holdersPage, permissionsPage } from './page.ts'
 import { readWho } from './who.ts'
@@ -35,8 +36,9 @@ export function openPermissions(context: ExtensionContext, server: Server, polic
   context.subscriptions.push(
     commands.registerCommand('whichrule.showPermissions', async (of?: unknown, user?: unknown) => {
       const uri = addressed(of)
-      const who = typeof user === 'string' ? { user } : await askForWho(context)
-      if (uri !== undefined && who) await panel.show(l10n.t('Permissions of {0}', who.user), { uri, who })
+      if (uri === undefined) return
+      const who = typeof user === 'string' ? { user } : await askForWho(context, server, uri)
+      if (who) await panel.show(l10n.t('Permissions of {0}', who.user), { uri, who })
     }),
     commands.registerCommand('whichrule.showHolders', async (of?: unknown, _about?: unknown, document?: unknown) => {
       const uri = addressed(of)
@@ -73,13 +75,35 @@ async function pageFor(
 /** "get pods in shop · someone": the user of the request is ignored. */
 const withoutUser = (title: string): string => title.split(' · ')[0] ?? title
 
-async function askForWho(context: ExtensionContext): Promise<Who | undefined> {
-  const text = await window.showInputBox({
-    title: l10n.t('Enter a user'),
-    prompt: l10n.t('alice, alice groups dev,ops or a service account such as shop/web'),
-    value: context.workspaceState.get<string>(LAST, ''),
-    validateInput: typed => (readWho(typed) ? undefined : l10n.t('Enter the user first: alice groups dev,ops')),
+/** Offers the users and service accounts of the deployment, and accepts any other. */
+async function askForWho(context: ExtensionContext, server: Server, uri: string): Promise<Who | undefined> {
+  const picker = window.createQuickPick()
+  const last = context.workspaceState.get<string>(LAST)
+  const start = 'get pods --as '
+  const suggest = serially(async () => {
+    const typed = picker.value
+    const params = { textDocument: { uri }, request: start + typed }
+    const lines = (await server.ask<string[]>('whichrule/requestCompletions', params)) ?? []
+    const names = lines.map(line => line.slice(start.length).trim())
+    const labels = new Set([typed.trim() || last, ...names].flatMap(one => (one && readWho(one) ? one : [])))
+    if (typed === picker.value) picker.items = Array.from(labels, label => ({ label, alwaysShow: true }))
   })
+  picker.title = l10n.t('Select or enter a user')
+  picker.placeholder = l10n.t('alice, alice groups dev,ops or a service account such as shop/web')
+  picker.onDidChangeValue(() => {
+    picker.items = []
+    suggest()
+  })
+  suggest()
+  const text = await new Promise<string | undefined>(resolve => {
+    picker.onDidAccept(() => {
+      const chosen = picker.selectedItems[0]?.label ?? picker.value
+      if (readWho(chosen)) resolve(chosen)
+    })
+    picker.onDidHide(() => resolve(undefined))
+    picker.show()
+  })
+  picker.dispose()
   if (text === undefined) return undefined
   await context.workspaceState.update(LAST, text)
   return readWho(text)

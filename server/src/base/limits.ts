@@ -46,6 +46,8 @@ export const INPUT_LIMITS = {
   namedFileBytes: 256_000_000,
   /** The characters of all manifests that are found in folders. Each takes 40 to 80 bytes of memory. */
   manifestsLength: 20_000_000,
+  /** The characters of the files that an editor only keeps for Helm. They are parsed when a chart is rendered. */
+  chartFilesLength: 200_000_000,
   /** The files that an editor finds in its folders. */
   workspaceFiles: 20_000,
   /** The values of an object that rules run on, as `sizeOf` counts them. An audit policy with 2,000 rules has 43,000. */

@@ -22,7 +22,6 @@ import { actionUri, codeActions, resolveAction } from './code-actions.ts'
 import { codeLenses, lensUri, resolveLens } from './code-lens.ts'
 import { completion, completionUri, resolveCompletion } from './completion.ts'
 import { coverageRequest } from './coverage.ts'
-import { aboutDeployment, answerDeployments } from './deployed.ts'
 import { pullDiagnostics } from './diagnostics.ts'
 import { documentInfo } from './document-info.ts'
 import { explainRequest, requestExamples } from './explain.ts'
@@ -52,10 +51,8 @@ import { documentSymbols } from './symbols.ts'
 import { formatOnType } from './type-formatting.ts'
 import { workloads } from './workloads.ts'
 
-/** Every supported request, with its handler. */
-export function answerRequests(requests: Requests, session: Session): void {
-  const { answer, answerText, answerItem } = requests
-  answerDeployments(requests, session)
+/** The requests about a file, with their handlers. */
+export function answerRequests({ answer, answerText, answerItem }: Requests, session: Session): void {
   answer(DocumentDiagnosticRequest.type, pullDiagnostics(session))
   answerText(HoverRequest.type, null, hover)
   answerText(DefinitionRequest.type, [], definition)
@@ -73,15 +70,15 @@ export function answerRequests(requests: Requests, session: Session): void {
   answerText(CodeLensRequest.type, [], codeLenses)
   answerItem(CodeLensResolveRequest.type, lensUri, resolveLens)
   answerText(InlayHintRequest.type, [], inlayHints)
-  answerText(ExplainRequest, null, aboutDeployment(explainRequest))
-  answerText(PermissionsRequest, null, aboutDeployment(permissions))
-  answerText(HoldersRequest, null, aboutDeployment(holders))
-  answerText(ReachRequest, null, aboutDeployment(reachRequest))
-  answerText(WorkloadsRequest, null, aboutDeployment(workloads))
+  answerText(ExplainRequest, null, explainRequest)
+  answerText(PermissionsRequest, null, permissions)
+  answerText(HoldersRequest, null, holders)
+  answerText(ReachRequest, null, reachRequest)
+  answerText(WorkloadsRequest, null, workloads)
   answerText(CoverageRequest, null, coverageRequest)
   answerText(AuditLogRequest, null, auditLogRequest)
   answerText(RequestExamplesRequest, [], requestExamples)
-  answerText(QuestionsRequest, null, aboutDeployment(questions))
-  answerText(RequestCompletionsRequest, [], aboutDeployment(requestCompletions))
+  answerText(QuestionsRequest, null, questions)
+  answerText(RequestCompletionsRequest, [], requestCompletions)
   answerText(DocumentInfoRequest, null, documentInfo)
 }

@@ -1,5 +1,6 @@
 import type { Diagnostic } from 'vscode-languageserver'
 import type { CheckOptions, Problem } from '../api/problem.ts'
+import { once } from '../base/memoize.ts'
 import { runSync, type Task } from '../base/task.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { readConfig } from '../config/read-config.ts'
@@ -8,6 +9,8 @@ import { finishedProblems } from '../features/check/unfinished.ts'
 import { hasExpectations } from '../features/query/comments/read.ts'
 import { ruleIds } from '../rules/index.ts'
 import type { FindOld } from '../workspace/baseline.ts'
+import { isFileOf } from '../workspace/charts/chart-deployment.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { StreamDocument, YamlDocument } from '../yaml/document.ts'
 import { parseDocument } from '../yaml/parse-document.ts'
@@ -17,6 +20,7 @@ import type { Converter } from './convert.ts'
 import { placeOf } from './located-object.ts'
 import { perDocument, type Results } from './per-document.ts'
 import { documentsOfProblems, type Locate } from './place-diagnostic.ts'
+import { type Selections, snapshotWith } from './selection.ts'
 import { optionsFor } from './server-version.ts'
 import { type DiagnosticWriter, moveRange, toDiagnostic } from './to-diagnostic.ts'
 import type { Workspace } from './workspace.ts'
@@ -112,27 +116,34 @@ function* problemsOf(
 
 export interface LookupSources {
   workspace: Pick<Workspace, 'current'>
+  selections: Pick<Selections, 'of'>
   baselines: Pick<Baselines, 'find'>
   converter: Converter
 }
 
 /** A file with its current related files. */
 export function fileContextOf(
-  { workspace, baselines, converter }: LookupSources,
+  { workspace, selections, baselines, converter }: LookupSources,
   uri: string,
   options: CheckOptions,
 ): FileContext {
-  const { snapshot, isRead } = workspace.current(uri)
+  const { snapshot: all, isRead } = workspace.current(uri)
+  const snapshot = snapshotWith(selections.of(uri)?.choice, all, uri)
+  const { layout, charts } = runSync(snapshot.deployments())
+  // A values file looks like a plain one, but has the problems of the objects that print its lines.
+  const isOfChart = once(() => charts().some(chart => isFileOf(chart, pathOf(uri))))
   return {
     options: optionsFor(uri, snapshot, options),
     snapshot,
     isIncomplete: !isRead,
-    layout: runSync(snapshot.deployments()).layout,
+    layout,
     old: baselines.find(uri, options),
     revisionOf(document) {
       const source = snapshot.sourceDocument(uri, document)
       if (!isRead) return UNREAD
-      return source && !hasExpectations(document) ? snapshot.revisionOf(source) : snapshot.revisions.latest
+      return source && !hasExpectations(document) && !isOfChart()
+        ? snapshot.revisionOf(source)
+        : snapshot.revisions.latest
     },
     locate(uri, outer) {
       const at = placeOf({ uri, outer }, snapshot)

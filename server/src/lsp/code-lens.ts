@@ -1,8 +1,10 @@
 import type { CodeLens } from 'vscode-languageserver'
 import type { Range } from '../api/text.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
-import { lensRangesOf, summaryOf } from '../features/editor/code-lens.ts'
+import { lensRangesOf, renderedSummaryAt, summaryOf } from '../features/editor/code-lens.ts'
 import { objectAt } from '../features/editor/object-at.ts'
+import { documentAt } from '../yaml/position.ts'
+import { renderingOf } from './asked.ts'
 import type { Converter } from './convert.ts'
 import { isObject, rangeIn } from './params.ts'
 import { type PerDocument, perSettings } from './per-document.ts'
@@ -28,17 +30,21 @@ export const lensUri = (lens: unknown): string | undefined =>
   isObject(lens) && isObject(lens.data) && typeof lens.data.uri === 'string' ? lens.data.uri : undefined
 
 /** Editors only resolve the lenses in view, so a keystroke costs the same for any number of objects. */
-export function resolveLens(
-  { session, uri, stream, scope, fileContext, features }: OpenText,
-  lens: CodeLens,
-): CodeLens {
+export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
+  const { session, uri, stream, scope, fileContext, features } = text
   const { start } = rangeIn(lens)
+  const position = session.converter.position(stream, start)
   const settings = {
     bucketPermission: features.bucketPermission,
     findKustomizeUse: fileContext.snapshot.findKustomizeUse,
   }
-  const found = objectAt(uri, stream, session.converter.position(stream, start), settings)
-  const title = (found && summaryOf(found, { ...features, operations: scope.settings.operations })) ?? EXPLAIN
+  const found = objectAt(uri, stream, position, settings)
+  const options = { ...features, operations: scope.settings.operations }
+  const deployed = found?.analyzer.partitionKey && !found.object.embedding ? yield* renderingOf(text) : undefined
+  const at = documentAt(stream, position)
+  const summary =
+    deployed && at ? renderedSummaryAt(at, position, { ...options, deployed }) : found && summaryOf(found, options)
+  const title = summary ?? EXPLAIN
   return { ...lens, command: { title, tooltip: EXPLAIN, command: 'whichrule.explain', arguments: [uri, start] } }
 }
 

@@ -1,9 +1,7 @@
 import type { Config } from '../config/config.ts'
-import type { Deployment } from '../config/deployments.ts'
 import type { LogReader } from '../node/audit-log/read-log.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { FileSource } from './file-source.ts'
-import type { DeploymentChoice } from './protocol.ts'
 
 /** What the server needs from its environment. main.ts provides it. */
 export interface Environment {
@@ -13,40 +11,28 @@ export interface Environment {
   files?: FileSource
   /** Configuration files may have changed. */
   forgetConfigurations(): void
-  /** Runs kubectl and Helm; absent in a browser. */
-  deployments?: Deployments
+  /** Runs kubectl; absent in a browser. */
+  clusters?: Clusters
   /** Reads audit logs; absent in a browser. */
   logs?: Pick<LogReader, 'worker' | 'open'>
   /** The URI of the folder that `Problem.docs` is relative to; absent if unknown. */
   docsBase?: string
 }
 
-export interface Deployments {
-  /** The deployments that can be rendered: those in the folders, and the clusters. */
-  list(folders: readonly string[]): Promise<DeploymentChoice[]>
-  /** Rejects with a message for the user. `uri` is that of the text in answers. */
-  render(deployment: Deployment, settings: RenderRequest): Promise<RenderedDeployment>
+export interface Clusters {
+  contexts(): Promise<string[]>
+  /** Rejects with a message for the user. */
+  read(context: string, signal: AbortSignal): Promise<ClusterObjects>
 }
 
-interface RenderRequest {
-  uri: string
-  kubernetesVersion: string
-  signal: AbortSignal
-}
-
-export interface RenderedDeployment {
+export interface ClusterObjects extends Pick<SourceFile, 'lacks'> {
   text: string
-  /** Replaces places in the text by those in the files that it comes from. */
-  toSources<T>(answer: T): T
-  /** The files and folders that it depends on. */
-  sources: string[]
   /** Why some objects are missing. */
   unread: string[]
-  lacks?: SourceFile['lacks']
 }
 
 export interface ConfigurationFile {
-  /** Identifies the configuration. */
+  /** In the encoding of the client. */
   uri: string
   config: Config
   /** Whether it excludes a file from all checks. */

@@ -4,6 +4,7 @@ import type { Request } from '../api/request.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
+import { objectsFrom, policiesAmong } from '../features/editor/deployed-objects.ts'
 import { followUpsOf } from '../features/editor/questions/follow-ups.ts'
 import { requestExamplesTask } from '../features/editor/request-examples.ts'
 import { explainRequest as explainInSnapshot, titleOfAnalyzer } from '../features/query/explain.ts'
@@ -11,10 +12,11 @@ import { overall } from '../features/query/overall.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { requestTitle } from '../request/format-request.ts'
 import { parseRequest } from '../request/parse-request.ts'
-import { requestFilesOf } from '../workspace/request-files.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { deploymentWithNames } from '../workspace/scenarios/open-deployment.ts'
 import { type SupportedObject, supportedObjects } from '../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../yaml/document.ts'
+import { type Asked, askedIn, requestFilesFor } from './asked.ts'
 import { locatedObject } from './located-object.ts'
 import { isCount, isObject, optionalTextIn, textParam } from './params.ts'
 import type { ExplainResult, TitledExplanation } from './protocol.ts'
@@ -22,17 +24,17 @@ import type { OpenText } from './session.ts'
 
 /** Answers whichrule/explain for the files as shown in the editor, saved or not, and the files related to them. */
 export async function explainRequest(text: OpenText, params: unknown): Promise<Task<ExplainResult>> {
-  return explainFrom(await text.session.workspace.whenRead(text.uri), text, params)
+  return explainFrom(await askedIn(text), text, params)
 }
 
 function* explainFrom(
-  snapshot: Snapshot,
-  { session, options, uri, stream }: OpenText,
+  { snapshot, options }: Asked,
+  { session, uri, stream }: OpenText,
   params: unknown,
 ): Task<ExplainResult> {
   const shown = session.documents.get(uri)?.stream() ?? stream
   const text = textParam(params, 'request')
-  const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace)
+  const parsed = parseRequest(text, yield* requestFilesFor({ snapshot, options }), options.namespace)
   if ('problem' in parsed) return parsed
   const settings = {
     ...options,
@@ -71,11 +73,30 @@ function partsOf(found: readonly Explanation[], asked: () => ReadonlySet<string>
 }
 
 /** Example requests for users who want to ask and do not know the form. */
-export function* requestExamples({ uri, stream, features }: OpenText, params: unknown): Task<string[]> {
-  const objects = objectsIn(uri, documentsAsked(stream, params), params)
+export const requestExamples = async (text: OpenText, params: unknown): Promise<Task<string[]>> =>
+  examplesFrom(await askedIn(text), text, params)
+
+/** The objects are those that the deployment makes of the file's, or else others that it has. */
+function* examplesFrom({ snapshot, options }: Asked, { uri, stream }: OpenText, params: unknown): Task<string[]> {
+  const documents = documentsAsked(stream, params)
+  const written = objectsIn(uri, documents, params)
+  const alone = written.filter(({ analyzer }) => !analyzer.partitionKey)
+  if (alone.length > 0 && alone.length === written.length)
+    return yield* requestExamplesTask(alone, { ...options, snapshot })
+  const deployed = yield* deploymentWithNames(snapshot, options)
+  const own = documents.flatMap(({ document }) => objectsFrom(deployed, document))
+  const isBuilt = !snapshot.project().isPlain(pathOf(uri)) || deployed.chosen.some(({ source }) => source !== 'files')
+  const isSameKind = ({ analyzer }: SupportedObject) =>
+    written.length === 0 || written.some(one => one.analyzer === analyzer)
+  const [built = []] = (isBuilt ? [own, deployed.objects()] : [])
+    .map(some =>
+      policiesAmong(deployed, some).filter(one => one.analyzer.partitionKey && isAsked(params)(one) && isSameKind(one)),
+    )
+    .filter(some => some.length > 0)
+  const objects = built.length > 0 ? [...alone, ...built] : written
   // The general examples would not be of the kind that is asked.
   if (objects.length === 0 && optionalTextIn(params, 'kind') !== undefined) return []
-  return yield* requestExamplesTask(objects, features)
+  return yield* requestExamplesTask(objects, { ...options, snapshot, deployed })
 }
 
 /** Each is evaluated alone, whatever other files contain. The ranges count from its document's first line. */

@@ -3,15 +3,21 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import { formatCount } from '../base/wording.ts'
 import { createManifestRoom } from '../workspace/manifest-room.ts'
+import { type SourceFile, savedFile } from '../workspace/source-file.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
+import { type FindConfiguration, readConfigurations } from './client-configurations.ts'
+import { type ChartFolders, chartFoldersIn, isManifestName } from './file-kinds.ts'
 import { FileRequest, FilesRequest } from './protocol.ts'
 
 /** The source of the files related to the open ones: a file system, or a client that has one. */
 export interface FileSource {
-  /** The URIs of the manifests in the folders, which can stop as soon as there are more than `INPUT_LIMITS.workspaceFiles`. */
+  /**
+   * The URIs of the manifests in the folders, and then of the other files in the folders of charts. It can stop as soon as
+   * there are more than `INPUT_LIMITS.workspaceFiles`.
+   */
   list(folders: readonly string[]): Promise<readonly string[]>
-  /** undefined: there is no such file. Rejects if a file cannot be read, or is too large for a manifest. */
-  read(uri: string): Promise<string | undefined>
+  /** Bytes for an archive. undefined: there is no such file. Rejects if a file cannot be read, or is too large. */
+  read(uri: string): Promise<string | Uint8Array | undefined>
 }
 
 /** The files of a client that provides them: in a browser, or if the workspace is not in a local file system. */
@@ -22,46 +28,80 @@ export const clientFiles = (connection: Connection): FileSource => ({
   },
   async read(uri) {
     const found = await connection.sendRequest(FileRequest, { uri })
-    return found?.text
+    return found && 'base64' in found ? Uint8Array.from(atob(found.base64), char => char.charCodeAt(0)) : found?.text
   },
 })
 
+/** The files of the folders at one time, up to a total size. */
+export interface ListedFiles {
+  uris: readonly string[]
+  charts: ChartFolders
+  /** Absent if the server reads configurations from its own file system. */
+  configurationFor?: FindConfiguration | undefined
+  /** `isValues`: a definition of a deployment names it. */
+  read(uri: string, isValues: boolean): Promise<SourceFile | undefined>
+}
+
+export type ListFiles = (folders: readonly string[]) => Promise<ListedFiles>
+
 /**
- * The files of a source that may be manifests, up to a total size. The log names the omitted files. The user gets one
- * message about each limit, without file names, because editors turn some text into links.
+ * The log names the omitted files. The user gets one message about each limit, without file names, because editors turn some
+ * text into links.
  */
-export function manifestFiles(source: FileSource, connection: Connection): FileSource {
-  let hasRoom = createManifestRoom()
+export function limitedFiles(source: FileSource, connection: Connection, isOfClient: boolean): ListFiles {
   const warn = memoize(
     (message: string) =>
       void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message }),
   )
+  const skip = (uri: string, reason: string) => void connection.console.warn(`${uri} was skipped: ${reason}.`)
 
-  const logUnread = (uri: string, reason: string): void => connection.console.warn(`${uri} was skipped: ${reason}.`)
+  return async folders => {
+    const all = await source.list(folders)
+    if (all.length > INPUT_LIMITS.workspaceFiles) warn(TOO_MANY)
+    const uris = all.slice(0, INPUT_LIMITS.workspaceFiles)
+    const charts = chartFoldersIn(uris)
+    const [hasRoom, hasRoomForData] = [createManifestRoom(), createDataRoom()]
 
-  return {
-    async list(folders) {
-      hasRoom = createManifestRoom()
-      const uris = await source.list(folders)
-      if (uris.length > INPUT_LIMITS.workspaceFiles) warn(TOO_MANY)
-      return uris.slice(0, INPUT_LIMITS.workspaceFiles)
-    },
-    async read(uri) {
-      try {
-        const text = await source.read(uri)
-        // Other files count as empty, because answers depend on the resources of a kustomization that are missing.
-        if (hasRoom(uri, text ?? '')) return text === undefined || mayBeManifest({ uri, text }) ? text : ''
-      } catch (error) {
-        logUnread(uri, error instanceof Error ? error.message : String(error))
-        return undefined
-      }
-      warn(TOO_LARGE)
-      logUnread(uri, 'the manifests of the workspace are too large')
-      return undefined
-    },
+    async function read(uri: string, isValues: boolean): Promise<SourceFile | undefined> {
+      const content = await source
+        .read(uri)
+        .catch(error => skip(uri, error instanceof Error ? error.message : `${error}`))
+      if (content === undefined) return undefined
+      const text = typeof content === 'string' ? content : ''
+      const isInChart = charts.chartFileOf(uri) !== undefined
+      const isManifest =
+        isManifestName(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
+      // Any YAML file can have the values of a release. Other files count as empty, and not as missing resources.
+      if (!isManifest && !isInChart && !isValues && !/\.ya?ml$/i.test(uri)) return savedFile(uri, '', 'none')
+      const isForHelm = charts.isForHelm(uri)
+      if (isManifest && !isForHelm ? hasRoom(uri, text) : hasRoomForData(uri, content.length))
+        return savedFile(uri, content, !isManifest ? 'none' : isForHelm ? 'if named' : 'all')
+      warn(isManifest && !isForHelm ? TOO_LARGE : TOO_MUCH_DATA)
+      return skip(uri, `the ${isManifest ? 'manifests' : 'files'} of the workspace are too large`)
+    }
+    return { uris, charts, read, configurationFor: isOfClient ? await readConfigurations(uris, source) : undefined }
   }
 }
 
-const TOO_MANY = `This workspace has more than ${formatCount(INPUT_LIMITS.workspaceFiles)} YAML and JSON files. The others are only read when they are open, so answers can be incomplete.`
+/** Values for tests and schemas of values have the same words as manifests, and can be large. */
+const MAY_HAVE_OBJECT = /\b(?:apiVersion|kind)["']?:/
 
-const TOO_LARGE = `The Kubernetes manifests of this workspace have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB. The others are only read when they are open, so answers can be incomplete. See the log for their names.`
+function createDataRoom(): (uri: string, length: number) => boolean {
+  const lengths = new Map<string, number>()
+  let sum = 0
+  return (uri, length) => {
+    const total = sum - (lengths.get(uri) ?? 0) + length
+    if (total > INPUT_LIMITS.chartFilesLength) return false
+    lengths.set(uri, length)
+    sum = total
+    return true
+  }
+}
+
+const INCOMPLETE = 'The others are only read when they are open, so answers can be incomplete.'
+
+const TOO_MANY = `This workspace has more than ${formatCount(INPUT_LIMITS.workspaceFiles)} YAML and JSON files and files of charts. ${INCOMPLETE}`
+
+const TOO_LARGE = `The Kubernetes manifests of this workspace have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB. ${INCOMPLETE} See the log for their names.`
+
+const TOO_MUCH_DATA = `The charts and other YAML files of this workspace have more than ${INPUT_LIMITS.chartFilesLength / 1_000_000} MB. ${INCOMPLETE} See the log for their names.`

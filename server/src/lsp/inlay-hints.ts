@@ -1,6 +1,7 @@
 import type { InlayHint } from 'vscode-languageserver'
 import type { Task } from '../base/task.ts'
 import { inlayHintsOf } from '../features/editor/inlay-hints.ts'
+import { renderingOf } from './asked.ts'
 import { rangeIn } from './params.ts'
 import type { OpenText } from './session.ts'
 
@@ -9,7 +10,8 @@ export function* inlayHints(text: OpenText, params: unknown): Task<InlayHint[]> 
   const { converter } = session
   const range = converter.range(stream, rangeIn(params))
   if (scope.settings.inlayHints === false) return []
-  const hints = yield* inlayHintsOf(uri, stream, range, features, document.writing)
+  const deployed = yield* renderingOf(text)
+  const hints = yield* inlayHintsOf(uri, stream, range, { ...features, deployed }, document.writing)
   return hints.map(({ position, label, tooltip }) => ({
     position: converter.toClientPosition(stream, position),
     label,

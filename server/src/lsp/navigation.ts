@@ -7,49 +7,66 @@ import {
 } from 'vscode-languageserver'
 import type { ObjectPlace } from '../analyzers/reference.ts'
 import { groupBy } from '../base/group-by.ts'
+import type { Task } from '../base/task.ts'
 import { navigationAt } from '../features/editor/navigation.ts'
 import { prepareRenaming, renameEdits } from '../features/editor/rename.ts'
+import { valuesDefinitions, valuesReferenceAt } from '../features/editor/values-definition.ts'
 import { answeringPlaces } from '../features/query/comments/definition.ts'
-import type { KubernetesObject } from '../objects/object.ts'
+import { type KubernetesObject, sourceOf } from '../objects/object.ts'
 import { rangeOfPlace } from '../objects/ranges.ts'
+import { renderingOf } from './asked.ts'
+import { fileContextOf } from './checker.ts'
 import { documentAtLine } from './convert.ts'
 import { locatedObject } from './located-object.ts'
 import { positionIn, textParam } from './params.ts'
 import { rejection } from './requests.ts'
 import type { OpenText } from './session.ts'
 
-export async function definition(text: OpenText, params: unknown): Promise<Location[]> {
-  const { found, answering, toLocation } = await navigate(text, params)
-  const rules = answering()
-  return (rules.length === 0 && found?.origin ? found.definitions : rules).map(toLocation)
-}
+type Cursor = ReturnType<typeof navigate> extends Task<infer T> ? T : never
 
-export async function references(text: OpenText, params: ReferenceParams): Promise<Location[]> {
-  const { found, toLocation } = await navigate(text, params)
-  if (!found) return []
-  return [...(params.context?.includeDeclaration ? found.definitions : []), ...found.references()].map(toLocation)
-}
+/** A handler that gets what is at the cursor, after all files were read. */
+const atCursor =
+  <P, R>(answer: (cursor: Cursor, params: P) => R) =>
+  async (text: OpenText, params: P): Promise<Task<R>> => {
+    const { session, uri, scope } = text
+    await session.workspace.whenRead(uri)
+    return (function* () {
+      return answer(
+        yield* navigate({ ...text, fileContext: fileContextOf(session, uri, scope.options) }, params),
+        params,
+      )
+    })()
+  }
+
+/** On a line of a template with a reference and a value, the cursor decides. */
+export const definition = atCursor(({ found, answering, values, toLocations }): Location[] => {
+  const objects = found?.origin ? found.definitions : []
+  const { places = [], isAtCursor = false } = values() ?? {}
+  return toLocations([answering(), isAtCursor ? places : [], objects, places].find(some => some.length > 0) ?? [])
+})
+
+export const references = atCursor(({ found, toLocations }, { context }: ReferenceParams): Location[] =>
+  found ? toLocations([...(context?.includeDeclaration ? found.definitions : []), ...found.references()]) : [],
+)
 
 /** null lets the editor highlight equal words, as it does without a server. */
-export async function highlights(text: OpenText, params: unknown): Promise<DocumentHighlight[] | null> {
-  const { found, toLocation } = await navigate(text, params)
+export const highlights = atCursor(({ uri, found, toLocations }): DocumentHighlight[] | null => {
   if (!found?.word) return null
   const isSelector = found.word.at.part === 'entry'
   const places = [
-    ...found.definitions.filter(({ object }) => object.uri === text.uri),
-    ...(isSelector ? [] : found.references(text.uri)),
+    ...found.definitions.filter(({ object }) => object.uri === uri),
+    ...(isSelector ? [] : found.references(uri)),
   ]
-  return places.length === 0 ? null : places.map(place => ({ range: toLocation(place).range }))
-}
+  const ranges = toLocations(places).flatMap(one => (one.uri === uri ? { range: one.range } : []))
+  return ranges.length === 0 ? null : ranges
+})
 
-export async function prepareRename(text: OpenText, params: unknown) {
-  const { found, snapshot, toLocation } = await navigate(text, params)
-  if (!found?.word) return null
-  return { range: toLocation(found.word).range, placeholder: orReject(prepareRenaming(found, snapshot)).name }
-}
+export const prepareRename = atCursor(({ found, snapshot, toLocations }) => {
+  const [word] = toLocations(found?.word ? [found.word] : [])
+  return found && word ? { range: word.range, placeholder: orReject(prepareRenaming(found, snapshot)).name } : null
+})
 
-export async function rename(text: OpenText, params: unknown): Promise<WorkspaceEdit | null> {
-  const { found, snapshot, placed } = await navigate(text, params)
+export const rename = atCursor(({ found, snapshot, placed }, params): WorkspaceEdit | null => {
   if (!found) return null
   const { edits } = orReject(
     renameEdits(orReject(prepareRenaming(found, snapshot)), textParam(params, 'newName'), found, placed),
@@ -59,27 +76,39 @@ export async function rename(text: OpenText, params: unknown): Promise<Workspace
     ([uri, own]) => [uri, own.map(({ range, newText }) => ({ range, newText }))],
   )
   return { changes: Object.fromEntries(byFile) }
-}
+})
 
 function orReject<T extends object>(result: T | { problem: string }): T {
   if ('problem' in result) throw rejection(LSPErrorCodes.RequestFailed, result.problem)
   return result
 }
 
-async function navigate({ session: { workspace, converter }, uri, document, options }: OpenText, params: unknown) {
-  const snapshot = await workspace.whenRead(uri)
-  const { line, character } = converter.position(document.stream(), positionIn(params))
+function* navigate(text: OpenText, params: unknown) {
+  const { session, uri, document, options } = text
+  const { snapshot } = text.fileContext
+  const { line, character } = session.converter.position(document.stream(), positionIn(params))
   const at = documentAtLine(document.stream(), line)
-  const placed = (object: KubernetesObject) => locatedObject(object, snapshot, converter)
+  const position = { line: line - (at?.line ?? 0), character }
+  const deployed = yield* renderingOf(text)
+  const placed = (object: KubernetesObject) => locatedObject(object, snapshot, session.converter)
+  const toLocation = (place: ObjectPlace): Location => {
+    const { object, at } = sourceOf(place.object, place.at)
+    return { uri: object.uri, range: rangeOfPlace(placed(object), at) }
+  }
   return {
+    uri,
     snapshot,
     placed,
-    found: at && navigationAt(snapshot, at.document, { line: line - at.line, character }),
+    found: at && navigationAt(snapshot, at.document, position, deployed),
     answering: () =>
-      at ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, line - at.line, { ...options, snapshot }) : [],
-    toLocation: ({ object, at }: ObjectPlace): Location => ({
-      uri: object.uri,
-      range: rangeOfPlace(placed(object), at),
-    }),
+      at ? answeringPlaces(uri, { ...at, offset: 0, line: 0 }, position.line, { ...options, snapshot }) : [],
+    values() {
+      const reference = deployed && at && valuesReferenceAt(at.document, position)
+      return reference && { ...reference, places: valuesDefinitions(deployed, uri, reference.keys) }
+    },
+    /** A template can print several objects from one line. */
+    toLocations: (places: readonly ObjectPlace[]): Location[] => [
+      ...new Map(places.map(toLocation).map(one => [JSON.stringify(one), one])).values(),
+    ],
   }
 }

@@ -1,54 +1,49 @@
-import { type Dirent, existsSync } from 'node:fs'
+import { type Dirent, existsSync, statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { isManifest, readFile } from '../node/files/read-file.ts'
+import { readFile } from '../node/files/read-file.ts'
+import { encodeName, isArchive, isChartYaml, isManifestName, isSkippedFolder, mostBytesOf } from './file-kinds.ts'
 import type { FileSource } from './file-source.ts'
-
-/** Hidden folders, and those of tools, do not contain the user's manifests. */
-const isSkipped = (name: string): boolean => name.startsWith('.') || name === 'node_modules'
 
 interface Folder {
   path: string
   /** As the client writes it, without a slash at its end. */
   uri: string
+  isInChart?: boolean
 }
-
-/**
- * Encodes names like VS Code, which opens files by exactly these URIs: the only marks that stay are "-", ".", "_" and
- * "~".
- */
-const inUri = (name: string): string =>
-  encodeURIComponent(name).replaceAll(/[!'()*]/g, mark => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`)
 
 /** The files of this machine. Folders with other URI schemes are ignored. */
 export const nodeFiles: FileSource = {
   async list(folders) {
-    const found: string[] = []
+    const manifests: string[] = []
+    const others: string[] = []
     const waiting = folders.flatMap((uri): Folder[] => {
       const path = pathOf(uri)
       return path === undefined ? [] : [{ path, uri: uri.replace(/\/$/, '') }]
     })
-    for (
-      let folder = waiting.shift();
-      folder !== undefined && found.length <= INPUT_LIMITS.workspaceFiles;
-      folder = waiting.shift()
-    ) {
-      for (const entry of await entriesOf(folder.path)) {
-        const uri = `${folder.uri}/${inUri(entry.name)}`
+    for (const folder of waiting) {
+      if (manifests.length > INPUT_LIMITS.workspaceFiles) break
+      const entries = await entriesOf(folder.path)
+      const isInChart = folder.isInChart || entries.some(({ name }) => isChartYaml(`/${name}`))
+      for (const entry of entries) {
+        const uri = `${folder.uri}/${encodeName(entry.name)}`
         if (entry.isDirectory()) {
-          if (!isSkipped(entry.name)) waiting.push({ path: join(folder.path, entry.name), uri })
-        } else if (isManifest(entry.name)) found.push(uri)
+          if (!isSkippedFolder(entry.name)) waiting.push({ path: join(folder.path, entry.name), uri, isInChart })
+        } else if (isManifestName(uri)) manifests.push(uri)
+        else if (isInChart) others.push(uri)
       }
     }
-    return found
+    return [...manifests, ...others]
   },
   async read(uri) {
     const path = pathOf(uri)
-    if (path === undefined) return undefined
-    return existsSync(path) ? decodeText(readFile(path, INPUT_LIMITS.foundFileBytes)).text : undefined
+    // A watcher also reports folders.
+    if (path === undefined || !existsSync(path) || statSync(path).isDirectory()) return undefined
+    const bytes = readFile(path, mostBytesOf(uri))
+    return isArchive(uri) ? bytes : decodeText(bytes).text
   },
 }
 

@@ -1,9 +1,10 @@
 import { existsSync, realpathSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { configurationFinder } from '../node/files/configuration.ts'
 import type { Environment } from './environment.ts'
-import { nodeDeployments } from './node-deployments.ts'
+import { uriNextTo } from './file-kinds.ts'
+import { nodeClusters } from './node-clusters.ts'
 import { nodeFiles } from './node-files.ts'
 
 /**
@@ -16,12 +17,17 @@ export function nodeHost(script: string | undefined, report: (problem: string) =
   const configurationFor: Environment['configurationFor'] = uri => {
     const file = fileOf(uri)
     const found = file && find(file)
-    return found && { uri: found.uri, config: found.config, ignores: () => found.ignores(file) }
+    if (!file || !found) return undefined
+    return {
+      uri: uriNextTo(uri, relative(dirname(file.path), found.uri)),
+      config: found.config,
+      ignores: () => found.ignores(file),
+    }
   }
   return {
     configurationFor,
     files: nodeFiles,
-    deployments: nodeDeployments(configurationFor),
+    clusters: nodeClusters,
     forgetConfigurations() {
       find = configurationFinder(process.cwd(), report)
     },

@@ -11,16 +11,18 @@ import {
   DidSaveTextDocumentNotification,
   InitializedNotification,
   InlayHintRefreshRequest,
+  type Registration,
   RegistrationRequest,
 } from 'vscode-languageserver'
+import { once } from '../base/memoize.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import { publisher } from './diagnostics.ts'
 import { isCount, isObject, type Params, urisIn } from './params.ts'
-import { BaselineNotification } from './protocol.ts'
+import { AnswersChangedNotification, BaselineNotification } from './protocol.ts'
 import { SECTION, type Session } from './session.ts'
 
 /** Handles the client's notifications about its files, its settings and the files related to them. */
-export function handleNotifications(connection: Connection, session: Session): void {
+export function handleNotifications(connection: Connection, session: Session): { lookAgain(): void } {
   const { client, host, documents, scopes, reports, workspace, baselines } = session
   const published = client.pullsDiagnostics ? undefined : publisher(connection, session)
 
@@ -40,7 +42,12 @@ export function handleNotifications(connection: Connection, session: Session): v
     const { uri, version } = textDocument(params)
     const changes: unknown = isObject(params) ? params.contentChanges : undefined
     if (typeof uri !== 'string' || !Array.isArray(changes)) return
-    if (documents.change(uri, numberOf(version), changes)) published?.changed(uri)
+    if (!documents.change(uri, numberOf(version), changes)) return
+    published?.changed(uri)
+    const chart = workspace.charts().chartFileOf(uri)
+    const isNeighbor = (other: { uri: string }) =>
+      other.uri !== uri && workspace.charts().chartFileOf(other.uri) === chart
+    if (chart !== undefined && documents.all().some(isNeighbor)) refreshHints(connection, session)
   })
   connection.onNotification(DidCloseTextDocumentNotification.type, params => {
     const { uri } = textDocument(params)
@@ -57,8 +64,15 @@ export function handleNotifications(connection: Connection, session: Session): v
   const lookAgain = () => {
     for (const { uri } of documents.all()) published?.changed(uri)
     refresh(connection, session)
+    if (session.hasCommands) quietly(connection.sendNotification(AnswersChangedNotification, {}))
   }
   workspace.onRead(lookAgain)
+  // A template can read a file with any name. Without charts, most of these events would be useless.
+  const watchAll = once(() => client.registers.watchedFiles && watchFiles(connection, 'charts', '**/*'))
+  workspace.onListed(({ charts, configurationFor }) => {
+    if (charts.all.size > 0) watchAll()
+    if (configurationFor) scopes.forget()
+  })
   const tellMore = (uri: string) => {
     published?.changed(uri)
     refreshDiagnostics(connection, session)
@@ -108,6 +122,7 @@ export function handleNotifications(connection: Connection, session: Session): v
     documents.finish(uri)
     if (isConfiguration(uri)) configurationChanged()
   })
+  return { lookAgain }
 }
 
 /** Manifests and the configuration. */
@@ -131,28 +146,20 @@ const numberOf = (version: unknown): number => (isCount(version) ? version : 0)
 
 /** Asks a client that provides settings or watches files for notifications of changes. */
 function register(connection: Connection, { client: { registers } }: Session): void {
-  const registrations = [
-    ...(registers.configuration
-      ? [
-          {
-            id: 'configuration',
-            method: DidChangeConfigurationNotification.method,
-            registerOptions: { section: SECTION },
-          },
-        ]
-      : []),
-    ...(registers.watchedFiles
-      ? [
-          {
-            id: 'files',
-            method: DidChangeWatchedFilesNotification.method,
-            registerOptions: { watchers: [{ globPattern: WATCHED_FILES }] },
-          },
-        ]
-      : []),
-  ]
-  if (registrations.length > 0) quietly(connection.sendRequest(RegistrationRequest.type, { registrations }))
+  const { method } = DidChangeConfigurationNotification
+  if (registers.configuration) add(connection, { id: 'configuration', method, registerOptions: { section: SECTION } })
+  if (registers.watchedFiles) watchFiles(connection, 'files', WATCHED_FILES)
 }
+
+const watchFiles = (connection: Connection, id: string, globPattern: string): void =>
+  add(connection, {
+    id,
+    method: DidChangeWatchedFilesNotification.method,
+    registerOptions: { watchers: [{ globPattern }] },
+  })
+
+const add = (connection: Connection, registration: Registration): void =>
+  quietly(connection.sendRequest(RegistrationRequest.type, { registrations: [registration] }))
 
 function refreshDiagnostics(connection: Connection, { client: { pullsDiagnostics, refreshes } }: Session): void {
   if (pullsDiagnostics && refreshes.diagnostics) quietly(connection.sendRequest(DiagnosticRefreshRequest.type))

@@ -8,21 +8,19 @@ import { requestTitle } from '../request/format-request.ts'
 import { ANY_NAMESPACE } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { requestProblem } from '../request/problem.ts'
-import { requestFilesOf } from '../workspace/request-files.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { type Asked, askedIn, requestFilesFor } from './asked.ts'
 import { locatedObject } from './located-object.ts'
 import { isObject, textParam } from './params.ts'
 import type { Limited } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
-export const permissions = async (text: OpenText, params: unknown) =>
-  permissionsFrom(await text.session.workspace.whenRead(text.uri), text, params)
+export const permissions = async (text: OpenText, params: unknown) => permissionsFrom(await askedIn(text), text, params)
 
-function* permissionsFrom(snapshot: Snapshot, text: OpenText, params: unknown): Task<Limited<Permissions>> {
+function* permissionsFrom(asked: Asked, text: OpenText, params: unknown): Task<Limited<Permissions>> {
   const user = textParam(params, 'user')
   const groups = groupsIn(params)
-  const found = yield* listPermissions({ user, ...(groups && { groups }) }, snapshot, settingsFor(text, snapshot))
+  const found = yield* listPermissions({ user, ...(groups && { groups }) }, asked.snapshot, settingsFor(text, asked))
   return { ...found, permissions: found.permissions.slice(0, DISPLAY_LIMITS.entries), ...leftOut(found.permissions) }
 }
 
@@ -32,21 +30,20 @@ const leftOut = ({ length }: readonly unknown[]): { leftOut?: number } =>
 type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | { problem: RequestProblem }
 
 /** Answers whichrule/holders. Of several requests (a kubectl command), the main one is used. */
-export const holders = async (text: OpenText, params: unknown) =>
-  holdersFrom(await text.session.workspace.whenRead(text.uri), text, params)
+export const holders = async (text: OpenText, params: unknown) => holdersFrom(await askedIn(text), text, params)
 
-function* holdersFrom(snapshot: Snapshot, text: OpenText, params: unknown): Task<HoldersAnswer> {
-  const { namespace = ANY_NAMESPACE } = text.options
-  const parsed = parseRequest(textParam(params, 'request'), requestFilesOf(snapshot), namespace)
+function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<HoldersAnswer> {
+  const { namespace = ANY_NAMESPACE } = asked.options
+  const parsed = parseRequest(textParam(params, 'request'), yield* requestFilesFor(asked), namespace)
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
-  const found = yield* listHolders(request, snapshot, settingsFor(text, snapshot))
+  const found = yield* listHolders(request, asked.snapshot, settingsFor(text, asked))
   const shown = { holders: found.holders.slice(0, DISPLAY_LIMITS.entries), ...leftOut(found.holders) }
   return { request, title: requestTitle(request), ...found, ...shown }
 }
 
-const settingsFor = ({ session, options }: OpenText, snapshot: Snapshot) => ({
+const settingsFor = ({ session }: OpenText, { snapshot, options }: Asked) => ({
   ...options,
   locate: (object: KubernetesObject) => locatedObject(object, snapshot, session.converter),
 })

@@ -1,9 +1,9 @@
 import { NotificationType, RequestType } from 'vscode-languageserver'
+import type { DeploymentDefinition, DeploymentSummary } from '../api/deployment.ts'
 import type { Explanation } from '../api/explanation.ts'
 import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
 import type { Position, Range } from '../api/text.ts'
-import type { Deployment } from '../config/deployments.ts'
 import type { Questions } from '../features/editor/questions/at-position.ts'
 import type { FollowUp } from '../features/editor/questions/follow-ups.ts'
 import type { Overall } from '../features/query/overall.ts'
@@ -197,53 +197,77 @@ export const DocumentInfoRequest = new RequestType<{ textDocument: { uri: string
   'whichrule/document',
 )
 
-/** Something that kubectl or Helm can render, so that answers are about it instead of the files. */
-export interface DeploymentChoice {
-  /** "overlays/production", "chart shop with values-test.yaml", "cluster prod-eu", or a name of the configuration */
+type InFile<T = unknown> = { textDocument: { uri: string } } & T
+
+/** A name of the configuration, a definition with URIs in place of paths, or a context of kubectl. */
+export type DeploymentChoice = DeploymentDefinition & { context?: string | undefined }
+
+export interface DeploymentOffer {
+  source: 'configuration' | 'cluster' | Exclude<DeploymentSummary['source'], 'files'>
   title: string
   /** For names of the configuration: what they mean. */
   description?: string
-  /** A chart without a namespace needs one. */
-  deployment: Deployment
-  /** Its settings apply. */
-  uri: string
+  choice: DeploymentChoice
 }
 
-/** The scheme of the URI of rendered text, which the client shows. */
-export const RENDERED_SCHEME = 'whichrule'
-
-export const DeploymentsRequest = new RequestType<Record<string, never>, DeploymentChoice[], void>(
+/** What can be selected for a file. With `clusters`, kubectl runs to list its contexts. */
+export const DeploymentsRequest = new RequestType<InFile<{ clusters?: boolean }>, DeploymentOffer[], void>(
   'whichrule/deployments',
 )
 
-/** The rendered text, and the files and folders whose changes affect it. */
-export interface RenderedResult {
-  uri: string
-  sources: string[]
-  /** Why some objects are missing. */
-  unread: string[]
+/** The URIs of the files that may have values for a chart. */
+export const ValuesFilesRequest = new RequestType<InFile<{ helm: string }>, string[], void>('whichrule/valuesFiles')
+
+/** `unread`: why some objects of a cluster are missing. null: it was canceled. After a problem, nothing has changed. */
+export type SelectResult = { unread: string[] } | { problem: string } | null
+
+/** Answers in the file and its related files are about this deployment from now on. null: the open file selects it again. */
+export const SelectDeploymentRequest = new RequestType<InFile<{ choice: DeploymentChoice | null }>, SelectResult, void>(
+  'whichrule/selectDeployment',
+)
+
+/** What the answers in a file are about. */
+export interface CurrentDeployment {
+  /** Empty for plain files. */
+  names: string[]
+  /** The user has selected it, and not the open file. */
+  isSelected: boolean
+  /** Absent unless there is exactly one deployment. */
+  choice?: DeploymentChoice | undefined
+  assumptions: string[]
+  gaps: string[]
+  /** The URI of the file's .whichrule.yaml, even if it does not exist yet. */
+  configuration: string
+  /** For a cluster: the URI of the text with its objects. */
+  objectsUri?: string
 }
 
-/**
- * Renders a deployment. Answers to whichrule/explain, permissions, holders, reach and workloads are then about it, until the
- * next such request. null: about the files again. If it cannot be rendered, nothing changes.
- */
-export const DeployRequest = new RequestType<
-  { choice: DeploymentChoice | null },
-  RenderedResult | { problem: string } | null,
-  void
->('whichrule/deploy')
-
-/** The text that answers are about. */
-export const RenderedTextRequest = new RequestType<Record<string, never>, { text: string }, void>(
-  'whichrule/renderedText',
+export const CurrentDeploymentRequest = new RequestType<InFile, CurrentDeployment | null, void>(
+  'whichrule/currentDeployment',
 )
+
+/** The text of a configuration after a choice with a name is added to it; null if it has a syntax error. */
+export const SaveDeploymentRequest = new RequestType<
+  InFile<{ choice: DeploymentChoice; text: string }>,
+  { text: string } | null,
+  void
+>('whichrule/saveDeployment')
+
+/** The scheme of the URI of a cluster's objects, which the client shows. */
+export const RENDERED_SCHEME = 'whichrule'
+
+export const RenderedTextRequest = new RequestType<InFile, { text: string }, void>('whichrule/renderedText')
+
+/** Sent to the extension after files that are not open, settings or the selected deployment have changed. */
+export const AnswersChangedNotification = new NotificationType<Record<string, never>>('whichrule/answersChanged')
 
 /** Sent by a server without a file system, to a client whose initializationOptions contain `files: true`. */
 export const FilesRequest = new RequestType<Record<string, never>, { uris: string[] }, void>('whichrule/files')
 
-/** null: there is no such file, or it is too large. */
-export const FileRequest = new RequestType<{ uri: string }, { text: string } | null, void>('whichrule/file')
+/** An archive is sent in base64. null: there is no such file. */
+export const FileRequest = new RequestType<{ uri: string }, { text: string } | { base64: string } | null, void>(
+  'whichrule/file',
+)
 
 /** The previous version of an open file, such as in the last commit; null: it is new, or unknown. */
 export const BaselineNotification = new NotificationType<{ textDocument: { uri: string }; text: string | null }>(

@@ -1,16 +1,38 @@
+import type { Task } from '../base/task.ts'
 import { type Questions, questionsAt } from '../features/editor/questions/at-position.ts'
 import { completeRequest } from '../features/editor/questions/complete-request.ts'
+import { deploymentWithNames, openDeployment } from '../workspace/scenarios/open-deployment.ts'
+import { type Asked, askedIn, askedNow } from './asked.ts'
 import { optionalTextIn, positionIn, textParam } from './params.ts'
 import type { OpenText } from './session.ts'
 
-/** Answers whichrule/questions. It does not wait for other files, so that the input box opens at once. */
-export function questions({ session, uri, stream, options, fileContext }: OpenText, params: unknown): Questions {
+/** Answers whichrule/questions. Only a template waits for other files, so that the input box usually opens at once. */
+export async function questions(text: OpenText, params: unknown): Promise<Task<Questions>> {
+  const { session, uri, stream } = text
+  if (stream.documents.some(({ document }) => document.template)) await session.workspace.whenRead(uri)
+  return questionsIn(askedNow(text, session.workspace.current(uri).snapshot), text, params)
+}
+
+function* questionsIn(
+  { snapshot, options }: Asked,
+  { session, uri, stream }: OpenText,
+  params: unknown,
+): Task<Questions> {
   const position = session.converter.position(stream, positionIn(params))
-  return questionsAt(uri, stream, position, { ...options, findKustomizeUse: fileContext.snapshot.findKustomizeUse })
+  const deployed = yield* openDeployment(snapshot, options)
+  return questionsAt(uri, stream, position, { ...options, deployed, findKustomizeUse: snapshot.findKustomizeUse })
 }
 
 /** Answers whichrule/requestCompletions. */
-export async function requestCompletions({ session, uri, options }: OpenText, params: unknown): Promise<string[]> {
-  const snapshot = await session.workspace.whenRead(uri)
-  return completeRequest(textParam(params, 'request'), snapshot, options, optionalTextIn(params, 'kind'))
+export const requestCompletions = async (text: OpenText, params: unknown): Promise<Task<string[]>> =>
+  completionsIn(await askedIn(text), params)
+
+function* completionsIn({ snapshot, options }: Asked, params: unknown): Task<string[]> {
+  const deployed = yield* deploymentWithNames(snapshot, options)
+  return completeRequest(
+    textParam(params, 'request'),
+    snapshot,
+    { ...options, deployed },
+    optionalTextIn(params, 'kind'),
+  )
 }

@@ -9,7 +9,7 @@ import { listNotesOf, reachTitle } from '../output/connections/picture/notes.ts'
 import { shortListsOf } from '../output/connections/short-lists.ts'
 import { svgOf } from '../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../output/connections/words.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
+import { type Asked, askedIn } from './asked.ts'
 import { locatedObject } from './located-object.ts'
 import { isObject, optionalTextIn } from './params.ts'
 import type { ReachList, ReachPart, ReachResult, ReachRow } from './protocol.ts'
@@ -17,21 +17,17 @@ import type { OpenText } from './session.ts'
 
 /** Answers whichrule/reach for a file and its related files, as shown in the editor. */
 export async function reachRequest(text: OpenText, params: unknown): Promise<Task<ReachResult>> {
-  return reachFrom(await text.session.workspace.whenRead(text.uri), text, params)
+  return reachFrom(await askedIn(text), text, params)
 }
 
-function* reachFrom(snapshot: Snapshot, { session, options }: OpenText, params: unknown): Task<ReachResult> {
-  const { kubernetesVersion, featureGates, namespace } = options
+function* reachFrom({ snapshot, options }: Asked, { session }: OpenText, params: unknown): Task<ReachResult> {
   const [place, workload] = [optionalTextIn(params, 'namespace'), optionalTextIn(params, 'workload')]
-  const found = yield* listConnections(snapshot, {
-    kubernetesVersion,
-    featureGates,
+  const reach = yield* listConnections(snapshot, {
+    ...options,
     workload: workload ?? (place === undefined ? undefined : `${place}/*`),
-    namespace,
     locate: object => locatedObject(object, snapshot, session.converter),
     mostConnections: READABLE,
   })
-  const reach = session.deployed?.toSources(found) ?? found
   const short = yield* shortListsOf(reach, DISPLAY_LIMITS.connectionsPage)
   return {
     title: reachTitle(reach),

@@ -1,6 +1,6 @@
 import type { CheckOptions } from '../api/problem.ts'
-import type { Environment } from './environment.ts'
 import { checkOptions, combineSettings, type EditorSettings, readSettings } from './settings.ts'
+import type { Workspace } from './workspace.ts'
 
 /** The settings for one file: the editor's settings override those of the configuration file above it. */
 export interface FileSettings {
@@ -20,23 +20,24 @@ export interface Scopes {
 }
 
 export interface SettingsSource {
-  host: Environment
+  workspace: Pick<Workspace, 'configurationFor' | 'setVersion'>
   /** initializationOptions: the defaults for settings that the client does not set. */
   initial: unknown
   /** Asks the client for the settings of a file; undefined if the client cannot answer. */
   ask: ((uri: string) => Promise<unknown>) | undefined
 }
 
-export function createScopes({ host, initial, ask }: SettingsSource): Scopes {
+export function createScopes({ workspace, initial, ask }: SettingsSource): Scopes {
   const known = new Map<string, Promise<FileSettings>>()
   const base = readSettings(initial)
   let pushed: EditorSettings = {}
 
   const read = async (uri: string): Promise<FileSettings> => {
     const own = ask ? readSettings(await ask(uri).catch(() => undefined)) : pushed
-    const file = host.configurationFor(uri)
+    const file = workspace.configurationFor(uri)
     const settings = combineSettings(own, base, file?.config)
     const silent = settings.enable === false || file?.ignores(uri) === true
+    workspace.setVersion(uri, settings.kubernetesVersion)
     return { settings, options: checkOptions(settings), silent }
   }
 

@@ -2,6 +2,7 @@ import { type Connection, ErrorCodes, type InitializeParams, type InitializeResu
 import manifest from '../../package.json' with { type: 'json' }
 import { answerRequests } from './answers.ts'
 import { capabilitiesFor } from './capabilities.ts'
+import { answerDeployments } from './deployments.ts'
 import type { Environment } from './environment.ts'
 import { handleNotifications } from './notifications.ts'
 import { createRequests, rejection } from './requests.ts'
@@ -14,8 +15,9 @@ export function serve(connection: Connection, host: Environment): void {
     if (lifecycle.state !== 'new') throw rejection(ErrorCodes.InvalidRequest, 'The server is already initialized.')
     const session = createSession(connection, host, params)
     lifecycle.state = 'running'
-    answerRequests(createRequests(connection, session, lifecycle), session)
-    handleNotifications(connection, session)
+    const requests = createRequests(connection, session, lifecycle)
+    answerRequests(requests, session)
+    answerDeployments(requests, session, handleNotifications(connection, session).lookAgain)
     return {
       capabilities: capabilitiesFor(session.client),
       serverInfo: { name: 'whichrule', version: manifest.version },

@@ -2,18 +2,18 @@ import { ConfigurationRequest, type Connection, type InitializeParams } from 'vs
 import type { CheckOptions } from '../api/problem.ts'
 import { createMemo } from '../base/memoize.ts'
 import type { FeatureOptions } from '../workspace/feature-options.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
 import type { YamlStream } from '../yaml/document.ts'
 import { type Baselines, createBaselines } from './baselines.ts'
 import { type Checker, createChecker, type FileContext } from './checker.ts'
 import { type Client, readClient } from './client.ts'
 import { type Converter, converterFor } from './convert.ts'
 import { createDocuments, type OpenDocument, type OpenDocuments } from './documents.ts'
-import type { Environment, RenderedDeployment } from './environment.ts'
-import { clientFiles, manifestFiles } from './file-source.ts'
+import type { Environment } from './environment.ts'
+import { clientFiles, limitedFiles } from './file-source.ts'
 import { isObject, urisIn } from './params.ts'
 import { createReports, type Reports } from './reports.ts'
 import { createScopes, type FileSettings, type Scopes } from './scopes.ts'
+import { createSelections, type Selections } from './selection.ts'
 import { type Workspace, watchWorkspace } from './workspace.ts'
 
 /** The state of the connection. */
@@ -38,14 +38,7 @@ export interface Session {
   folders: readonly string[]
   workspace: Workspace
   baselines: Baselines
-  /** What answers are about instead of the files, if the user chose it. */
-  deployed?: SelectedDeployment | undefined
-}
-
-/** A deployment as kubectl or Helm rendered it. */
-export interface SelectedDeployment extends RenderedDeployment {
-  snapshot: Snapshot
-  namespace: string | undefined
+  selections: Selections
 }
 
 /** An open file as a request finds it. */
@@ -73,8 +66,10 @@ export function createSession(connection: Connection, host: Environment, params:
       .sendRequest(ConfigurationRequest.type, { items: [{ scopeUri: uri, section: SECTION }] })
       .then(([settings]): unknown => settings)
   const documents = createDocuments(converter)
-  const files = isObject(initial) && initial.files === true ? clientFiles(connection) : host.files
-  const workspace = watchWorkspace({ host, files: files && manifestFiles(files, connection), documents })
+  const isOfClient = isObject(initial) && initial.files === true
+  const files = isOfClient ? clientFiles(connection) : host.files
+  const workspace = watchWorkspace({ host, list: files && limitedFiles(files, connection, isOfClient), documents })
+  const selections = createSelections(host, workspace)
   const baselines = createBaselines()
   return {
     client,
@@ -84,9 +79,10 @@ export function createSession(connection: Connection, host: Environment, params:
     documents,
     workspace,
     baselines,
-    scopes: createScopes({ host, initial, ask: client.answersConfiguration ? ask : undefined }),
+    selections,
+    scopes: createScopes({ workspace, initial, ask: client.answersConfiguration ? ask : undefined }),
     checker,
-    reports: createReports(client, checker, { workspace, baselines, converter }),
+    reports: createReports(client, checker, { workspace, selections, baselines, converter }),
     memo: createMemo(converter),
     folders: foldersIn(params),
   }

@@ -1,22 +1,31 @@
-import {
-  type WorkloadAtPosition,
-  workloadAddress,
-  workloadAtPosition,
-} from '../features/editor/workload-at-position.ts'
+import type { Task } from '../base/task.ts'
+import { objectsAt } from '../features/editor/deployed-objects.ts'
+import { manifestAt, scopesOf, workloadAddress } from '../features/editor/workload-at-position.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
+import { deploymentWithNames } from '../workspace/scenarios/open-deployment.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
+import { documentAt } from '../yaml/position.ts'
+import { type Asked, askedIn } from './asked.ts'
 import { isObject, positionIn } from './params.ts'
 import type { WorkloadsResult } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
 /** Answers whichrule/workloads: the possible scopes, and the workload at the cursor. */
-export async function workloads(text: OpenText, params: unknown): Promise<WorkloadsResult> {
-  const snapshot = await text.session.workspace.whenRead(text.uri)
-  const all = snapshot.written().manifests.appliedTo(text.options.namespace ?? FILES_NAMESPACE).workloads
+export const workloads = async (text: OpenText, params: unknown): Promise<Task<WorkloadsResult>> =>
+  workloadsIn(await askedIn(text), text, params)
+
+function* workloadsIn({ snapshot, options }: Asked, text: OpenText, params: unknown): Task<WorkloadsResult> {
+  const { session, uri, stream } = text
+  const deployed = yield* deploymentWithNames(snapshot, options)
+  const all = deployed.cluster().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE).workloads
   const namespaces = [...new Set(all.map(({ namespace }) => namespace))]
     .filter(one => one !== FILES_NAMESPACE && !hasPlaceholder(one))
     .sort()
-  const { namespace, workload } = here(text, params)
+  const position =
+    isObject(params) && params.position ? session.converter.position(stream, positionIn(params)) : undefined
+  const at = position && documentAt(stream, position)
+  const object = position && at && (objectsAt(deployed, at, position)[0] ?? manifestAt(uri, stream, position))
+  const { namespace, workload } = scopesOf(object, options.namespace)
   const titles = all.map(workloadAddress).sort()
   return {
     namespaces,
@@ -27,8 +36,3 @@ export async function workloads(text: OpenText, params: unknown): Promise<Worklo
     },
   }
 }
-
-const here = ({ session, uri, stream, options }: OpenText, params: unknown): WorkloadAtPosition =>
-  isObject(params) && params.position !== undefined
-    ? workloadAtPosition(uri, stream, session.converter.position(stream, positionIn(params)), options.namespace)
-    : {}

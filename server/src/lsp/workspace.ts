@@ -1,18 +1,16 @@
 import type { Task } from '../base/task.ts'
-import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import { CONFIG_FILE } from '../config/config.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { editedFile, type SourceFile } from '../workspace/source-file.ts'
-import type { YamlStream } from '../yaml/document.ts'
-import { parseStream } from '../yaml/stream.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'
-import type { FileSource } from './file-source.ts'
+import { createGroup, type FileGroup } from './file-groups.ts'
+import { chartFoldersIn, isChartYaml, isManifestName } from './file-kinds.ts'
+import type { ListedFiles, ListFiles } from './file-source.ts'
 import { RENDERED_SCHEME } from './protocol.ts'
 import { nextTurn, runCancellable } from './turn.ts'
 
-/**
- * The contents of the files related to the open ones. Files are related if they share a configuration file, or without
- * one, a folder of the workspace. For open files, the editor's content is used.
- */
+/** The contents of the files related to the open ones. For open files, the editor's content is used. */
 export interface Workspace {
   /** The current related files; incomplete while files are still being read. */
   current(uri: string): { snapshot: Snapshot; isRead: boolean }
@@ -24,6 +22,15 @@ export interface Workspace {
   changed(uris: readonly string[]): Promise<void>
   /** Calls back after files were read, because earlier results may be wrong. */
   onRead(listener: () => void): void
+  /** Calls back when the charts and the configurations of the folders are known. */
+  onListed(listener: (files: ListedFiles) => void): void
+  configurationFor: Environment['configurationFor']
+  /** The URI that the configuration of a file has, or would have. It is the same for related files. */
+  groupOf(uri: string): string
+  /** Reads values for the charts that are related to a file, even from outside the workspace. */
+  addValues(uri: string, values: readonly string[]): Promise<void>
+  setVersion(uri: string, kubernetesVersion: string | undefined): void
+  charts(): ListedFiles['charts']
   folders(): readonly string[]
   /** Everything has to be read again, because of other folders or configurations. */
   restart(folders?: readonly string[]): void
@@ -31,49 +38,55 @@ export interface Workspace {
 
 export interface WorkspaceSource {
   host: Environment
-  files: FileSource | undefined
+  list: ListFiles | undefined
   documents: OpenDocuments
 }
 
 /** Reading this long without checking for messages is not noticeable. */
 const BREATH_MS = 10
 
-export function watchWorkspace({ host, files, documents }: WorkspaceSource): Workspace {
+export function watchWorkspace({ host, list, documents }: WorkspaceSource): Workspace {
   const listeners: (() => void)[] = []
   const tell = () => listeners.map(listener => listener())
+  let onListed = (_: ListedFiles) => {}
+  const versions = new Map<string, string | undefined>()
   let world = emptyState([])
 
+  const configurationFor = (uri: string) => host.configurationFor(uri) ?? world.files.configurationFor?.(uri)
+
   const groupNameOf = (uri: string): string => {
-    // What is deployed is another state of the same objects.
+    // What a cluster has is another state of the same objects.
     if (uri.startsWith(`${RENDERED_SCHEME}:`)) return uri
-    const configuration = host.configurationFor(uri)
-    return configuration?.uri ?? folderOf(uri, world.folders) ?? world.folders[0] ?? ''
+    const folder = folderOf(uri, world.folders) ?? world.folders[0] ?? ''
+    return configurationFor(uri)?.uri ?? `${folder.replace(/\/$/, '')}/${CONFIG_FILE}`
   }
 
-  const isIgnored = (uri: string): boolean => host.configurationFor(uri)?.ignores(uri) === true
+  const isIgnored = (uri: string): boolean => configurationFor(uri)?.ignores(uri) === true
+
+  /** A chart needs all of its files, also those that are not checked. */
+  function isWanted(uri: string): boolean {
+    const chart = world.files.charts.chartFileOf(uri)
+    return (chart !== undefined && !isIgnored(chart)) || !isIgnored(uri)
+  }
 
   function groupOf(uri: string): FileGroup {
     const name = groupNameOf(uri)
-    const group = world.groups.get(name) ?? { snapshot: createSnapshot([]), changed: new Map() }
+    const group = world.groups.get(name) ?? createGroup(name, configurationFor(uri))
     world.groups.set(name, group)
     return group
   }
 
-  function fileAt(uri: string): SourceFile | undefined {
-    const { snapshot, changed } = groupOf(uri)
-    return (changed.has(uri) ? changed : snapshot.files).get(uri)
+  const groupsNaming = (uri: string): FileGroup[] => [...world.groups.values()].filter(({ values }) => values.has(uri))
+
+  const fileAt = (uri: string) => (groupsNaming(uri)[0] ?? groupOf(uri)).fileAt(uri)
+
+  function put(uri: string, file: SourceFile | undefined): void {
+    const kept = file && isIgnored(uri) ? { ...file, objects: () => [] } : file
+    groupOf(uri).put(uri, isWanted(uri) ? kept : undefined)
+    for (const group of groupsNaming(uri)) group.put(uri, kept)
   }
 
-  function put(uri: string, stream: YamlStream | undefined): void {
-    if (stream !== fileAt(uri)?.stream()) groupOf(uri).changed.set(uri, stream && editedFile(uri, stream))
-  }
-
-  function snapshotOf(uri: string): Snapshot {
-    const group = groupOf(uri)
-    if (group.changed.size > 0) group.snapshot = group.snapshot.withFiles(group.changed)
-    group.changed.clear()
-    return group.snapshot
-  }
+  const snapshotOf = (uri: string): Snapshot => groupOf(uri).snapshot(versions.get(groupNameOf(uri)))
 
   /** Includes the edits since the last call. */
   function sync(): void {
@@ -81,7 +94,7 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
       const { uri, revision } = document
       if (world.revisions.get(uri) === revision) continue
       world.revisions.set(uri, revision)
-      put(uri, isIgnored(uri) ? undefined : document.stream(fileAt(uri)?.stream()))
+      put(uri, editedFile(uri, document.stream(fileAt(uri)?.stream())))
     }
     for (const uri of world.revisions.keys()) {
       if (documents.get(uri)) continue
@@ -105,36 +118,64 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
     return (await runCancellable(build(uri), isStale)) ?? false
   }
 
-  async function readFile(uri: string, at: WorkspaceState): Promise<void> {
-    const text = isIgnored(uri) ? undefined : await files?.read(uri)
-    if (at !== world || documents.get(uri)) return
-    put(uri, text === undefined ? undefined : parseStream(text))
+  /** Returns whether the file has changed. */
+  async function readFile(uri: string, at: WorkspaceState): Promise<boolean> {
+    const isValues = groupsNaming(uri).length > 0
+    const file = isValues || isWanted(uri) ? await at.files.read(uri, isValues) : undefined
+    if (at !== world) return false
+    // Whether an open file is needed can depend on what is known now.
+    if (documents.get(uri) && !fileAt(uri)) at.revisions.delete(uri)
+    if (documents.get(uri)) return false
+    const before = fileAt(uri)
+    const isChanged = before?.text() !== file?.text() || before?.bytes !== file?.bytes
+    put(uri, isChanged ? file : before)
     // Reading the objects of all files at once would block the first request.
-    fileAt(uri)?.objects()
+    if (!file?.isForHelm) fileAt(uri)?.objects()
+    return isChanged
   }
 
   async function readAgain(uris: readonly string[]): Promise<void> {
     const at = world
+    await at.listing
     let isChanged = false
     for (const uri of uris) {
-      const before = textOf(fileAt(uri))
-      await readFile(uri, at)
-      isChanged ||= textOf(fileAt(uri)) !== before
+      const { charts } = at.files
+      if (!isManifestName(uri) && !charts.chartFileOf(uri) && !fileAt(uri) && groupsNaming(uri).length === 0) continue
+      isChanged = (await readFile(uri, at)) || isChanged
+      // The other files of a new chart were never listed.
+      const isNewChart = isChartYaml(uri) && !charts.all.has(uri) && (await at.files.read(uri, false)) !== undefined
+      if (at === world && isNewChart && !at.relisted.has(uri)) return restart(at.folders, at.relisted.add(uri))
     }
     if (at === world && at.isRead && isChanged) tell()
   }
 
   async function readAll(at: WorkspaceState): Promise<void> {
     let begun = performance.now()
-    for (const uri of (await files?.list(at.folders)) ?? []) {
-      if (at !== world) return
-      await readFile(uri, at)
-      if (performance.now() - begun < BREATH_MS) continue
-      await nextTurn()
-      begun = performance.now()
+    await at.listing
+    const named = () => [...at.groups.values()].flatMap(({ values }) => [...values])
+    for (const uris of [() => at.files.uris, named]) {
+      for (const uri of uris()) {
+        if (at !== world) return
+        await readFile(uri, at)
+        if (performance.now() - begun < BREATH_MS) continue
+        await nextTurn()
+        begun = performance.now()
+      }
     }
     at.isRead = true
     if (at === world && at.wasAsked) tell()
+  }
+
+  function restart(folders = world.folders, relisted?: Set<string>): void {
+    const at = { ...emptyState(folders), ...(relisted && { relisted, wasAsked: true }) }
+    world = at
+    at.listing = (async () => {
+      at.files = (await list?.(folders)) ?? at.files
+      // The open files can belong to other groups now.
+      if (at.files.configurationFor) Object.assign(at, { groups: new Map(), revisions: new Map() })
+      if (at === world) onListed(at.files)
+    })()
+    at.reading = readAll(at)
   }
 
   return {
@@ -153,45 +194,49 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
     },
     whenBuilt,
     changed: readAgain,
-    folders: () => world.folders,
     onRead: listener => void listeners.push(listener),
-    restart(folders = world.folders) {
-      world = emptyState(folders)
-      world.reading = readAll(world)
+    onListed(listener) {
+      onListed = listener
     },
+    configurationFor,
+    groupOf: groupNameOf,
+    async addValues(uri, values) {
+      const added = values.filter(one => !groupOf(uri).values.has(one))
+      for (const one of added) groupOf(uri).values.add(one)
+      if (added.length > 0) await readAgain(added)
+    },
+    setVersion: (uri, version) => void versions.set(groupNameOf(uri), version),
+    charts: () => world.files.charts,
+    folders: () => world.folders,
+    restart: folders => restart(folders),
   }
 }
-
-/** Related files. Their changes are collected until someone asks, because each snapshot has its own list of files. */
-interface FileGroup {
-  snapshot: Snapshot
-  changed: Map<string, SourceFile | undefined>
-}
-
-const textOf = (file: SourceFile | undefined): string | undefined =>
-  file
-    ?.stream()
-    .documents.map(({ document }) => document.text)
-    .join('')
 
 /** All cached data, which is discarded as a whole. */
 interface WorkspaceState {
   folders: readonly string[]
+  files: ListedFiles
   groups: Map<string, FileGroup>
   /** The open files, as they are in the groups. */
   revisions: Map<string, number>
+  /** Each Chart.yaml that has led to a new list. One in a hidden folder is never in the list. */
+  relisted: Set<string>
   isRead: boolean
   /** A request had to be answered before all files were read. */
   wasAsked: boolean
+  listing: Promise<void>
   reading: Promise<void>
 }
 
 const emptyState = (folders: readonly string[]): WorkspaceState => ({
   folders,
+  files: { uris: [], charts: chartFoldersIn([]), read: async () => undefined },
   groups: new Map(),
   revisions: new Map(),
+  relisted: new Set(),
   isRead: false,
   wasAsked: false,
+  listing: Promise.resolve(),
   reading: Promise.resolve(),
 })
 

@@ -3,6 +3,7 @@ import type { CheckContext } from '../analyzers/context.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { versionsOf } from './options.ts'
+import type { OpenDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** The options of editor features. For a version range they use its newest version, as explain does. */
@@ -10,16 +11,18 @@ export interface FeatureOptions
   extends Pick<CheckOptions, 'kubernetesVersion' | 'featureGates' | 'bucketPermission' | 'namespace'> {
   /** All files; absent if they are not known. */
   snapshot?: Snapshot | undefined
+  /** The objects to use in place of those that are written in the files. */
+  deployed?: OpenDeployment | undefined
 }
 
 /** The context that a kind gets. Other objects are read when it asks for them. */
 export const contextOf = (
-  { kubernetesVersion, featureGates, bucketPermission, snapshot }: FeatureOptions,
+  { kubernetesVersion, featureGates, bucketPermission, snapshot, deployed }: FeatureOptions,
   analyzer?: Analyzer,
   object?: KubernetesObject,
 ): CheckContext => ({
   version: versionsOf(kubernetesVersion, object).to,
   gates: featureGates ?? {},
   bucketPermission,
-  ...(snapshot && analyzer && { deployed: () => snapshot.written().deployed(analyzer) }),
+  ...(snapshot && analyzer && { deployed: () => (deployed?.cluster ?? snapshot.written)().deployed(analyzer) }),
 })

@@ -10,11 +10,19 @@ import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
+import type { OpenDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 
 /** What a request can refer to. The files are only read if it names one of them, a user, or a resource that is not built in. */
 export const requestFilesOf = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
+
+/** The same with the custom resources of a deployment, whose files may be templates. */
+export function requestFilesIn(snapshot: Snapshot, { objects, cluster }: OpenDeployment): RequestFiles {
+  const files = requestFilesOf(snapshot)
+  const resource = resourceFinder(objects, () => cluster().manifests.definitions)
+  return { ...files, resource: (word, group) => resource(word, group) ?? files.resource(word, group) }
+}
 
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot

@@ -20,8 +20,8 @@ export interface Snapshot {
   files: ReadonlyMap<string, SourceFile>
   /** The snapshot with other files; undefined removes one. It shares everything that they do not affect. */
   withFiles(changed: Iterable<readonly [uri: string, file: SourceFile | undefined]>): Snapshot
-  /** The same files with these deployments in place of the search. It shares what it builds with later snapshots. */
-  withDefinitions(definitions: readonly DeploymentDefinition[]): Snapshot
+  /** The same files with these deployments in place of the search, or with the search. It shares what it builds with later snapshots. */
+  withDefinitions(definitions: readonly DeploymentDefinition[] | undefined): Snapshot
   settings: SnapshotSettings
   /** What is applied. Problems and answers are about these. */
   deployments(): Task<Deployments>
@@ -45,7 +45,10 @@ export interface Snapshot {
   memo<T>(work: (snapshot: Snapshot) => T): T
 }
 
-export interface SnapshotSettings extends DetectionSettings, DeploymentSettings {}
+export interface SnapshotSettings extends DetectionSettings, DeploymentSettings {
+  /** The path of the folder that names are relative to. Default: the one that all files share. */
+  root?: string
+}
 
 /** What all snapshots share that follow from one another. */
 interface Lineage {
@@ -80,7 +83,7 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
   const defined = memoizeLast(json =>
     snapshotOf(files, revisions, {
       ...lineage,
-      settings: { ...settings, deployments: JSON.parse(json) },
+      settings: { ...settings, deployments: JSON.parse(json) ?? undefined },
       reuse: lineage.reuseFor(json),
     }),
   )
@@ -89,13 +92,20 @@ function snapshotOf(files: ReadonlyMap<string, SourceFile>, revisions: Revisions
     reuse('uses', [revisions.structure], () => findKustomizeUses(project(), runSync(deployments()))),
   )
   const writtenObjects = once(() =>
-    [...files.values()].flatMap(file => withKustomizeUse(file, uses()(file.uri), reuse)),
+    [...files.values()]
+      .filter(({ isForHelm, path }) => !isForHelm || project().isTaken(path))
+      .flatMap(file => withKustomizeUse(file, uses()(file.uri), reuse)),
   )
-  const namer = once(() => createNamer(Array.from(files.values(), ({ path }) => path)))
+  const namer = once(() =>
+    createNamer(settings.root ? [`${settings.root}/`] : Array.from(files.values(), ({ path }) => path)),
+  )
   const snapshot: Snapshot = {
     files,
     withFiles: changed => withFiles(snapshot, changed, lineage),
-    withDefinitions: definitions => defined(JSON.stringify(definitions)),
+    withDefinitions(definitions) {
+      const json = JSON.stringify(definitions ?? null)
+      return json === JSON.stringify(settings.deployments ?? null) ? snapshot : defined(json)
+    },
     settings,
     deployments,
     written: once(() => reader.read(writtenObjects(), 'written', reuse)),

@@ -17,6 +17,8 @@ export interface SourceFile {
   path: string
   /** For a live cluster: the analyzers whose objects could not be read. They give no answers. */
   lacks?: readonly AnalyzerId[] | undefined
+  /** An editor has not opened this file of a chart, so its objects are only read if a kustomization takes it in. */
+  isForHelm?: boolean
   text(): string
   /** The content of an archive. */
   bytes?: Uint8Array | undefined
@@ -43,6 +45,22 @@ export function fileOfText(
  * of their document, and `stream` has the current places. An edit then only costs the documents that it touches.
  */
 export const editedFile = (uri: string, stream: YamlStream): SourceFile => fileOfStream(uri, stream, standalone)
+
+/** The same for a file that can be opened later, and is parsed on demand. `objects` tells when its objects count. */
+export function savedFile(uri: string, content: string | Uint8Array, objects: 'all' | 'if named' | 'none'): SourceFile {
+  const [text, bytes] = typeof content === 'string' ? [content, undefined] : ['', content]
+  const parsed = once(() => editedFile(uri, parseStream(text)))
+  return {
+    uri,
+    path: pathOf(uri),
+    isForHelm: objects === 'if named',
+    text: () => text,
+    bytes,
+    stream: () => parsed().stream(),
+    documents: () => parsed().documents(),
+    objects: () => (objects === 'none' ? [] : parsed().objects()),
+  }
+}
 
 /** A file that is already parsed. */
 export function fileOfStream(

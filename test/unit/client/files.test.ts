@@ -20,7 +20,7 @@ function access(files: { [path: string]: string }, found: readonly string[] = []
       return names.map(name => ({ name, uri: `${folder}/${name}`, isFolder: !below.includes(name) }))
     },
     bytes: async uri => textOf(uri).length,
-    read: async uri => textOf(uri),
+    read: async uri => new TextEncoder().encode(textOf(uri)),
   }
 }
 
@@ -76,5 +76,15 @@ const texts: [what: string, uri: string, text: string | undefined][] = [
 ]
 for (const [what, uri, text] of texts) {
   test(`${what} is read as ${text === undefined ? 'nothing' : 'its text'}`, async () =>
-    assert.equal(await openFiles(access(manifests)).read(uri), text))
+    assert.deepEqual(await openFiles(access(manifests)).read(uri), text === undefined ? null : { text }))
 }
+
+test('all files of a chart are listed, and an archive is read as bytes', async () => {
+  const chart = { 'shop/Chart.yaml': '', 'shop/.helmignore': '', 'shop/charts/db.tgz': 'abc' }
+  const files = openFiles(access({ ...manifests, ...chart }, ['a:/shop/Chart.yaml']))
+  assert.deepEqual(
+    await files.list(),
+    Object.keys(chart).map(path => `a:/${path}`),
+  )
+  assert.deepEqual(await files.read('a:/shop/charts/db.tgz'), { base64: 'YWJj' })
+})

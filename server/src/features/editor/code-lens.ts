@@ -1,16 +1,20 @@
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { CoverageOptions } from '../../api/coverage.ts'
 import type { CheckOptions } from '../../api/problem.ts'
-import type { Range } from '../../api/text.ts'
+import type { Position, Range } from '../../api/text.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { counted } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import { nameOf } from '../../workspace/kustomize/resource.ts'
+import type { OpenDeployment } from '../../workspace/scenarios/open-deployment.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
-import type { YamlStream } from '../../yaml/document.ts'
+import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { displayText } from '../../yaml/placeholder.ts'
 import { coverageOf } from '../query/coverage.ts'
 import { coverageInWords } from '../query/coverage-rows.ts'
+import { objectsAt, policiesAmong } from './deployed-objects.ts'
 
 /** One lens for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
 export const lensRangesOf = (uri: string, stream: YamlStream, options: CheckOptions = {}): Range[] =>
@@ -32,6 +36,19 @@ export function summaryOf(
     ? coverageInWords(coverage)
     : analyzer.editing.summary(object, contextOf(options, analyzer, object))
   return summary && displayText(summary)
+}
+
+/** The same for what a template prints at a position. */
+export function renderedSummaryAt(
+  at: StreamDocument,
+  position: Position,
+  options: FeatureOptions & { deployed: OpenDeployment },
+): string | undefined {
+  const { deployed } = options
+  const [first, ...others] = policiesAmong(deployed, objectsAt(deployed, at, position))
+  const summary = first && summaryOf(first, options)
+  if (!summary || others.length === 0) return summary
+  return `${nameOf(first.object).name}: ${summary} · ${counted(others.length, 'more object')}`
 }
 
 /** Links move the text below them, so they do not come and go while a new object gets its kind. */

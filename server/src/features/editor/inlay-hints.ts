@@ -1,15 +1,16 @@
+import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { Position, Range } from '../../api/text.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import type { Task } from '../../base/task.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
-import { supportedObjects } from '../../workspace/supported-objects.ts'
+import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
 import { locatorOf } from '../../yaml/locate.ts'
-import type { Place } from '../../yaml/path.ts'
 import { documentAt, documentsIn } from '../../yaml/position.ts'
 import { isUnfinished } from '../check/unfinished.ts'
 import { type AnsweredComment, answeredComments } from '../query/comments/hints.ts'
+import { objectsFrom, policiesAmong } from './deployed-objects.ts'
 
 /** Shown after the text at a position. */
 export type InlayHintData = AnsweredComment
@@ -48,26 +49,32 @@ export function* inlayHintsOf(
 }
 
 function objectHints(uri: string, document: StreamDocument, options: FeatureOptions): InlayHintData[] {
+  const { deployed } = options
   const context = contextOf(options)
-  return supportedObjects(uri, document).flatMap(({ analyzer, object }) => {
-    const hints = analyzer.editing.hints(object, context)
-    if (hints.length === 0) return []
-    const behind = placeFinder(object)
-    return hints.map(({ at, label, tooltip }) => ({
-      position: behind(at),
-      label,
-      ...(tooltip !== undefined && { tooltip }),
-    }))
-  })
+  const hintsOf = ({ analyzer, object }: SupportedObject, lines: number): InlayHintData[] =>
+    analyzer.editing.hints(object, context).flatMap(({ at, label, tooltip }) => {
+      const source = object.rendered ? sourceOf(object, at) : { object, at }
+      if (source.object.outer !== document.document) return []
+      const { line, character } = endOf(source)
+      return { position: { line: line + lines, character }, label, ...(tooltip !== undefined && { tooltip }) }
+    })
+  const rendered = deployed ? policiesAmong(deployed, objectsFrom(deployed, document.document)) : []
+  const printed = rendered.filter(({ object }) => object.rendered).flatMap(one => hintsOf(one, document.line))
+  const isPrinted = ({ object }: SupportedObject) =>
+    !object.embedding && rendered.some(one => one.object.rendered && one.object.outer === object.outer)
+  return [
+    ...supportedObjects(uri, document).flatMap(one => (isPrinted(one) ? [] : hintsOf(one, 0))),
+    ...new Map(printed.map(one => [JSON.stringify(one), one])).values(),
+  ]
 }
 
 /** The end of a place; for a key, after its colon. */
-function placeFinder({ document: { root, text }, toRange }: KubernetesObject): (place: Place) => Position {
-  const { spanOf } = locatorOf(root)
-  return place => {
-    const { start, end } = spanOf(place)
-    let colon = end
-    while (text[colon] === ' ') colon++
-    return toRange({ start, end: place.part === 'key' && text[colon] === ':' ? colon + 1 : end }).end
-  }
+function endOf({ object, at }: ObjectPlace): Position {
+  const { text } = object.document
+  const { start, end } = at.span ?? object.memo(locatorIn).spanOf(at)
+  let colon = end
+  while (text[colon] === ' ') colon++
+  return object.toRange({ start, end: at.part === 'key' && text[colon] === ':' ? colon + 1 : end }).end
 }
+
+const locatorIn = ({ document }: KubernetesObject) => locatorOf(document.root)

@@ -1,13 +1,15 @@
 import type { ObjectPlace, Reference } from '../../analyzers/reference.ts'
 import type { Position, Range } from '../../api/text.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
 import { rangeOfPlace } from '../../objects/ranges.ts'
+import type { OpenDeployment } from '../../workspace/scenarios/open-deployment.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { objectsByAnalyzer } from '../../workspace/supported-objects.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { fieldOf } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { atValue } from '../../yaml/path.ts'
+import { objectsFrom } from './deployed-objects.ts'
 
 /** The objects that the cursor is about, and the places that refer to them. */
 export interface Navigation {
@@ -23,16 +25,23 @@ export interface Navigation {
   all: readonly KubernetesObject[]
 }
 
-/** `position` counts from the first line of the document. */
-export function navigationAt(snapshot: Snapshot, outer: YamlDocument, position: Position): Navigation {
-  const { policies: objects, manifests: cluster } = snapshot.written()
-  const all = snapshot.writtenObjects()
+/** `position` counts from the first line of the document. With `deployed`, the places are those of its objects. */
+export function navigationAt(
+  snapshot: Snapshot,
+  outer: YamlDocument,
+  position: Position,
+  deployed?: OpenDeployment,
+): Navigation {
+  const { policies: objects, manifests: cluster } = deployed?.cluster() ?? snapshot.written()
+  const all = deployed?.objects() ?? snapshot.writtenObjects()
   const referencesOf = (object: KubernetesObject) =>
     objectsByAnalyzer(objects).flatMap(({ analyzer, own }) => analyzer.references?.(object, own, cluster) ?? [])
-  const isAtCursor = ({ object, at }: ObjectPlace) =>
-    nodeAt(object.document.root, at.path) !== undefined && contains(rangeOfPlace(object, at), position)
+  const isAtCursor = ({ object, at }: ObjectPlace) => {
+    const source = nodeAt(object.document.root, at.path) && sourceOf(object, at)
+    return source?.object.outer === outer && contains(rangeOfPlace(source.object, source.at), position)
+  }
   const own = all.filter(one => one.outer === outer && contains(one.toRange(one.root), position))
-  const origin = own.flatMap(referencesOf).find(isAtCursor)
+  const origin = (deployed ? objectsFrom(deployed, outer) : own).flatMap(referencesOf).find(isAtCursor)
   const targets = origin ? all.filter(origin.leadsTo) : own.slice(-1)
   const definitions = targets.map(object => ({
     object,

@@ -2,7 +2,7 @@ import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { ProposedFix } from '../../api/problem.ts'
 import { isDns1123Subdomain } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { isKustomization } from '../../workspace/kustomize/kustomization.ts'
+import { isKustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { nodeAt } from '../../yaml/locate.ts'
@@ -27,6 +27,7 @@ export function prepareRenaming(
   const object = definitions[0]?.object
   if (!word || !object || !KINDS.includes(object.kind ?? ''))
     return { problem: 'Only roles and service accounts that are in these files can be renamed.' }
+  if (object.rendered) return { problem: 'A template prints this name, so it cannot be renamed safely.' }
   const { name } = nameOf(object)
   if (object.kind === 'ServiceAccount' && name === 'default')
     return { problem: 'Pods use "default" without naming it.' }
@@ -38,10 +39,13 @@ export function prepareRenaming(
   const unclear =
     places.find(isShared)?.object ??
     [...snapshot.files.values()]
-      .flatMap(file => file.documents())
+      .flatMap(file =>
+        file.text().includes(name) && /\.(?:ya?ml|json|tpl)\b|Kustomization$/i.test(file.path) ? file.documents() : [],
+      )
       .find(({ uri, document: { document } }) => {
         const isUnread =
           document.template ||
+          snapshot.project().charts.isOfChart(pathOf(uri)) ||
           document.problems.length > 0 ||
           isKustomization(uri) ||
           snapshot.findKustomizeUse(uri)?.isPatch

@@ -15,14 +15,8 @@ export interface WorkloadAtPosition {
   workload?: string
 }
 
-/** The workload at the position, and the namespace of the object, whatever its kind. */
-export function workloadAtPosition(
-  uri: string,
-  stream: YamlStream,
-  position: Position,
-  namespace = FILES_NAMESPACE,
-): WorkloadAtPosition {
-  const found = manifestAt(uri, stream, position)
+/** The workload that an object is, and its namespace, whatever its kind. */
+export function scopesOf(found: KubernetesObject | undefined, namespace = FILES_NAMESPACE): WorkloadAtPosition {
   if (!found?.kind) return {}
   const object = appliedTo(found, namespace)
   const workload = readWorkload(object)

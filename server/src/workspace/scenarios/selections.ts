@@ -64,7 +64,12 @@ export function* selectionsFor(
 }
 
 /** The deployments that the user has named, or that contain the open file. None if there is no such choice. */
-function* chosenBy(snapshot: Snapshot, found: Deployments, subjects: readonly Subject[], options: ExplainOptions) {
+export function* chosenBy(
+  snapshot: Snapshot,
+  found: Deployments,
+  subjects: readonly Subject[],
+  options: ExplainOptions,
+) {
   const { deployment, openFile } = options
   const name =
     typeof deployment === 'object' ? (deployment.name ?? deployment.helm ?? deployment.kustomize) : deployment
@@ -102,7 +107,11 @@ function* joiningCharts(
 }
 
 /** A part that is switched off is switched on if it is open, or if only it has a subject. */
-function neededParts(deployments: readonly Deployment[], subjects: readonly Subject[], open: string | undefined) {
+export function neededParts(
+  deployments: readonly Deployment[],
+  subjects: readonly Subject[],
+  open: string | undefined,
+) {
   const ofSubjects = subjects.flatMap(subject => {
     const members = subject.type === 'pods' ? deployments.flatMap(one => membersFor(subject, one)) : []
     return members.every(({ optional }) => optional !== undefined) ? (members[0]?.optional ?? []) : []

@@ -10,6 +10,8 @@ import { asDeployed, type ReadSettings } from '../../../workspace/supported-obje
 import type { YamlStream } from '../../../yaml/document.ts'
 import { atEntry, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { documentAt } from '../../../yaml/position.ts'
+import { objectsAt } from '../deployed-objects.ts'
 import { objectAt } from '../object-at.ts'
 import { manifestAt, workloadAddress } from '../workload-at-position.ts'
 import { endOf, mountsOf, namespaceOrDefault, portsOf } from './names.ts'
@@ -29,22 +31,32 @@ export function questionsAt(
   position: Position,
   options: ReadSettings & FeatureOptions,
 ): Questions {
-  const found = objectAt(uri, stream, position, options)
+  const at = documentAt(stream, position)
+  const { deployed } = options
+  const isBuilt = at && deployed?.chosen.some(({ source }) => source !== 'files')
+  const [built] = isBuilt && deployed ? objectsAt(deployed, at, position) : []
+  const written = objectAt(uri, stream, position, options)
+  // An audit policy can be in a string of the object.
+  const policy = built && !written?.object.embedding ? deployed?.snapshot.reader.policyOf(built) : undefined
+  const found = policy ?? written
   if (found && found.analyzer.editing.forms.length > 0) {
     const { analyzer, object } = found
     return {
       kind: analyzer.id,
-      document: object.index,
+      document: at?.index,
       questions: analyzer.editing.questions(object, contextOf(options, analyzer, object)),
     }
   }
-  const object = manifestAt(uri, stream, position)
-  const workload = object && readWorkload(appliedTo(asDeployed(object, options), FILES_NAMESPACE))
-  if (!workload) return { questions: [] }
-  return { kind: 'network-policy', document: object.index, questions: workloadQuestions(workload, position) }
+  const manifest = manifestAt(uri, stream, position)
+  const object = built ?? (manifest && asDeployed(manifest, options))
+  const workload = object && readWorkload(appliedTo(object, FILES_NAMESPACE))
+  if (!workload || !at) return { questions: [] }
+  // The ranges of a deployment's objects count from the first line of their document.
+  const line = position.line - (built ? at.line : 0)
+  return { kind: 'network-policy', document: at.index, questions: workloadQuestions(workload, line) }
 }
 
-function workloadQuestions(workload: Workload, { line }: Position): Question[] {
+function workloadQuestions(workload: Workload, line: number): Question[] {
   const { name, namespace, object } = workload
   const reach = { page: 'reach', about: workloadAddress(workload) } as const
   // A request cannot contain a name that a template fills in.

@@ -15,7 +15,9 @@ import { endOf, mountsOf, namesIn, portsOf } from './names.ts'
  */
 export function completeRequest(typed: string, snapshot: Snapshot, options: FeatureOptions, kind?: string): string[] {
   const text = typed.trimStart()
-  const cluster = snapshot.written().manifests.appliedTo(options.namespace ?? FILES_NAMESPACE)
+  const cluster = (options.deployed?.cluster ?? snapshot.written)().manifests.appliedTo(
+    options.namespace ?? FILES_NAMESPACE,
+  )
   const lines = (): string[] => {
     if (text.startsWith('mount ') || kind === 'csi-driver') return mounts(text, cluster)
     const isSource = kind === 'network-policy' && !text.includes(' ')
@@ -71,7 +73,7 @@ const PARTS = new Map<string, RequestPart>([
 function apiRequests(text: string, snapshot: Snapshot, options: FeatureOptions): string[] {
   const [word = '', flag = ''] = text.split(/[ =]/).reverse()
   const part = PARTS.get(flag)
-  const names = (part ? namesIn(snapshot, part) : [])
+  const names = (part ? namesIn(snapshot, part, options) : [])
     .filter(name => name !== '' && name.includes(word) && !hasPlaceholder(name))
     .map(name => `${text.slice(0, text.length - word.length)}${quoteWord(name)} `)
   const [unlabeled = '', label = ''] = text.split(/ -l(?: |$)/)

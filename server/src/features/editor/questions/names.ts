@@ -3,7 +3,7 @@ import { analyzers } from '../../../analyzers/index.ts'
 import { podStorage } from '../../../cluster/read-pod-storage.ts'
 import type { ContainerPort, Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
-import { contextOf } from '../../../workspace/feature-options.ts'
+import { contextOf, type FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 
@@ -30,9 +30,11 @@ export const mountsOf = (workload: Workload) =>
     }))
 
 /** The users, groups or namespaces in the files. */
-export function namesIn(snapshot: Snapshot, part: RequestPart): string[] {
-  const named = analyzers.flatMap(analyzer => analyzer.editing.requestNames(part, contextOf({ snapshot }, analyzer)))
+export function namesIn(snapshot: Snapshot, part: RequestPart, { deployed }: FeatureOptions): string[] {
+  const named = analyzers.flatMap(analyzer =>
+    analyzer.editing.requestNames(part, contextOf({ snapshot, deployed }, analyzer)),
+  )
   if (part !== 'Namespace') return named
-  const { namespaces, workloads } = snapshot.written().manifests
+  const { namespaces, workloads } = (deployed?.cluster ?? snapshot.written)().manifests
   return [...namespaces.keys(), ...workloads.map(({ namespace }) => namespace), ...named]
 }

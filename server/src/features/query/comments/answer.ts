@@ -6,7 +6,9 @@ import { mapTask, type Task } from '../../../base/task.ts'
 import type { SourceDocument } from '../../../objects/source-documents.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
-import { requestFilesOf } from '../../../workspace/request-files.ts'
+import { pathOf } from '../../../workspace/kustomize/kustomization.ts'
+import { requestFilesIn, requestFilesOf } from '../../../workspace/request-files.ts'
+import { openDeployment } from '../../../workspace/scenarios/open-deployment.ts'
 import { createSnapshot } from '../../../workspace/snapshot.ts'
 import { fileOfStream } from '../../../workspace/source-file.ts'
 import type { SupportedObject } from '../../../workspace/supported-objects.ts'
@@ -33,11 +35,21 @@ export function createAnswers(
   const { snapshot = createSnapshot([fileOfStream(uri, { documents: [document] })], options) } = options
   const asked = analyzers.filter(one => objects.some(({ analyzer }) => analyzer === one))
   const auditPolicies = objects.filter(({ analyzer }) => !analyzer.partitionKey)
+  // The comments of a template are about its chart, with the template switched on.
+  const openFile = snapshot.project().charts.isOfChart(pathOf(uri)) ? uri : undefined
   return function* (text) {
-    const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace)
+    const open = openFile && (yield* openDeployment(snapshot, { ...options, openFile }))
+    const parsed = parseRequest(
+      text,
+      open ? requestFilesIn(snapshot, open) : requestFilesOf(snapshot),
+      options.namespace,
+    )
     if ('problem' in parsed) return parsed
     const answers = yield* mapTask(parsed.requests, function* (request) {
-      return { request, explanations: yield* answersTo(request, snapshot, { ...options, asked, auditPolicies }) }
+      return {
+        request,
+        explanations: yield* answersTo(request, snapshot, { ...options, openFile, asked, auditPolicies }),
+      }
     })
     return { answers, main: parsed.main ?? 0 }
   }

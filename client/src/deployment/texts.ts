@@ -1,0 +1,37 @@
+import type { CurrentDeployment, DeploymentChoice } from '../../../server/src/lsp/protocol.ts'
+
+export const lastStep = (uri: string): string => {
+  const name = uri.slice(uri.lastIndexOf('/') + 1)
+  try {
+    return decodeURIComponent(name)
+  } catch {
+    return name
+  }
+}
+
+/** "overlays/prod", "charts/shop + values-prod.yaml", "3 deployments", or "files" for plain ones. */
+export function titleOf({ names, choice }: CurrentDeployment): string {
+  const [name = 'files', ...others] = names
+  if (others.length > 0) return `${names.length} deployments`
+  return [name, ...(choice?.name === undefined ? (choice?.values ?? []).map(lastStep) : [])].join(' + ')
+}
+
+/** A pin shows that the user has selected it, and a warning that a part of it is not known. */
+export function statusOf(current: CurrentDeployment): { text: string; tooltip: string } {
+  const { names, isSelected, assumptions, gaps } = current
+  const about = names.length > 0 ? names.join(', ') : 'the files as they are written'
+  return {
+    text: `$(${isSelected ? 'pinned' : 'layers'}) ${titleOf(current)}${gaps.length > 0 ? ' $(warning)' : ''}`,
+    tooltip: [
+      `Answers are about ${about}, ${isSelected ? 'as selected' : 'because of the open file'}.`,
+      ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join(', ')}`] : []),
+      ...gaps.map(gap => `Not known: ${gap}`),
+    ].join('\n'),
+  }
+}
+
+/** For the configuration: "shop-prod" for the chart shop with values-prod.yaml. */
+export function suggestName({ kustomize, helm, context, release, values = [] }: DeploymentChoice): string {
+  const variants = values.map(one => lastStep(one).replace(/[-._]?values[-._]?|\.?ya?ml$/g, ''))
+  return [release ?? context ?? lastStep(kustomize ?? helm ?? ''), ...variants].filter(Boolean).join('-')
+}

@@ -1,0 +1,53 @@
+import type { CheckOptions } from '../api/problem.ts'
+import type { Task } from '../base/task.ts'
+import type { RequestFiles } from '../request/kubectl/objects.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { requestFilesIn, requestFilesOf } from '../workspace/request-files.ts'
+import { type OpenDeployment, openDeployment } from '../workspace/scenarios/open-deployment.ts'
+import { snapshotFor } from '../workspace/scenarios/selections.ts'
+import { isChart } from '../workspace/scenarios/switches.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { deploymentFor } from './selection.ts'
+import type { OpenText } from './session.ts'
+
+/** What a question in a file is about: the selected deployment, or else those that contain the file. */
+export interface Asked {
+  snapshot: Snapshot
+  options: CheckOptions & { openFile?: string }
+}
+
+/** Waits until all files were read. */
+export async function askedIn(text: OpenText): Promise<Asked> {
+  const { session, uri, options } = text
+  const { choice, cluster } = session.selections.of(uri) ?? {}
+  if (cluster) return { snapshot: cluster.snapshot, options: { ...options, namespace: choice?.namespace } }
+  return askedNow(text, await session.workspace.whenRead(uri))
+}
+
+export function askedNow({ session, uri, options }: OpenText, snapshot: Snapshot): Asked {
+  const { choice } = session.selections.of(uri) ?? {}
+  const deployment = choice && choice.context === undefined ? deploymentFor(choice, snapshot) : undefined
+  return { snapshot: snapshotFor(snapshot, { deployment }), options: { ...options, deployment, openFile: uri } }
+}
+
+/** A request can name the custom resources of the chart that is asked. The templates of the others are not parsed for this. */
+export function* requestFilesFor({ snapshot, options }: Asked): Task<RequestFiles> {
+  const hasCharts = snapshot.project().charts.folders.size > 0
+  return hasCharts ? requestFilesIn(snapshot, yield* openDeployment(snapshot, options)) : requestFilesOf(snapshot)
+}
+
+/**
+ * What the lenses, hints and links of a chart's file are about; undefined for other files, whose text has the names. If
+ * the selected deployment does not contain the file, it is the file's own.
+ */
+export function* renderingOf(text: OpenText): Task<OpenDeployment | undefined> {
+  const { session, uri, options, fileContext } = text
+  const path = pathOf(uri)
+  if (fileContext.isIncomplete || fileContext.snapshot.project().charts.folders.size === 0) return undefined
+  const { snapshot } = session.workspace.current(uri)
+  const asked = askedNow(text, snapshot)
+  const selected = yield* openDeployment(asked.snapshot, asked.options)
+  const isOwn = asked.options.deployment === undefined || selected.chosen.some(({ files }) => files.has(path))
+  const found = isOwn ? selected : yield* openDeployment(snapshot, { ...options, openFile: uri })
+  return snapshot.project().charts.isOfChart(path) || found.chosen.some(isChart) ? found : undefined
+}

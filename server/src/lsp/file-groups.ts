@@ -1,0 +1,60 @@
+/** Files are related if they share a configuration file, or without one, a folder of the workspace. */
+import type { DeploymentDefinition } from '../api/deployment.ts'
+import type { Deployment } from '../config/deployments.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
+import type { ConfigurationFile } from './environment.ts'
+import { uriNextTo } from './file-kinds.ts'
+
+/** Related files. Their changes are collected until someone asks, because each snapshot has its own list of files. */
+export interface FileGroup {
+  /** The URIs of the values files that definitions name. They belong to the group wherever they are. */
+  values: Set<string>
+  fileAt(uri: string): SourceFile | undefined
+  put(uri: string, file: SourceFile | undefined): void
+  snapshot(kubernetesVersion: string | undefined): Snapshot
+}
+
+/** `configurationUri` is where the configuration is, or would be. */
+export function createGroup(configurationUri: string, configuration: ConfigurationFile | undefined): FileGroup {
+  const named = definitionsIn(configuration).filter(({ context }) => context === undefined)
+  const settings = { root: pathOf(configurationUri, '..'), deployments: named.length > 0 ? named : undefined }
+  const changed = new Map<string, SourceFile | undefined>()
+  let snapshot = createSnapshot([], settings)
+  const fileAt = (uri: string) => (changed.has(uri) ? changed : snapshot.files).get(uri)
+  return {
+    values: new Set(named.flatMap(({ values = [] }) => values)),
+    fileAt,
+    put(uri, file) {
+      if (file !== fileAt(uri)) changed.set(uri, file)
+    },
+    snapshot(kubernetesVersion) {
+      if (kubernetesVersion !== snapshot.settings.kubernetesVersion)
+        snapshot = createSnapshot([...snapshot.files.values()], { ...settings, kubernetesVersion })
+      if (changed.size > 0) snapshot = snapshot.withFiles(changed)
+      changed.clear()
+      return snapshot
+    },
+  }
+}
+
+/** The deployments of a configuration, with URIs in place of paths. */
+export function definitionsIn(configuration: ConfigurationFile | undefined): (DeploymentDefinition & Deployment)[] {
+  if (!configuration) return []
+  const toUri = (path: string) => uriNextTo(configuration.uri, path)
+  return Object.entries(configuration.config.deployments ?? {}).map(([name, one]) => ({
+    name,
+    ...mapPaths(one, toUri),
+  }))
+}
+
+export function mapPaths<T extends DeploymentDefinition>(definition: T, change: (path: string) => string): T {
+  const { kustomize, helm, values } = definition
+  return {
+    ...definition,
+    ...(kustomize !== undefined && { kustomize: change(kustomize) }),
+    ...(helm !== undefined && { helm: change(helm) }),
+    ...(values && { values: values.map(change) }),
+  }
+}

@@ -1,0 +1,7 @@
+{{- define "shop.labels" -}}
+release: {{ .Release.Name }}
+{{- end }}
+
+{{- define "shop.client" -}}
+app: web
+{{- end }}

@@ -1,0 +1,173 @@
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { test } from 'vitest'
+import type { InlayHint } from 'vscode-languageserver'
+import type { TraceStep } from '../../server/src/api/explanation.ts'
+import type { Questions, WorkloadsResult } from '../../server/src/lsp/protocol.ts'
+import { HELPERS, openChart, POLICY, RBAC, VALUES, WORKLOADS } from './chart.ts'
+
+const REQUEST = 'shop-web -> shop-db 5432'
+
+const rulesIn = (steps: readonly TraceStep[] = []): TraceStep[] =>
+  steps.flatMap(step => (step.role === 'rule' && step.result === 'match' ? step : rulesIn(step.steps)))
+
+for (const where of ['node', 'browser'] as const) {
+  test(`${where}: an open template is switched on, and answers follow unsaved edits of the chart`, async () => {
+    const { explain, edit, placeOf } = await openChart({}, where)
+    const { allowed, deployments, assumptions, trace } = await explain(POLICY, REQUEST)
+    assert.deepEqual([allowed, deployments], [true, ['shop']])
+    assert.equal(assumptions[0], 'chart shop with values.yaml + networkPolicy.enabled=true')
+    assert.deepEqual(rulesIn(trace).map(placeOf), [`${POLICY}:13`])
+    edit(HELPERS, 'app: web', 'app: other')
+    assert.equal((await explain(POLICY, REQUEST)).allowed, false)
+    edit(VALUES, 'extraIngress: []', 'extraIngress: [{}]')
+    assert.deepEqual(rulesIn((await explain(POLICY, REQUEST)).trace).map(placeOf), [`${VALUES}:6`])
+  })
+
+  test(`${where}: Helm gets archives, files of any name and .helmignore, also after they change`, async () => {
+    const chart = fileURLToPath(new URL('../editor/chart', import.meta.url))
+    const { explain, save, current, client } = await openChart(
+      {
+        'app/Chart.yaml': 'apiVersion: v2\nname: app\nversion: 1.0.0\n',
+        'app/values.yaml': 'shop: { networkPolicy: { enabled: true } }\n',
+        'app/charts/shop-1.0.0.tgz': execFileSync('tar', ['-czf', '-', '--exclude=._*', '-C', chart, 'shop']),
+        'app/templates/extra.txt': '{{ .Files.Get "extra/policy" }}',
+        'app/extra/policy': '',
+        'app/.helmignore': '',
+      },
+      where,
+    )
+    const isAllowed = async () => (await explain('app/values.yaml', 'app-web -> app-db 80')).allowed
+    assert.deepEqual((await current('app/values.yaml')).gaps, [])
+    assert.equal(await isAllowed(), false)
+    assert.ok(JSON.stringify(client.registered).includes('"**/*"'))
+    const open = 'kind: NetworkPolicy\nmetadata: { name: all }\nspec: { podSelector: {}, ingress: [{}] }\n'
+    await save('app/extra/policy', `apiVersion: networking.k8s.io/v1\n${open}`)
+    assert.equal(await isAllowed(), true)
+    await save('app/.helmignore', 'extra/\n')
+    assert.equal(await isAllowed(), false)
+  })
+}
+
+test('A new chart is read with all of its files', async () => {
+  const { current, save, explain } = await openChart({
+    'new/values.yaml': 'a: 1\n',
+    'new/templates/role.txt': '{{ fail "no" }}',
+  })
+  assert.deepEqual((await current('new/values.yaml')).names, [])
+  await save('new/Chart.yaml', 'apiVersion: v2\nname: new\nversion: 1.0.0\n')
+  assert.match((await current('new/values.yaml')).gaps.join(), /templates\/role.txt:1/)
+  assert.equal((await explain(POLICY, REQUEST)).allowed, true)
+})
+
+test('A dependency with file:// is found, and ignored files are still rendered', async () => {
+  const { explain, current } = await openChart({
+    '.whichrule.yaml': 'ignore: [app/templates]\n',
+    'app/Chart.yaml': 'name: app\nversion: 1.0.0\ndependencies: [{ name: shop, repository: "file://../shop" }]\n',
+    'app/templates/deny.yaml':
+      'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: deny }\nspec: { podSelector: {} }\n',
+  })
+  assert.deepEqual((await current('app/Chart.yaml')).gaps, [])
+  assert.equal((await explain('app/Chart.yaml', 'app-web -> app-db 80')).allowed, false)
+})
+
+test('A problem is at the line that prints it, and follows the other files of the chart', async () => {
+  const { problems, edit } = await openChart()
+  edit(VALUES, 'enabled: false', 'enabled: true')
+  for (const file of [POLICY, VALUES, HELPERS]) assert.deepEqual(await problems(file), [])
+  edit(VALUES, 'port: 5432', 'port: 543200')
+  assert.deepEqual(await problems(POLICY), ['18 apiserver/invalid'])
+  edit(VALUES, 'verbs: [get]', 'verbs: []')
+  assert.deepEqual(await problems(VALUES), ['11 apiserver/required'])
+  edit(RBAC, 'toYaml .Values.rbac.rules', 'toYaml list')
+  assert.deepEqual(await problems(VALUES), [])
+  edit(HELPERS, 'app: web', 'app: not valid')
+  assert.deepEqual(await problems(HELPERS), ['6 apiserver/invalid'])
+})
+
+test('Lenses and hints are about the rendered objects', async () => {
+  const { lenses, edit, ask, client } = await openChart()
+  assert.deepEqual(await lenses(POLICY), ['Selects shop-db'])
+  assert.deepEqual(await lenses(RBAC), [
+    'Bound to Role default/shop-reader',
+    'Used by 1 binding, for ServiceAccount default/shop-app',
+    'Grants get configmaps',
+  ])
+  edit(VALUES, 'enabled: false\n  extraIngress: []', 'enabled: true\n  extraIngress:\n    - {}')
+  const range = { start: { line: 0, character: 0 }, end: { line: 30, character: 0 } }
+  const hints = await ask<InlayHint[]>('textDocument/inlayHint', VALUES, { range })
+  assert.deepEqual(
+    hints.map(({ position }) => position),
+    [{ line: 6, character: 8 }],
+  )
+  client.asked.length = 0
+  client.change(
+    2,
+    [{ text: '' }],
+    (await ask<{ uri: string }[]>('textDocument/definition', POLICY, { position: { line: 0, character: 9 } }))[0]?.uri,
+  )
+  assert.deepEqual(await lenses(POLICY), ['Explain...'])
+  assert.ok(client.asked.includes('workspace/codeLens/refresh'))
+})
+
+const DEFINITIONS: [file: string, at: string, places: string[]][] = [
+  [RBAC, '{{ .Release.Name }}-reader', [`${RBAC}:9`]],
+  [RBAC, '-app', [`${RBAC}:4`]],
+  [WORKLOADS, '-app', [`${RBAC}:4`]],
+  [POLICY, 'app: db', [`${WORKLOADS}:6`]],
+  [HELPERS, 'app: web', []],
+  [RBAC, 'toYaml', [`${VALUES}:8`]],
+  [RBAC, 'rbac.rules', [`${VALUES}:7`]],
+  [POLICY, 'port }}', [`${VALUES}:3`]],
+]
+for (const [file, at, places] of DEFINITIONS)
+  test(`The definition of "${at}" in ${file} is at ${places.join() || 'no place'}`, async () =>
+    assert.deepEqual(await (await openChart()).definition(file, at), places))
+
+test('A value leads to the file that overrides it, also from a subchart', async () => {
+  const sub = 'shop/charts/cache/templates/a.yaml'
+  const { definition, select, uriOf } = await openChart({
+    'shop/charts/cache/Chart.yaml': 'name: cache\nversion: 1.0.0\n',
+    'shop/charts/cache/values.yaml': 'size: 1\nzone: a\n',
+    [sub]: '# {{ .Values.size }} {{ .Values.zone }}\n',
+    'large.yaml': 'cache:\n  size: 2\ndb:\n  port: 1\n',
+  })
+  await select(POLICY, { helm: uriOf('shop'), values: [uriOf('large.yaml')] })
+  assert.deepEqual(await definition(POLICY, 'port }}'), ['large.yaml:4'])
+  assert.deepEqual(await definition(POLICY, 'db.port'), ['large.yaml:3', `${VALUES}:2`])
+  assert.deepEqual(await definition(sub, 'size'), ['large.yaml:2'])
+  assert.deepEqual(await definition(sub, 'zone'), ['shop/charts/cache/values.yaml:2'])
+})
+
+test('A name that a template prints cannot be renamed', async () => {
+  const { ask, positionOf } = await openChart()
+  const params = { position: positionOf(RBAC, '-app'), newName: 'other' }
+  await assert.rejects(ask('textDocument/rename', RBAC, params), /A template prints this name/)
+})
+
+test('An expectation in a template is about its chart', async () => {
+  const { problems, edit } = await openChart()
+  edit(POLICY, 'spec:', `# expect: ${REQUEST} => allowed\n# expect: shop-web -> shop-db 80 => denied\nspec:`)
+  assert.deepEqual(await problems(POLICY), [])
+  edit(VALUES, '5432', '80')
+  assert.deepEqual(await problems(POLICY), ['6 expect/unmet', '7 expect/unmet'])
+})
+
+test('Examples, questions and suggestions have the names of the deployment that is asked', async () => {
+  const { ask, select, uriOf, positionOf } = await openChart({
+    'other/Chart.yaml': 'name: other\nversion: 1.0.0\n',
+    'other/templates/pod.yaml': 'apiVersion: v1\nkind: Pod\nmetadata: { name: other-web }\n',
+  })
+  await select(RBAC, { helm: uriOf('shop'), release: 'blog', namespace: 'news' })
+  const complete = (request: string) => ask('whichrule/requestCompletions', RBAC, { request, kind: 'network-policy' })
+  assert.deepEqual(await complete('web'), ['news/blog-web -> '])
+  assert.deepEqual(await complete('get pods --as '), ['get pods --as system:serviceaccount:news:blog-app '])
+  const [example] = await ask<string[]>('whichrule/requestExamples', RBAC, { kind: 'rbac' })
+  assert.match(example ?? '', /^get configmaps.* -n news --as system:serviceaccount:news:blog-app/)
+  const position = positionOf(WORKLOADS, 'containers')
+  const { questions } = await ask<Questions>('whichrule/questions', WORKLOADS, { position })
+  assert.equal(questions[0]?.title, 'Who reaches blog-web, and what does it reach?')
+  const { workloads, here } = await ask<WorkloadsResult>('whichrule/workloads', WORKLOADS, { position })
+  assert.deepEqual([here.workload, workloads.length], ['news/Deployment/blog-web', 2])
+})
