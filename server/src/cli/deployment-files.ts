@@ -7,7 +7,9 @@ import { isManifest, readFile } from '../node/files/read-file.ts'
 import { typeAt } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
 import { filesOf, KUSTOMIZATION_FILES, readKustomization } from '../workspace/kustomize/kustomization.ts'
+import { isEntryFile } from '../workspace/kustomize/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { clusterFiles } from './cluster-files.ts'
 import { CommandError } from './command.ts'
 
 /** The files that a deployment is built from. */
@@ -15,10 +17,10 @@ export interface DeploymentFiles {
   definition: DeploymentDefinition
   /** They are checked like those that PATH names. */
   manifests: string[]
-  /** Only Helm reads these. */
+  /** They are only read if the build needs them. */
   others: SourceFile[]
-  /** Those of `others` that are of another chart, which replaces a missing dependency. */
-  borrowed: SourceFile[]
+  /** Those of `others` that nothing is reported about, such as a chart that replaces a missing dependency. */
+  foreign: SourceFile[]
 }
 
 export function loadChart(folder: string, reader: ChartReader) {
@@ -28,8 +30,8 @@ export function loadChart(folder: string, reader: ChartReader) {
 }
 
 export function deploymentFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
-  const { kustomize = '', helm, values = [] } = definition
-  if (helm === undefined) return { definition, manifests: kustomizationFiles(kustomize, cwd), others: [], borrowed: [] }
+  const { helm, values = [] } = definition
+  if (helm === undefined) return filesToBuild(definition, reader, cwd)
   const loaded = loadChart(helm, reader)
   const missing = values.find(uri => typeAt(resolve(cwd, uri)) !== 'file')
   if (missing !== undefined) throw new CommandError(`--values ${missing}: no such file.`)
@@ -40,8 +42,21 @@ export function deploymentFiles(definition: DeploymentDefinition, reader: ChartR
     definition,
     manifests: manifests.map(({ uri }) => uri),
     others: [...loaded.files, ...values.map(reader.fileAt)],
-    borrowed: loaded.files.filter(file => !isOwn(file)),
+    foreign: loaded.files.filter(file => !isOwn(file)),
   }
+}
+
+function filesToBuild(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
+  const { kustomize: folder = '' } = definition
+  const manifests = kustomizationFiles(folder, cwd)
+  const isPlain = manifests.length === 0 && typeAt(resolve(cwd, folder)) === 'folder'
+  const start = isPlain ? reader.filesIn(folder).filter(({ uri }) => isManifest(uri)) : manifests.map(reader.fileAt)
+  const cluster = start.some(isEntryFile) ? clusterFiles(definition, reader, cwd) : undefined
+  if (cluster) return { definition, ...cluster, foreign: cluster.others }
+  if (manifests.length > 0) return { definition, manifests, others: [], foreign: [] }
+  throw new CommandError(
+    `--kustomize ${folder || '.'}: this folder has no kustomization.yaml, and no entry point of Flux or Argo CD.`,
+  )
 }
 
 /** The files that kustomize reads to build this folder. What is missing or remote is a gap of the deployment. */
@@ -49,8 +64,7 @@ function kustomizationFiles(folder: string, cwd: string): string[] {
   const isFile = (path: string) => typeAt(resolve(cwd, path)) === 'file'
   const kustomizationIn = (folder: string) => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)).find(isFile)
   const top = kustomizationIn(folder)
-  if (top === undefined) throw new CommandError(`--kustomize ${folder || '.'}: this folder has no kustomization.yaml.`)
-  const files = new Set([top])
+  const files = new Set(top === undefined ? [] : [top])
   for (const uri of files) {
     if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
     const { text } = decodeText(readFile(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))

@@ -1,9 +1,8 @@
 /** The deployments that another program prints. Each becomes a file, and places in answers are lines of this output. */
 import type { CheckOptions } from '../api/problem.ts'
 import type { Deployment } from '../config/deployments.ts'
-import { renderCluster } from '../node/deployments/cluster.ts'
+import { readCluster } from '../node/deployments/cluster.ts'
 import { runHelm, runKustomize } from '../node/deployments/external.ts'
-import { renderedText } from '../node/deployments/rendering.ts'
 import { RenderError } from '../node/deployments/run-tool.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
@@ -45,9 +44,9 @@ async function run(deployment: Deployment, options: CheckOptions, reader: ChartR
     const outputOf = { name: name ?? helm, namespace, assumptions: [assumptionOf(chart, values, set, release)] }
     return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
   }
-  const cluster = await renderCluster(context, { cwd, kubernetesVersion })
-  for (const problem of cluster.unread ?? [])
+  const { text, unread, lacks } = await readCluster(context)
+  for (const problem of unread)
     fail(`--context ${context}: some objects could not be read, so questions that need them have no answer.`, problem)
   const uri = `cluster ${context}`
-  return { uri, text: renderedText(cluster), lacks: cluster.lacks, outputOf: { name: name ?? uri, assumptions: [] } }
+  return { uri, text, lacks, outputOf: { name: name ?? uri, assumptions: [] } }
 }

@@ -84,8 +84,8 @@ function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
   const needed = named.flatMap(({ others }) => others)
   const around = missingIn(group.files, needed)
   const values = named.flatMap(({ definition }) => definition.values ?? [])
-  const borrowed = new Set(named.flatMap(({ borrowed }) => borrowed))
-  const unchecked = around.filter(file => !values.includes(file.uri) && (borrowed.has(file) || !isOtherTemplate(file)))
+  const foreign = new Set(named.flatMap(({ foreign }) => foreign))
+  const unchecked = around.filter(file => !values.includes(file.uri) && (foreign.has(file) || !isOtherTemplate(file)))
   return { ...group, around, unchecked: new Set(unchecked), definitions: named.map(({ definition }) => definition) }
 }
 

@@ -103,7 +103,7 @@ test('links do not lead a template out of the folder that is named', async () =>
   symlinkSync('../shared', join(folder, 'repository/shop/shared'))
   const result = await runIn(folder, ['served', '--deployment', 'repository/shop', 'repository'])
   assert.deepEqual(namesIn(result), ['ainside'])
-  assert.match(result.stderr, /shop\/secret was left out of its chart: it is a link to a place outside/)
+  assert.match(result.stderr, /shop\/secret was skipped: it is a link to a place outside/)
   assert.deepEqual(namesIn(await runIn(folder, ['served', '--helm', 'repository/shop'])), ['a'])
 })
 
