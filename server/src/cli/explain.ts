@@ -17,8 +17,8 @@ import {
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { answersAs, EXPLANATION_FORMATS } from './formats/explanation.ts'
-import { reportMissingBases } from './gaps.ts'
-import { openGroup, openTogether } from './group.ts'
+import { reportMissingBases, reportOtherGaps } from './gaps.ts'
+import { type OpenGroup, openGroup, openTogether } from './group.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
@@ -97,7 +97,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     namespace: namespaceOption(values.namespace),
   }
   requireSource(values, paths)
-  const { answer, ...context } = await createAnswers(pathsOrDefault(paths, values), values, options, terminal)
+  const { answer, chosen, ...context } = await createAnswers(pathsOrDefault(paths, values), values, options, terminal)
   const source = requestSource(values, context, terminal)
   let status: ExitStatus = 0
   let between = ''
@@ -111,6 +111,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     if (answers.some(({ explanations }) => explanations.length === 0)) status = 1
     if (terminal.isClosed()) break
   }
+  if (status === 1) reportOtherGaps(chosen, terminal)
   return status
 }
 
@@ -154,7 +155,7 @@ async function createAnswers(
   deployment: DeploymentValues,
   options: ExplainOptions,
   terminal: Terminal,
-): Promise<RequestContext & { answer(request: Request): Explanation[] }> {
+): Promise<RequestContext & { answer(request: Request): Explanation[]; chosen: OpenGroup[] }> {
   const { groups } = await readFilesToCheck(paths, terminal, deployment, options)
   const opened = groups.map(group => openGroup(group, options))
   const chosen = chooseDeployment(opened, deployment.deployment)
@@ -165,6 +166,7 @@ async function createAnswers(
       chosen.flatMap(({ snapshot, options, deployment }) =>
         runSync(explainRequest(request, snapshot, { ...options, deployment })),
       ),
+    chosen,
     files: requestFilesOf(snapshot),
     namespace: chosen[0]?.options.namespace,
   }

@@ -21,11 +21,13 @@ export const deploymentsFor = (opened: OpenGroup): Deployment[] =>
   )
 
 /** A few gaps, first of different deployments, because a repository can have a hundred charts. */
-export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal): void {
+export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal, isNew = (_: Gap) => true): void {
   const all = groups
     .flatMap(opened =>
       deploymentsFor(opened).flatMap(deployment =>
-        gapsToReport(deployment, opened).map((gap, rank) => ({ rank, text: describe(gap, deployment, opened, cwd) })),
+        gapsToReport(deployment, opened)
+          .filter(isNew)
+          .map((gap, rank) => ({ rank, text: describe(gap, deployment, opened, cwd) })),
       ),
     )
     .sort((a, b) => a.rank - b.rank)
@@ -46,6 +48,10 @@ export function reportMissingBases(groups: readonly OpenGroup[], { cwd, err }: T
   )
   if (first !== undefined) err(first)
 }
+
+/** Without an answer, nothing else names the gaps that can be the reason. */
+export const reportOtherGaps = (groups: readonly OpenGroup[], terminal: Terminal): void =>
+  reportGaps(groups, terminal, gap => !isOnDisk(gap, terminal.cwd))
 
 const isOnDisk = ({ missing }: Gap, cwd: string): boolean => missing !== undefined && existsSync(resolve(cwd, missing))
 

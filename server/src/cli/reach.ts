@@ -13,7 +13,7 @@ import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
-import { reportMissingBases } from './gaps.ts'
+import { reportMissingBases, reportOtherGaps } from './gaps.ts'
 import { openTogether } from './group.ts'
 import {
   CLUSTER_OPTIONS,
@@ -89,6 +89,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const found = runSync(listConnections(snapshot, { ...settings, workload, mostConnections }))
   if (workload !== undefined) rejectAmbiguous(found, workload)
   if (found.inScope === 0) {
+    reportOtherGaps([opened], terminal)
     if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload)
     terminal.err('whichrule: no workloads in these files.')
     return 1

@@ -203,7 +203,7 @@ type InFile<T = unknown> = { textDocument: { uri: string } } & T
 export type DeploymentChoice = DeploymentDefinition & { context?: string | undefined }
 
 export interface DeploymentOffer {
-  source: 'configuration' | 'cluster' | Exclude<DeploymentSummary['source'], 'files'>
+  source: 'configuration' | 'cluster' | Exclude<DeploymentSummary['source'], 'files' | 'output'>
   title: string
   /** For names of the configuration: what they mean. */
   description?: string

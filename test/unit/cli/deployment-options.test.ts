@@ -104,3 +104,16 @@ for (const [option, project] of Object.entries({ '--kustomize': 'bookshop', '--h
     assert.equal(status, 0, stdout + stderr)
   })
 }
+
+test('--kustomize reads what a cluster of Flux reaches, and nothing else answers or is checked', async () => {
+  const cwd = filesOf('flux-two-clusters')
+  const resultOf = async (command: string, ...args: string[]) =>
+    JSON.parse((await runIn(cwd, [command, '--format', 'json', ...args])).stdout)
+  const { deployments } = await resultOf('deployments')
+  assert.equal(deployments.length, 2)
+  for (const one of deployments)
+    assert.deepEqual(await resultOf('deployments', '--kustomize', one.name), { deployments: [one] })
+  const { stdout } = await runIn(cwd, ['check', '--format', 'junit', '--kustomize', 'clusters/staging'])
+  assert.match(stdout, /apps\/dev\.yaml/)
+  assert.doesNotMatch(stdout, /clusters\/production/)
+})
