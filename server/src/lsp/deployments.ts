@@ -117,7 +117,7 @@ function* offersFor({ session, uri }: OpenText, snapshot: Snapshot, contexts?: s
   const describeNamed = ({ kustomize, helm, context, values = [] }: DeploymentChoice) =>
     context ?? [kustomize ?? helm ?? '', ...values].map(one => titleOf(folderPath(one), snapshot)).join(' + ')
   const built = yield* flatMapTask(all, ({ source, path }): DeploymentOffer[] =>
-    source === 'files' || search.project().kustomizationAt(path)?.isComponent
+    source === 'files' || source === 'output' || search.project().kustomizationAt(path)?.isComponent
       ? []
       : [{ source, title: titleOf(path, snapshot), choice: { kustomize: path } }],
   )
