@@ -46,8 +46,8 @@ test('The message of kubectl or Helm is shown if it fails', () => {
     /^whichrule: --kustomize overlays: kubectl failed\.\n.*unable to find .*kustomization/s,
   )
   assert.equal(kustomize.status, 2)
-  const helm = run('ticketing', ['check', '--external', '--helm', 'chart', '--set', 'web=null'])
-  assert.match(helm.stderr, /^whichrule: --helm chart: helm failed\.\n.*nil pointer/s)
+  const helm = run('flux-two-clusters', ['check', '--external', '--helm', 'charts/shop', '--set', 'db.port=null'])
+  assert.match(helm.stderr, /^whichrule: --helm charts\/shop: helm failed\.\n.*db\.port is required/s)
   assert.equal(helm.status, 2)
 })
 

@@ -6,6 +6,7 @@ import { once } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
 import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
 import type { Deployment } from '../workspace/deployment.ts'
+import { isInside } from '../workspace/gitops/repository.ts'
 import type { Gap } from '../workspace/kustomize/resource.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { OpenGroup } from './group.ts'
@@ -20,19 +21,28 @@ export const deploymentsFor = (opened: OpenGroup): Deployment[] =>
     isAbout(opened, one),
   )
 
-/** A few gaps, first of different deployments, because a repository can have a hundred charts. */
+/**
+ * A few gaps, first of different deployments, because a repository can have a hundred charts. What a controller gets from
+ * elsewhere is usual, and is only counted.
+ */
 export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal, isNew = (_: Gap) => true): void {
-  const all = groups
-    .flatMap(opened =>
-      deploymentsFor(opened).flatMap(deployment =>
-        gapsToReport(deployment, opened)
-          .filter(isNew)
-          .map((gap, rank) => ({ rank, text: describe(gap, deployment, opened, cwd) })),
-      ),
+  const all = groups.flatMap(opened =>
+    deploymentsFor(opened).map(deployment => ({
+      opened,
+      deployment,
+      gaps: gapsToReport(deployment, opened).filter(isNew),
+    })),
+  )
+  const shown = all
+    .flatMap(({ gaps, ...of }) => gaps.filter(({ object }) => !object).map((gap, rank) => ({ ...of, gap, rank })))
+    .sort((a, b) => a.rank - b.rank || Number(!a.gap.template) - Number(!b.gap.template))
+    .slice(0, DISPLAY_LIMITS.names)
+  for (const { gap, deployment, opened } of shown) err(describe(gap, deployment, opened, cwd))
+  const count = all.flatMap(({ gaps }) => gaps).length
+  if (count > shown.length)
+    err(
+      `whichrule: the deployments have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule deployments".`,
     )
-    .sort((a, b) => a.rank - b.rank)
-  for (const { text } of all.slice(0, DISPLAY_LIMITS.names)) err(text)
-  if (all.length > DISPLAY_LIMITS.names) err(`whichrule: "whichrule deployments" lists all ${all.length} gaps.`)
 }
 
 /** An answer names its gaps, but not the option that closes one: a base that exists, and is not among the files. */
@@ -71,7 +81,8 @@ function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: O
   const name = snapshot.nameOf(path)
   const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
   if (source === 'chart' && gap.dependency !== undefined) {
-    const neighbors = group.definitions ? '' : `, or use --helm ${name} if it is next to this chart`
+    const isAlone = !group.definitions && snapshot.project().files.every(file => isInside(file.path, path))
+    const neighbors = isAlone ? `, or use --helm ${name} if it is next to this chart` : ''
     return `${start} Run "helm dependency build"${neighbors}.`
   }
   if (source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start

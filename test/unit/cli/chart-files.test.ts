@@ -114,6 +114,6 @@ test('check names a few of many gaps', async () => {
   ])
   const { stderr, status } = await runWith(Object.fromEntries(files.flat()), 'check')
   assert.equal(stderr.match(/\n/g)?.length, 5)
-  assert.match(stderr, /lists all 20 gaps/)
+  assert.match(stderr, /have 20 gaps/)
   assert.equal(status, 0)
 })

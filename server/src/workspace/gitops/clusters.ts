@@ -43,7 +43,8 @@ export function* groupEntries(all: readonly Entry[]): Task<{ groups: Group[]; un
     const isUnused = (one: Entry) =>
       !one.isCluster &&
       one.isLeaf &&
-      ((clusters.length > 0 && !clusters.some(cluster => isNextTo(one, cluster))) || (one.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
+      ((clusters.length > 0 && !clusters.some(cluster => isNextTo(one, cluster))) ||
+        (one.start.isLeftOut && entries.some(({ start }) => !start.isLeftOut)))
     const others = yield* mergeByFolder(entries.filter(one => !one.isCluster && !isUnused(one)).map(alone))
     const groups = yield* mapTask(clusters, one => withCompatible(alone(one), others))
     const left = others.filter(({ entries: [one] }) => !groups.some(({ entries }) => one && entries.includes(one)))

@@ -7,7 +7,6 @@ import { createReuse, type Reuse } from '../../base/reuse.ts'
 import { flatMapTask, type Task } from '../../base/task.ts'
 import { formatMinor } from '../../kubernetes/version.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
-import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { identityOf } from '../combinations.ts'
 import type { Deployment } from '../deployment.ts'
 import { createBuilder } from '../kustomize/build.ts'
@@ -15,8 +14,9 @@ import { pathOf } from '../kustomize/kustomization.ts'
 import { asLiteral, type Project } from '../kustomize/project.ts'
 import { type Resource, withRoot } from '../kustomize/resource.ts'
 import { versionsOf } from '../options.ts'
+import { type Entry, type Group, groupEntries } from './clusters.ts'
 import { follow, type Part, resourcesOf, type Tools } from './follow.ts'
-import { type Repository } from './repository.ts'
+import type { Repository } from './repository.ts'
 import { findStarts, type Start } from './starts.ts'
 
 export interface EntryPoints {
@@ -58,12 +58,14 @@ export function* findEntryPoints(
 
 function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | undefined {
   const active = others.filter(
-    ({ application, optional }) => optional === undefined && application && ENTRY_KINDS.test(application.object.kind ?? ''),
+    ({ application, optional }) =>
+      optional === undefined && application && ENTRY_KINDS.test(application.object.kind ?? ''),
   )
   if (!first || active.length === 0) return undefined
   const followed = active.filter(({ application }) => application?.folder !== undefined)
   const appliesItself = ({ applied, application, depth }: Part) =>
-    depth === 1 && applied.resources.some(one => one.optional === undefined && one.object.outer === application?.object.outer)
+    depth === 1 &&
+    applied.resources.some(one => one.optional === undefined && one.object.outer === application?.object.outer)
   const own = followed.find(appliesItself)?.application?.folder
   const { definition } = start
   return {

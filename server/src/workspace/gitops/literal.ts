@@ -4,12 +4,12 @@
  */
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createObject, type KubernetesObject } from '../../objects/object.ts'
-import type { YamlDocument } from '../../yaml/document.ts'
 import { isDeep } from '../../yaml/deep.ts'
-import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
 import { deref } from '../../yaml/fields.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
+import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
 import { mayHaveDeployer } from './kinds.ts'
 
 /** The same document if it has no placeholder, or is no YAML without them. */
