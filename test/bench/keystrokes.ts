@@ -55,7 +55,7 @@ const roundTrips = (edits: readonly number[]): number[] =>
   edits.slice(1).map((edit, i) => (edit + (edits[i] ?? edit)) / 2)
 
 /** The edit of the occurrence in the middle of the text, or `isBack`, the one that reverts it. */
-function toggle(text: string, from: string, to: string, isBack: boolean): { edit: Edit; after: string } {
+export function toggle(text: string, from: string, to: string, isBack: boolean): { edit: Edit; after: string } {
   const at = text.indexOf(from, text.length / 3)
   const before = text.slice(0, at)
   const edit = {

@@ -4,6 +4,7 @@
  */
 import { installedPackage } from '../install/npm-packages.ts'
 import { logFigures } from './audit-log.ts'
+import { chartFigures } from './chart.ts'
 import { evaluationFigures } from './evaluation.ts'
 import { measureEdits, SERVERS } from './keystrokes.ts'
 import { parseFigures } from './parse-after-edit.ts'
@@ -43,6 +44,11 @@ console.table(rows)
 console.log(
   `The floor is a server that only parses and validates one NetworkPolicy: ${floor.edit.toFixed(1)} ms for an edit`,
 )
+
+if (words.length === 0 || words.includes('chart')) {
+  console.log('A keystroke in a chart like WordPress (ms of CPU in the language server)')
+  console.table(await chartFigures())
+}
 
 if (words.length === 0) {
   console.log('Programs (ms)')

@@ -20,6 +20,8 @@ export interface MeasuredServer {
   open(uri: string, text: string): Promise<number>
   /** `text`: the whole text after the edit. */
   edit(uri: string, edit: Edit, text: string): Promise<number>
+  /** An edit and a request right after it, without the problems. */
+  answer(uri: string, edit: Edit, method: string, params: object): Promise<{ cpu: number; result: unknown }>
   /** The most memory that it has used, in MiB. */
   peak(): number
   stop(): Promise<void>
@@ -103,6 +105,19 @@ export async function startServer(
       const isWhole = capabilities.textDocumentSync === TextDocumentSyncKind.Full
       const contentChanges = [isWhole ? { text } : { range, text: newText }]
       return measure('textDocument/didChange', { textDocument: { uri, version: ++version }, contentChanges })
+    },
+    async answer(uri, { line, character, length, newText }, method, params) {
+      const range = { start: { line, character }, end: { line, character: character + length } }
+      const before = cpuTimeOf(pid)
+      const contentChanges = [{ range, text: newText }]
+      await connection.sendNotification('textDocument/didChange', {
+        textDocument: { uri, version: ++version },
+        contentChanges,
+      })
+      const result = await connection.sendRequest(method, params)
+      const cpu = cpuTimeOf(pid) - before
+      await idle(pid)
+      return { cpu, result }
     },
     peak: () => Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024,
     async stop() {

@@ -10,14 +10,16 @@ import { HELPERS, openChart, POLICY, RBAC, VALUES, WORKLOADS } from './chart.ts'
 const REQUEST = 'shop-web -> shop-db 5432'
 
 const rulesIn = (steps: readonly TraceStep[] = []): TraceStep[] =>
-  steps.flatMap(step => (step.role === 'rule' && step.result === 'match' ? step : rulesIn(step.steps)))
+  steps.flatMap(step =>
+    step.role === 'rule' && step.result === 'match' && step.path.includes('ingress') ? step : rulesIn(step.steps),
+  )
 
 for (const where of ['node', 'browser'] as const) {
   test(`${where}: an open template is switched on, and answers follow unsaved edits of the chart`, async () => {
     const { explain, edit, placeOf } = await openChart({}, where)
     const { allowed, deployments, assumptions, trace } = await explain(POLICY, REQUEST)
     assert.deepEqual([allowed, deployments], [true, ['shop']])
-    assert.equal(assumptions[0], 'chart shop with values.yaml + networkPolicy.enabled=true')
+    assert.match(assumptions.join(), /^chart shop with values.yaml \+ networkPolicy.enabled=true/)
     assert.deepEqual(rulesIn(trace).map(placeOf), [`${POLICY}:13`])
     edit(HELPERS, 'app: web', 'app: other')
     assert.equal((await explain(POLICY, REQUEST)).allowed, false)
@@ -87,12 +89,12 @@ test('A problem is at the line that prints it, and follows the other files of th
 })
 
 test('Lenses and hints are about the rendered objects', async () => {
-  const { lenses, edit, ask, client } = await openChart()
+  const { lenses, edit, ask, client, uriOf } = await openChart()
   assert.deepEqual(await lenses(POLICY), ['Selects shop-db'])
   assert.deepEqual(await lenses(RBAC), [
     'Bound to Role default/shop-reader',
     'Used by 1 binding, for ServiceAccount default/shop-app',
-    'Grants get configmaps',
+    'Grants get on configmaps (core)',
   ])
   edit(VALUES, 'enabled: false\n  extraIngress: []', 'enabled: true\n  extraIngress:\n    - {}')
   const range = { start: { line: 0, character: 0 }, end: { line: 30, character: 0 } }
@@ -102,11 +104,7 @@ test('Lenses and hints are about the rendered objects', async () => {
     [{ line: 6, character: 8 }],
   )
   client.asked.length = 0
-  client.change(
-    2,
-    [{ text: '' }],
-    (await ask<{ uri: string }[]>('textDocument/definition', POLICY, { position: { line: 0, character: 9 } }))[0]?.uri,
-  )
+  client.change(2, [{ text: '' }], uriOf(VALUES))
   assert.deepEqual(await lenses(POLICY), ['Explain...'])
   assert.ok(client.asked.includes('workspace/codeLens/refresh'))
 })

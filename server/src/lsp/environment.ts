@@ -1,12 +1,12 @@
-import type { Config } from '../config/config.ts'
 import type { LogReader } from '../node/audit-log/read-log.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
+import type { FindConfiguration } from './configurations.ts'
 import type { FileSource } from './file-source.ts'
 
 /** What the server needs from its environment. main.ts provides it. */
 export interface Environment {
   /** The nearest configuration above a file; undefined if there is none, or no file system. */
-  configurationFor(uri: string): ConfigurationFile | undefined
+  configurationFor: FindConfiguration
   /** The files related to the open ones; absent if only the client can read them. */
   files?: FileSource
   /** Configuration files may have changed. */
@@ -29,14 +29,6 @@ export interface ClusterObjects extends Pick<SourceFile, 'lacks'> {
   text: string
   /** Why some objects are missing. */
   unread: string[]
-}
-
-export interface ConfigurationFile {
-  /** In the encoding of the client. */
-  uri: string
-  config: Config
-  /** Whether it excludes a file from all checks. */
-  ignores(uri: string): boolean
 }
 
 /** An environment without files: everything comes from the client. */

@@ -4,7 +4,7 @@ import type { Deployment } from '../config/deployments.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
-import type { ConfigurationFile } from './environment.ts'
+import type { ConfigurationFile } from './configurations.ts'
 import { uriNextTo } from './file-kinds.ts'
 
 /** Related files. Their changes are collected until someone asks, because each snapshot has its own list of files. */

@@ -5,7 +5,7 @@ import { formatCount } from '../base/wording.ts'
 import { createManifestRoom } from '../workspace/manifest-room.ts'
 import { type SourceFile, savedFile } from '../workspace/source-file.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
-import { type FindConfiguration, readConfigurations } from './client-configurations.ts'
+import { type FindConfiguration, readConfigurations } from './configurations.ts'
 import { type ChartFolders, chartFoldersIn, isManifestName } from './file-kinds.ts'
 import { FileRequest, FilesRequest } from './protocol.ts'
 
@@ -79,7 +79,12 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
       warn(isManifest && !isForHelm ? TOO_LARGE : TOO_MUCH_DATA)
       return skip(uri, `the ${isManifest ? 'manifests' : 'files'} of the workspace are too large`)
     }
-    return { uris, charts, read, configurationFor: isOfClient ? await readConfigurations(uris, source) : undefined }
+    return {
+      uris,
+      charts,
+      read,
+      configurationFor: isOfClient ? await readConfigurations(uris, source.read) : undefined,
+    }
   }
 }
 

@@ -32,15 +32,12 @@ export interface Selections {
 
 export function createSelections(host: Environment, workspace: Workspace): Selections {
   let selected: (Selected & { uri: string }) | undefined
-  const of = (uri: string) => {
-    const isRelated = selected && workspace.groupOf(selected.uri) === workspace.groupOf(uri)
-    return isRelated || selected?.cluster?.uri === uri ? selected : undefined
-  }
+  // The workspace forgets these files whenever it is read again.
+  workspace.onListed(() => selected && void workspace.addValues(selected.uri, selected.choice.values ?? []))
   return {
     of(uri) {
-      // The workspace forgets these files whenever it is read again.
-      if (selected?.choice.values) void workspace.addValues(selected.uri, selected.choice.values)
-      return of(uri)
+      const isRelated = selected && workspace.groupOf(selected.uri) === workspace.groupOf(uri)
+      return isRelated || selected?.cluster?.uri === uri ? selected : undefined
     },
     async select(uri, choice, signal) {
       const cluster = choice?.context === undefined ? undefined : await readCluster(host, choice.context, signal)

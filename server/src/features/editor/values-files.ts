@@ -5,7 +5,7 @@ import type { SourceFile } from '../../workspace/source-file.ts'
 
 /**
  * The files that may have values for a chart: the YAML files without an object in its folder, and those outside of all charts
- * whose keys are mostly those of its values.yaml.
+ * that share most of their keys with its values.yaml.
  */
 export function valuesFilesFor(snapshot: Snapshot, folder: string): SourceFile[] {
   const { charts, fileAt } = snapshot.project()

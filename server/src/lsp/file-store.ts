@@ -1,0 +1,100 @@
+/** Keeps the saved and the open files of some folders in their groups. It is discarded as a whole if configurations change. */
+import { CONFIG_FILE } from '../config/config.ts'
+import { editedFile, type SourceFile } from '../workspace/source-file.ts'
+import type { FindConfiguration } from './configurations.ts'
+import type { OpenDocuments } from './documents.ts'
+import { createGroup, type FileGroup } from './file-groups.ts'
+import { chartFoldersIn, isManifestName } from './file-kinds.ts'
+import type { ListedFiles } from './file-source.ts'
+import { RENDERED_SCHEME } from './protocol.ts'
+
+export interface FileStore {
+  folders: readonly string[]
+  files(): ListedFiles
+  setFiles(files: ListedFiles): void
+  configurationFor: FindConfiguration
+  /** The URI that the configuration of a file has, or would have. It is the same for related files. */
+  groupNameOf(uri: string): string
+  groupOf(uri: string): FileGroup
+  /** The values files that definitions name. */
+  valuesFiles(): string[]
+  /** Includes the edits since the last call, and returns the files that were closed since. */
+  sync(): string[]
+  /** Reads the saved file if it can matter. Returns whether it has changed. */
+  read(uri: string): Promise<boolean>
+}
+
+const NOT_LISTED: ListedFiles = { uris: [], charts: chartFoldersIn([]), read: async () => undefined }
+
+export function createStore(folders: readonly string[], find: FindConfiguration, documents: OpenDocuments): FileStore {
+  let files = NOT_LISTED
+  const groups = new Map<string, FileGroup>()
+  /** Of the open files, as they are in the groups. */
+  const revisions = new Map<string, number>()
+
+  const configurationFor = (uri: string) => find(uri) ?? files.configurationFor?.(uri)
+  const isIgnored = (uri: string): boolean => configurationFor(uri)?.ignores(uri) === true
+  /** A chart needs all of its files, also those that are not checked. */
+  const isWanted = (uri: string): boolean => !isIgnored(uri) || !isIgnored(files.charts.chartFileOf(uri) ?? uri)
+
+  function groupNameOf(uri: string): string {
+    // What a cluster has is another state of the same objects.
+    if (uri.startsWith(`${RENDERED_SCHEME}:`)) return uri
+    const tops = folders.map(folder => folder.replace(/\/?$/, '/'))
+    return configurationFor(uri)?.uri ?? `${tops.findLast(top => uri.startsWith(top)) ?? tops[0] ?? '/'}${CONFIG_FILE}`
+  }
+
+  function groupOf(uri: string): FileGroup {
+    const name = groupNameOf(uri)
+    const group = groups.get(name) ?? createGroup(name, configurationFor(uri))
+    groups.set(name, group)
+    return group
+  }
+
+  const groupsNaming = (uri: string): FileGroup[] => [...groups.values()].filter(({ values }) => values.has(uri))
+  const fileAt = (uri: string) => (groupsNaming(uri)[0] ?? groupOf(uri)).fileAt(uri)
+
+  function put(uri: string, file: SourceFile | undefined): void {
+    const kept = file && isIgnored(uri) ? { ...file, objects: () => [] } : file
+    groupOf(uri).put(uri, isWanted(uri) ? kept : undefined)
+    for (const group of groupsNaming(uri)) group.put(uri, kept)
+  }
+
+  function sync(): string[] {
+    for (const document of documents.all()) {
+      const { uri, revision } = document
+      if (revisions.get(uri) === revision) continue
+      revisions.set(uri, revision)
+      put(uri, editedFile(uri, document.stream(fileAt(uri)?.stream())))
+    }
+    return [...revisions.keys()].filter(uri => !documents.get(uri) && revisions.delete(uri))
+  }
+
+  async function read(uri: string): Promise<boolean> {
+    const isValues = groupsNaming(uri).length > 0
+    const canMatter = isManifestName(uri) || files.charts.chartFileOf(uri) !== undefined || fileAt(uri) !== undefined
+    const file = isValues || (canMatter && isWanted(uri)) ? await files.read(uri, isValues) : undefined
+    const before = fileAt(uri)
+    if (documents.get(uri)) {
+      // A chart or a definition can need an open file that was left out so far.
+      if (!before) revisions.delete(uri)
+      return false
+    }
+    const isChanged = before?.text() !== file?.text() || before?.bytes !== file?.bytes
+    put(uri, isChanged ? file : before)
+    // Reading the objects of all files at once would block the first request.
+    if (!file?.isForHelm) fileAt(uri)?.objects()
+    return isChanged
+  }
+
+  return {
+    ...{ folders, configurationFor, groupNameOf, groupOf, sync, read },
+    files: () => files,
+    setFiles(listed) {
+      files = listed
+      // The open files can belong to other groups now.
+      if (listed.configurationFor) for (const known of [groups, revisions]) known.clear()
+    },
+    valuesFiles: () => [...groups.values()].flatMap(({ values }) => [...values]),
+  }
+}
