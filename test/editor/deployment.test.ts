@@ -12,7 +12,7 @@ const POLICY = 'shop/templates/policy.yaml'
 const statusOf = (code: VsCode) => code.page.locator('.statusbar-item[id$="whichrule.deployment"]')
 
 const shows = (code: VsCode, text: string) =>
-  eventually(async () => assert.equal((await statusOf(code).innerText()).trim(), text))
+  eventually(async () => assert.equal((await statusOf(code).allInnerTexts()).join().trim(), text))
 
 const says = (code: VsCode, verdict: RegExp) =>
   eventually(async () => assert.match((await code.tree('Whichrule'))[1]?.description ?? '', verdict))
