@@ -7,10 +7,11 @@ import { runSync } from '../base/task.ts'
 import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
 import type { Deployment } from '../workspace/deployment.ts'
 import { isInside } from '../workspace/gitops/repository.ts'
-import type { Gap } from '../workspace/kustomize/resource.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import type { OpenGroup } from './group.ts'
 import type { Terminal } from './terminal.ts'
+
+type Gap = Deployment['gaps'][number]
 
 const isAbout = ({ snapshot, deployment }: OpenGroup, { path }: Deployment): boolean =>
   deployment === undefined || snapshot.nameOf(path) === deployment

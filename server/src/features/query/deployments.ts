@@ -1,10 +1,11 @@
 import type { DeploymentSummary } from '../../api/deployment.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { choiceOf } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
 import { titleOf } from '../../workspace/kustomize/kustomization.ts'
-import { type Gap, nameOf } from '../../workspace/kustomize/resource.ts'
+import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** All deployments, those that are deployed first. Charts have their default release, and are left out if `options` name another. */
