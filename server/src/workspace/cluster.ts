@@ -18,6 +18,8 @@ export interface Cluster {
   policies: readonly SupportedObject[]
   /** What policies are about: workloads, Namespaces, Services and others. */
   manifests: ManifestCluster
+  /** A policy of any kind that is applied, also in the view of another analyzer. */
+  anyPolicy: KubernetesObject | undefined
   /** The view of one analyzer. */
   deployed(analyzer: Analyzer): DeployedObjects
   /** The cluster after its files are applied to a namespace. */
@@ -26,11 +28,16 @@ export interface Cluster {
   memo<T>(work: (cluster: Cluster) => T): T
 }
 
-export function createCluster(policies: readonly SupportedObject[], manifests: ManifestCluster): Cluster {
+export function createCluster(
+  policies: readonly SupportedObject[],
+  manifests: ManifestCluster,
+  anyPolicy = policies.find(({ analyzer }) => analyzer.applyDefaults)?.object,
+): Cluster {
   const size = policies.length + manifests.workloads.length + manifests.services.length + 1
   const cluster: Cluster = {
     policies,
     manifests,
+    anyPolicy,
     deployed: memoize(analyzer => viewOf(cluster, analyzer)),
     // A file of requests can name any number of namespaces.
     appliedTo: memoizeLast(
@@ -38,6 +45,7 @@ export function createCluster(policies: readonly SupportedObject[], manifests: M
         createCluster(
           policies.map(({ object, analyzer }) => ({ object: object.memo(objectIn)(namespace), analyzer })),
           manifests.memo(manifestsIn)(namespace),
+          anyPolicy,
         ),
       Math.max(2, INPUT_LIMITS.builtObjects / size),
     ),

@@ -178,7 +178,7 @@ const createExplainers = (cluster: Cluster) =>
       const versionOf = (object?: KubernetesObject) => versionsOf(kubernetesVersion, object).to
       const groups = groupBy(latestObjects(cluster), versionOf)
       const explainers = Array.from(groups.size > 0 ? groups : [[versionOf(), []] as const], ([version, objects]) =>
-        analyzer.explain(objects, { ...context, version, cluster: cluster.manifests }),
+        analyzer.explain(objects, { ...context, version, cluster: cluster.manifests, anyPolicy: cluster.anyPolicy }),
       )
       return function* (request) {
         return (yield* mapTask(explainers, explain => explain(request))).flat()

@@ -25,7 +25,7 @@ export const storedIn = (
   { version, gates, bucketPermission }: ServerSettings,
 ): StoredPolicies => cluster.memo(createStore)(analyzer)(JSON.stringify({ version, gates, bucketPermission }))
 
-const createStore = ({ deployed, manifests }: Cluster) =>
+const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
   memoize((analyzer: Analyzer) =>
     memoize((settings: string): StoredPolicies => {
       const { objects } = deployed(analyzer)
@@ -33,6 +33,7 @@ const createStore = ({ deployed, manifests }: Cluster) =>
         createCluster(
           some.map(object => ({ object, analyzer })),
           manifests,
+          anyPolicy,
         )
       // The answer about a mount has its own step for a driver that is rejected.
       const isRejected = (one: KubernetesObject) =>

@@ -37,7 +37,12 @@ export function rbacExplainer(
   const own = objects.filter(object => !isOfWebhook(object))
   const index = indexRbac(own, context.version)
   const evaluateBucket = createBucketEvaluator(index, guarded, context)
-  const fallback = index.bindings[0]?.object ?? index.roles[0]?.object ?? objects[0] ?? firstObject(context.cluster)
+  const fallback =
+    index.bindings[0]?.object ??
+    index.roles[0]?.object ??
+    objects[0] ??
+    firstObject(context.cluster) ??
+    context.anyPolicy
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
     const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
