@@ -318,11 +318,11 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'A matrix',
     set(
-      `{matrix: {generators: [{list: {elements: [{env: x}, {env: y}]}}, ${FOLDERS}]}}`,
+      `{matrix: {generators: [{list: {elements: [{env: x}, {env: z}]}}, ${FOLDERS}]}}`,
       '{{env}}{{path.basename}}',
       '{{path}}',
     ),
-    'home: xa/ada=view, xb/ada=view, ya/ada=view, yb/ada=view',
+    'home: xa/ada=view, xb/ada=view, za/ada=view, zb/ada=view',
   ],
   [
     'Files with parameters',
@@ -439,13 +439,13 @@ test('A definition follows the entry point of a folder without a kustomization',
 test('Endless names and huge fan-out end in a gap', () => {
   const endless = {
     'home/kustomization.yaml': 'resources: [sync.yaml]',
-    'home/sync.yaml': flux('"a${n}"', './home', 'postBuild:\n  substitute:\n    n: x${n}'),
+    'home/sync.yaml': flux('"a${v}"', './home', 'postBuild:\n  substitute:\n    v: x${v}'),
   }
   assert.match(describe(endless).join(), /too many to follow/)
   const many = (level: number) =>
     join(
       ...Array.from({ length: 30 }, (_, i) =>
-        flux(`"\${n}${i}"`, `./level${level + 1}`, `postBuild: {substitute: {n: "\${n}${i}-"}}`),
+        flux(`"\${v}${i}"`, `./level${level + 1}`, `postBuild: {substitute: {v: "\${v}${i}-"}}`),
       ),
     )
   assert.ok(30 ** 3 > INPUT_LIMITS.applications)
@@ -456,6 +456,9 @@ test('Endless names and huge fan-out end in a gap', () => {
     'level3/a.yaml': binding(),
   }
   assert.match(describe(levels).join(), /too many to follow/)
+  const list = `{list: {elements: [${'{a: b},'.repeat(1000)}]}}`
+  const matrix = `{matrix: {generators: [${list}, ${list}]}}`
+  assert.match(describe(set(`${FOLDERS}, ${matrix}`, '{{path.basename}}', '{{path}}')).join(), /too many to follow/)
 })
 
 test('Values above the limit are unknown', () => {
@@ -487,13 +490,13 @@ test('A problem of a patch or of values is reported where they are written', () 
       .map(({ uri, range, rule }) => `${uri}:${range.start.line + 1} ${rule}`)
   const patch = 'patches:\n- target: {name: db}\n  patch: "[{op: add, path: /spec/policyTypes, value: [In]}]"'
   assert.deepEqual(problemsIn(sync(patch, { 'apps/web/db.yaml': policy('db', '') })), [
-    'home/sync.yaml:8 apiserver/invalid',
+    'home/sync.yaml:8 apiserver/not-supported',
   ])
   const template = {
     'charts/web/templates/binding.yaml': policy('db', 'policyTypes: {{- toYaml .Values.types | nindent 4 }}'),
   }
   assert.deepEqual(problemsIn({ ...release('values:\n  types:\n  - In'), ...template }), [
-    'apps/web.yaml:8 apiserver/invalid',
+    'apps/web.yaml:8 apiserver/not-supported',
   ])
 })
 
