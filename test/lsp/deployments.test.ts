@@ -46,7 +46,7 @@ test('If the selected deployment is gone, the open file selects again', async ()
 })
 
 test('Values files are offered from the chart and around it, and any other can be selected', async () => {
-  const { ask, uriOf, select, explain, edit, problems, lenses } = await openChart({
+  const { ask, uriOf, select, explain, edit, problems, lenses, current } = await openChart({
     '.hidden/port': 'db: { port: 1 }\n',
   })
   const helm = uriOf('shop')
@@ -56,6 +56,10 @@ test('Values files are offered from the chart and around it, and any other can b
   const isAllowed = async (port: number) => (await explain(VALUES, `news/blog-web -> news/blog-db ${port}`)).allowed
   assert.deepEqual([await isAllowed(5432), await isAllowed(6432)], [false, true])
   assert.deepEqual(await lenses(POLICY), ['Selects blog-db'])
+  assert.match(
+    (await current(POLICY)).assumptions.join(),
+    /\+ ..\/envs\/prod.yaml \+ ci\/policy-values.yaml, release blog/,
+  )
   edit('envs/prod.yaml', '6432', '643200')
   assert.deepEqual(await problems(POLICY), ['18 apiserver/invalid'])
   await select(POLICY, { helm, values: [...values, uriOf('.hidden/port')] })

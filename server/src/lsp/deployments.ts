@@ -2,6 +2,7 @@
 import { flatMapTask, type Task } from '../base/task.ts'
 import { addDeployment } from '../config/add-deployment.ts'
 import { valuesFilesFor } from '../features/editor/values-files.ts'
+import { relativePath } from '../workspace/charts/find-charts.ts'
 import { folderPath, pathOf } from '../workspace/kustomize/kustomization.ts'
 import { openDeployment } from '../workspace/scenarios/open-deployment.ts'
 import { isChart } from '../workspace/scenarios/switches.ts'
@@ -72,12 +73,6 @@ function choiceIn(params: unknown): DeploymentChoice {
     ...{ name: text('name'), kustomize: text('kustomize'), helm: text('helm'), context: text('context') },
     ...{ values: list('values'), set: list('set'), release: text('release'), namespace: text('namespace') },
   }
-}
-
-function relativePath(folder: string, path: string): string {
-  const [from, to] = [folder.split('/'), path.split('/')]
-  const shared = [...from, undefined].findIndex((step, i) => step === undefined || step !== to[i])
-  return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/') || '.'
 }
 
 function* describe({ session, uri }: OpenText, { snapshot, options }: Asked): Task<CurrentDeployment> {

@@ -12,7 +12,7 @@ import type { Deployment } from '../deployment.ts'
 import { folderPath, pathOf } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { versionsOf } from '../options.ts'
-import { prefixOf } from './find-charts.ts'
+import { prefixOf, relativePath } from './find-charts.ts'
 import { install } from './install.ts'
 
 /** What the definition of a chart may leave open. What it has comes first. */
@@ -81,11 +81,14 @@ function createInstallable(
   valuesFiles: readonly (ChartFile | string)[],
   files: ReadonlyMap<string, ReturnType<Project['fileAt']>>,
 ): InstallableChart {
+  const shortPath = (path: string) =>
+    path.includes('://') ? relativePath(chart.folder, pathOf(path)) : path.replace(prefixOf(chart.folder), '')
   const layers = valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file }))
   const gaps = valuesFiles.flatMap(file =>
-    typeof file === 'string' ? { reason: `the values in ${file}, which is not in these files` } : [],
+    typeof file === 'string'
+      ? { reason: `the values in ${file.includes('://') ? shortPath(file) : file}, which is not in these files` }
+      : [],
   )
-  const shortPath = ({ file }: { file: ChartFile }) => file.path.replace(prefixOf(chart.folder), '')
 
   function* deployOnce(choice: ReleaseChoice): Task<ChartDeployment> {
     const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
@@ -93,7 +96,7 @@ function createInstallable(
     const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
     const built = yield* install(chart, release, path => files.get(path))
     const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
-    const values = ['values.yaml', ...layers.map(shortPath), ...set].join(' + ')
+    const values = ['values.yaml', ...layers.map(({ file }) => shortPath(file.path)), ...set].join(' + ')
     return {
       ...built,
       source: 'chart',

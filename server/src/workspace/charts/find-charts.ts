@@ -1,5 +1,5 @@
 /** Finds the charts among the files. Nothing is parsed before a chart is needed. */
-import { memoize, once } from '../../base/memoize.ts'
+import { memoize } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { type Chart, loadChart } from '../../helm/chart.ts'
 import type { ChartFiles } from '../../helm/types.ts'
@@ -24,6 +24,13 @@ const OF_CHART = /^(?:templates\/|crds\/|Chart\.yaml$|values\.yaml$)/
 /** The start of the paths in a folder. */
 export const prefixOf = (folder: string): string => (folder === '' ? '' : `${folder}/`)
 
+/** Both are absolute, or URIs. */
+export function relativePath(folder: string, path: string): string {
+  const [from, to] = [folder.split('/'), path.split('/')]
+  const shared = [...from, undefined].findIndex((step, i) => step === undefined || step !== to[i])
+  return [...from.slice(shared).map(() => '..'), ...to.slice(shared)].join('/') || '.'
+}
+
 /** The folders in which a Chart.yaml would make this file part of a chart or of its subcharts. */
 export const chartFoldersAround = (path: string): string[] =>
   [...new Set(['', ...withFolders(path)])].filter(folder => {
@@ -33,25 +40,44 @@ export const chartFoldersAround = (path: string): string[] =>
 
 export function findCharts(files: ReadonlyMap<string, SourceFile>, reuse: Reuse): Charts {
   const chartFiles = [...files.values()].filter(({ path }) => isChartFile(path))
-  const folders = new Set(chartFiles.map(({ path }) => pathOf(path, '..')))
-  const around = (path: string) => ['', ...withFolders(path)].filter(folder => folders.has(folder))
-  const all = once(() => [...files.values()])
+  const paths = chartFiles.length > 0 ? [...files.keys()] : []
+  const { folders, isOfChart, pathsBelow, loaded } = reuse('paths of charts', [...paths, ...chartFiles], () =>
+    indexOf(paths),
+  )
   const source: ChartFiles = {
     at: path => files.get(path),
-    below: memoize(folder => {
-      const prefix = prefixOf(folder)
-      return all().filter(({ path }) => path.startsWith(prefix) && !path.startsWith('../', prefix.length))
-    }),
+    below: memoize(folder => pathsBelow(folder).flatMap(path => files.get(path) ?? [])),
     charts: () => chartFiles,
   }
   return {
     folders,
     at: memoize(folder => {
-      const chart = folders.has(folder) ? loadChart(folder, source) : undefined
-      return chart && reuse(`chart ${folder}`, chart.files, () => chart)
+      const before = loaded.get(folder)
+      if (before?.files.every(file => files.get(file.path) === file)) return before
+      const found = folders.has(folder) ? loadChart(folder, source) : undefined
+      const chart = found && reuse(`chart ${folder}`, found.files, () => found)
+      loaded.set(folder, chart)
+      return chart
     }),
-    isOfChart: path =>
-      folders.size > 0 && around(path).some(folder => OF_CHART.test(path.slice(prefixOf(folder).length))),
+    isOfChart,
+  }
+}
+
+/** What stays as long as the paths and each Chart.yaml do. Without it, a keystroke loads every chart of a repository. */
+function indexOf(paths: readonly string[]) {
+  const folders = new Set(paths.filter(isChartFile).map(path => pathOf(path, '..')))
+  const around = (path: string) => ['', ...withFolders(path)].filter(folder => folders.has(folder))
+  return {
+    folders,
+    loaded: new Map<string, Chart | undefined>(),
+    isOfChart: memoize(
+      (path: string) =>
+        folders.size > 0 && around(path).some(folder => OF_CHART.test(path.slice(prefixOf(folder).length))),
+    ),
+    pathsBelow: memoize((folder: string) => {
+      const prefix = prefixOf(folder)
+      return paths.filter(path => path.startsWith(prefix) && !path.startsWith('../', prefix.length))
+    }),
   }
 }
 
