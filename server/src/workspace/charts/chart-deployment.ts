@@ -12,7 +12,7 @@ import type { Deployment } from '../deployment.ts'
 import { folderPath, pathOf } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { versionsOf } from '../options.ts'
-import { prefixOf } from './find-charts.ts'
+import { prefixOf, relativePath } from './find-charts.ts'
 import { install } from './install.ts'
 
 /** What the definition of a chart may leave open. What it has comes first. */
@@ -83,7 +83,9 @@ function createInstallable(
 ): InstallableChart {
   const layers = valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file }))
   const gaps = valuesFiles.flatMap(file =>
-    typeof file === 'string' ? { reason: `the values in ${file}, which is not in these files` } : [],
+    typeof file === 'string'
+      ? { reason: `the values in ${file.includes('://') ? shortPath(file, chart) : file}, which is not in these files` }
+      : [],
   )
   const paths = layers.map(({ file }) => file.path)
 
@@ -118,6 +120,9 @@ function createInstallable(
   return { chart, definition, isNamed, path, deploy }
 }
 
+const shortPath = (path: string, { folder }: Chart): string =>
+  path.includes('://') ? relativePath(folder, pathOf(path)) : path.replace(prefixOf(folder), '')
+
 /** What an answer says about a release with these files of values and arguments of --set. */
 export function assumptionOf(
   chart: Chart,
@@ -125,7 +130,7 @@ export function assumptionOf(
   set: readonly string[],
   { name, namespace }: Pick<Release, 'name' | 'namespace'>,
 ): string {
-  const values = ['values.yaml', ...files.map(path => path.replace(prefixOf(chart.folder), '')), ...set]
+  const values = ['values.yaml', ...files.map(path => shortPath(path, chart)), ...set]
   return `chart ${chart.name} with ${values.join(' + ')}, release ${name}, namespace ${namespace}`
 }
 
