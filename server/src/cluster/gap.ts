@@ -12,6 +12,12 @@ export interface Gap {
   policyTypes?: readonly string[] | undefined
   /** Its objects are in this namespace, or about the accounts in it. Default: any. */
   namespace?: string | undefined
+  /** The path of a file or folder that is not among the files. */
+  missing?: string
+  /** The name of a dependency that a chart lacks. */
+  dependency?: string
+  /** The text of the template that fails. */
+  template?: string | undefined
   /** Without a namespace, in an entry point: those of its application. It is not a gap of other applications. */
   near?: readonly string[] | undefined
   /** It also concerns what other deployments and applications contain. */

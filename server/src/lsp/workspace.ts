@@ -1,18 +1,14 @@
 import type { Task } from '../base/task.ts'
-import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
-import { editedFile, type SourceFile } from '../workspace/source-file.ts'
-import type { YamlStream } from '../yaml/document.ts'
-import { parseStream } from '../yaml/stream.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import type { Environment } from './environment.ts'
-import type { FileSource } from './file-source.ts'
-import { RENDERED_SCHEME } from './protocol.ts'
+import { isChartYaml } from './file-kinds.ts'
+import type { ListedFiles, ListFiles } from './file-source.ts'
+import { createStore, type FileStore } from './file-store.ts'
 import { nextTurn, runCancellable } from './turn.ts'
 
-/**
- * The contents of the files related to the open ones. Files are related if they share a configuration file, or without
- * one, a folder of the workspace. For open files, the editor's content is used.
- */
+/** The contents of the files related to the open ones. For open files, the editor's content is used. */
 export interface Workspace {
   /** The current related files; incomplete while files are still being read. */
   current(uri: string): { snapshot: Snapshot; isRead: boolean }
@@ -24,6 +20,15 @@ export interface Workspace {
   changed(uris: readonly string[]): Promise<void>
   /** Calls back after files were read, because earlier results may be wrong. */
   onRead(listener: () => void): void
+  /** Calls back when the charts and the configurations of the folders are known. */
+  onListed(listener: (files: ListedFiles) => void): void
+  configurationFor: FindConfiguration
+  /** The URI that the configuration of a file has, or would have. It is the same for related files. */
+  groupOf(uri: string): string
+  /** Reads values for the charts that are related to a file, even from outside the workspace. */
+  addValues(uri: string, values: readonly string[]): Promise<void>
+  setVersion(uri: string, kubernetesVersion: string | undefined): void
+  charts(): ListedFiles['charts']
   folders(): readonly string[]
   /** Everything has to be read again, because of other folders or configurations. */
   restart(folders?: readonly string[]): void
@@ -31,72 +36,47 @@ export interface Workspace {
 
 export interface WorkspaceSource {
   host: Environment
-  files: FileSource | undefined
+  list: ListFiles | undefined
   documents: OpenDocuments
 }
 
 /** Reading this long without checking for messages is not noticeable. */
 const BREATH_MS = 10
 
-export function watchWorkspace({ host, files, documents }: WorkspaceSource): Workspace {
+/** One reading of the folders. */
+interface Reading {
+  store: FileStore
+  isRead: boolean
+  /** A request had to be answered before all files were read. */
+  wasAsked: boolean
+  listed?: Promise<void>
+  done?: Promise<void>
+}
+
+export function watchWorkspace({ host, list, documents }: WorkspaceSource): Workspace {
   const listeners: (() => void)[] = []
   const tell = () => listeners.map(listener => listener())
-  let world = emptyState([])
-
-  const groupNameOf = (uri: string): string => {
-    // What is deployed is another state of the same objects.
-    if (uri.startsWith(`${RENDERED_SCHEME}:`)) return uri
-    const configuration = host.configurationFor(uri)
-    return configuration?.uri ?? folderOf(uri, world.folders) ?? world.folders[0] ?? ''
-  }
-
-  const isIgnored = (uri: string): boolean => host.configurationFor(uri)?.ignores(uri) === true
-
-  function groupOf(uri: string): FileGroup {
-    const name = groupNameOf(uri)
-    const group = world.groups.get(name) ?? { snapshot: createSnapshot([]), changed: new Map() }
-    world.groups.set(name, group)
-    return group
-  }
-
-  function fileAt(uri: string): SourceFile | undefined {
-    const { snapshot, changed } = groupOf(uri)
-    return (changed.has(uri) ? changed : snapshot.files).get(uri)
-  }
-
-  function put(uri: string, stream: YamlStream | undefined): void {
-    if (stream !== fileAt(uri)?.stream()) groupOf(uri).changed.set(uri, stream && editedFile(uri, stream))
-  }
+  const listListeners: ((files: ListedFiles) => void)[] = []
+  const versions = new Map<string, string | undefined>()
+  const begin = (folders: readonly string[], wasAsked = false): Reading => ({
+    store: createStore(folders, host.configurationFor, documents),
+    isRead: false,
+    wasAsked,
+  })
+  let now = begin([])
 
   function snapshotOf(uri: string): Snapshot {
-    const group = groupOf(uri)
-    if (group.changed.size > 0) group.snapshot = group.snapshot.withFiles(group.changed)
-    group.changed.clear()
-    return group.snapshot
-  }
-
-  /** Includes the edits since the last call. */
-  function sync(): void {
-    for (const document of documents.all()) {
-      const { uri, revision } = document
-      if (world.revisions.get(uri) === revision) continue
-      world.revisions.set(uri, revision)
-      put(uri, isIgnored(uri) ? undefined : document.stream(fileAt(uri)?.stream()))
-    }
-    for (const uri of world.revisions.keys()) {
-      if (documents.get(uri)) continue
-      world.revisions.delete(uri)
-      void readAgain([uri])
-    }
+    const { store } = now
+    const closed = store.sync()
+    if (closed.length > 0) void readAgain(closed)
+    return store.groupOf(uri).snapshot(versions.get(store.groupNameOf(uri)))
   }
 
   /** Files can be edited during each pause. */
   function* build(uri: string): Task<true> {
     for (;;) {
-      sync()
       const snapshot = snapshotOf(uri)
       yield* snapshot.deployments()
-      sync()
       if (snapshot === snapshotOf(uri)) return true
     }
   }
@@ -105,95 +85,73 @@ export function watchWorkspace({ host, files, documents }: WorkspaceSource): Wor
     return (await runCancellable(build(uri), isStale)) ?? false
   }
 
-  async function readFile(uri: string, at: WorkspaceState): Promise<void> {
-    const text = isIgnored(uri) ? undefined : await files?.read(uri)
-    if (at !== world || documents.get(uri)) return
-    put(uri, text === undefined ? undefined : parseStream(text))
-    // Reading the objects of all files at once would block the first request.
-    fileAt(uri)?.objects()
-  }
-
   async function readAgain(uris: readonly string[]): Promise<void> {
-    const at = world
+    const at = now
+    await at.listed
+    // The other files of a new chart were never listed.
+    const added = uris.filter(uri => isChartYaml(uri) && !at.store.files().charts.all.has(uri))
+    const files = added.length > 0 ? await list?.(at.store.folders) : undefined
+    if (at === now && added.some(uri => files?.charts.all.has(uri))) return restart(at.store.folders, true)
     let isChanged = false
-    for (const uri of uris) {
-      const before = textOf(fileAt(uri))
-      await readFile(uri, at)
-      isChanged ||= textOf(fileAt(uri)) !== before
-    }
-    if (at === world && at.isRead && isChanged) tell()
+    for (const uri of uris) isChanged = (await at.store.read(uri)) || isChanged
+    if (at === now && at.isRead && isChanged) tell()
   }
 
-  async function readAll(at: WorkspaceState): Promise<void> {
+  async function readAll(at: Reading): Promise<void> {
+    const { store } = at
     let begun = performance.now()
-    for (const uri of (await files?.list(at.folders)) ?? []) {
-      if (at !== world) return
-      await readFile(uri, at)
-      if (performance.now() - begun < BREATH_MS) continue
-      await nextTurn()
-      begun = performance.now()
+    await at.listed
+    for (const uris of [() => store.files().uris, store.valuesFiles]) {
+      for (const uri of uris()) {
+        if (at !== now) return
+        await store.read(uri)
+        if (performance.now() - begun < BREATH_MS) continue
+        await nextTurn()
+        begun = performance.now()
+      }
     }
     at.isRead = true
-    if (at === world && at.wasAsked) tell()
+    if (at === now && at.wasAsked) tell()
+  }
+
+  function restart(folders: readonly string[], wasAsked = false): void {
+    const at = begin(folders, wasAsked)
+    now = at
+    at.listed = list?.(folders).then(files => {
+      at.store.setFiles(files)
+      if (at === now) for (const listener of listListeners) listener(files)
+    })
+    at.done = readAll(at)
   }
 
   return {
     current(uri) {
-      sync()
-      world.wasAsked ||= !world.isRead
-      return { snapshot: snapshotOf(uri), isRead: world.isRead }
+      now.wasAsked ||= !now.isRead
+      return { snapshot: snapshotOf(uri), isRead: now.isRead }
     },
     async whenRead(uri) {
-      for (let at: WorkspaceState | undefined; at !== world; ) {
-        at = world
-        await at.reading
+      for (let at: Reading | undefined; at !== now; ) {
+        at = now
+        await at.done
         await whenBuilt(uri)
       }
       return snapshotOf(uri)
     },
     whenBuilt,
     changed: readAgain,
-    folders: () => world.folders,
     onRead: listener => void listeners.push(listener),
-    restart(folders = world.folders) {
-      world = emptyState(folders)
-      world.reading = readAll(world)
+    onListed: listener => void listListeners.push(listener),
+    configurationFor: uri => now.store.configurationFor(uri),
+    groupOf: uri => now.store.groupNameOf(uri),
+    async addValues(uri, values) {
+      await now.listed
+      const known = now.store.groupOf(uri).values
+      const added = values.filter(one => !known.has(one) && known.add(one))
+      if (added.length > 0) await readAgain(added)
     },
+    setVersion: (uri, version) => void versions.set(now.store.groupNameOf(uri), version),
+    charts: () => now.store.files().charts,
+    folders: () => now.store.folders,
+    restart: (folders = now.store.folders) => restart(folders),
   }
 }
-
-/** Related files. Their changes are collected until someone asks, because each snapshot has its own list of files. */
-interface FileGroup {
-  snapshot: Snapshot
-  changed: Map<string, SourceFile | undefined>
-}
-
-const textOf = (file: SourceFile | undefined): string | undefined =>
-  file
-    ?.stream()
-    .documents.map(({ document }) => document.text)
-    .join('')
-
-/** All cached data, which is discarded as a whole. */
-interface WorkspaceState {
-  folders: readonly string[]
-  groups: Map<string, FileGroup>
-  /** The open files, as they are in the groups. */
-  revisions: Map<string, number>
-  isRead: boolean
-  /** A request had to be answered before all files were read. */
-  wasAsked: boolean
-  reading: Promise<void>
-}
-
-const emptyState = (folders: readonly string[]): WorkspaceState => ({
-  folders,
-  groups: new Map(),
-  revisions: new Map(),
-  isRead: false,
-  wasAsked: false,
-  reading: Promise.resolve(),
-})
-
-const folderOf = (uri: string, folders: readonly string[]): string | undefined =>
-  folders.findLast(folder => uri.startsWith(folder.endsWith('/') ? folder : `${folder}/`))

@@ -1,0 +1,43 @@
+/** The files that a cluster of Flux or Argo CD reaches. Its paths start at the top of the repository, so all of that is searched. */
+import { existsSync } from 'node:fs'
+import { posix, resolve } from 'node:path'
+import type { DeploymentDefinition } from '../api/deployment.ts'
+import { memoizeByObject } from '../base/memoize.ts'
+import { createReuse } from '../base/reuse.ts'
+import { runSync } from '../base/task.ts'
+import type { ChartReader } from '../node/files/chart-files.ts'
+import { isManifest } from '../node/files/read-file.ts'
+import { isChartFile } from '../workspace/charts/find-charts.ts'
+import { findEntryPoints } from '../workspace/gitops/entry-points.ts'
+import { foldersAround, readRepository } from '../workspace/gitops/repository.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { readProject } from '../workspace/kustomize/project.ts'
+import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+
+/** The nearest folder with .git, up to the current one. Outside of the current folder, there has to be one. */
+function repositoryAround(folder: string, cwd: string): string {
+  const isOutside = folder.split('/')[0] === '..' || posix.isAbsolute(folder)
+  const around = foldersAround(`${folder}/.`).filter(one => !isOutside || one !== '')
+  return around.find(one => existsSync(resolve(cwd, one, '.git'))) ?? (isOutside ? folder : '')
+}
+
+const withObjects = memoizeByObject((file: SourceFile) => fileOfText({ uri: file.uri, text: file.text() }))
+
+/** undefined if no entry point starts in the folder. The `others` have no objects, and only show which paths exist. */
+export function clusterFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string) {
+  const all = reader.filesIn(repositoryAround(definition.kustomize ?? '', cwd))
+  const charts = new Set(all.flatMap(({ path }) => (isChartFile(path) ? pathOf(path, '..') : [])))
+  const files = all.filter(({ path }) => isManifest(path) || foldersAround(path).some(one => charts.has(one)))
+  const project = readProject(
+    files.map(file => (isManifest(file.path) ? withObjects(file) : file)),
+    createReuse(),
+  )
+  const settings = { deployments: [definition] }
+  const { deployed } = runSync(findEntryPoints(project, () => readRepository(project), settings, createReuse()))
+  if (deployed.length === 0) return undefined
+  const isReached = ({ path }: SourceFile) => isManifest(path) && deployed.some(one => one.files.has(path))
+  return {
+    manifests: files.filter(isReached).map(({ uri }) => uri),
+    others: files.filter(file => !isReached(file) || project.charts.isOfChart(file.path)),
+  }
+}
