@@ -374,7 +374,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'An Application that only applies itself hides no other',
     { ...application('path: apps/web'), 'own/all.yaml': join(argo('own', 'path: own'), binding('own')) },
-    'home: shop/ada=view, shop/own=view',
+    'own: shop/ada=view, shop/own=view',
   ],
   [
     'A folder next to a cluster is one, even if it does not reach itself',
@@ -546,4 +546,16 @@ test('An edit builds and renders nothing that it does not touch', () => {
     objectsOf(after).flatMap(one => (known.has(one) ? [] : nameOf(one).name)),
     ['renamed'],
   )
+})
+
+test('The files can have URIs, and be of several repositories', () => {
+  const below = (top: string, files: Files) => Object.entries(files).map(([path, text]) => [`${top}/${path}`, text])
+  const files = [
+    ...below('file:///a%20b', { ...APP, ...cluster('dev') }),
+    ...below('file:///c', application('path: apps/web')),
+  ]
+  assert.deepEqual(describe(Object.fromEntries(files)), [
+    'file:///a b/clusters/dev: dev/ada=view',
+    'file:///c/home: shop/ada=view',
+  ])
 })

@@ -68,16 +68,17 @@ function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | und
   const appliesItself = ({ applied, application, depth }: Part) =>
     depth === 1 &&
     applied.resources.some(one => one.optional === undefined && one.object.outer === application?.object.outer)
-  const own = followed.find(appliesItself)?.application?.folder
+  const own = followed.find(appliesItself)?.application
+  const further = followed.filter(({ application }) => application?.object.outer !== own?.object.outer)
   const { definition } = start
   return {
     start,
-    path: definition ? (definition.name ?? start.path) : (own ?? start.path),
+    path: definition ? (definition.name ?? start.path) : (own?.folder ?? start.path),
     parts: [first, ...others],
     reached: new Set(others.flatMap(({ applied }) => applied.files)),
     root: followed[0]?.application?.root,
-    isCluster: definition ? followed.length > 0 : own !== undefined && followed.length > 1,
-    isLeaf: followed.every(({ depth }) => depth === 1),
+    isCluster: definition ? followed.length > 0 : own !== undefined && further.length > 0,
+    isLeaf: further.every(({ depth }) => depth === 1),
   }
 }
 

@@ -22,7 +22,8 @@ export interface Repository {
   isTarget(folder: string): boolean
 }
 
-export const joinPath = (root: string, path: string): string => pathOf(root === '' ? '.' : encodeURI(root), path)
+export const joinPath = (root: string, path: string): string =>
+  pathOf(root === '' ? '.' : root.replaceAll('%', '%25'), path)
 
 export const isInside = (path: string, folder: string): boolean => path === folder || path.startsWith(prefixOf(folder))
 

@@ -134,5 +134,7 @@ const withValues = (resource: Resource, root: MappingNode, values: readonly Patc
 
 /** Whether an answer can depend on a field, whose path has slashes or dots. Most changes are about the others. */
 export const canMatter = ({ object: { kind } }: Resource, path: string): boolean =>
-  !/ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas/.test(path.slice(0, 200)) &&
+  !/ontainers[./].*?[./](?:args|command|env|envFrom|image|resources)\b|^.?spec[./]replicas|(?:repoURL|[rR]evision)$/.test(
+    path.slice(0, 200),
+  ) &&
   (/Role$|^StorageClass$/.test(kind ?? '') || !/metadata[./]annotations/.test(path))
