@@ -158,6 +158,20 @@ describe('A template that fails', () => {
   })
 })
 
+describe('A missing dependency', () => {
+  const lacking = {
+    ...ISOLATED,
+    'Chart.yaml': `${SHOP['Chart.yaml']}dependencies: [{ name: cache, version: 1.0.0 }]\n`,
+  }
+  it('is a gap for workloads that no file shows', () => {
+    assert.match(ask('eu/shop-web -> eu/shop-cache 6379', lacking).dependsOn.join(), /the dependency cache/)
+  })
+  it('is an assumption for the others', () => {
+    const { allowed, assumptions } = ask('eu/shop-jobs -> eu/shop-db 5432', lacking)
+    assert.deepEqual([allowed, assumptions[1]], [false, 'no effect of the missing cache on other workloads'])
+  })
+})
+
 describe('Among several charts', () => {
   const blog = {
     'Chart.yaml': 'apiVersion: v2\nname: blog\nversion: 1.0.0\n',

@@ -1,5 +1,7 @@
 /** What Helm installs for a release of a chart. */
+
 import { flatMapTask, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
@@ -11,7 +13,7 @@ import { prefixOf } from './find-charts.ts'
 import { type FileAt, renderedObjects } from './rendered-objects.ts'
 
 export interface Installation extends Build {
-  /** The dependencies that are taken from elsewhere in the files. */
+  /** About the dependencies that are missing, or taken from elsewhere in the files. */
   assumptions: readonly string[]
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
@@ -36,12 +38,16 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
       },
     ]
   })
+  const lacking = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
   return {
     resources: objects
       .filter(({ document }) => document.problems.length === 0)
       .map(object => toResource(inDefaultNamespace(object, release.namespace))),
     gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken],
-    assumptions: [...new Set(borrowed.map(({ name }) => `chart ${name} from these files`))],
+    assumptions: [
+      ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
+      ...(lacking.length > 0 ? [`no effect of the missing ${listAnd(lacking)} on other workloads`] : []),
+    ],
     silent,
   }
 }

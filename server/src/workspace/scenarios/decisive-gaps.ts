@@ -21,7 +21,9 @@ export interface Asked {
 export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly string[], asked: Asked): Gap[] {
   const { analyzer, subjects, request } = asked
   if (deployments.every(({ gaps }) => gaps.length === 0)) return []
-  const gaps = gapsAround(deployments, subjects).filter(gap => canHaveKind(gap, kinds))
+  const gaps = gapsAround(deployments, subjects).filter(
+    gap => canHaveKind(gap, kinds) && (gap.dependency === undefined || canHaveSubject(gap, subjects, deployments)),
+  )
   const places = subjects.flatMap(one => namespacesOf(one, deployments))
   // A list of connections has the pods of all namespaces, and the policies of their side count too.
   const isList = analyzer === 'network-policy' && request === undefined
@@ -46,6 +48,16 @@ function namespacesOf(subject: Subject, deployments: readonly Deployment[]): str
 
 const isIn = ({ namespace }: Gap, places: readonly string[]): boolean =>
   namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
+
+/** A missing dependency of a chart is only a gap for its own workloads and accounts, which no file shows. */
+function canHaveSubject(gap: Gap, subjects: readonly Subject[], deployments: readonly Deployment[]): boolean {
+  const named = subjects.filter(isNamed)
+  const isUnknown = (subject: Subject) => deployments.every(one => membersFor(subject, one).length === 0)
+  return (
+    named.length === 0 ||
+    named.some(one => ['account', 'pods'].includes(one.type) && isIn(gap, [one.namespace ?? '']) && isUnknown(one))
+  )
+}
 
 /** A gap without a namespace can contain anything. If the files have all subjects, only those that come with them count. */
 function gapsAround(deployments: readonly Deployment[], subjects: readonly Subject[]): Gap[] {
