@@ -5,7 +5,7 @@
 
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import { groupBy } from '../base/group-by.ts'
-import { memoize, memoizeByObject, once } from '../base/memoize.ts'
+import { memoize, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { flatMapTask, mapTask, onceTask, runSync, type Task } from '../base/task.ts'
 import { createBudget } from '../helm/failure.ts'
@@ -14,9 +14,8 @@ import { type InstallableChart, installableChart } from './charts/chart-deployme
 import { topCharts } from './charts/find-charts.ts'
 import { combine } from './combinations.ts'
 import type { Deployment } from './deployment.ts'
-import type { Reading } from './gitops/application.ts'
 import { findEntryPoints } from './gitops/entry-points.ts'
-import { hasApplications, readApplications } from './gitops/read-applications.ts'
+import { withGaps } from './gitops/read-applications.ts'
 import { isInside, readRepository } from './gitops/repository.ts'
 import { groupFiles } from './gitops/starts.ts'
 import { createBuilder } from './kustomize/build.ts'
@@ -183,23 +182,6 @@ function buildOverlays(
     )()
   })
 }
-
-/** With the charts, remote applications and generated objects that its objects ask for. */
-function withGaps(deployment: Deployment, reading: () => Reading, reuse: Reuse): Deployment {
-  const gaps = askingIn(deployment).flatMap(object =>
-    readApplications(object, reading()).flatMap(({ gap, cluster }) => (cluster === '' && gap) || []),
-  )
-  if (gaps.length === 0) return deployment
-  const inputs = [deployment, ...gaps.map(({ reason }) => reason)]
-  return reuse(`gaps ${deployment.source} ${deployment.path}`, inputs, () => ({
-    ...deployment,
-    gaps: [...deployment.gaps, ...gaps],
-  }))
-}
-
-const askingIn = memoizeByObject(({ resources }: Deployment) =>
-  resources.flatMap(({ object, optional }) => (optional === undefined && hasApplications(object) ? object : [])),
-)
 
 /** Names deployments and their parts for people. URIs and absolute paths are shortened by the folder that all share. */
 export function createNamer(paths: readonly string[]): (path: string) => string {

@@ -559,3 +559,9 @@ test('The files can have URIs, and be of several repositories', () => {
     'file:///c/home: shop/ada=view',
   ])
 })
+
+test('Editor features get the namespace that Flux sets', () => {
+  const namespaceWith = (rest: string) =>
+    snapshotOf(sync(rest, OVERLAY)).findKustomizeUse('apps/web/binding.yaml')?.namespace
+  assert.deepEqual(['', 'targetNamespace: shop'].map(namespaceWith), ['own', 'shop'])
+})

@@ -125,7 +125,7 @@ export function valuesIn(object: KubernetesObject, path: Path, root: Node, { fil
   }
 }
 
-export interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
+interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   object: KubernetesObject
   title: string
   /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */

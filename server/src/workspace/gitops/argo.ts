@@ -30,7 +30,7 @@ import { joinPath, type Repository } from './repository.ts'
 import { substituted } from './substitute.ts'
 
 /** An Application as it is written, or as an ApplicationSet fills it in. */
-export interface ArgoApplication {
+interface ArgoApplication {
   object: KubernetesObject
   name: string
   spec: StructReader

@@ -20,7 +20,7 @@ import { follow, type Part, resourcesOf, type Tools } from './follow.ts'
 import type { Repository } from './repository.ts'
 import { findStarts, type Start } from './starts.ts'
 
-export interface EntryPoints {
+interface EntryPoints {
   /** One for each cluster. */
   deployed: readonly Deployment[]
   /** Next to a cluster that applies itself, the applications that it does not reach. */

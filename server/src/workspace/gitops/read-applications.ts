@@ -1,6 +1,8 @@
 import { memoizeByObject } from '../../base/memoize.ts'
+import type { Reuse } from '../../base/reuse.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../combinations.ts'
+import type { Deployment } from '../deployment.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import { type Application, asGap, knownNamespace, type Reading, titleOfObject } from './application.ts'
 import { readApplicationSet } from './application-set.ts'
@@ -10,7 +12,7 @@ import { readHelmRelease } from './helm-release.ts'
 import { deployerKindOf, specOf, structAt, structsIn } from './kinds.ts'
 import type { Repository } from './repository.ts'
 
-export const hasApplications = (object: KubernetesObject): boolean =>
+const hasApplications = (object: KubernetesObject): boolean =>
   deployerKindOf(object) !== undefined || object.apiVersion?.startsWith('kyverno.io/') === true
 
 /** What controllers apply because an object is in a cluster. */
@@ -42,6 +44,23 @@ const readerFor = memoizeByObject((repository: Repository) =>
       ? readArgoApplication(asWritten(object), repository)
       : [readFluxKustomization(object, repository)],
   ),
+)
+
+/** With the charts, remote applications and generated objects that its objects ask for. */
+export function withGaps(deployment: Deployment, reading: () => Reading, reuse: Reuse): Deployment {
+  const gaps = askingIn(deployment).flatMap(object =>
+    readApplications(object, reading()).flatMap(({ gap, cluster }) => (cluster === '' && gap) || []),
+  )
+  if (gaps.length === 0) return deployment
+  const inputs = [deployment, ...gaps.map(({ reason }) => reason)]
+  return reuse(`gaps ${deployment.source} ${deployment.path}`, inputs, () => ({
+    ...deployment,
+    gaps: [...deployment.gaps, ...gaps],
+  }))
+}
+
+const askingIn = memoizeByObject(({ resources }: Deployment) =>
+  resources.flatMap(({ object, optional }) => (optional === undefined && hasApplications(object) ? object : [])),
 )
 
 const GENERATED = ['NetworkPolicy', ...RBAC_KINDS]

@@ -3,6 +3,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Deployments } from '../deployments.ts'
 import type { SourceFile } from '../source-file.ts'
 import { pathOf } from './kustomization.ts'
@@ -17,7 +18,10 @@ export function findKustomizeUses(project: Project, { all }: Deployments): FindK
       object.kind === 'ServiceAccount' ? names.slice(0, 1) : [],
     )
     const accounts = new Set(written.map(({ namespace, name }) => `${namespace || 'default'}/${name}`))
-    return resources.flatMap(({ object, namespace, labels }) => {
+    return resources.flatMap(({ object, namespace: written, labels }) => {
+      // An entry point also has plain files and charts, and reads variables as text.
+      if (source === 'entry point' && object.addedLabels === undefined) return []
+      const namespace = written.replace(/\$\{[^{}]*\}/g, PLACEHOLDER)
       const uris = new Set([object.uri, ...(object.patches ?? []).map(patch => patch.object.uri)])
       return Array.from(uris, uri => ({ uri, namespace, labels, accounts }))
     })
