@@ -39,8 +39,8 @@ async function seeWhoMay(code: VsCode): Promise<void> {
   await code.page.keyboard.press('Enter')
   await eventually(async () =>
     assert.deepEqual(await rows(code), [
-      'User ines | Role edge/app-intent rule 1 | RoleBinding edge/app-intent',
-      'ServiceAccount edge/builder | Role edge/app-intent rule 1 | RoleBinding edge/app-intent',
+      'User ines | in edge | Role edge/app-intent rule 1 | RoleBinding edge/app-intent',
+      'ServiceAccount edge/builder | in edge | Role edge/app-intent rule 1 | RoleBinding edge/app-intent',
     ]),
   )
   await code.screenshot('holders')

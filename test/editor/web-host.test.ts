@@ -9,3 +9,8 @@ test('the extension does the same work in VS Code for the Web, without a server'
   const version = inject('vscodeVersion')
   await runInWebHost({ version, extension: root, suite: here('suites/features.ts'), folder: here('workspace') })
 })
+
+test('charts are rendered in VS Code for the Web', { retry: 1 }, async () => {
+  const version = inject('vscodeVersion')
+  await runInWebHost({ version, extension: root, suite: here('suites/chart.ts'), folder: here('chart') })
+})

@@ -109,6 +109,16 @@ test('Lenses and hints are about the rendered objects', async () => {
   assert.ok(client.asked.includes('workspace/codeLens/refresh'))
 })
 
+test('A hover is about what the line prints', async () => {
+  const { ask, current, positionOf } = await openChart()
+  await current(POLICY)
+  const hover = async (file: string, part: string) =>
+    JSON.stringify(await ask('textDocument/hover', file, { position: positionOf(file, part) }))
+  assert.match(await hover(POLICY, 'podSelector:\n    matchLabels'), /shop-db/)
+  assert.match(await hover(POLICY, '.Values.db.port'), /5432/)
+  assert.match(await hover(VALUES, 'configmaps'), /configmaps/)
+})
+
 const DEFINITIONS: [file: string, at: string, places: string[]][] = [
   [RBAC, '{{ .Release.Name }}-reader', [`${RBAC}:9`]],
   [RBAC, '-app', [`${RBAC}:4`]],

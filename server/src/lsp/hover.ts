@@ -1,11 +1,15 @@
 import { type Hover, MarkupKind } from 'vscode-languageserver'
+import type { Task } from '../base/task.ts'
 import { hoverAt } from '../features/editor/hover.ts'
+import { renderingOf } from './asked.ts'
 import { positionIn } from './params.ts'
 import type { OpenText } from './session.ts'
 
-export function hover({ session, uri, stream, features }: OpenText, params: unknown): Hover | null {
+export function* hover(text: OpenText, params: unknown): Task<Hover | null> {
+  const { session, uri, stream, features } = text
   const { converter, client } = session
-  const found = hoverAt(uri, stream, converter.position(stream, positionIn(params)), features)
+  const position = converter.position(stream, positionIn(params))
+  const found = hoverAt(uri, stream, position, { ...features, deployed: yield* renderingOf(text) })
   if (!found) return null
   const kind = client.markdownHover ? MarkupKind.Markdown : MarkupKind.PlainText
   return { contents: { kind, value: found.markdown }, range: converter.toClient(stream, found.range) }

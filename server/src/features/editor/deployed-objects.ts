@@ -4,6 +4,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { OpenDeployment } from '../../workspace/scenarios/open-deployment.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../yaml/document.ts'
+import { spotAt } from '../../yaml/spot.ts'
 
 /** Those that start in a document, or that have lines from it, as from values or a definition of a template. */
 export const objectsFrom = ({ objects }: OpenDeployment, document: YamlDocument): KubernetesObject[] =>
@@ -19,4 +20,18 @@ export function objectsAt(deployment: OpenDeployment, at: StreamDocument, { line
   const lines = own.map(lineOf)
   const start = lines.findLast(one => one <= line) ?? lines[0]
   return own.filter((_, i) => lines[i] === start)
+}
+
+/** The first key, value or dash of a policy that is printed from an offset of a document, with the span that it comes from. */
+export function printedAt(deployment: OpenDeployment, document: YamlDocument, offset: number) {
+  for (const policy of policiesAmong(deployment, objectsFrom(deployment, document))) {
+    const { rendered, document: output } = policy.object
+    for (const { index } of rendered ? output.text.matchAll(/[^\s,]+/g) : []) {
+      const spot = spotAt(output.root, index)
+      const source = spot && rendered?.sourceOf(spot.span)
+      if (spot && source?.object.outer === document && source.span.start <= offset && offset <= source.span.end)
+        return { ...policy, spot, written: source.span }
+    }
+  }
+  return undefined
 }

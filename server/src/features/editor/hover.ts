@@ -3,14 +3,18 @@ import { schemaOf } from '../../analyzers/schemas.ts'
 import type { Position, Range } from '../../api/text.ts'
 import { schemaAt } from '../../objects/schema-terms.ts'
 import { contextOf, type FeatureOptions } from '../../workspace/feature-options.ts'
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { YamlStream } from '../../yaml/document.ts'
 import { hostSpan, offsetInScalar } from '../../yaml/embedded/runs.ts'
 import { scalarText } from '../../yaml/embedded/scalar-text.ts'
 import { deref } from '../../yaml/fields.ts'
+import { rangeOf } from '../../yaml/lines.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import type { Path } from '../../yaml/path.ts'
-import { displayText } from '../../yaml/placeholder.ts'
+import { displayText, PLACEHOLDER } from '../../yaml/placeholder.ts'
+import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { type Spot, spotAt } from '../../yaml/spot.ts'
+import { printedAt } from './deployed-objects.ts'
 import { type ObjectAt, objectAt } from './object-at.ts'
 
 /** The meaning of the key, value or rule at a position; undefined if there is nothing to show. */
@@ -22,16 +26,34 @@ export function hoverAt(
 ): Hover | undefined {
   const found = objectAt(uri, stream, position)
   const spot = found && spotAt(found.object.document.root, found.offset)
-  if (!found || !spot || !startsWith(spot.path, found.object.path)) return undefined
-  const inString = spot.part === 'value' ? stringHover(found, spot.path, options) : undefined
+  const isInObject = found && spot && startsWith(spot.path, found.object.path)
+  const inString = isInObject && spot.part === 'value' ? stringHover(found, spot.path, options) : undefined
   if (inString) return inString.hover
+  const printed = found?.object.embedding ? undefined : renderedHover(stream, position, options)
+  if (printed || !isInObject) return printed
   const range = found.object.toRange(spot.span)
   // The indentation of an embedded text is not part of it.
   if (position.line === range.start.line && position.character < range.start.character) return undefined
-  const markdown =
-    found.analyzer.editing.hover(found.object, spot, contextOf(options, found.analyzer, found.object)) ??
-    schemaHover(found, spot, options)
-  return markdown === undefined ? undefined : { markdown: displayText(markdown), range }
+  const markdown = markdownFor(found, spot, options)
+  return markdown === undefined ? undefined : { markdown, range }
+}
+
+function markdownFor(found: SupportedObject, spot: Spot, options: FeatureOptions): string | undefined {
+  const { analyzer, object } = found
+  const own = analyzer.editing.hover(object, spot, contextOf(options, analyzer, object))
+  // In a chart, only the lines that the values switch off have no real names.
+  const isVague =
+    own === undefined || (options.deployed !== undefined && displayText(own).includes(displayText(PLACEHOLDER)))
+  const markdown = isVague ? schemaHover(found, spot, options) : own
+  return markdown && displayText(markdown)
+}
+
+/** For a line of a chart: the hover of what it prints. */
+function renderedHover(stream: YamlStream, position: Position, options: FeatureOptions): Hover | undefined {
+  const at = documentAt(stream, position)
+  const found = at && options.deployed && printedAt(options.deployed, at.document, offsetAt(at, position))
+  const markdown = found && markdownFor(found, found.spot, options)
+  return at && found && markdown ? { markdown, range: rangeOf(at, found.written) } : undefined
 }
 
 /** The rest of the containing object is not supported. */
@@ -39,7 +61,7 @@ const startsWith = (path: Spot['path'], start: Spot['path']): boolean => start.e
 
 /** The schema's text for a field, for a listed value, or for the items of a list. */
 function schemaHover(
-  { analyzer, object }: ObjectAt,
+  { analyzer, object }: SupportedObject,
   { path, part }: Spot,
   options: FeatureOptions,
 ): string | undefined {

@@ -1,0 +1,22 @@
+/** A chart whose files only the client can read. */
+import assert from 'node:assert/strict'
+import { describe, it } from 'mocha'
+import { commands, type Location, WorkspaceEdit, workspace } from 'vscode'
+import { eventually } from '../vscode/gestures/eventually.ts'
+import { inFolder, open, problems, rangeOf } from './editor.ts'
+
+describe('a template that is opened', () => {
+  it('leads to its values, and gets the problems of their unsaved text', async () => {
+    const template = await open('shop/templates/policy.yaml')
+    const { start } = rangeOf(template, 'port }}')
+    await eventually(async () => {
+      const found = await commands.executeCommand<Location[]>('vscode.executeDefinitionProvider', template.uri, start)
+      assert.equal(found[0]?.uri.toString(), inFolder('shop/values.yaml').toString())
+    })
+    const values = await workspace.openTextDocument(inFolder('shop/values.yaml'))
+    const edit = new WorkspaceEdit()
+    edit.replace(values.uri, rangeOf(values, '5432'), '543200')
+    await workspace.applyEdit(edit)
+    await eventually(() => assert.deepEqual(problems(template), ['error apiserver/invalid {{ .Values.db.port }}']))
+  })
+})
