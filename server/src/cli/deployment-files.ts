@@ -7,47 +7,64 @@ import { isManifest, readFile } from '../node/files/read-file.ts'
 import { typeAt } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
 import { filesOf, KUSTOMIZATION_FILES, readKustomization } from '../workspace/kustomize/kustomization.ts'
+import { isEntryFile } from '../workspace/kustomize/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { clusterFiles } from './cluster-files.ts'
 import { CommandError } from './command.ts'
 
 /** The files that a deployment is built from. */
 export interface DeploymentFiles {
+  definition: DeploymentDefinition
   /** They are checked like those that PATH names. */
   manifests: string[]
-  /** Only Helm reads these. */
+  /** They are only read if the build needs them. */
   others: SourceFile[]
-  /** Those of `others` that are of another chart, which replaces a missing dependency. */
-  borrowed: SourceFile[]
+  /** Those of `others` that nothing is reported about, such as a chart that replaces a missing dependency. */
+  foreign: SourceFile[]
+}
+
+export function loadChart(folder: string, reader: ChartReader) {
+  const loaded = reader.load(folder)
+  if (!loaded) throw new CommandError(`--helm ${folder || '.'}: this folder has no ${CHART_FILE}.`)
+  return loaded
 }
 
 export function deploymentFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
-  const { kustomize = '', helm, values = [] } = definition
-  if (helm === undefined) return { manifests: kustomizationFiles([kustomize], cwd), others: [], borrowed: [] }
-  const loaded = reader.load(helm)
-  if (!loaded) throw new CommandError(`--helm ${helm || '.'}: this folder has no ${CHART_FILE}.`)
+  const { helm, values = [] } = definition
+  if (helm === undefined) return filesToBuild(definition, reader, cwd)
+  const loaded = loadChart(helm, reader)
   const missing = values.find(uri => typeAt(resolve(cwd, uri)) !== 'file')
   if (missing !== undefined) throw new CommandError(`--values ${missing}: no such file.`)
   const own = new Set([helm, ...loaded.chart.subchartFolders])
   const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => own.has(folder))
   const manifests = loaded.files.filter(file => isOwn(file) && isManifest(file.uri))
   return {
+    definition,
     manifests: manifests.map(({ uri }) => uri),
     others: [...loaded.files, ...values.map(reader.fileAt)],
-    borrowed: loaded.files.filter(file => !isOwn(file)),
+    foreign: loaded.files.filter(file => !isOwn(file)),
   }
 }
 
-/** The files that kustomize reads to build these folders. What is missing or remote is a gap of the deployment. */
-function kustomizationFiles(folders: readonly string[], cwd: string): string[] {
+function filesToBuild(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
+  const { kustomize: folder = '' } = definition
+  const manifests = kustomizationFiles(folder, cwd)
+  const isPlain = manifests.length === 0 && typeAt(resolve(cwd, folder)) === 'folder'
+  const start = isPlain ? reader.filesIn(folder).filter(({ uri }) => isManifest(uri)) : manifests.map(reader.fileAt)
+  const cluster = start.some(isEntryFile) ? clusterFiles(definition, reader, cwd) : undefined
+  if (cluster) return { definition, ...cluster, foreign: cluster.others }
+  if (manifests.length > 0) return { definition, manifests, others: [], foreign: [] }
+  throw new CommandError(
+    `--kustomize ${folder || '.'}: this folder has no kustomization.yaml, and no entry point of Flux or Argo CD.`,
+  )
+}
+
+/** The files that kustomize reads to build this folder. What is missing or remote is a gap of the deployment. */
+function kustomizationFiles(folder: string, cwd: string): string[] {
   const isFile = (path: string) => typeAt(resolve(cwd, path)) === 'file'
   const kustomizationIn = (folder: string) => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)).find(isFile)
-  const files = new Set<string>()
-  for (const folder of folders) {
-    const file = kustomizationIn(folder)
-    if (file === undefined)
-      throw new CommandError(`--kustomize ${folder || '.'}: this folder has no kustomization.yaml.`)
-    files.add(file)
-  }
+  const top = kustomizationIn(folder)
+  const files = new Set(top === undefined ? [] : [top])
   for (const uri of files) {
     if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
     const { text } = decodeText(readFile(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))

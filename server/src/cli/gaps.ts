@@ -1,55 +1,92 @@
+/** What could not be built, on standard error, because no rule has seen it. */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
+import { once } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
-import { sourceDocuments } from '../objects/source-documents.ts'
-import {
-  filesOf,
-  isKustomization,
-  pathOf,
-  readKustomization,
-  withFolders,
-} from '../workspace/kustomize/kustomization.ts'
-import { nameOf } from '../workspace/kustomize/resource.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
-import type { FileGroup } from './files-to-check.ts'
+import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
+import type { Deployment } from '../workspace/deployment.ts'
+import { isInside } from '../workspace/gitops/repository.ts'
+import type { SourceFile } from '../workspace/source-file.ts'
+import type { OpenGroup } from './group.ts'
 import type { Terminal } from './terminal.ts'
 
-/** Reports a kustomization that uses other files than the given ones, because answers then leave them out. */
-export function reportMissingBases(groups: readonly FileGroup[], { cwd, err }: Terminal): void {
-  const files = groups.flatMap(group => group.files)
-  const given = new Set(files.flatMap(({ uri }) => withFolders(pathOf(uri))))
-  for (const kustomization of sourceDocuments(files.filter(({ uri }) => isKustomization(uri))).flatMap(
-    readKustomization,
-  )) {
-    const { folder, remote } = kustomization
-    const missing = filesOf(kustomization).find(path => !given.has(path)) ?? remote[0]
-    if (missing === undefined) continue
-    const place = folder || '.'
-    const isRemote = missing === remote[0]
-    const advice =
-      isRemote || existsSync(resolve(cwd, missing))
-        ? `is not in these files. To include it, use --kustomize ${place}${isRemote ? ' --external' : ''} instead`
-        : 'does not exist'
-    err(`whichrule: ${place} also uses ${missing}, which ${advice}.`)
-    return
-  }
+type Gap = Deployment['gaps'][number]
+
+const isAbout = ({ snapshot, deployment }: OpenGroup, { path }: Deployment): boolean =>
+  deployment === undefined || snapshot.nameOf(path) === deployment
+
+/** The deployments that a command is about. Charts are rendered for this. */
+export const deploymentsFor = (opened: OpenGroup): Deployment[] =>
+  runSync(allDeployments(opened.snapshot, { ...opened.options, deployment: opened.deployment })).filter(one =>
+    isAbout(opened, one),
+  )
+
+/**
+ * A few gaps, first of different deployments, because a repository can have a hundred charts. What a controller gets from
+ * elsewhere is usual, and is only counted.
+ */
+export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal, isNew = (_: Gap) => true): void {
+  const all = groups.flatMap(opened =>
+    deploymentsFor(opened).map(deployment => ({
+      opened,
+      deployment,
+      gaps: gapsToReport(deployment, opened).filter(isNew),
+    })),
+  )
+  const shown = all
+    .flatMap(({ gaps, ...of }) => gaps.filter(({ object }) => !object).map((gap, rank) => ({ ...of, gap, rank })))
+    .sort((a, b) => a.rank - b.rank || Number(!a.gap.template) - Number(!b.gap.template))
+    .slice(0, DISPLAY_LIMITS.names)
+  for (const { gap, deployment, opened } of shown) err(describe(gap, deployment, opened, cwd))
+  const count = all.flatMap(({ gaps }) => gaps).length
+  if (count > shown.length)
+    err(
+      `whichrule: the deployments have ${count === 1 ? '1 gap' : `${count} gaps`}. For details, run "whichrule deployments".`,
+    )
 }
 
-/** Reports the first policy with a change that only kustomize itself can make, because no rule has seen the result. */
-export function reportUnknownChanges(snapshot: Snapshot, { err }: Terminal): void {
-  const changes = runSync(snapshot.deployments()).all.flatMap(({ path, resources }) =>
-    resources.flatMap(({ object, optional }) => {
-      const isKustomize = object.changedBy !== undefined && snapshot.project().kustomizationAt(object.changedBy)
-      return isKustomize && optional === undefined && snapshot.reader.policyOf(object)
-        ? { object, place: path || '.' }
-        : []
-    }),
+/** An answer names its gaps, but not the option that closes one: a base that exists, and is not among the files. */
+export function reportMissingBases(groups: readonly OpenGroup[], { cwd, err }: Terminal): void {
+  const [first] = groups.flatMap(opened =>
+    runSync(opened.snapshot.deployments()).deployed.flatMap(deployment =>
+      deployment.gaps.some(gap => isOnDisk(gap, cwd)) && isAbout(opened, deployment)
+        ? gapsToReport(deployment, opened).flatMap(gap =>
+            isOnDisk(gap, cwd) ? describe(gap, deployment, opened, cwd) : [],
+          )
+        : [],
+    ),
   )
-  const [first] = changes
-  if (!first) return
-  const { object, place } = first
-  const others = changes.length > 1 ? ` and ${changes.length - 1} more` : ''
-  err(
-    `whichrule: some changes to ${object.kind} ${nameOf(object).name}${others} were not checked. To let kubectl make them, use --kustomize ${place} --external.`,
+  if (first !== undefined) err(first)
+}
+
+/** Without an answer, nothing else names the gaps that can be the reason. */
+export const reportOtherGaps = (groups: readonly OpenGroup[], terminal: Terminal): void =>
+  reportGaps(groups, terminal, gap => !isOnDisk(gap, terminal.cwd))
+
+const isOnDisk = ({ missing }: Gap, cwd: string): boolean => missing !== undefined && existsSync(resolve(cwd, missing))
+
+/** Nothing is reported about the kustomizations and templates that were only read because they are around the files. */
+function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): Gap[] {
+  const { kustomizationAt, fileAt } = snapshot.project()
+  const isAround = (file: SourceFile | undefined) => file !== undefined && group.unchecked.has(file)
+  const own = deployment.source === 'kustomization' ? kustomizationAt(deployment.path) : undefined
+  if (own && isAround(snapshot.files.get(own.object.uri))) return []
+  const templates = once(() => [...deployment.files].filter(path => path.includes('templates/')).map(fileAt))
+  return allGapsOf(deployment, snapshot).filter(
+    ({ template }) => template === undefined || !templates().some(file => isAround(file) && file?.text() === template),
   )
+}
+
+function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: OpenGroup, cwd: string): string {
+  const name = snapshot.nameOf(path)
+  const start = `whichrule: ${name} is incomplete without ${gap.reason}.`
+  if (source === 'chart' && gap.dependency !== undefined) {
+    const isAlone = !group.definitions && snapshot.project().files.every(file => isInside(file.path, path))
+    const neighbors = isAlone ? `, or use --helm ${name} if it is next to this chart` : ''
+    return `${start} Run "helm dependency build"${neighbors}.`
+  }
+  if (source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
+  if (gap.missing === undefined) return `${start} To let kubectl build it, use --kustomize ${name} --external.`
+  return isOnDisk(gap, cwd) && !group.definitions ? `${start} To include them, use --kustomize ${name} instead.` : start
 }

@@ -50,9 +50,9 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   return read
 }
 
-/** A file that only a chart reads is no reason to fail. */
+/** A file that only a build reads is not a reason to fail. */
 export const reportUnread = (uri: string, error: unknown, { err }: Terminal): void =>
-  err(`whichrule: ${uri} was left out of its chart: ${systemReason(error)}.`)
+  err(`whichrule: ${uri} was skipped: ${systemReason(error)}.`)
 
 function describeSkipped([first, ...others]: readonly string[], reason: string): string {
   const rest = others.length > DISPLAY_LIMITS.items ? ` and ${others.length - DISPLAY_LIMITS.items} more` : ''

@@ -7,6 +7,7 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { createMemo, memoize, memoizeByObject, memoizeLast, once } from '../base/memoize.ts'
 import type { Reuse } from '../base/reuse.ts'
 import { type ClusterPart, clusterOf, clusterPart, EMPTY_PART, type ManifestCluster } from '../cluster/cluster.ts'
+import type { Gap } from '../cluster/gap.ts'
 import { appliedTo, dependsOnTargetNamespace } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SupportedObject } from './supported-objects.ts'
@@ -17,6 +18,8 @@ export interface Cluster {
   policies: readonly SupportedObject[]
   /** What policies are about: workloads, Namespaces, Services and others. */
   manifests: ManifestCluster
+  /** A policy of any kind that is applied, also in the view of another analyzer. */
+  anyPolicy: KubernetesObject | undefined
   /** The view of one analyzer. */
   deployed(analyzer: Analyzer): DeployedObjects
   /** The cluster after its files are applied to a namespace. */
@@ -25,11 +28,16 @@ export interface Cluster {
   memo<T>(work: (cluster: Cluster) => T): T
 }
 
-export function createCluster(policies: readonly SupportedObject[], manifests: ManifestCluster): Cluster {
+export function createCluster(
+  policies: readonly SupportedObject[],
+  manifests: ManifestCluster,
+  anyPolicy = policies.find(({ analyzer }) => analyzer.applyDefaults)?.object,
+): Cluster {
   const size = policies.length + manifests.workloads.length + manifests.services.length + 1
   const cluster: Cluster = {
     policies,
     manifests,
+    anyPolicy,
     deployed: memoize(analyzer => viewOf(cluster, analyzer)),
     // A file of requests can name any number of namespaces.
     appliedTo: memoizeLast(
@@ -37,6 +45,7 @@ export function createCluster(policies: readonly SupportedObject[], manifests: M
         createCluster(
           policies.map(({ object, analyzer }) => ({ object: object.memo(objectIn)(namespace), analyzer })),
           manifests.memo(manifestsIn)(namespace),
+          anyPolicy,
         ),
       Math.max(2, INPUT_LIMITS.builtObjects / size),
     ),
@@ -79,7 +88,7 @@ const readPart = (object: KubernetesObject): ClusterPart => clusterPart([object]
 export interface ClusterReader {
   policyOf(object: KubernetesObject): SupportedObject | undefined
   /** The last cluster with this key is kept if its objects are the same, and its manifests if only policies differ. */
-  read(objects: readonly KubernetesObject[], key: string, reuse: Reuse): Cluster
+  read(objects: readonly KubernetesObject[], key: string, reuse: Reuse, gaps?: readonly Gap[]): Cluster
 }
 
 export function createClusterReader(settings: DetectionSettings): ClusterReader {
@@ -89,10 +98,12 @@ export function createClusterReader(settings: DetectionSettings): ClusterReader 
   })
   return {
     policyOf,
-    read(objects, key, reuse) {
+    read(objects, key, reuse, gaps = []) {
       const policies = objects.map(policyOf).filter(one => one !== undefined)
       const parts = objects.map(partOf).filter(part => part !== EMPTY_PART)
-      const manifests = reuse(`manifests ${key}`, parts, () => clusterOf(parts))
+      const manifests = reuse(`manifests ${key}`, [...parts, ...gaps], () =>
+        clusterOf(gaps.length > 0 ? [...parts, { ...EMPTY_PART, gaps }] : parts),
+      )
       return reuse(`cluster ${key}`, [manifests, ...policies], () => createCluster(policies, manifests))
     },
   }

@@ -81,14 +81,13 @@ function createInstallable(
   valuesFiles: readonly (ChartFile | string)[],
   files: ReadonlyMap<string, ReturnType<Project['fileAt']>>,
 ): InstallableChart {
-  const shortPath = (path: string) =>
-    path.includes('://') ? relativePath(chart.folder, pathOf(path)) : path.replace(prefixOf(chart.folder), '')
   const layers = valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file }))
   const gaps = valuesFiles.flatMap(file =>
     typeof file === 'string'
-      ? { reason: `the values in ${file.includes('://') ? shortPath(file) : file}, which is not in these files` }
+      ? { reason: `the values in ${file.includes('://') ? shortPath(file, chart) : file}, which is not in these files` }
       : [],
   )
+  const paths = layers.map(({ file }) => file.path)
 
   function* deployOnce(choice: ReleaseChoice): Task<ChartDeployment> {
     const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
@@ -96,7 +95,6 @@ function createInstallable(
     const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
     const built = yield* install(chart, release, path => files.get(path))
     const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
-    const values = ['values.yaml', ...layers.map(({ file }) => shortPath(file.path)), ...set].join(' + ')
     return {
       ...built,
       source: 'chart',
@@ -105,10 +103,7 @@ function createInstallable(
       release: name,
       namespace,
       gaps: [...gaps, ...built.gaps],
-      assumptions: [
-        `chart ${chart.name} with ${values}, release ${name}, namespace ${namespace}`,
-        ...built.assumptions,
-      ],
+      assumptions: [assumptionOf(chart, paths, set, release), ...built.assumptions],
       *withTemplate(template) {
         const set = yield* switches(template)()
         return set && { set, deployment: yield* deploy({ ...choice, set: [...added, ...set] }) }
@@ -123,6 +118,20 @@ function createInstallable(
     return deployments(JSON.stringify({ kubernetesVersion, release, namespace, set }))()
   }
   return { chart, definition, isNamed, path, deploy }
+}
+
+const shortPath = (path: string, { folder }: Chart): string =>
+  path.includes('://') ? relativePath(folder, pathOf(path)) : path.replace(prefixOf(folder), '')
+
+/** What an answer says about a release with these files of values and arguments of --set. */
+export function assumptionOf(
+  chart: Chart,
+  files: readonly string[],
+  set: readonly string[],
+  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+): string {
+  const values = ['values.yaml', ...files.map(path => shortPath(path, chart)), ...set]
+  return `chart ${chart.name} with ${values.join(' + ')}, release ${name}, namespace ${namespace}`
 }
 
 /** Whether a file is the chart's own, one of a subchart, or has values for it. */

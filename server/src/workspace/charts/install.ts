@@ -1,15 +1,19 @@
 /** What Helm installs for a release of a chart. */
+
 import { flatMapTask, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
+import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
-import { type Build, type Gap, toResource } from '../kustomize/resource.ts'
+import { pathOf } from '../kustomize/kustomization.ts'
+import { type Build, toResource } from '../kustomize/resource.ts'
 import { prefixOf } from './find-charts.ts'
 import { type FileAt, renderedObjects } from './rendered-objects.ts'
 
 export interface Installation extends Build {
-  /** The dependencies that are taken from elsewhere in the files. */
+  /** About the dependencies that are missing, or taken from elsewhere in the files. */
   assumptions: readonly string[]
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
@@ -20,7 +24,7 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
   const { outputs, gaps, borrowed, silent } = yield* renderChart(chart, release)
   const objects = yield* flatMapTask(outputs, output => renderedObjects(output, fileAt))
   // kubectl cannot read such an object, and what error recovery makes of it is a guess.
-  const broken = objects.flatMap(({ document, rendered, kind }): Gap[] => {
+  const broken = objects.flatMap(({ uri, document, rendered, kind }): Gap[] => {
     const [problem] = document.problems
     const written = problem && rendered?.sourceOf(problem)
     if (!written) return []
@@ -30,15 +34,20 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
       {
         reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
         kinds: [kind ?? ''],
+        template: fileAt(pathOf(uri))?.text(),
       },
     ]
   })
+  const lacking = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
   return {
     resources: objects
       .filter(({ document }) => document.problems.length === 0)
       .map(object => toResource(inDefaultNamespace(object, release.namespace))),
     gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken],
-    assumptions: [...new Set(borrowed.map(({ name }) => `chart ${name} from these files`))],
+    assumptions: [
+      ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
+      ...(lacking.length > 0 ? [`no effect of the missing ${listAnd(lacking)} on other workloads`] : []),
+    ],
     silent,
   }
 }
@@ -52,9 +61,13 @@ const placeOf = ({ file, start }: Origin, chart: Chart): string =>
 function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Chart, { namespace }: Release): Gap {
   const place = placeOf(origin, chart)
   if (dependency !== undefined)
-    return { reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`, namespace }
+    return {
+      reason: `the dependency ${dependency} of chart ${chart.name} (${place}: ${reason})`,
+      namespace,
+      dependency,
+    }
   const kinds = template === undefined ? undefined : kindsIn(template)
-  return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds }
+  return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds, template }
 }
 
 /** The kinds that a template can print; undefined if one is computed, or a document may come from elsewhere. */

@@ -37,7 +37,12 @@ export function rbacExplainer(
   const own = objects.filter(object => !isOfWebhook(object))
   const index = indexRbac(own, context.version)
   const evaluateBucket = createBucketEvaluator(index, guarded, context)
-  const fallback = index.bindings[0]?.object ?? index.roles[0]?.object ?? objects[0] ?? firstObject(context.cluster)
+  const fallback =
+    index.bindings[0]?.object ??
+    index.roles[0]?.object ??
+    objects[0] ??
+    firstObject(context.cluster) ??
+    context.anyPolicy
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
     const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
@@ -66,8 +71,8 @@ function withUnknownAccount(answer: ExplanationDraft, found: readonly UnknownNam
 }
 
 /** An answer needs an object to point to. */
-const firstObject = ({ workloads, namespaces, services }: ManifestCluster): KubernetesObject | undefined =>
-  (workloads[0] ?? [...namespaces.values()][0] ?? services[0])?.object
+const firstObject = ({ workloads, namespaces, services, gaps }: ManifestCluster): KubernetesObject | undefined =>
+  (workloads[0] ?? [...namespaces.values()][0] ?? services[0] ?? gaps.find(one => one.object))?.object
 
 function explanationOf(
   request: ApiRequest,

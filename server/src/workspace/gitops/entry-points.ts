@@ -1,0 +1,128 @@
+/** Finds the objects of Flux and Argo CD that no other one reaches, and makes a deployment of each cluster that they fill. */
+import type { DeploymentDefinition } from '../../api/deployment.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../base/limits.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { createReuse, type Reuse } from '../../base/reuse.ts'
+import { flatMapTask, type Task } from '../../base/task.ts'
+import { createBudget } from '../../helm/failure.ts'
+import { formatMinor } from '../../kubernetes/version.ts'
+import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import { identityOf } from '../combinations.ts'
+import type { Deployment } from '../deployment.ts'
+import { createBuilder } from '../kustomize/build.ts'
+import { pathOf } from '../kustomize/kustomization.ts'
+import { asLiteral, type Project } from '../kustomize/project.ts'
+import { type Resource, withRoot } from '../kustomize/resource.ts'
+import { versionsOf } from '../options.ts'
+import { type Entry, type Group, groupEntries } from './clusters.ts'
+import { follow, type Part, resourcesOf, type Tools } from './follow.ts'
+import type { Repository } from './repository.ts'
+import { findStarts, type Start } from './starts.ts'
+
+export interface EntryPoints {
+  /** One for each cluster. */
+  deployed: readonly Deployment[]
+  /** Next to a cluster that applies itself, the applications that it does not reach. */
+  unused: readonly Deployment[]
+}
+
+export function* findEntryPoints(
+  written: Project,
+  repository: () => Repository,
+  settings: { deployments?: readonly DeploymentDefinition[] | undefined; kubernetesVersion?: string | undefined },
+  reuse: Reuse,
+): Task<EntryPoints> {
+  if (written.entryFiles().length === 0) return { deployed: [], unused: [] }
+  const project = asLiteral(written)
+  const tools: Tools = {
+    project,
+    repository: repository(),
+    kubernetesVersion: formatMinor(versionsOf(settings.kubernetesVersion).to),
+    build: createBuilder(project, reuse('literal', [], createReuse)),
+    budget: createBudget(),
+    room: { applications: INPUT_LIMITS.applications, objects: INPUT_LIMITS.builtObjects },
+  }
+  let entries: Entry[] = []
+  const isReachedBy = (start: Start) => (other: Entry) =>
+    !start.definition && other.start !== start && start.files.every(path => other.reached.has(path))
+  for (const start of findStarts(tools, settings.deployments)) {
+    if (entries.some(isReachedBy(start))) continue
+    const own = reuse(`start ${start.definition?.name ?? start.path}`, [], createReuse)
+    const entry = toEntry(start, yield* follow(yield* start.build(own), tools, own))
+    if (entry) entries = [...entries.filter(one => !isReachedBy(one.start)(entry)), entry]
+  }
+  const names = new Set<string>()
+  const { groups, unused } = yield* groupEntries(entries.sort((a, b) => (a.path < b.path ? -1 : 1)))
+  const deploy = (group: Group) => toDeployments(group, names, reuse)
+  return { deployed: yield* flatMapTask(groups, deploy), unused: yield* flatMapTask(unused, deploy) }
+}
+
+function toEntry(start: Start, [first, ...others]: readonly Part[]): Entry | undefined {
+  const active = others.filter(
+    ({ application, optional }) =>
+      optional === undefined && application && ENTRY_KINDS.test(application.object.kind ?? ''),
+  )
+  if (!first || active.length === 0) return undefined
+  const followed = active.filter(({ application }) => application?.folder !== undefined)
+  const appliesItself = ({ applied, application, depth }: Part) =>
+    depth === 1 &&
+    applied.resources.some(one => one.optional === undefined && one.object.outer === application?.object.outer)
+  const own = followed.find(appliesItself)?.application?.folder
+  const { definition } = start
+  return {
+    start,
+    path: definition ? (definition.name ?? start.path) : (own ?? start.path),
+    parts: [first, ...others],
+    reached: new Set(others.flatMap(({ applied }) => applied.files)),
+    root: followed[0]?.application?.root,
+    isCluster: followed.length > 0 && (own !== undefined || definition !== undefined),
+    isLeaf: followed.every(({ depth }) => depth === 1),
+  }
+}
+
+const ENTRY_KINDS = /^(?:Kustomization|Application)/
+
+/** Applications can name other clusters. If all name the same one, it is the one of the entry point. */
+function toDeployments({ path, entries }: Group, names: Set<string>, reuse: Reuse): Deployment[] {
+  const all = entries.flatMap(({ parts }) => parts)
+  const targets = new Set(
+    all.flatMap(({ application, cluster, optional }) => (application && optional === undefined ? cluster : [])),
+  )
+  const clusters = groupBy(all, ({ cluster }) => (targets.size === 1 && targets.has(cluster) ? '' : cluster))
+  // The start alone says nothing about the cluster in which the tool runs.
+  if (targets.size > 1 && !targets.has('')) clusters.delete('')
+  const namespace = entries[0]?.start.definition?.namespace
+  const base = names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
+  names.add(base)
+  return [...clusters].flatMap(([cluster, parts]) => {
+    if (parts.every(({ optional }) => optional !== undefined)) return []
+    const name = cluster === '' ? base : `${base || '.'}@${cluster}`
+    const inputs = parts.flatMap(({ applied, optional }) => [applied, optional])
+    return reuse(`cluster ${name}`, inputs, () => joinParts(name, parts, namespace))
+  })
+}
+
+function joinParts(path: string, parts: readonly Part[], namespace: string | undefined): Deployment {
+  const applied = parts.flatMap(part => (part.application ? resourcesOf(part) : []))
+  const documents = new Set(applied.flatMap(({ object, optional }) => (optional === undefined ? object.outer : [])))
+  const first = parts.flatMap(part => (part.application ? [] : part.applied.resources))
+  const seen = new Set<string>()
+  // Several applications can apply the same text.
+  const resources = [...first.filter(({ object }) => !documents.has(object.outer)), ...applied].filter(one => {
+    const key = one.object.memo(identityOf) && `${one.optional} ${keyOf(one)}`
+    return !key || (!seen.has(key) && seen.add(key))
+  })
+  const active = parts.filter(({ optional }) => optional === undefined)
+  const placed = (one: Resource) => withRoot(one, inDefaultNamespace(one.object, namespace ?? '').root)
+  return {
+    source: 'entry point',
+    path,
+    resources: namespace === undefined ? resources : resources.map(placed),
+    gaps: active.flatMap(({ applied }) => applied.gaps),
+    files: new Set(parts.flatMap(({ applied }) => applied.files)),
+    assumptions: [...new Set(active.flatMap(({ applied }) => applied.assumptions ?? []))],
+  }
+}
+
+const keyOf = memoizeByObject(({ object }: Resource) => `${pathOf(object.uri)} ${object.index} ${identityOf(object)}`)

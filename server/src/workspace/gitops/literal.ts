@@ -1,0 +1,38 @@
+/**
+ * For an editor, "${port}" and "{{path}}" are placeholders. Flux and Argo CD read them as text, and replace them after
+ * kustomize has run. So documents with such parts are parsed once more. Their offsets stay the same.
+ */
+import { memoizeByObject } from '../../base/memoize.ts'
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import { isDeep } from '../../yaml/deep.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
+import { deref } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { parseDocument } from '../../yaml/parse-document.ts'
+import { childrenOf, isCollection, type Node } from '../../yaml/tree.ts'
+import { mayHaveDeployer } from './kinds.ts'
+
+/** The same document if it has no placeholder, or is not YAML without them. */
+export const withoutPlaceholders = memoizeByObject((document: YamlDocument): YamlDocument => {
+  if (!document.template) return document
+  const literal = parseDocument(document.text)
+  const { root, problems } = literal
+  return problems.length > 0 || !root || isDeep(root) || hasMappingAsKey(root) ? document : literal
+})
+
+/** That is how YAML reads {{ name }} without quotes. */
+const hasMappingAsKey = (node: Node): boolean =>
+  isCollection(node) &&
+  childrenOf(node).some(child => ('key' in child && child.key.type === 'mapping') || hasMappingAsKey(child.value))
+
+/** Other templates, such as those of Jinja, keep their placeholders. */
+export const literalDocument = (document: YamlDocument): YamlDocument =>
+  document.template && (document.text.includes('${') || mayHaveDeployer(document.text))
+    ? withoutPlaceholders(document)
+    : document
+
+export function literalObject(object: KubernetesObject): KubernetesObject {
+  const document = literalDocument(object.document)
+  const root = document === object.document ? undefined : deref(nodeAt(document.root, object.path))
+  return root?.type === 'mapping' ? createObject({ ...object, document, root }) : object
+}
