@@ -44,10 +44,11 @@ export function handleNotifications(connection: Connection, session: Session): {
     if (typeof uri !== 'string' || !Array.isArray(changes)) return
     if (!documents.change(uri, numberOf(version), changes)) return
     published?.changed(uri)
+    // Editors do not ask about the other files of a chart again, at least not for their lenses.
     const chart = workspace.charts().chartFileOf(uri)
     const isNeighbor = (other: { uri: string }) =>
       other.uri !== uri && workspace.charts().chartFileOf(other.uri) === chart
-    if (chart !== undefined && documents.all().some(isNeighbor)) refreshHints(connection, session)
+    if (chart !== undefined && documents.all().some(isNeighbor)) refresh(connection, session)
   })
   connection.onNotification(DidCloseTextDocumentNotification.type, params => {
     const { uri } = textDocument(params)
