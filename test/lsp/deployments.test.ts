@@ -128,3 +128,26 @@ test('A cluster answers in place of the files, and one that cannot be read chang
   )
   assert.deepEqual(await ask('renderedText'), { text })
 })
+
+test('A template that an entry point installs is about that cluster, with its release and values', async () => {
+  const release = `apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: { name: blog, namespace: argocd }
+spec:
+  destination: { server: https://kubernetes.default.svc, namespace: news }
+  source:
+    repoURL: https://example.com/ours.git
+    path: shop
+    helm: { valueFiles: [ci/policy-values.yaml, ../envs/prod.yaml] }
+`
+  const { current, explain, edit, lenses, ask, select, definition } = await openChart({ 'clusters/eu/blog.yaml': release })
+  const [offer] = await ask<DeploymentOffer[]>('whichrule/deployments', POLICY)
+  assert.deepEqual([offer?.source, (await current(POLICY)).names], ['entry point', [offer?.title]])
+  assert.deepEqual(await lenses(POLICY), ['Selects blog-db'])
+  assert.deepEqual(await definition(POLICY, 'port }}'), ['envs/prod.yaml:2'])
+  await select(POLICY, offer?.choice ?? null)
+  assert.equal((await current(POLICY)).isSelected, true)
+  assert.equal((await explain(POLICY, 'news/blog-web -> news/blog-db 6432')).allowed, true)
+  edit('envs/prod.yaml', '6432', '80')
+  assert.equal((await explain(POLICY, 'news/blog-web -> news/blog-db 6432')).allowed, false)
+})
