@@ -138,13 +138,16 @@ spec:
   source:
     repoURL: https://example.com/ours.git
     path: shop
-    helm: { valueFiles: [ci/policy-values.yaml, ../envs/prod.yaml] }
+    helm: { valueFiles: [ci/policy-values.yaml, ../envs/prod.yaml], valuesObject: { rbac: { rules: [] } } }
 `
-  const { current, explain, edit, lenses, ask, select, definition } = await openChart({ 'clusters/eu/blog.yaml': release })
+  const { current, explain, edit, lenses, ask, select, definition } = await openChart({
+    'clusters/eu/blog.yaml': release,
+  })
   const [offer] = await ask<DeploymentOffer[]>('whichrule/deployments', POLICY)
   assert.deepEqual([offer?.source, (await current(POLICY)).names], ['entry point', [offer?.title]])
   assert.deepEqual(await lenses(POLICY), ['Selects blog-db'])
   assert.deepEqual(await definition(POLICY, 'port }}'), ['envs/prod.yaml:2'])
+  assert.deepEqual(await definition(RBAC, 'toYaml'), ['clusters/eu/blog.yaml:9'])
   await select(POLICY, offer?.choice ?? null)
   assert.equal((await current(POLICY)).isSelected, true)
   assert.equal((await explain(POLICY, 'news/blog-web -> news/blog-db 6432')).allowed, true)

@@ -1,3 +1,4 @@
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 import type { CurrentDeployment, DeploymentChoice } from '../../../server/src/lsp/protocol.ts'
 
 export const lastStep = (uri: string): string => {
@@ -16,16 +17,19 @@ export function titleOf({ names, choice }: CurrentDeployment): string {
   return [name, ...(choice?.name === undefined ? (choice?.values ?? []).map(lastStep) : [])].join(' + ')
 }
 
+const shortList = (all: readonly string[], most = DISPLAY_LIMITS.names): readonly string[] =>
+  all.length > most + 1 ? [...all.slice(0, most), `${all.length - most} more`] : all
+
 /** A pin shows that the user has selected it, and a warning that a part of it is not known. */
 export function statusOf(current: CurrentDeployment): { text: string; tooltip: string } {
   const { names, isSelected, assumptions, gaps } = current
-  const about = names.length > 0 ? names.join(', ') : 'the files as they are written'
+  const about = names.length > 0 ? shortList(names).join(', ') : 'the files as they are written'
   return {
     text: `$(${isSelected ? 'pinned' : 'layers'}) ${titleOf(current)}${gaps.length > 0 ? ' $(warning)' : ''}`,
     tooltip: [
       `Answers are about ${about}, ${isSelected ? 'as selected' : 'because of the open file'}.`,
-      ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join(', ')}`] : []),
-      ...gaps.map(gap => `Not known: ${gap}`),
+      ...(assumptions.length > 0 ? [`Assumes: ${shortList(assumptions).join(', ')}`] : []),
+      ...shortList(gaps).map(gap => `Not known: ${gap}`),
     ].join('\n'),
   }
 }

@@ -1,16 +1,16 @@
 /** Leads from ".Values.web.port" in a template to the values files. */
 import type { ObjectPlace } from '../../analyzers/reference.ts'
 import type { Position } from '../../api/text.ts'
-import { runSync } from '../../base/task.ts'
-import { textObject } from '../../objects/text-object.ts'
-import { type InstallableChart, isFileOf } from '../../workspace/charts/chart-deployment.ts'
 import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
+import { writtenSpanOf } from '../../workspace/charts/rendered-objects.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import type { Project } from '../../workspace/kustomize/project.ts'
 import type { OpenDeployment } from '../../workspace/scenarios/open-deployment.ts'
-import type { SourceFile } from '../../workspace/source-file.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
-import { deref, type Field, fieldOf } from '../../yaml/fields.ts'
-import type { Node } from '../../yaml/tree.ts'
+import { deref } from '../../yaml/fields.ts'
+import { nodeAt, spanOf } from '../../yaml/locate.ts'
+import { atKey } from '../../yaml/path.ts'
 
 export interface ValuesReference {
   keys: string[]
@@ -30,64 +30,62 @@ export function valuesReferenceAt({ text, lineStarts }: YamlDocument, { line, ch
 }
 
 /** The place that sets a value. Mappings are merged, so each of them counts. If no file has the value, the keys above it. */
-export function valuesDefinitions({ snapshot, chosen }: OpenDeployment, uri: string, keys: string[]): ObjectPlace[] {
-  const { fileAt, charts } = snapshot.project()
+export function valuesDefinitions({ snapshot, objects }: OpenDeployment, uri: string, keys: string[]): ObjectPlace[] {
+  const project = snapshot.project()
   const path = pathOf(uri)
-  const own = runSync(snapshot.deployments())
-    .charts()
-    .filter(one => isFileOf(one, path) && chosen.some(({ path }) => path === one.path))
-  const folder = [...charts.folders].filter(one => path.startsWith(prefixOf(one))).sort((a, b) => b.length - a.length)
-  const layers = own[0]
-    ? layersOf(own[0], folder[0], keys)
-    : [{ path: `${prefixOf(folder[0] ?? '')}values.yaml`, keys }]
-  const found = layers.flatMap(({ path, keys }) => entryIn(fileAt(path), keys) ?? [])
-  const fewest = Math.min(...found.map(({ missing }) => missing))
-  const best = found.filter(({ missing }) => missing === fewest && missing < keys.length)
-  const replacing = best.findIndex(({ isMapping }) => !isMapping)
-  return best.slice(0, replacing < 0 ? undefined : Math.max(replacing, 1)).map(({ place }) => place)
+  const around = [...project.charts.folders].filter(one => path.startsWith(prefixOf(one)))
+  const [folder = ''] = around.sort((a, b) => b.length - a.length)
+  const releases = [...new Set(objects().flatMap(object => installedChartOf(object) ?? []))]
+  const stacks = releases.map(one => layersOf(one, folder, keys)).filter(layers => layers.length > 0)
+  const alone = [{ values: { file: { path: `${prefixOf(folder)}values.yaml` } }, keys }]
+  return (stacks.length > 0 ? stacks : [alone]).flatMap(layers => {
+    const found = layers.flatMap(layer => entryIn(layer, project) ?? [])
+    const fewest = Math.min(...found.map(({ missing }) => missing))
+    const best = found.filter(({ missing }) => missing === fewest && missing < keys.length)
+    const replacing = best.findIndex(({ isMapping }) => !isMapping)
+    return best.slice(0, replacing < 0 ? undefined : Math.max(replacing, 1)).map(({ place }) => place)
+  })
 }
 
 interface Layer {
-  path: string
+  values: InstalledChart['release']['values'][number] | { file: { path: string } }
   keys: string[]
 }
 
-/** The highest first. A chart has the values of a subchart below its name or alias, except for the global ones. */
-function layersOf({ chart, definition }: InstallableChart, folder: string | undefined, keys: string[]): Layer[] {
+/**
+ * The highest first; none if the release does not have the chart in this folder. A chart has the values of a subchart below
+ * its name or alias, except for the global ones.
+ */
+function layersOf({ chart, release }: InstalledChart, folder: string, keys: string[]): Layer[] {
   const descend = (loaded: typeof chart.loaded): Layer[] => {
-    const path = `${prefixOf(loaded.folder)}values.yaml`
-    if (loaded.folder === folder) return [{ path, keys }]
+    const values = { file: { path: `${prefixOf(loaded.folder)}values.yaml` } }
+    if (loaded.folder === folder) return [{ values, keys }]
     for (const subchart of loaded.subcharts) {
       const inner = descend(subchart)
       const key = loaded.dependencies.find(({ name }) => name === subchart.name)?.key ?? subchart.name
       const isShared = keys[0] === 'global' || subchart.isLibrary
-      if (inner[0]) return [{ path, keys: isShared ? inner[0].keys : [key, ...inner[0].keys] }, ...inner]
+      if (inner[0]) return [{ values, keys: isShared ? inner[0].keys : [key, ...inner[0].keys] }, ...inner]
     }
     return []
   }
-  const defaults = descend(chart.loaded)
-  const files = (definition.values ?? []).map(uri => ({ path: pathOf(uri), keys: defaults[0]?.keys ?? keys }))
-  return [...files.reverse(), ...defaults]
+  const [top, ...inner] = descend(chart.loaded)
+  if (!top) return []
+  const given = [...(release.defaults?.map(file => ({ file })) ?? [top.values]), ...release.values]
+  return [...given.reverse().map(values => ({ values, keys: top.keys })), ...inner]
 }
 
-function entryIn(file: SourceFile | undefined, keys: readonly string[]) {
-  const source = file?.documents().findLast(({ document }) => document.document.root)
-  let [node, field, missing]: [Node | undefined, Field | undefined, number] = [
-    source?.document.document.root,
-    undefined,
-    keys.length,
-  ]
-  for (const key of keys) {
-    const mapping = deref(node)
-    const inner = mapping?.type === 'mapping' ? fieldOf(mapping, key) : undefined
-    if (!inner) break
-    ;[node, field, missing] = [inner.value, inner, missing - 1]
-  }
-  if (!source || !field) return undefined
-  const at = { path: [], part: 'key', span: field.entry.key } as const
-  return {
-    place: { object: textObject(source.uri, source.document), at },
-    missing,
-    isMapping: deref(node)?.type === 'mapping',
-  }
+/** The entry with the most of the keys. An argument of --set has no place. */
+function entryIn({ values, keys }: Layer, { fileAt }: Project) {
+  const file = 'file' in values ? fileAt(values.file.path) : undefined
+  const at = file?.stream().documents.findLast(({ document }) => document.root)
+  const root = 'root' in values ? values.root : at?.document.root
+  const path = keys.slice(0, keys.findLastIndex((_, i) => nodeAt(root, keys.slice(0, i + 1))) + 1)
+  if (path.length === 0) return undefined
+  const { start, end } = spanOf(root, atKey(path))
+  const inFile = file && at && { file, start: start + at.offset, end: end + at.offset }
+  const origin = 'root' in values ? values.originOf(path) : inFile
+  const written = origin && writtenSpanOf(origin, fileAt)
+  if (!written) return undefined
+  const place: ObjectPlace = { object: written.object, at: { ...atKey([]), span: written.span } }
+  return { place, missing: keys.length - path.length, isMapping: deref(nodeAt(root, path))?.type === 'mapping' }
 }

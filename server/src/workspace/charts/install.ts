@@ -6,6 +6,7 @@ import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
+import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import { type Build, toResource } from '../kustomize/resource.ts'
@@ -19,10 +20,23 @@ export interface Installation extends Build {
   silent: readonly ChartFile[]
 }
 
+export interface InstalledChart {
+  chart: Chart
+  release: Release
+}
+
+const installedCharts = new WeakMap<Rendered, InstalledChart>()
+
+/** What has printed an object, also after patches or an entry point have changed it. */
+export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart | undefined =>
+  rendered && installedCharts.get(rendered)
+
 /** Objects without a namespace get that of the release. */
 export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<Installation> {
   const { outputs, gaps, borrowed, silent } = yield* renderChart(chart, release)
   const objects = yield* flatMapTask(outputs, output => renderedObjects(output, fileAt))
+  const installed = { chart, release }
+  for (const { rendered } of objects) if (rendered) installedCharts.set(rendered, installed)
   // kubectl cannot read such an object, and what error recovery makes of it is a guess.
   const broken = objects.flatMap(({ uri, document, rendered, kind }): Gap[] => {
     const [problem] = document.problems

@@ -75,7 +75,7 @@ const textObjectsIn = memoizeByObject((file: SourceFile) =>
   file.documents().map(({ uri, document }) => textObject(uri, document)),
 )
 
-function writtenSpanOf({ file: { path }, start, end }: Origin, fileAt: FileAt): WrittenSpan | undefined {
+export function writtenSpanOf({ file: { path }, start, end }: Origin, fileAt: FileAt): WrittenSpan | undefined {
   const file = fileAt(path)
   const at = file?.stream().documents.findLast(({ offset }) => offset <= start)
   const object = file && at && textObjectsIn(file)[at.index]
