@@ -162,6 +162,12 @@ test('An expectation in a template is about its chart', async () => {
   assert.deepEqual(await problems(POLICY), ['6 expect/unmet', '7 expect/unmet'])
 })
 
+test('A request can name a custom resource of the chart', async () => {
+  const { explain, edit } = await openChart()
+  edit(VALUES, '[""]\n      resources: [configmaps]', '[example.com]\n      resources: [carts]')
+  assert.equal((await explain(POLICY, 'get carts -n default --as default/shop-app')).allowed, true)
+})
+
 test('Examples, questions and suggestions have the names of the deployment that is asked', async () => {
   const { ask, select, uriOf, positionOf } = await openChart({
     'other/Chart.yaml': 'name: other\nversion: 1.0.0\n',

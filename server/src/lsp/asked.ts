@@ -1,8 +1,6 @@
 import type { CheckOptions } from '../api/problem.ts'
 import type { Task } from '../base/task.ts'
-import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
-import { requestFilesIn, requestFilesOf } from '../workspace/request-files.ts'
 import { type OpenDeployment, openDeployment } from '../workspace/scenarios/open-deployment.ts'
 import { snapshotFor } from '../workspace/scenarios/selections.ts'
 import { isChart } from '../workspace/scenarios/switches.ts'
@@ -28,12 +26,6 @@ export function askedNow({ session, uri, options }: OpenText, snapshot: Snapshot
   const { choice } = session.selections.of(uri) ?? {}
   const deployment = choice && choice.context === undefined ? deploymentFor(choice, snapshot) : undefined
   return { snapshot: snapshotFor(snapshot, { deployment }), options: { ...options, deployment, openFile: uri } }
-}
-
-/** A request can name the custom resources of the chart that is asked. The templates of the others are not parsed for this. */
-export function* requestFilesFor({ snapshot, options }: Asked): Task<RequestFiles> {
-  const hasCharts = snapshot.project().charts.folders.size > 0
-  return hasCharts ? requestFilesIn(snapshot, yield* openDeployment(snapshot, options)) : requestFilesOf(snapshot)
 }
 
 /**

@@ -13,10 +13,11 @@ import type { KubernetesObject } from '../objects/object.ts'
 import { requestTitle } from '../request/format-request.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import { requestFilesIn } from '../workspace/request-files.ts'
 import { deploymentWithNames } from '../workspace/scenarios/open-deployment.ts'
 import { type SupportedObject, supportedObjects } from '../workspace/supported-objects.ts'
 import type { StreamDocument, YamlStream } from '../yaml/document.ts'
-import { type Asked, askedIn, requestFilesFor } from './asked.ts'
+import { type Asked, askedIn } from './asked.ts'
 import { locatedObject } from './located-object.ts'
 import { isCount, isObject, optionalTextIn, textParam } from './params.ts'
 import type { ExplainResult, TitledExplanation } from './protocol.ts'
@@ -34,7 +35,7 @@ function* explainFrom(
 ): Task<ExplainResult> {
   const shown = session.documents.get(uri)?.stream() ?? stream
   const text = textParam(params, 'request')
-  const parsed = parseRequest(text, yield* requestFilesFor({ snapshot, options }), options.namespace)
+  const parsed = parseRequest(text, requestFilesIn(snapshot, options), options.namespace)
   if ('problem' in parsed) return parsed
   const settings = {
     ...options,

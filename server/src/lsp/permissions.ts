@@ -8,7 +8,8 @@ import { requestTitle } from '../request/format-request.ts'
 import { ANY_NAMESPACE } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { requestProblem } from '../request/problem.ts'
-import { type Asked, askedIn, requestFilesFor } from './asked.ts'
+import { requestFilesIn } from '../workspace/request-files.ts'
+import { type Asked, askedIn } from './asked.ts'
 import { locatedObject } from './located-object.ts'
 import { isObject, textParam } from './params.ts'
 import type { Limited } from './protocol.ts'
@@ -34,7 +35,7 @@ export const holders = async (text: OpenText, params: unknown) => holdersFrom(aw
 
 function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<HoldersAnswer> {
   const { namespace = ANY_NAMESPACE } = asked.options
-  const parsed = parseRequest(textParam(params, 'request'), yield* requestFilesFor(asked), namespace)
+  const parsed = parseRequest(textParam(params, 'request'), requestFilesIn(asked.snapshot, asked.options), namespace)
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')

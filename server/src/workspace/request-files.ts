@@ -1,5 +1,7 @@
 import { objectsOf } from '../analyzers/objects.ts'
+import type { ExplainOptions } from '../api/explanation.ts'
 import { once } from '../base/memoize.ts'
+import { runSync } from '../base/task.ts'
 import { readAccess } from '../cluster/read-access.ts'
 import type { Definition } from '../cluster/read-definition.ts'
 import { isBuiltInGroup, resourceIn } from '../kubernetes/resources.ts'
@@ -10,17 +12,22 @@ import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
-import type { OpenDeployment } from './scenarios/open-deployment.ts'
+import { openDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { SourceFile } from './source-file.ts'
 
 /** What a request can refer to. The files are only read if it names one of them, a user, or a resource that is not built in. */
 export const requestFilesOf = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
 
-/** The same with the custom resources of a deployment, whose files may be templates. */
-export function requestFilesIn(snapshot: Snapshot, { objects, cluster }: OpenDeployment): RequestFiles {
+/** The same with the custom resources of the chart that is asked. An editor does not parse the templates of all others. */
+export function requestFilesIn(snapshot: Snapshot, options: ExplainOptions): RequestFiles {
   const files = requestFilesOf(snapshot)
-  const resource = resourceFinder(objects, () => cluster().manifests.definitions)
+  if (options.openFile === undefined || snapshot.project().charts.folders.size === 0) return files
+  const open = once(() => runSync(openDeployment(snapshot, options)))
+  const resource = resourceFinder(
+    () => open().objects(),
+    () => open().cluster().manifests.definitions,
+  )
   return { ...files, resource: (word, group) => resource(word, group) ?? files.resource(word, group) }
 }
 

@@ -7,8 +7,7 @@ import type { SourceDocument } from '../../../objects/source-documents.ts'
 import { parseRequest } from '../../../request/parse-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { pathOf } from '../../../workspace/kustomize/kustomization.ts'
-import { requestFilesIn, requestFilesOf } from '../../../workspace/request-files.ts'
-import { openDeployment } from '../../../workspace/scenarios/open-deployment.ts'
+import { requestFilesIn } from '../../../workspace/request-files.ts'
 import { createSnapshot } from '../../../workspace/snapshot.ts'
 import { fileOfStream } from '../../../workspace/source-file.ts'
 import type { SupportedObject } from '../../../workspace/supported-objects.ts'
@@ -38,12 +37,7 @@ export function createAnswers(
   // The comments of a template are about its chart, with the template switched on.
   const openFile = snapshot.project().charts.isOfChart(pathOf(uri)) ? uri : undefined
   return function* (text) {
-    const open = openFile && (yield* openDeployment(snapshot, { ...options, openFile }))
-    const parsed = parseRequest(
-      text,
-      open ? requestFilesIn(snapshot, open) : requestFilesOf(snapshot),
-      options.namespace,
-    )
+    const parsed = parseRequest(text, requestFilesIn(snapshot, { ...options, openFile }), options.namespace)
     if ('problem' in parsed) return parsed
     const answers = yield* mapTask(parsed.requests, function* (request) {
       return {
