@@ -1,4 +1,5 @@
 import type { BucketPermission } from '../api/bucket-permission.ts'
+import type { Chart } from '../cluster/chart.ts'
 import type { ManifestCluster } from '../cluster/cluster.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -18,7 +19,16 @@ export interface CheckContext {
   before?: ((object: KubernetesObject) => KubernetesObject | undefined) | undefined
   /** What else is in the files that are checked together; undefined if a document is checked alone. */
   deployed?: (() => DeployedObjects) | undefined
+  /** Default: `areInOneFile`. */
+  areTogether?: AreTogether | undefined
+  /** For the text of a chart's template: what its Chart.yaml says. */
+  chart?: (() => Chart | undefined) | undefined
 }
+
+/** Whether one deployment has both objects. Others only can share a cluster, and may have nothing to do with each other. */
+export type AreTogether = (a: KubernetesObject, b: KubernetesObject) => boolean
+
+export const areInOneFile: AreTogether = (a, b) => a.uri === b.uri
 
 export interface ExplainContext extends CheckContext {
   /** The workloads, Namespaces, Services and other objects in the files. */

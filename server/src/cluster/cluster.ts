@@ -4,7 +4,6 @@ import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
 import type { AccessObject } from './access.ts'
-import { type Chart, readChart } from './chart.ts'
 import { workloadAt } from './find-workload.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
 import { hasTemplateLabels } from './pod-labels.ts'
@@ -27,7 +26,6 @@ export interface ClusterPart {
   routes: Route[]
   storage: StorageObject[]
   access: AccessObject[]
-  charts: Chart[]
   otherPolicies: OtherPolicy[]
   definitions: Definition[]
   /** All objects of the part, if one of them depends on the namespace that the files are applied to. */
@@ -47,7 +45,6 @@ export interface ManifestCluster {
   routes: readonly Route[]
   storage: Storage
   access: readonly AccessObject[]
-  charts: readonly Chart[]
   otherPolicies: readonly OtherPolicy[]
   definitions: readonly Definition[]
   /** The Namespaces in the files, by name. */
@@ -71,7 +68,6 @@ export const EMPTY_PART: ClusterPart = {
   routes: [],
   storage: [],
   access: [],
-  charts: [],
   otherPolicies: [],
   definitions: [],
   open: [],
@@ -87,7 +83,6 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
     routes: objects.flatMap(object => readRoute(object) ?? readCaller(object) ?? []),
     storage: objects.flatMap(object => readStorage(object) ?? []),
     access: objects.flatMap(object => readAccess(object) ?? []),
-    charts: objects.flatMap(object => readChart(object) ?? []),
     otherPolicies: objects.flatMap(object => readOtherPolicy(object)),
     definitions: objects.flatMap(object => readDefinition(object) ?? []),
   }
@@ -125,7 +120,6 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
     routes: latest(parts.flatMap(part => part.routes)),
     storage: storageOf(parts.flatMap(part => part.storage)),
     access: parts.flatMap(part => part.access),
-    charts: parts.flatMap(part => part.charts),
     otherPolicies: parts.flatMap(part => part.otherPolicies),
     definitions: parts.flatMap(part => part.definitions),
     namespaces,

@@ -1,8 +1,7 @@
 import { builtInResources, extraResources } from '../kubernetes/resources.ts'
-import { isDeep } from '../yaml/deep.ts'
 import { deref, fieldOf } from '../yaml/fields.ts'
-import { displayText, hasPlaceholder } from '../yaml/placeholder.ts'
-import type { MappingNode, Node } from '../yaml/tree.ts'
+import { displayText } from '../yaml/placeholder.ts'
+import type { MappingNode } from '../yaml/tree.ts'
 import { withText } from './changed-tree.ts'
 import { createObject, type KubernetesObject } from './object.ts'
 
@@ -19,15 +18,10 @@ export const FILES_NAMESPACE_REASON = 'the namespace that these files are applie
 export const titleIn = (namespace: string, name: string): string =>
   displayText(namespace === FILES_NAMESPACE ? name : `${namespace}/${name}`)
 
-/**
- * The object after its file is applied to a namespace: `metadata.namespace` is set if the file does not set it, and
- * `{{ .Release.Namespace }}` is replaced everywhere. Returns the same object if nothing changes.
- */
+/** The object after its file is applied to a namespace. Returns the same object if it has one, or needs none. */
 export function appliedTo(object: KubernetesObject, namespace: string): KubernetesObject {
-  const { document, root: written } = object
-  const released = document.template && !isDeep(written) ? withRelease(written, document.text, namespace) : written
-  const root = isNamespaced(object) ? withNamespace(released, namespace) : released
-  return root === written ? object : createObject({ ...object, root })
+  const root = isNamespaced(object) ? withNamespace(object.root, namespace) : object.root
+  return root === object.root ? object : createObject({ ...object, root })
 }
 
 /** The object after a kustomization sets its namespace, which replaces that in the file, and the name of a Namespace. */
@@ -58,29 +52,4 @@ function withNamespace(root: MappingNode, namespace: string): MappingNode {
   const written = metadata?.type === 'mapping' ? deref(fieldOf(metadata, 'namespace')?.value) : undefined
   if (written && !(written.type === 'scalar' && written.text === '')) return root
   return withText(root, ['metadata', 'namespace'], namespace)
-}
-
-const RELEASE = /^["']?\{\{-?\s*\$?\.Release\.Namespace\s*(?:\|\s*quote\s*)?-?\}\}["']?$/
-
-/** The same node if it does not contain the namespace of the release. */
-function withRelease<T extends Node>(node: T, text: string, namespace: string): T {
-  const replaced = (value: Node): Node => withRelease(value, text, namespace)
-  if (node.type === 'scalar') {
-    const isRelease = hasPlaceholder(node.text) && RELEASE.test(text.slice(node.start, node.end).trim())
-    return isRelease ? { ...node, text: namespace, value: namespace } : node
-  }
-  if (node.type === 'mapping') {
-    const entries = node.entries.map(one => replacing(one, replaced))
-    return entries.some((one, i) => one !== node.entries[i]) ? { ...node, entries } : node
-  }
-  if (node.type === 'sequence') {
-    const items = node.items.map(one => replacing(one, replaced))
-    return items.some((one, i) => one !== node.items[i]) ? { ...node, items } : node
-  }
-  return node
-}
-
-function replacing<T extends { value: Node }>(one: T, replaced: (value: Node) => Node): T {
-  const value = replaced(one.value)
-  return value === one.value ? one : { ...one, value }
 }

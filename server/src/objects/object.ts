@@ -62,8 +62,6 @@ export interface AddedLabels {
   /** Only to the objects, also to the templates of pods, or also to selectors. */
   to: 'objects' | 'templates' | 'selectors'
   added: readonly (readonly [key: string, value: string])[]
-  /** The folder of the kustomization. */
-  folder: string
 }
 
 /** An object that caches values computed from it. */
@@ -80,8 +78,15 @@ export function createObject(given: Omit<KubernetesObject, 'memo'>): KubernetesO
 export const canDiffer = ({ document, root }: Pick<KubernetesObject, 'document' | 'root'>): boolean =>
   document.template || document.problems.length > 0 || root.open
 
-/** Whether a kustomization has built it. */
-export const isKustomized = ({ addedLabels }: KubernetesObject): boolean => addedLabels !== undefined
+/** Whether something changes the object in an unknown way before the cluster gets it. */
+export const hasUnknownChanges = ({ changedBy }: KubernetesObject): boolean => changedBy !== undefined
+
+/** Whether the cluster gets exactly this object. */
+export const isFinal = (object: KubernetesObject): boolean => !canDiffer(object) && !hasUnknownChanges(object)
+
+/** The labels that each matchLabels of the object gets in addition to its text, also one that a fix adds. */
+export const labelsAddedToSelectors = ({ addedLabels = [] }: KubernetesObject): ReadonlyMap<string, string> =>
+  new Map(addedLabels.flatMap(({ to, added }) => (to === 'selectors' ? added : [])))
 
 /** Objects are read again for each question. A document stays the same until it is edited, even if it moves. */
 export const isSameObject = (a: KubernetesObject, b: KubernetesObject): boolean =>

@@ -1,6 +1,6 @@
 import type { ApiServerVerdict } from '../../api/problem.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { CheckContext } from '../context.ts'
+import { type AreTogether, areInOneFile, type CheckContext } from '../context.ts'
 import type { Analysis } from './analyze.ts'
 import { type DriverContext, driverContextOf } from './cluster/driver-context.ts'
 import { withoutCleared } from './gated-fields.ts'
@@ -17,6 +17,8 @@ export interface DriverRuleContext extends Omit<Analysis, 'model' | 'findings'> 
   /** undefined: only this object is known. */
   clusterContext: DriverContext | undefined
   before: CheckContext['before']
+  areTogether: AreTogether
+  chart: CheckContext['chart']
 }
 
 export function driverRuleContextOf(
@@ -31,6 +33,8 @@ export function driverRuleContextOf(
     kept: withoutCleared(driver, analysis.serving),
     clusterContext: context.deployed?.().memo(driverContextOf),
     before: context.before,
+    areTogether: context.areTogether ?? areInOneFile,
+    chart: context.chart,
     serving: analysis.serving,
     errors: analysis.errors,
     verdicts: analysis.verdicts,

@@ -1,7 +1,8 @@
 import { groupBy } from '../../base/group-by.ts'
-import { memoize } from '../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../base/memoize.ts'
 import type { Route, Workload } from '../../cluster/workload.ts'
-import { isSameObject } from '../../objects/object.ts'
+import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
+import type { AreTogether } from '../context.ts'
 import { admitsCaller, isCallerInNamespace } from './admits-caller.ts'
 import type { IndexedPolicy } from './evaluate/policies.ts'
 import { type ClusterContext, isWrittenFor, policiesOfWorkload } from './pod-policies.ts'
@@ -20,19 +21,24 @@ export interface BlockedRoute extends RouteTarget {
 }
 
 /** The blocked routes that are reported at this policy. */
-export type BlockedRoutes = (policy: Pick<IndexedPolicy, 'object'>, namespace: string) => BlockedRoute[]
+export type BlockedRoutes = (
+  policy: { object: KubernetesObject; areTogether: AreTogether },
+  namespace: string,
+) => BlockedRoute[]
 
 /** Evaluates the routes to a namespace on first use. */
 export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRoutes {
-  const foundIn = memoize((namespace: string) =>
-    groupBy(blockedIn(namespace, clusterContext), ({ by }) => by.object.outer),
+  const foundIn = memoizeByObject((areTogether: AreTogether) =>
+    memoize((namespace: string) =>
+      groupBy(blockedIn(namespace, clusterContext, areTogether), ({ by }) => by.object.outer),
+    ),
   )
-  return ({ object }, namespace) =>
-    (foundIn(namespace).get(object.outer) ?? []).filter(({ by }) => isSameObject(by.object, object))
+  return ({ object, areTogether }, namespace) =>
+    (foundIn(areTogether)(namespace).get(object.outer) ?? []).filter(({ by }) => isSameObject(by.object, object))
 }
 
 /** Routes that need the same rule in the same policy are one finding. */
-function blockedIn(namespace: string, clusterContext: ClusterContext): BlockedRoute[] {
+function blockedIn(namespace: string, clusterContext: ClusterContext, areTogether: AreTogether): BlockedRoute[] {
   const policiesOf = memoize((pod: Workload) => policiesOfWorkload(pod, 'Ingress', clusterContext) ?? [])
   const isInside = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
   const open = new Set<Route>()
@@ -40,7 +46,7 @@ function blockedIn(namespace: string, clusterContext: ClusterContext): BlockedRo
   const blocked = targetsIn(namespace, clusterContext).flatMap(target => {
     const { route, pod, port } = target
     const all = policiesOf(pod)
-    const own = all.filter(one => one.namespace === namespace && isWrittenFor(one, pod))
+    const own = all.filter(one => one.namespace === namespace && isWrittenFor(one, pod, areTogether))
     const by = own.find(({ policy }) => policy.ingress.length > 0) ?? own[0]
     const context = { ...target, caller: route.caller, lookup: clusterContext.lookup }
     const admits = (inOwnNamespace: boolean) =>

@@ -1,8 +1,7 @@
 import { groupBy } from '../../base/group-by.ts'
-import { folderOf } from '../../cluster/release.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { isFinal } from '../../objects/object.ts'
 import type { SelectorRequirement } from '../../objects/selectors.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
@@ -10,7 +9,7 @@ import { isExclusion } from './covers.ts'
 import { isolates } from './defaults.ts'
 import type { IndexedPolicy } from './evaluate/policies.ts'
 import type { Direction, NetworkPolicy } from './model.ts'
-import { type ClusterContext, isFinal, policiesOfWorkload } from './pod-policies.ts'
+import { type ClusterContext, policiesOfWorkload } from './pod-policies.ts'
 import { serversOf } from './sensitive-ports.ts'
 
 /** The workloads of a namespace that certainly no policy isolates, by direction. */
@@ -41,7 +40,7 @@ export function namespaceWithoutPolicies(
   // Files without a namespace can be applied to any.
   if (!isNamed(name) || !isDns1123Label(name)) return undefined
   if (deployed.partition(name).length > 0 || !deployed.memo(usesPolicies)) return undefined
-  const coverage = namespaceCoverage({ namespace: name }, known)
+  const coverage = namespaceCoverage(name, known)
   const leading = firstBy(
     coverage.Ingress.filter(one => needsPolicy(one, 'Ingress')),
     one => `${serversOf(one).length > 0 ? 0 : canListen(one) ? 1 : 2} ${one.object.uri} ${one.name}`,
@@ -52,14 +51,12 @@ export function namespaceWithoutPolicies(
 const firstBy = <T>(all: readonly T[], rank: (one: T) => string): T | undefined =>
   all.reduce<T | undefined>((first, one) => (first && rank(first) <= rank(one) ? first : one), undefined)
 
-/** Unrelated files without a namespace all count as "default", so there only the folder of the policy counts. */
 export function namespaceCoverage(
-  { namespace, object }: { namespace: string; object?: KubernetesObject },
+  namespace: string,
   clusterContext: ClusterContext,
+  isCounted: (workload: Workload) => boolean = () => true,
 ): NamespaceCoverage {
-  const all = clusterContext.cluster
-    .workloadsIn(namespace)
-    .filter(one => namespace !== 'default' || !object || folderOf(one.object) === folderOf(object))
+  const all = clusterContext.cluster.workloadsIn(namespace).filter(isCounted)
   const known = all.filter(one => isFinal(one.object) && !isHook(one))
   // Generated install files repeat the workloads.
   const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]

@@ -1,7 +1,7 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { parseIp } from '../../kubernetes/ip.ts'
-import type { KubernetesObject } from '../../objects/object.ts'
+import { type KubernetesObject, labelsAddedToSelectors } from '../../objects/object.ts'
 import type { LabelSelector, Labels } from '../../objects/selectors.ts'
 import { selects } from '../../objects/selectors.ts'
 import type { FixPlan, Json } from '../../yaml/change.ts'
@@ -94,9 +94,9 @@ const DNS_RULE = {
   ],
 }
 
-/** kustomize adds its labels to the matchLabels of a peer, which would then match no DNS pods. */
-export function dnsRuleNextTo({ addedLabels }: KubernetesObject): Json {
-  if (!addedLabels?.some(({ to }) => to === 'selectors')) return DNS_RULE
+/** With labels added to its matchLabels, the peer would match no DNS pods. */
+export function dnsRuleNextTo(object: KubernetesObject): Json {
+  if (labelsAddedToSelectors(object).size === 0) return DNS_RULE
   const podSelector = { matchExpressions: [{ key: 'k8s-app', operator: 'In', values: ['kube-dns'] }] }
   return { ...DNS_RULE, to: DNS_RULE.to.map(peer => ({ ...peer, podSelector })) }
 }

@@ -1,3 +1,4 @@
+import { hasUnknownChanges } from '../../objects/object.ts'
 import { isNothing } from '../../objects/struct-reader.ts'
 import { deref, fieldOf, fieldsOf } from '../../yaml/fields.ts'
 import { valueBelow } from '../../yaml/template/written.ts'
@@ -10,7 +11,7 @@ type ListKey = 'from' | 'to' | 'ports'
 
 /** The items of "ports" with neither a port nor a protocol, or whose "port" has no value. They allow every port. */
 export function emptyPortsOf({ policy, object }: PolicyContext): PolicyPort[] {
-  if (object.changedBy !== undefined || object.document.problems.length > 0) return []
+  if (hasUnknownChanges(object) || object.document.problems.length > 0) return []
   const rules = DIRECTIONS.filter(one => isolates(policy, one)).flatMap(one => rulesForDirection(policy, one))
   return rules
     .flatMap(({ ports }) => ports)
@@ -26,7 +27,7 @@ export function emptyPortsOf({ policy, object }: PolicyContext): PolicyPort[] {
 /** The rules with lists that are written but empty, each with the keys of those lists. */
 export function emptyListsOf({ policy, object }: PolicyContext): ReadonlyMap<NetworkPolicyRule, ListKey[]> {
   const found = new Map<NetworkPolicyRule, ListKey[]>()
-  if (object.changedBy !== undefined || object.document.problems.length > 0) return found
+  if (hasUnknownChanges(object) || object.document.problems.length > 0) return found
   for (const direction of DIRECTIONS.filter(one => isolates(policy, one))) {
     const keys: ListKey[] = [direction === 'Ingress' ? 'from' : 'to', 'ports']
     const rules = rulesForDirection(policy, direction).flatMap(rule => {

@@ -8,8 +8,7 @@ import type { IndexedPolicy } from './evaluate/policies.ts'
 import type { Direction, NetworkPolicyRule, Peer } from './model.ts'
 import { rulesForDirection } from './model.ts'
 import { exceptFrom } from './peer-values.ts'
-import { hasSameNamespaceCode } from './pod-policies.ts'
-import { isOtherPolicy, type PolicyContext } from './policy-context.ts'
+import { hasKnownNamespace, isOtherPolicy, type PolicyContext } from './policy-context.ts'
 
 interface Exclusion {
   at: Place
@@ -72,7 +71,7 @@ export function rivals(direction: Direction, target: PolicyContext): Rival[] {
     .filter(
       indexed =>
         isOtherPolicy(target, indexed) &&
-        hasSameNamespaceCode(target.object, indexed.object) &&
+        hasKnownNamespace(target) &&
         isolates(indexed.policy, direction) &&
         coversSelector(indexed.policy.podSelector, policy.podSelector),
     )

@@ -1,12 +1,13 @@
 import { selectsAllNamespaces } from '../../cluster/read-namespace.ts'
 import { parseCidr } from '../../kubernetes/cidr.ts'
+import { isFinal } from '../../objects/object.ts'
 import { selectsAll } from '../../objects/selectors.ts'
 import { hasExclusions } from './covers.ts'
 import { isolates, protocolOf } from './defaults.ts'
 import { opensPort } from './evaluate/ports.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
 import { evidenceIn, pairOf } from './or-pair.ts'
-import { isElsewhereDecided, isFinal, isWrittenFor } from './pod-policies.ts'
+import { isElsewhereDecided, isWrittenFor } from './pod-policies.ts'
 import type { PolicyContext } from './policy-context.ts'
 import { selectedPods } from './selected-pods.ts'
 import { type SensitivePort, sensitivePort, serversOf } from './sensitive-ports.ts'
@@ -25,7 +26,9 @@ export function exposuresOf(target: PolicyContext): ReadonlyMap<NetworkPolicyRul
   if (wide.length === 0 || policy.incomplete || !isFinal(object) || !isolates(policy, 'Ingress')) return found
   const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', cluster))
   if (pods.length === 0) return found
-  const workloads = pods.flatMap(({ workload }) => (workload && isWrittenFor(target, workload) ? [workload] : []))
+  const workloads = pods.flatMap(({ workload }) =>
+    workload && isWrittenFor(target, workload, target.areTogether) ? [workload] : [],
+  )
   const declared = workloads.flatMap(({ ports }) => ports)
   const named = new Map(declared.map(({ name, port }) => [name, port]))
   const servers = new Map(workloads.flatMap(serversOf).map(one => [one.port, one]))

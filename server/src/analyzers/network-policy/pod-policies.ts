@@ -1,10 +1,10 @@
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { runningLabels } from '../../cluster/pod-labels.ts'
-import { codeAt, folderOf } from '../../cluster/release.ts'
 import type { Workload } from '../../cluster/workload.ts'
-import { canDiffer, isKustomized, type KubernetesObject } from '../../objects/object.ts'
+import { canDiffer, isFinal } from '../../objects/object.ts'
 import { selectsAll } from '../../objects/selectors.ts'
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import type { AreTogether } from '../context.ts'
 import { holdsAsWritten } from '../truth.ts'
 import { isolates } from './defaults.ts'
 import { type PodEndpoint, podOf } from './evaluate/endpoint.ts'
@@ -20,9 +20,6 @@ export interface ClusterContext {
 }
 
 type LabeledPod = Pick<Workload, 'namespace' | 'labels'>
-
-/** Whether the cluster gets the object as it is written. */
-export const isFinal = (object: KubernetesObject): boolean => !canDiffer(object) && object.changedBy === undefined
 
 const toEndpoint = ({ namespace, labels }: LabeledPod, cluster: ManifestCluster): PodEndpoint =>
   podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] })
@@ -40,7 +37,7 @@ export const policiesAsWritten = (pod: LabeledPod, { cluster, index }: ClusterCo
 
 /**
  * The policies that isolate a pod, including those without a namespace, which may be applied to the pod's.
- * undefined if templates, patches or other engines have a say.
+ * undefined if unknown values or other engines have a say.
  */
 export function isolatingPolicies(
   pod: LabeledPod,
@@ -74,13 +71,9 @@ export function policiesOfWorkload(
   )
 }
 
-/** Unrelated files without a namespace all count as "default", so there a policy has to name the pods or be near them. */
-export const isWrittenFor = ({ policy, object }: Pick<IndexedPolicy, 'policy' | 'object'>, pod: Workload): boolean =>
-  pod.namespace !== 'default' ||
-  !selectsAll(policy.podSelector) ||
-  folderOf(object) === folderOf(pod.object) ||
-  (isKustomized(object) && isKustomized(pod.object) && pod.object.uri.startsWith(folderOf(object)))
-
-/** All namespaces that a template fills in look alike, but only the same code is sure to write the same one. */
-export const hasSameNamespaceCode = (a: KubernetesObject, b: KubernetesObject): boolean =>
-  codeAt(a, ['metadata', 'namespace']) === codeAt(b, ['metadata', 'namespace'])
+/** Unrelated files without a namespace all count as "default", so there a policy has to name the pods or come with them. */
+export const isWrittenFor = (
+  { policy, object }: Pick<IndexedPolicy, 'policy' | 'object'>,
+  pod: Workload,
+  areTogether: AreTogether,
+): boolean => pod.namespace !== 'default' || !selectsAll(policy.podSelector) || areTogether(object, pod.object)

@@ -3,7 +3,7 @@ import { EMPTY_CLUSTER, type ManifestCluster } from '../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { isSameObject } from '../../objects/object.ts'
 import { hasPlaceholder, PLACEHOLDER } from '../../yaml/placeholder.ts'
-import type { CheckContext } from '../context.ts'
+import { type AreTogether, areInOneFile, type CheckContext } from '../context.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
 import { type BlockedRoutes, createBlockedRoutes } from './blocked-routes.ts'
 import { leadingPolicy, type NamespaceWithoutPolicies, namespaceWithoutPolicies } from './coverage.ts'
@@ -25,6 +25,7 @@ export interface PolicyContext extends ClusterContext {
   object: KubernetesObject
   /** Whether other files are known, not only this policy. */
   hasDeployed: boolean
+  areTogether: AreTogether
 }
 
 export interface ClusterContext {
@@ -41,11 +42,11 @@ export interface ClusterContext {
 export function policyContextOf(
   object: KubernetesObject,
   policy: NetworkPolicy,
-  { deployed }: CheckContext,
+  { deployed, areTogether = areInOneFile }: CheckContext,
 ): PolicyContext {
   const index = () => indexPolicies(policiesByNamespace([object]), () => policy)
   const clusterContext = deployed ? deployed().memo(clusterContextOf) : clusterContextFrom(EMPTY_CLUSTER, index())
-  return { policy, object, hasDeployed: deployed !== undefined, ...clusterContext }
+  return { policy, object, hasDeployed: deployed !== undefined, areTogether, ...clusterContext }
 }
 
 /** All policies whose namespace a template fills in are neighbors, so that PLACEHOLDER finds them. */
@@ -79,3 +80,6 @@ function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deploy
 
 export const isOtherPolicy = ({ object }: PolicyContext, { object: other }: IndexedPolicy): boolean =>
   !isSameObject(object, other)
+
+/** All namespaces that a template fills in look alike, although they can differ. */
+export const hasKnownNamespace = ({ policy }: PolicyContext): boolean => !hasPlaceholder(policy.metadata.namespace)

@@ -2,8 +2,9 @@ import { groupBy } from '../../base/group-by.ts'
 import type { ManifestCluster } from '../../cluster/cluster.ts'
 import { ANY_NAMESPACE } from '../../cluster/read-caller.ts'
 import type { Backend, Route, Service, ServicePort, Workload } from '../../cluster/workload.ts'
+import { isFinal } from '../../objects/object.ts'
 import type { CalledPort } from './admits-caller.ts'
-import { type ClusterContext, isFinal } from './pod-policies.ts'
+import type { ClusterContext } from './pod-policies.ts'
 import { selectedBy } from './selector-index.ts'
 
 /** A port of a pod that an object in the files needs to be open. */

@@ -1,5 +1,4 @@
 import { groupBy } from '../../base/group-by.ts'
-import { isInAnyChart, releaseOf } from '../../cluster/release.ts'
 import { type Minor, NEWEST } from '../../kubernetes/version.ts'
 import { titleIn } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -21,7 +20,7 @@ import {
   type Subject,
 } from './model.ts'
 import { readRbac } from './read.ts'
-import { codeOfName, possibleSubjects } from './templated.ts'
+import { possibleSubjects } from './templated.ts'
 
 /** A subject of a binding that matches, or may match. */
 export interface MatchedSubject {
@@ -62,8 +61,6 @@ export interface RbacIndex {
   roleOf(binding: IndexedBinding): GrantedRole
   /** The rules that a binding is known to grant: none if a template can choose any role. */
   grantedRules(binding: IndexedBinding): readonly EffectiveRule[]
-  /** The roles whose name a template writes with the same code as that in the binding. */
-  rolesNamedLike(binding: IndexedBinding): readonly IndexedRole[]
   /** The rules after aggregation. */
   rulesOf(role: Pick<IndexedRole, 'model'>): readonly EffectiveRule[]
   /** The roles that every cluster has, by title. */
@@ -106,22 +103,18 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
   )
   const serviceAccounts = placed.filter(isIndexedAccount)
-  const subjects = indexSubjects(bindings, serviceAccounts)
+  const subjects = indexSubjects(bindings)
   const byName = new Map(roles.map(role => [role.model.metadata.name, role]))
   const byDocument = groupBy(placed, ({ object }) => object.outer)
   const byRole = groupBy(bindings, ({ model, namespace }) => roleKey(model, namespace))
-  const byCode = groupBy(roles, ({ object }) => codeOfName(object, 'metadata'))
-  const rolesNamedLike = ({ object }: IndexedBinding) => byCode.get(codeOfName(object, 'roleRef') ?? '') ?? []
   const roleOf = (binding: IndexedBinding): GrantedRole => {
     const { model, namespace } = binding
     const key = roleKey(model, namespace)
-    const named = rolesNamedLike(binding).findLast(role => keyOfRole(role) === key)
-    const found = given(model, named ?? byKey.get(key) ?? defaults.get(key), namespace, aggregate)
+    const found = given(model, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
     return found.role ? found : { ...found, sameName: byName.get(model.roleRef.name) }
   }
   return {
     bindings,
-    rolesNamedLike,
     order: new Map(bindings.map((binding, number) => [binding, number])),
     roles,
     placeOf: object => byDocument.get(object.outer)?.find(one => isSameObject(one.object, object)),
@@ -131,12 +124,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     defaults,
     bindingsOf: role => byRole.get(keyOfRole(role)) ?? [],
     roleOf,
-    grantedRules(binding) {
-      const { role, rules } = roleOf(binding)
-      return hasPlaceholder(binding.model.roleRef.name) && !(role && rolesNamedLike(binding).includes(role))
-        ? []
-        : rules
-    },
+    grantedRules: binding => (hasPlaceholder(binding.model.roleRef.name) ? [] : roleOf(binding).rules),
     ...subjects,
   }
 }
@@ -181,12 +169,10 @@ function given(
 
 function indexSubjects(
   bindings: readonly IndexedBinding[],
-  accounts: readonly LocatedObject<ServiceAccount>[],
 ): Pick<RbacIndex, 'boundUser' | 'boundGroup' | 'possiblyBound'> {
   const users = new Map<string, MatchedSubject[]>()
   const groups = new Map<string, MatchedSubject[]>()
   const open: { name: string; bound: MatchedSubject }[] = []
-  const isOutsideChart = createAccounts(accounts)
   for (const binding of bindings) {
     for (const subject of possibleSubjects(binding)) {
       const name = subjectName(subject, binding.model)
@@ -205,27 +191,8 @@ function indexSubjects(
           ...(kind === 'Group' || user === undefined ? [] : [user]),
           ...(kind === 'Group' || hasPlaceholder(kind) ? groups : []),
         ]
-        return names.some(one => canBecome(name, one) && !isOutsideChart(one, bound)) ? [bound] : []
+        return names.some(one => canBecome(name, one)) ? [bound] : []
       }),
-  }
-}
-
-/**
- * A template that fills in the name of a service account means one whose own name the same chart fills in, if there is any,
- * and not one of other files.
- */
-function createAccounts(accounts: readonly LocatedObject<ServiceAccount>[]) {
-  const charts = new Set(
-    accounts.flatMap(({ object: { uri }, model }) =>
-      isInAnyChart(uri) && hasPlaceholder(model.metadata.name) ? releaseOf(uri) : [],
-    ),
-  )
-  const named = groupBy(accounts, ({ model, namespace }) => `system:serviceaccount:${namespace}:${model.metadata.name}`)
-  return (user: string, { binding, subject }: MatchedSubject): boolean => {
-    const known = named.get(user) ?? []
-    const isOwn =
-      subject.kind === 'ServiceAccount' && hasPlaceholder(subject.name) && charts.has(releaseOf(binding.object.uri))
-    return isOwn && known.length > 0 && known.every(({ object }) => !isInAnyChart(object.uri))
   }
 }
 

@@ -9,8 +9,11 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
 import { type Cluster, partOf } from '../../workspace/cluster.ts'
 import { formatMinors, minorsOf, versionsOf } from '../../workspace/options.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import { createTogetherTest } from '../../workspace/together.ts'
 import { withAssumedVersion } from './assumed-version.ts'
+import { chartOf } from './chart-of.ts'
 import { withoutTemplateArtifacts } from './template-findings.ts'
 
 /** A finding with the analyzer that reported it. */
@@ -31,7 +34,12 @@ export interface Surroundings {
 /** The problems in every version of the range. */
 export function policyFindings(
   { object, analyzer }: SupportedObject,
-  { kubernetesVersion, featureGates: gates = {}, bucketPermission }: CheckOptions,
+  {
+    kubernetesVersion,
+    featureGates: gates = {},
+    bucketPermission,
+    snapshot,
+  }: CheckOptions & { snapshot?: Snapshot | undefined },
   { cluster, findOld }: Surroundings,
 ): AnalyzerFinding[] {
   const context: Omit<CheckContext, 'version'> = {
@@ -41,6 +49,8 @@ export function policyFindings(
     old: findOld?.(object, analyzer),
     before: findOld?.other,
     deployed: cluster && (() => cluster().deployed(analyzer)),
+    areTogether: snapshot?.memo(createTogetherTest),
+    chart: snapshot && (() => chartOf(object, snapshot)),
   }
   const check = (version: Minor) => analyzer.check(object, { ...context, version })
   const findingsIn = (version: Minor) =>

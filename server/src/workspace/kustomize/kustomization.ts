@@ -55,7 +55,7 @@ export function readKustomization({ uri, document }: SourceDocument): Kustomizat
       namespace: textOf(field('namespace')),
       prefix: textOf(field('namePrefix')),
       suffix: textOf(field('nameSuffix')),
-      labels: labelsIn(field('labels'), field('commonLabels'), folder),
+      labels: labelsIn(field('labels'), field('commonLabels')),
       annotations: pairsOf(field('commonAnnotations')),
       hasVars: listOf(field('vars')).length > 0,
       resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
@@ -98,13 +98,13 @@ const PATCHES = [
   'configurations',
 ]
 
-function labelsIn(labels: unknown, commonLabels: unknown, folder: string): AddedLabels[] {
+function labelsIn(labels: unknown, commonLabels: unknown): AddedLabels[] {
   return [...listOf(labels), { pairs: commonLabels, includeSelectors: true }]
     .map(fieldsOf)
     .flatMap(({ pairs, includeSelectors, includeTemplates }) => {
       const added = pairsOf(pairs)
       const to = includeSelectors === true ? 'selectors' : includeTemplates === true ? 'templates' : 'objects'
-      return added.length === 0 ? [] : [{ to, added, folder }]
+      return added.length === 0 ? [] : [{ to, added }]
     })
 }
 

@@ -69,12 +69,10 @@ const createCases = (cluster: Cluster) =>
     return branches.map(chosen => once(() => clusterWith(chosen)))
   })
 
-function policiesWith({ policies, manifests }: Cluster, { files }: Snapshot, isTaken: (branch: Branch) => boolean) {
-  const optional = manifests.charts.flatMap(chart => chart.optional)
+function policiesWith({ policies }: Cluster, { files }: Snapshot, isTaken: (branch: Branch) => boolean) {
   return policies.flatMap(({ object, analyzer }) => {
     const file = files.get(object.uri)
-    const subcharts = optional.filter(folder => object.uri.startsWith(folder))
-    const before = [...subcharts, ...((file && branchesBefore(file).get(object.outer)) ?? [])]
+    const before = (file && branchesBefore(file).get(object.outer)) ?? []
     const part = object.document.template ? takenPart(object, before, isTaken) : isTaken(before) && object
     return part ? [{ object: part, analyzer }] : []
   })

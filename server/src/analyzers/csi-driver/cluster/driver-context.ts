@@ -1,8 +1,7 @@
-import { groupBy } from '../../../base/group-by.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import { releaseOf } from '../../../cluster/release.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
+import { isSameObject, type KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { type AreTogether, areInOneFile } from '../../context.ts'
 import type { DeployedObjects } from '../../deployed-objects.ts'
 import { driverName } from '../driver-of.ts'
 import { readDriver } from '../read.ts'
@@ -18,21 +17,18 @@ export interface DriverContext {
   inlineDrivers: ReadonlySet<string>
   uses: ReadonlyMap<string, readonly DriverUse[]>
   plugins: Plugins
-  /** Registrars by file or chart, if that has exactly one CSIDriver. */
-  registrars: ReadonlyMap<string, readonly Plugin[]>
+  /** All CSIDrivers in the files. */
+  objects: readonly KubernetesObject[]
 }
 
 export function driverContextOf({ cluster, objects }: DeployedObjects): DriverContext {
-  const plugins = cluster.memo(pluginsIn)
-  const drivers = groupBy(objects, ({ uri }) => releaseOf(uri))
-  const registrars = groupBy(plugins.registrars, ({ workload }) => releaseOf(workload.object.uri))
   return {
     cluster,
     drivers: new Set(objects.map(driverName)),
     inlineDrivers: new Set(objects.filter(maySupportInline).map(driverName)),
     uses: cluster.memo(driverUses),
-    plugins,
-    registrars: new Map([...registrars].filter(([release]) => drivers.get(release)?.length === 1)),
+    plugins: cluster.memo(pluginsIn),
+    objects,
   }
 }
 
@@ -42,11 +38,19 @@ function maySupportInline({ root, path }: KubernetesObject): boolean {
 }
 
 /**
- * Workloads that run the driver: those that contain its name, or else those with a registrar in the same file or chart, if
- * there is no other CSIDriver in it.
+ * Workloads that run the driver: those that contain its name, or else those with a registrar in the same file or, failing
+ * that, deployment, if there is no other CSIDriver in it.
  */
-export function pluginsOf(object: KubernetesObject, { plugins, registrars }: DriverContext): readonly Plugin[] {
+export function pluginsOf(
+  object: KubernetesObject,
+  { plugins, objects }: DriverContext,
+  areTogether: AreTogether = areInOneFile,
+): readonly Plugin[] {
   const name = driverName(object)
   const named = hasPlaceholder(name) || name === '' ? [] : plugins.of(name)
-  return named.length > 0 ? named : (registrars.get(releaseOf(object.uri)) ?? [])
+  const registrarsWith = (isNear: AreTogether): Plugin[] => {
+    const near = plugins.registrars.filter(({ workload }) => isNear(object, workload.object))
+    return near.length > 0 && objects.every(one => isSameObject(one, object) || !isNear(object, one)) ? near : []
+  }
+  return [named, registrarsWith(areInOneFile), registrarsWith(areTogether)].find(some => some.length > 0) ?? []
 }

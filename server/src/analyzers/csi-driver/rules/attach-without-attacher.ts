@@ -57,11 +57,11 @@ export default defineRule<DriverRuleContext>()({
   messages: {
     none: 'Pods never start: this driver requires attaching, but its controller {name} has no external-attacher. Set attachRequired: false, or add the sidecar.',
   },
-  check({ object, driver, clusterContext, serving }, { report }) {
+  check({ object, driver, areTogether, clusterContext, serving }, { report }) {
     const { attachRequired } = driver
     if (attachRequired !== true && !isUnset(driver, 'attachRequired')) return
     if (!clusterContext || !modesOf(driver)?.includes('Persistent')) return
-    const plugins = pluginsOf(object, clusterContext)
+    const plugins = pluginsOf(object, clusterContext, areTogether)
     const found = plugins.find(isController)
     if (!found || found.workload.incomplete || plugins.some(({ workload }) => mayAttach(workload))) return
     if (clusterContext.cluster.workloadsIn(found.workload.namespace).some(mayAttach)) return

@@ -51,9 +51,9 @@ export default defineRule<DriverRuleContext>()({
     allowed:
       'Anyone who compromises a node can take over the cluster: service account {account} can create tokens for any other ({role}). Use tokenRequests instead.',
   },
-  check({ object, driver, clusterContext }, { report }) {
+  check({ object, driver, areTogether, clusterContext }, { report }) {
     if (driver.tokenRequests.length === 0 || !clusterContext) return
-    for (const { workload, texts } of pluginsOf(object, clusterContext)) {
+    for (const { workload, texts } of pluginsOf(object, clusterContext, areTogether)) {
       if (workload.kind !== 'DaemonSet') continue
       const account = `${workload.namespace}/${texts.serviceAccountName}`
       for (const { rules, kind, name, object: other } of rolesOf(account, clusterContext.cluster.access)) {

@@ -1,4 +1,3 @@
-import { isInChart } from '../../../cluster/release.ts'
 import { meetsConstraint } from '../../../kubernetes/helm-constraint.ts'
 import { formatMinor, type Minor, OLDEST } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
@@ -54,8 +53,8 @@ export default defineRule<DriverRuleContext>()({
       const fixes = [{ title: `Remove ${FIELD}`, changes: [{ op: 'remove', path } as const] }]
       return report('unknown', atKey(path), {}, { fixes, apiServer: unknownVerdict(FIELD) })
     }
-    const chart = target.clusterContext?.cluster.charts.find(({ folder }) => isInChart(object.uri, folder))
-    if (!chart || !driver.given.has(FIELD) || isGuarded(target)) return
+    const chart = driver.given.has(FIELD) && target.chart?.()
+    if (!chart || isGuarded(target)) return
     const oldest = BEFORE.find(minor => meetsConstraint(minor, chart.kubeVersion))
     if (oldest === undefined) return
     const { name, kubeVersion } = chart

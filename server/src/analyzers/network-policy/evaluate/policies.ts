@@ -1,9 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts'
-import { memoize, once } from '../../../base/memoize.ts'
+import { memoize } from '../../../base/memoize.ts'
 import { EMPTY_CLUSTER, type ManifestCluster } from '../../../cluster/cluster.ts'
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
-import { isInAnyChart, releaseOf } from '../../../cluster/release.ts'
-import type { Workload } from '../../../cluster/workload.ts'
 import { titleIn } from '../../../objects/applied-to.ts'
 import { canDiffer, type KubernetesObject } from '../../../objects/object.ts'
 import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
@@ -38,8 +36,6 @@ export interface PolicyIndex {
   candidates(pod: PodEndpoint): readonly IndexedPolicy[]
   /** Those of other engines. */
   others: readonly OtherPolicy[]
-  /** Whether a template selects pods whose labels its own chart fills in, while this pod is in another file. */
-  isOutsideChart(policy: IndexedPolicy, pod: PodEndpoint): boolean
 }
 
 /** The objects by namespace. Those whose namespace a template fills in can be in any. */
@@ -55,19 +51,14 @@ export function policiesByNamespace(
 export function indexPolicies(
   objectsIn: (namespace: string) => readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
-  { otherPolicies, workloads }: Pick<ManifestCluster, 'otherPolicies' | 'workloads'> = EMPTY_CLUSTER,
+  { otherPolicies }: Pick<ManifestCluster, 'otherPolicies'> = EMPTY_CLUSTER,
 ): PolicyIndex {
   const inNamespace = memoize((namespace: string) =>
     objectsIn(namespace).map((one, number) => toIndexed(one, read(one), number)),
   )
   const bySelector = memoize((namespace: string) => bucketsBySelector(inNamespace(namespace), knownLabels))
-  const ownLabels = once(() => new Set(workloads.filter(hasOpenLabels).map(one => releaseOf(one.object.uri))))
-  const selectsOwnPods = ({ object: { uri }, policy: { podSelector } }: IndexedPolicy) =>
-    isFilledIn(podSelector) && isInAnyChart(uri) && ownLabels().has(releaseOf(uri))
   return {
     others: otherPolicies,
-    isOutsideChart: (policy, { workload }) =>
-      workload !== undefined && selectsOwnPods(policy) && !isInAnyChart(workload.object.uri),
     inNamespace,
     isolating: (namespace, direction) => inNamespace(namespace).filter(({ policy }) => isolates(policy, direction)),
     candidates: pod =>
@@ -76,9 +67,6 @@ export function indexPolicies(
         : bySelector(pod.namespace)(pod.labels).toSorted((a, b) => a.number - b.number),
   }
 }
-
-const hasOpenLabels = ({ object, labels, incomplete }: Workload): boolean =>
-  isInAnyChart(object.uri) && (incomplete || hasPlaceholders(labels))
 
 export const isFilledIn = ({ incomplete, matchLabels }: LabelSelector): boolean =>
   incomplete || hasPlaceholders(matchLabels)

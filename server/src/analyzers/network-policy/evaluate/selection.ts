@@ -32,7 +32,7 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
     const { policy, namespace, isTemplate, hasOpenTypes } = indexed
     const isIsolated = !side || isolates(policy, directionOf(side)) || (hasOpenTypes && [FILLED_IN])
     const hasLabels = isIsolated !== false && matchSelector(policy.podSelector, pod, isTemplate)
-    if (hasLabels === false || index.isOutsideChart(indexed, pod)) continue
+    if (hasLabels === false) continue
     selected.push({ indexed, selects: all([hasLabels, !hasPlaceholder(namespace) || filledIn(true), isIsolated]) })
   }
   return selected

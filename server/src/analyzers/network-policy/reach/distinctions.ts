@@ -1,9 +1,8 @@
-import { isInAnyChart } from '../../../cluster/release.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
-import { isFilledIn, type PolicyIndex } from '../evaluate/policies.ts'
+import type { PolicyIndex } from '../evaluate/policies.ts'
 import { selectPolicies } from '../evaluate/selection.ts'
 import type { NetworkPolicyRule } from '../model.ts'
 
@@ -33,15 +32,13 @@ export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex)
         return known ? [`${key}=${known.has(value) || hasPlaceholder(value) ? value : '?'}`] : []
       })
       .sort()
-  const hasCharts = policies.some(({ podSelector }) => isFilledIn(podSelector))
   return {
     key(pod) {
       const { namespace, ports, portsKnown, podIPs, hostNetwork, incomplete, workload, openKeys = [] } = pod
       const named = ports.flatMap(({ name, port, protocol }) => (names.has(name) ? [name, port, protocol] : []))
       // A condition names its pod.
       const title = (workload?.mayUseHostNetwork || openKeys.some(key => values.has(key))) && pod.title
-      const isInChart = hasCharts && workload && isInAnyChart(workload.object.uri)
-      const flags = [portsKnown, hostNetwork, incomplete, isInChart]
+      const flags = [portsKnown, hostNetwork, incomplete]
       return JSON.stringify([namespace, labelsOf(pod), named, podIPs.map(formatIp), title, flags])
     },
     openKeys(pod) {

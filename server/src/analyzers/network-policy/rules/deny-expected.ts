@@ -6,8 +6,7 @@ import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { type Direction, rulesForDirection } from '../model.ts'
 import { DIRECTIONS, directionPlace } from '../parts.ts'
-import { hasSameNamespaceCode } from '../pod-policies.ts'
-import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
+import { hasKnownNamespace, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 
 /** The policies with a rule that allows everything. Thousands of policies can have the same selector, and so share the search. */
 const allowingAll = memoizeByObject((lookup: PolicyContext['lookup']) =>
@@ -55,7 +54,7 @@ policyTypes: [Ingress]`),
   },
   check(target, { report }) {
     const { policy, lookup } = target
-    if (policy.incomplete) return
+    if (policy.incomplete || !hasKnownNamespace(target)) return
     for (const type of DIRECTIONS) {
       if (!isolates(policy, type) || rulesForDirection(policy, type).length > 0) continue
       const by = allowingAll(lookup)(
@@ -63,7 +62,6 @@ policyTypes: [Ingress]`),
       ).find(
         other =>
           isOtherPolicy(target, other) &&
-          hasSameNamespaceCode(target.object, other.object) &&
           isolates(other.policy, type) &&
           coversSelector(other.policy.podSelector, policy.podSelector),
       )

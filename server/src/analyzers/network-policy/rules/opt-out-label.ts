@@ -1,3 +1,4 @@
+import { isFinal } from '../../../objects/object.ts'
 import { meets } from '../../../objects/selectors.ts'
 import { atValue } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
@@ -5,7 +6,7 @@ import { optOutsOf } from '../coverage.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { DIRECTIONS } from '../parts.ts'
-import { isFinal, isolatingPolicies, policiesOfWorkload } from '../pod-policies.ts'
+import { isolatingPolicies, policiesOfWorkload } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { Workload } from '../../../cluster/workload.ts'
-import { isSameObject } from '../../../objects/object.ts'
+import { isFinal, isSameObject } from '../../../objects/object.ts'
 import { atKey, atValue, type Place } from '../../../yaml/path.ts'
 import { joinDocuments } from '../../access-lists/examples.ts'
 import { defineRule, type RuleContext } from '../../rule.ts'
@@ -11,7 +11,6 @@ import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import type { Direction } from '../model.ts'
 import { DIRECTIONS, SECTIONS, specPath } from '../parts.ts'
-import { isFinal } from '../pod-policies.ts'
 import { type ClusterContext, isOtherPolicy, type PolicyContext } from '../policy-context.ts'
 import { serversOf } from '../sensitive-ports.ts'
 import { findUnmatchedSelector } from '../unmatched-selector.ts'
@@ -48,7 +47,12 @@ export default defineRule<PolicyContext>()({
     const namespace = namespaceOf(policy)
     const leading = target.leadingPolicyIn(namespace)
     if (!leading || isOtherPolicy(target, leading) || policy.incomplete) return
-    const coverage = namespaceCoverage({ namespace, object }, target)
+    // Unrelated files without a namespace all count as "default".
+    const coverage = namespaceCoverage(
+      namespace,
+      target,
+      one => namespace !== 'default' || target.areTogether(object, one.object),
+    )
     if (DIRECTIONS.every(one => coverage[one].length === 0) || hasOtherCause(target)) return
     reportGaps({ namespace, object, metadata: policy.metadata }, atKey(specPath(policy)), coverage, target, report)
   },

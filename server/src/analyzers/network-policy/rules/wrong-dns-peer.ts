@@ -1,3 +1,4 @@
+import { labelsAddedToSelectors } from '../../../objects/object.ts'
 import { selects } from '../../../objects/selectors.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
@@ -43,8 +44,7 @@ const withOwnLabels = defineCheck<PolicyContext>()({
   messages: {
     written:
       'This peer matches no DNS pods: they do not have the label "{key}: {value}" of this policy. Remove it here.',
-    added:
-      'In {folder}, kustomize adds "{key}: {value}" to this peer, which then matches no DNS pods. Use matchExpressions.',
+    added: 'kustomize adds "{key}: {value}" to this peer, which then matches no DNS pods. Use matchExpressions.',
   },
   check({ policy, object }, { report }) {
     for (const peer of policy.egress.flatMap(({ peers }) => peers).filter(isForDns)) {
@@ -52,19 +52,15 @@ const withOwnLabels = defineCheck<PolicyContext>()({
       if (!peer.namespaceSelector && policy.metadata.namespace !== 'kube-system') continue
       const labels = peer.podSelector?.matchLabels ?? new Map()
       const path = [...peer.path, 'podSelector', 'matchLabels']
-      const byKustomize = object.addedLabels?.filter(({ to }) => to === 'selectors') ?? []
+      const added = labelsAddedToSelectors(object)
       for (const [key, value] of labels) {
-        if (byKustomize.some(({ added }) => new Map(added).has(key))) continue
-        if (DNS_LABELS.has(key) || policy.metadata.labels.get(key) !== value) continue
+        if (added.has(key) || DNS_LABELS.has(key) || policy.metadata.labels.get(key) !== value) continue
         const title = `Remove "${key}"`
         const fixes: FixPlan[] = [{ title, preferred: true, changes: [{ op: 'remove', path: [...path, key] }] }]
         report('written', atEntry([...path, key]), { key, value }, { fixes })
       }
-      const { added: [added] = [], folder = '' } = byKustomize[0] ?? {}
-      if (!added) continue
-      const [key, value] = added
-      const place = folder.split('/').slice(-2).join('/') || 'this kustomization'
-      report('added', atKey(path), { key, value, folder: place }, { fixes: [withExpressions(peer)] })
+      const [first] = added
+      if (first) report('added', atKey(path), { key: first[0], value: first[1] }, { fixes: [withExpressions(peer)] })
     }
   },
 })

@@ -2,7 +2,7 @@
  * The RBAC evaluator. `match.ts` decides whether a rule matches a request, `RbacIndex.roleOf` resolves the rules of a binding,
  * and this file combines them. `evaluate-rule.ts` only adds why a rule does not match.
  */
-import { memoize, once } from '../../../base/memoize.ts'
+import { once } from '../../../base/memoize.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../truth.ts'
@@ -91,16 +91,9 @@ export function createRoleEvaluator(
   index: RbacIndex,
 ): (binding: IndexedBinding) => BindingOutcome {
   const known = new Map<IndexedRole | string, BindingOutcome>()
-  const answerOf = memoize((role: IndexedRole): Truth => {
-    const { answer } = firstAllowing(index.rulesOf(role), request)
-    return answer === false && role.model.incomplete ? IF_FILLED_IN : answer
-  })
-  /** A name that a template fills in can mean any role, unless the same code names roles of the chart. */
-  const isCertain = (binding: IndexedBinding, { given, answer }: BindingOutcome): boolean => {
-    if (!hasPlaceholder(binding.model.roleRef.name)) return answer !== false || given.complete
-    const roles = index.rolesNamedLike(binding)
-    return roles.length > 0 && roles.every(role => answerOf(role) === answer)
-  }
+  /** A name that a template fills in can mean any role. */
+  const isCertain = (binding: IndexedBinding, { given, answer }: BindingOutcome): boolean =>
+    !hasPlaceholder(binding.model.roleRef.name) && (answer !== false || given.complete)
   const ask = (binding: IndexedBinding) => {
     const given = grantedFor(request, index.roleOf(binding))
     const role = given.role ?? given.title

@@ -1,10 +1,9 @@
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { releaseOf } from '../../../cluster/release.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { EffectiveRule } from '../aggregate.ts'
 import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
 import type { MatchedSubject, RbacIndex } from '../rbac-index.ts'
-import { codeOfName } from '../templated.ts'
 import { canGrant, type Escalating, type Escalation, escalatingIn, hasTrait } from './escalations.ts'
 import { limitToName, strongAccounts } from './strong-targets.ts'
 
@@ -39,20 +38,17 @@ const escalatingInRules = memoizeByObject((index: RbacIndex) =>
 export const escalatingThrough = (binding: IndexedBinding, index: RbacIndex): Escalating[] =>
   escalatingInRules(index)(index.grantedRules(binding)).filter(one => canGrant(binding.namespace, one.escalation))
 
-/** If a template writes the role's name, only bindings with the same code are known to grant it. */
+/** If a template fills in the role's name, no binding is known to grant it. */
 export const grantingBindings = (role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] =>
-  codeOfName(role.object, 'metadata') === undefined ? index.bindingsOf(role) : nearestBindings(role, index)
+  hasPlaceholder(role.model.metadata.name) ? [] : index.bindingsOf(role)
 
-/** Projects repeat the names of roles, so bindings in the same file or chart come first. */
+/** Projects repeat the names of roles, so bindings in the same file come first. */
 export function nearestBindings(role: IndexedRole, index: RbacIndex): readonly IndexedBinding[] {
   const all = index.bindingsOf(role)
-  const code = codeOfName(role.object, 'metadata')
-  return byOrigin(all).get(code ?? releaseOf(role.object.uri)) ?? (code === undefined ? all : [])
+  return byFile(all).get(role.object.uri) ?? grantingBindings(role, index)
 }
 
-const byOrigin = memoizeByObject((bindings: readonly IndexedBinding[]) =>
-  groupBy(bindings, ({ object }) => codeOfName(object, 'roleRef') ?? releaseOf(object.uri)),
-)
+const byFile = memoizeByObject((bindings: readonly IndexedBinding[]) => groupBy(bindings, ({ object }) => object.uri))
 
 /**
  * The most dangerous grant of an escalation by some bindings. "reported" if rbac/granted-to-everybody or

@@ -1,6 +1,4 @@
-import { folderOf } from '../../../cluster/release.ts'
 import { distance } from '../../../kubernetes/nearest.ts'
-import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
 
 /** Shorter parts of a name usually distinguish different objects: team-a, team-b. */
 const SHORTEST = 3
@@ -32,17 +30,11 @@ const SEPARATOR = /[-_.:]/
 const digits = (text: string): string => text.replaceAll(/[^0-9]/g, '')
 
 /**
- * Whether an object next to a binding has the written name with or without a prefix or suffix, as after a renaming. Unrelated
- * objects also share words, so other folders do not count. If a kustomization adds the prefix, the longer name is right.
+ * Whether one name is the other with a prefix or suffix, as after a renaming. Unrelated objects also share words, so this
+ * only means something within one deployment.
  */
-export const isRenamed = (
-  written: string,
-  name: string,
-  object: KubernetesObject,
-  binding: KubernetesObject,
-): boolean =>
-  (extendsName(name, written) || (extendsName(written, name) && !isKustomized(object))) &&
-  folderOf(object) === folderOf(binding)
+export const isRenamed = (written: string, name: string): boolean =>
+  extendsName(name, written) || extendsName(written, name)
 
 const extendsName = (long: string, short: string): boolean =>
   (long.startsWith(short) && SEPARATOR.test(long.charAt(short.length))) ||

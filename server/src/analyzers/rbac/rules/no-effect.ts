@@ -1,3 +1,4 @@
+import { hasUnknownChanges } from '../../../objects/object.ts'
 import { fieldOf } from '../../../yaml/fields.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
 import { repeatedEntry } from '../../access-lists/checks/repeated-entry.ts'
@@ -48,7 +49,7 @@ const noSubjects = defineCheck<RbacContext>()({
     found: 'This binding grants nothing because it has no subjects.',
   },
   check({ model, object }, { report }) {
-    if (!isBinding(model) || model.incomplete || object.changedBy !== undefined || model.subjects.length > 0) return
+    if (!isBinding(model) || model.incomplete || hasUnknownChanges(object) || model.subjects.length > 0) return
     if (model.metadata.name.startsWith('system:')) return
     if (model.metadata.annotations.get('rbac.authorization.kubernetes.io/autoupdate') === 'false') return
     if (fieldOf(object.root, 'subjects')?.value?.type === 'sequence') return

@@ -1,4 +1,3 @@
-import { isInAnyChart } from '../../../cluster/release.ts'
 import { groupAbsence } from '../../../kubernetes/api-groups.ts'
 import { lookUp, resourceIn } from '../../../kubernetes/resources.ts'
 import { formatMinor, type Minor } from '../../../kubernetes/version.ts'
@@ -22,7 +21,7 @@ export default defineRule<RbacContext>()({
     finds: 'A resource that the selected Kubernetes version does not serve: podsecuritypolicies.',
     why: 'The resource no longer exists (or does not exist yet), so the rule grants less than it seems to.',
     ignores:
-      'Resources that moved to another group (see rbac/unknown-resource). Alpha and beta resources count as served. Charts also support other versions, so they are only checked if a version is set. Roles that can create roles or bindings, which may need the entry to grant it to others.',
+      'Resources that moved to another group (see rbac/unknown-resource). Alpha and beta resources count as served. The text of a template can be for several versions, so it is only checked if a version is set. Roles that can create roles or bindings, which may need the entry to grant it to others.',
     fixes:
       'Removes resources that no longer exist. Not applied automatically, because anyone who creates a role with them needs them.',
     bad: roleExample([
@@ -37,7 +36,7 @@ export default defineRule<RbacContext>()({
     comes: 'Before Kubernetes {minor} "{item}" grants nothing: it does not exist yet.',
   },
   check({ object, context }, { report, memo }) {
-    if (context.isVersionAssumed && isInAnyChart(object.uri)) return
+    if (context.isVersionAssumed && object.document.template) return
     for (const found of memo(listsOf).memo(unservedItems)) {
       const { rule, index, item, when, minor, group = '' } = found
       const instead = found.instead === '' ? '' : ` Replacement: ${found.instead}.`

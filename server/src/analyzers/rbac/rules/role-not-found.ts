@@ -1,10 +1,11 @@
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { isPathSegmentName } from '../../../kubernetes/names.ts'
-import { isKustomized, type KubernetesObject } from '../../../objects/object.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments, roleExample, ruleExample } from '../../access-lists/examples.ts'
+import { areInOneFile } from '../../context.ts'
 import type { DeployedObjects } from '../../deployed-objects.ts'
 import { defineRule } from '../../rule.ts'
 import { aggregatedInto } from '../default-roles.ts'
@@ -28,7 +29,7 @@ export default defineRule<RbacContext>()({
       'A binding to a role that is not in the files, although others are: a typo, a renamed role, the wrong kind, or the wrong namespace.',
     why: 'Kubernetes accepts a binding to a role that does not exist, but the binding grants nothing until the role is created. A RoleBinding can only use a Role from its own namespace.',
     ignores:
-      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role whose name differs by a typo or, in the same folder, by a prefix or suffix, the severity is warning. Without a similar role, a missing ClusterRole is only reported if the same file has a role that nothing binds. In a kustomization, this also applies to Roles.',
+      'Roles that every cluster has (view, edit, admin, cluster-admin, system:…); names that a template fills in; files without any role of that kind. If the files have the role as the other kind, or an unbound role whose name differs by a typo or, in the same deployment, by a prefix or suffix, the severity is warning. Without a similar role, a missing ClusterRole is only reported if the same file has a role that nothing binds.',
     fixes: 'Changes the name or kind to that of the existing role.',
     bad: joinDocuments(
       ROLE,
@@ -48,16 +49,14 @@ export default defineRule<RbacContext>()({
   },
   check({ model, object, context }, { report }) {
     if (!context.deployed || !isBinding(model) || model.incomplete) return
-    const missing = missingRole(model, object, context.deployed())
+    const { areTogether = areInOneFile } = context
+    const missing = missingRole(model, other => areTogether(object, other), context.deployed())
     if (!missing) return
     const { name, kind, path } = model.roleRef
     const title = rbacObjectTitle(kind, kind === 'Role' ? model.metadata.namespace : '', name)
     if (missing.why === 'none') {
-      // Platforms and operators install ClusterRoles for others to bind, and a kustomization can have remote bases.
-      if (
-        (kind === 'Role' && !isKustomized(object)) ||
-        filesWithUnboundRole(deployedIndex(object, context)).has(object.uri)
-      )
+      // Platforms and operators install ClusterRoles for others to bind.
+      if (kind === 'Role' || filesWithUnboundRole(deployedIndex(object, context)).has(object.uri))
         report('none', atValue([...path, 'name']), { title })
       return
     }
@@ -100,7 +99,7 @@ type MissingRole = { why: 'kind' | 'namespace' | 'near'; other: IndexedRole } | 
 /** undefined if the role exists, may exist, or is a default role, or if the files have no role of its kind. */
 function missingRole(
   binding: AnyBinding,
-  object: KubernetesObject,
+  isNear: (other: KubernetesObject) => boolean,
   deployed: DeployedObjects,
 ): MissingRole | undefined {
   const { name, kind } = binding.roleRef
@@ -118,7 +117,8 @@ function missingRole(
   const isValid = ({ model }: IndexedRole) => isPathSegmentName(model.metadata.name)
   const renamed = given.filter(
     role =>
-      isRenamed(name, role.model.metadata.name, role.object, object) &&
+      isRenamed(name, role.model.metadata.name) &&
+      isNear(role.object) &&
       isValid(role) &&
       isUnbound(role, deployed.memo(indexDeployedObjects)),
   )

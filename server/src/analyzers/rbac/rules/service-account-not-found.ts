@@ -1,9 +1,10 @@
 import { isDns1123Subdomain } from '../../../kubernetes/names.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
+import { hasUnknownChanges, type KubernetesObject } from '../../../objects/object.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue, type Path } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { bindingExample, joinDocuments } from '../../access-lists/examples.ts'
+import { areInOneFile } from '../../context.ts'
 import { defineRule } from '../../rule.ts'
 import { deployedIndex } from '../deployed-index.ts'
 import { type KnownAccount, knownAccounts } from '../lint/known-accounts.ts'
@@ -37,7 +38,8 @@ export default defineRule<RbacContext>()({
     near: 'These files have no service account {name} in {namespace}. Did you mean {other}?',
   },
   check({ model, object, context }, { report }) {
-    if (!context.deployed || !isBinding(model) || object.changedBy !== undefined) return
+    if (!context.deployed || !isBinding(model) || hasUnknownChanges(object)) return
+    const { areTogether = areInOneFile } = context
     const known = context.deployed().memo(knownAccounts)
     for (const subject of model.subjects) {
       const { name, path } = subject
@@ -45,7 +47,7 @@ export default defineRule<RbacContext>()({
       if (!isCertain(subject, namespace)) continue
       const same = known.named(name)
       if (same.some(one => one.namespace === namespace || isUnknownText(one.namespace))) continue
-      const similar = [...same, ...findSimilar(name, known.in(namespace), object)]
+      const similar = [...same, ...findSimilar(name, known.in(namespace), other => areTogether(object, other))]
       const [suggestion, second] = similar.filter(one => !isBound(one, deployedIndex(object, context)))
       if (!suggestion) continue
       const related = [
@@ -77,11 +79,15 @@ const isCertain = ({ kind, name, incomplete }: Subject, namespace: string): bool
   kind === 'ServiceAccount' && !incomplete && name !== 'default' && !isUnknownText(name) && !isUnknownText(namespace)
 
 /** The accounts of one program often share a prefix, so that only points to the one account of a namespace. */
-const findSimilar = (written: string, accounts: readonly KnownAccount[], binding: KubernetesObject): KnownAccount[] =>
+const findSimilar = (
+  written: string,
+  accounts: readonly KnownAccount[],
+  isNear: (other: KubernetesObject) => boolean,
+): KnownAccount[] =>
   accounts
     .filter(
       ({ name, object }) =>
-        isTypo(written, name) || (accounts.length === 1 && isRenamed(written, name, object, binding)),
+        isTypo(written, name) || (accounts.length === 1 && isRenamed(written, name) && isNear(object)),
     )
     // An account that the API server rejects has to change its own name.
     .filter(({ name }) => isDns1123Subdomain(name))
