@@ -20,6 +20,7 @@ const bind = (namespace: string) =>
     `roleRef: {kind: ClusterRole, name: view}\nsubjects: [{kind: ServiceAccount, name: bot, namespace: ${namespace}}]`,
   )
 
+const CHART = 'apiVersion: v2\nname: shop\nversion: 1.0.0\n'
 const DENY = 'podSelector: {}'
 const NODES = 'rules: [{apiGroups: [""], resources: [nodes], verbs: [get]}]'
 
@@ -80,10 +81,10 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
   ],
   [
     'hint rbac/resource-not-served',
-    'plain',
-    'templates',
-    folder => ({
-      [`${folder}/a`]: rbac('Role', 'name: a', NODES.replace('""', 'policy').replace('nodes', 'podsecuritypolicies')),
+    'a',
+    '{{ a }}',
+    name => ({
+      a: rbac('Role', `name: "${name}"`, NODES.replace('""', 'policy').replace('nodes', 'podsecuritypolicies')),
     }),
   ],
   [
@@ -149,15 +150,25 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
     '.Values.own',
     '.Values.other',
     code => ({
+      Chart: CHART,
+      values: 'own: shop\nother: web',
       'templates/a':
         policy(DENY, 'deny', '"{{ .Values.own }}"') + policy(`${DENY}, ingress: [{}]`, 'open', `"{{ ${code} }}"`),
     }),
+  ],
+  [
+    'information netpol/deny-expected',
+    'shop',
+    '{{ namespace }}',
+    name => ({ a: policy(DENY, 'deny', `"${name}"`) + policy(`${DENY}, ingress: [{}]`, 'open', `"${name}"`) }),
   ],
   [
     'warning rbac/cluster-scoped-in-role',
     'other',
     'own',
     chart => ({
+      'own/Chart': CHART,
+      'other/Chart': CHART,
       'own/templates/role': rbac('Role', 'name: "{{ .Values.local }}"', NODES),
       [`${chart}/templates/global`]: rbac('ClusterRole', 'name: "{{ .Values.global }}"', NODES),
     }),
@@ -186,12 +197,12 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
   ],
   [
     'warning netpol/sensitive-port-open',
-    'base/db',
-    'db',
-    folder => ({
-      kustomization: `resources: [base/open.yaml, ${folder}/pod.yaml]`,
+    ', ../db/pod.yaml',
+    '',
+    more => ({
+      'base/kustomization': `resources: [open.yaml${more}]`,
       'base/open': policy(`${DENY}, ingress: [{}]`, 'open', '""'),
-      [`${folder}/pod`]: pod('containers: [{ports: [{containerPort: 5432}]}]', '""'),
+      'db/pod': pod('containers: [{ports: [{containerPort: 5432}]}]', '""'),
     }),
   ],
   [
@@ -224,7 +235,11 @@ const PAIRS: [problem: string, reported: string, quiet: string, files: (word: st
 it('a role and its binding can write their name with "template" and "include"', () => {
   const role = rbac('Role', 'name: \'{{ template "name" . }}\'', NODES.replace('nodes', 'secrets'))
   const rest = 'roleRef: {kind: Role, name: \'{{ include "name" . }}\'}\nsubjects: [{kind: ServiceAccount, name: bot}]'
-  const [problem] = problemsIn({ 'templates/a': role + rbac('RoleBinding', 'name: a', rest) })
+  const [problem] = problemsIn({
+    Chart: CHART,
+    'templates/_name': '{{ define "name" }}reader{{ end }}',
+    'templates/a': role + rbac('RoleBinding', 'name: a', rest),
+  })
   assert.match(problem?.message ?? '', /grants this to ServiceAccount bot/)
 })
 

@@ -8,7 +8,6 @@ import { mapTask, runSync, type Task } from '../base/task.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import { choiceOf, type InstallableChart, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
-import { isChartFile } from './charts/find-charts.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployments.ts'
 import { hasDirective } from './kustomize/directives.ts'
@@ -124,12 +123,10 @@ function createFinder(snapshot: Snapshot) {
   }
 }
 
-/** No file shows where the objects in a string are applied, so they count for every cluster. So does what a Chart.yaml says. */
+/** No file shows where the objects in a string are applied, so they count for every cluster. */
 export function embeddedObjects({ files, project }: Snapshot): KubernetesObject[] {
   const { isOfChart } = project().charts
-  return [...files.values()].flatMap(file =>
-    isChartFile(file.path) ? file.objects() : isOfChart(file.path) ? [] : embeddedIn(file),
-  )
+  return [...files.values()].flatMap(file => (isOfChart(file.path) ? [] : embeddedIn(file)))
 }
 
 const embeddedIn = memoizeByObject((file: SourceFile) => file.objects().filter(({ outerPath }) => outerPath.length > 0))

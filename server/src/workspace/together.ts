@@ -1,17 +1,15 @@
 import type { AreTogether } from '../analyzers/context.ts'
-import { memoize, memoizeByObject } from '../base/memoize.ts'
+import { memoize } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
-import type { Deployment } from './deployments.ts'
+import { isFileOf } from './charts/chart-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 
-const filesOf = memoizeByObject(({ resources }: Deployment) => new Set(resources.map(({ object }) => object.uri)))
-
 /** For `snapshot.memo`. Objects are built anew for each deployment and namespace, so their files are compared. */
-export function createTogetherTest(snapshot: Snapshot): AreTogether {
-  const containing = memoize((uri: string) =>
-    runSync(snapshot.deployments())
-      .all.map(filesOf)
-      .filter(files => files.has(uri)),
-  )
-  return (a, b) => a.uri === b.uri || containing(a.uri).some(files => files.has(b.uri))
+export function createTogetherTest({ files, deployments }: Snapshot): AreTogether {
+  const containing = memoize((uri: string) => {
+    const { all, charts } = runSync(deployments())
+    const path = files.get(uri)?.path ?? uri
+    return new Set([...all.filter(one => one.files.has(path)), ...charts().filter(chart => isFileOf(chart, path))])
+  })
+  return (a, b) => a.uri === b.uri || [...containing(a.uri)].some(one => containing(b.uri).has(one))
 }

@@ -36,19 +36,27 @@ spec:
     spec:
       containers:
         - name: node-driver-registrar
-          image: "{{ .Values.registrar.image }}"
+          image: "{{ .Values.image }}"
           args: [--kubelet-registration-path=/var/lib/kubelet/plugins/vault/csi.sock]
 `
+
+const HELPERS = {
+  uri: `${CHART}templates/_helpers.tpl`,
+  text: '{{ define "vault-csi.labels" }}app: vault{{ end }}{{ define "vault-csi.fullname" }}vault{{ end }}',
+}
 
 interface Files {
   kubeVersion?: string
   field: string
   plugin?: string
+  values?: string
 }
 
-function problemsOf({ kubeVersion = '', field, plugin }: Files, options: CheckOptions = {}): Problem[] {
+function problemsOf({ kubeVersion = '', field, plugin, values = '' }: Files, options: CheckOptions = {}): Problem[] {
   const texts = [
     { uri: `${CHART}Chart.yaml`, text: chartFile(kubeVersion) },
+    { uri: `${CHART}values.yaml`, text: values },
+    HELPERS,
     { uri: DRIVER, text: driver(field) },
     ...(plugin === undefined ? [] : [{ uri: plugin, text: PLUGIN }]),
   ]
@@ -115,6 +123,15 @@ const cases: Case[] = [
     rules: [],
   },
   {
+    it: 'it does not wait if that value is on by default',
+    files: {
+      field: behind('.Values.tokensInSecrets'),
+      plugin: `${CHART}templates/daemonset.yaml`,
+      values: 'tokensInSecrets: true',
+    },
+    rules: ['csi/token-in-secrets-two-step'],
+  },
+  {
     it: 'the DaemonSet of another chart is none of its',
     files: { field: PLAIN, plugin: 'file:///charts/other/templates/daemonset.yaml' },
     rules: [],
@@ -135,10 +152,13 @@ describe('CSIDrivers in charts', () => {
     const named = (uri: string) => uri.replace(CHART, '')
     const texts = [
       { uri: 'Chart.yaml', text: chartFile('>=1.28.0-0') },
+      { ...HELPERS, uri: named(HELPERS.uri) },
       { uri: named(DRIVER), text: driver(PLAIN) },
       { uri: 'templates/daemonset.yaml', text: PLUGIN },
     ]
-    const rules = check(texts).map(({ rule }) => rule)
+    const rules = check(texts)
+      .map(({ rule }) => rule)
+      .sort()
     assert.deepEqual(rules, ['csi/token-in-secrets-two-step', 'csi/token-in-secrets-unknown'])
   })
 

@@ -15,6 +15,8 @@ apiVersion: v1
 kind: ServiceAccount
 metadata: { name: web, namespace: shop }
 `,
+  'chart/Chart.yaml': 'apiVersion: v2\nname: blog\nversion: 1.0.0\n',
+  'chart/templates/_helpers.tpl': '{{ define "chart.selectorLabels" }}chart: {{ .Chart.Name }}{{ end }}',
   'chart/templates/policy.yaml': `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: {{ .Release.Name }} }
@@ -37,7 +39,6 @@ subjects: [{ kind: ServiceAccount, name: {{ .Release.Name }}, namespace: {{ .Rel
 `,
 }
 
-/** With these, the chart's templates mean its own objects. */
 const OWN = {
   'chart/templates/deployment.yaml': `apiVersion: apps/v1
 kind: Deployment
@@ -70,13 +71,9 @@ describe('What a template fills in', () => {
     assert.deepEqual(allowedIn({ ...FILES, ...OWN }, SECRETS), [false])
   })
 
-  it('can mean any object if the chart has none of its own', () => {
-    assert.deepEqual(allowedIn(FILES, CONNECTION), ['depends'])
-    assert.deepEqual(allowedIn(FILES, SECRETS), ['depends'])
-  })
-
-  it('can mean an object that no file shows', () => {
-    assert.deepEqual(allowedIn({ ...FILES, ...OWN }, CONNECTION.replace('web', 'api')), ['depends'])
-    assert.deepEqual(allowedIn({ ...FILES, ...OWN }, SECRETS.replace(/web$/, 'api')), ['depends'])
+  it('can mean any object if no chart renders it', () => {
+    const { 'chart/Chart.yaml': _, ...unrendered } = { ...FILES, ...OWN }
+    assert.deepEqual(allowedIn(unrendered, CONNECTION), ['depends'])
+    assert.deepEqual(allowedIn(unrendered, SECRETS), ['depends'])
   })
 })

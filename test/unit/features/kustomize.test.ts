@@ -236,7 +236,7 @@ spec: { podSelector: { matchLabels: { app: web } } }
   })
 })
 
-it('Labels that kustomize adds to the peer for DNS pods are a problem, which names the kustomization', () => {
+it('Labels that kustomize adds to the peer for DNS pods are a problem, which names the overlay', () => {
   const policy = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: dns, namespace: shop }
@@ -253,9 +253,9 @@ spec:
         'prod/kustomization.yaml': `resources: [../base]\n${labels}\n`,
         'test/kustomization.yaml': 'resources: [../base]\n',
       }),
-    ).flatMap(({ rule, message }) => (rule === 'netpol/wrong-dns-peer' ? message.split('. ')[0] : []))
+    ).flatMap(({ rule, message }) => (rule === 'netpol/wrong-dns-peer' ? message : []))
   assert.deepEqual(found('commonLabels: { env: prod }'), [
-    'In prod, kustomize adds "env: prod" to this peer, which then matches no DNS pods',
+    'kustomize adds "env: prod" to this peer, which then matches no DNS pods. Use matchExpressions. Only in prod.',
   ])
   assert.deepEqual(found('labels: [{ pairs: { env: prod } }]'), [])
 })

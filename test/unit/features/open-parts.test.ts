@@ -193,8 +193,8 @@ const CASES: [title: string, allowed: boolean | 'depends', request: string, ...d
     binding(undefined, '{{ .Values.b }}'),
   ],
   [
-    'a role named by the same code',
-    true,
+    'roles whose names look alike',
+    'depends',
     GET_POD,
     role(undefined, '{{ .Values.a }}'),
     role('  []', '{{ .Values.b }}'),

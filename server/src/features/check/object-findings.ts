@@ -50,7 +50,8 @@ export function policyFindings(
     before: findOld?.other,
     deployed: cluster && (() => cluster().deployed(analyzer)),
     areTogether: snapshot?.memo(createTogetherTest),
-    chart: snapshot && (() => chartOf(object, snapshot)),
+    // Only the text of a template shows for which versions it prints a field.
+    chart: snapshot && !object.rendered ? () => chartOf(object, snapshot) : undefined,
   }
   const check = (version: Minor) => analyzer.check(object, { ...context, version })
   const findingsIn = (version: Minor) =>
