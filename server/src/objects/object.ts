@@ -104,9 +104,12 @@ export const isFinal = (object: KubernetesObject): boolean => !canDiffer(object)
 export const labelsAddedToSelectors = ({ addedLabels = [] }: KubernetesObject): ReadonlyMap<string, string> =>
   new Map(addedLabels.flatMap(({ to, added }) => (to === 'selectors' ? added : [])))
 
-/** Objects are read again for each question. A document stays the same until it is edited, even if it moves. */
+/**
+ * Objects are read again for each question. A document stays the same until it is edited, even if it moves. One
+ * document of a template can print several objects.
+ */
 export const isSameObject = (a: KubernetesObject, b: KubernetesObject): boolean =>
-  a === b || (a.outer === b.outer && isSamePath(a.outerPath, b.outerPath) && isSamePath(a.path, b.path))
+  a === b || (a.outer === b.outer && a.rendered === b.rendered && isSamePath(a.outerPath, b.outerPath) && isSamePath(a.path, b.path))
 
 const isSamePath = (a: KubernetesObject['path'], b: KubernetesObject['path']): boolean =>
   a.length === b.length && a.every((step, i) => step === b[i])
