@@ -109,7 +109,11 @@ export const labelsAddedToSelectors = ({ addedLabels = [] }: KubernetesObject): 
  * document of a template can print several objects.
  */
 export const isSameObject = (a: KubernetesObject, b: KubernetesObject): boolean =>
-  a === b || (a.outer === b.outer && a.rendered === b.rendered && isSamePath(a.outerPath, b.outerPath) && isSamePath(a.path, b.path))
+  a === b ||
+  (a.outer === b.outer &&
+    a.rendered === b.rendered &&
+    isSamePath(a.outerPath, b.outerPath) &&
+    isSamePath(a.path, b.path))
 
 const isSamePath = (a: KubernetesObject['path'], b: KubernetesObject['path']): boolean =>
   a.length === b.length && a.every((step, i) => step === b[i])

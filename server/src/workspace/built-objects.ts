@@ -1,13 +1,12 @@
 /** What the rules run on: each object as each deployment builds it, with the clusters that it is compared with. */
-import { mayContainSupportedObject } from '../analyzers/find-analyzer.ts'
-import { analyzers } from '../analyzers/index.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { mapTask, runSync, type Task } from '../base/task.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
-import { choiceOf, type InstallableChart, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
+import { choiceOf, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
+import { type CheckedRelease, checkedRelease } from './charts/checked-release.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
 import { hasDirective } from './kustomize/directives.ts'
@@ -18,6 +17,8 @@ export interface BuiltObject {
   object: KubernetesObject
   /** The path of its deployment; undefined in a plain file. */
   overlay: string | undefined
+  /** If its deployment is a chart. */
+  release?: CheckedRelease
   /** Its own deployment. Only these objects can contradict it. All plain files that can share a cluster count as one. */
   own(): Cluster
   /** With all deployments that can share a cluster with it. Only what these also lack is missing. */
@@ -33,19 +34,12 @@ export function* builtFrom(snapshot: Snapshot, source: SourceDocument, options: 
   const choice = choiceOf(options)
   const releases = yield* mapTask(
     charts().filter(chart => isFileOf(chart, path)),
-    chart => releaseWith(chart, path, choice),
+    chart => checkedRelease(chart, choice, path),
   )
   const { deployment: name } = options
   return snapshot
     .memo(createFinder)(source, releases, choice)
     .filter(({ overlay }) => typeof name !== 'string' || overlay === undefined || snapshot.nameOf(overlay) === name)
-}
-
-/** A template with a policy is checked even if the values switch it off. */
-function* releaseWith(chart: InstallableChart, path: string, choice: ReleaseChoice): Task<Deployment> {
-  const release = yield* chart.deploy(choice)
-  const template = release.silent.find(one => one.path === path && mayContainSupportedObject(one.text(), analyzers))
-  return (template && (yield* release.withTemplate(template))?.deployment) ?? release
 }
 
 const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
@@ -99,11 +93,14 @@ function createFinder(snapshot: Snapshot) {
       isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], isOptional),
     )
     const withCharts = (choice: ReleaseChoice) =>
-      clusterWith([...(isChart ? all : charts().map(chart => runSync(chart.deploy(choice)))), ...companions()])
+      clusterWith([
+        ...(isChart ? all : charts().map(chart => runSync(checkedRelease(chart, choice)).deployment)),
+        ...companions(),
+      ])
     return { own, shared: once(() => clusterWith(companions())), withCharts }
   })
 
-  return (source: SourceDocument, releases: readonly Deployment[], choice: ReleaseChoice): BuiltObject[] => {
+  return (source: SourceDocument, releases: readonly CheckedRelease[], choice: ReleaseChoice): BuiltObject[] => {
     const builtIn = (deployment: Deployment, object: KubernetesObject, isOptional: boolean): BuiltObject => {
       const { own, shared, withCharts } = clustersFor(deployment)
       const overlay = deployment.source === 'files' ? undefined : deployment.path
@@ -117,9 +114,10 @@ function createFinder(snapshot: Snapshot) {
         // A patch is not at fault for what it would do to an object that its kustomization does not take in.
         optional !== undefined && object.outer !== document ? [] : builtIn(deployment, object, optional !== undefined),
       )
-    if (!plain) return [...overlays, ...releases].flatMap(builtBy)
+    const rendered = releases.flatMap(release => builtBy(release.deployment).map(one => ({ ...one, release })))
+    if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
     const objects = objectsIn(source).filter(one => one.outerPath.length === 0 && !hasDirective(one))
-    return [...objects.map(object => builtIn(plain, object, false)), ...releases.flatMap(builtBy)]
+    return [...objects.map(object => builtIn(plain, object, false)), ...rendered]
   }
 }
 

@@ -16,7 +16,14 @@ import type { FixPlan } from '../../yaml/change.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { ProblemLimit } from './listed-problems.ts'
-import { type AnalyzerFinding, placeKeyOf, policyFindings, workloadFindings } from './object-findings.ts'
+import {
+  type AnalyzerFinding,
+  placeKeyOf,
+  policyFindings,
+  type SourceFinding,
+  workloadFindings,
+} from './object-findings.ts'
+import { inOutput } from './rendered-findings.ts'
 
 export interface BuiltSettings extends CheckOptions {
   snapshot: Snapshot
@@ -26,12 +33,6 @@ export interface BuiltSettings extends CheckOptions {
   writtenOf(built: KubernetesObject): SupportedObject | undefined
   /** Returns the cluster that a rule asks for; absent while some files are not known yet. */
   lookUp: ((cluster: Cluster) => Cluster) | undefined
-}
-
-/** A finding at the place where its value is written. */
-export interface SourceFinding extends AnalyzerFinding {
-  object: KubernetesObject
-  isRendered?: boolean
 }
 
 /** The findings whose place is in this document. One that several overlays have is listed once. */
@@ -47,6 +48,7 @@ export function* builtFindings(
       const policy = build === builds[0] ? settings.snapshot.reader.policyOf(build.object) : undefined
       const find = () => findingsOf(build, settings)
       return (policy ? settings.withinLimit(policy, find) : find())
+        .map(one => (build.object.rendered ? { ...one, finding: inOutput(one.finding, build) } : one))
         .map(one => toSource(one, inNamespace(build.object, settings.namespace)))
         .filter(({ object }) => object.outer === document)
         .map(one => ({ ...one, build }))

@@ -24,12 +24,13 @@ import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFile } from '../../yaml/open-file.ts'
 import { createRiskFinder } from '../fix/fix-safety.ts'
 import { checkExpectations } from '../query/comments/expectations.ts'
-import { builtFindings, type SourceFinding } from './built-findings.ts'
+import { builtFindings } from './built-findings.ts'
 import { editedDocument, firstAccepted } from './first-accepted.ts'
 import { createProblemLimit, removeDuplicates } from './listed-problems.ts'
-import { placeKeyOf, policyFindings, workloadFindings } from './object-findings.ts'
+import { placeKeyOf, policyFindings, type SourceFinding, workloadFindings } from './object-findings.ts'
 import { keepValidOptions, optionProblems } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
+import { mergeWithText } from './rendered-findings.ts'
 import { suppressed } from './suppressed.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
@@ -118,9 +119,9 @@ function* findIn(
   )
   const finderOf = memoize(rangeFinder)
   const found = (yield* objectFindings(uri, document, supported, settings)).map(
-    ({ object, analyzer, finding, versions, isRendered }) => {
+    ({ object, analyzer, finding, versions }) => {
       const toRange = finderOf(object)
-      return { object, kind: analyzer.id, finding, range: toRange(finding.at), toRange, versions, isRendered }
+      return { object, kind: analyzer.id, finding, range: toRange(finding.at), toRange, versions }
     },
   )
   // Parts that contain or follow a syntax error may only seem wrong because of it.
@@ -129,16 +130,7 @@ function* findIn(
     [...broken, ...held.filter(one => one.object.document === object.document)].every(one =>
       isBefore(range.end, one.range.start),
     )
-  return [...broken, ...held, ...withoutRepeats(found.filter(isReadable))]
-}
-
-/** The text of a template and what it prints can have the same problem. Only the first has fixes. */
-function withoutRepeats(found: readonly LocatedFinding[]): readonly LocatedFinding[] {
-  const isPrinted = ({ isRendered }: LocatedFinding) => isRendered
-  if (!found.some(isPrinted)) return found
-  const keyOf = ({ finding, range }: LocatedFinding) => `${finding.rule} ${range.start.line}`
-  const written = new Set(found.flatMap(one => (isPrinted(one) ? [] : keyOf(one))))
-  return found.filter(one => !isPrinted(one) || !written.has(keyOf(one)))
+  return [...broken, ...held, ...found.filter(isReadable)]
 }
 
 /** What no deployment builds is checked as it is written: audit policies, patches, and objects in strings. */
@@ -186,11 +178,20 @@ function* objectFindings(
   // A patch is also checked alone, and only then has fixes.
   for (const one of asWritten) if (one.object.outerPath.length === 0) obsolete.add(placeKeyOf(one))
   const workloads = builds.size === 0 && mayHoldWorkloads(document.document.text) ? objectsOf(uri, document) : []
-  return [
+  const inText = [
     ...asWritten,
-    ...found.filter(one => obsolete.size === 0 || !obsolete.has(placeKeyOf(one))),
+    ...found.filter(one => !one.isRendered && (obsolete.size === 0 || !obsolete.has(placeKeyOf(one)))),
     ...workloads.flatMap(object => workloadFindings(object, settings, {}).map(one => ({ ...one, object }))),
   ]
+  const rendered = built.filter(({ object }) => object.rendered)
+  if (!snapshot || rendered.length === 0) return inText
+  const apart = { ...given, snapshot, lookUp: undefined, withinLimit: createProblemLimit(settings) }
+  const alone = inText.length === 0 ? [] : yield* builtFindings(document.document, rendered, apart)
+  return mergeWithText(
+    inText,
+    found.filter(({ isRendered }) => isRendered),
+    alone,
+  )
 }
 
 const isBefore = (a: Position, b: Position): boolean =>

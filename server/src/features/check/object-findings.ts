@@ -24,6 +24,13 @@ export interface AnalyzerFinding {
   versions?: string | undefined
 }
 
+/** A finding at the place where its value is written. */
+export interface SourceFinding extends AnalyzerFinding {
+  object: KubernetesObject
+  /** It was found in the output of a template. */
+  isRendered?: boolean
+}
+
 /** What an object is compared with. */
 export interface Surroundings {
   /** Called when a rule asks for other objects; absent if they are not known. */

@@ -15,8 +15,6 @@ import { type Related, relatedInDocument } from './related.ts'
 
 /** A finding with its object and the kind that reported it. */
 export interface LocatedFinding {
-  /** It was found in the output of a template. */
-  isRendered?: boolean | undefined
   object: KubernetesObject
   kind: string
   finding: Finding

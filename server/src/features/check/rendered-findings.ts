@@ -1,0 +1,87 @@
+/** What a template prints is checked with the other objects of its chart, and its text is checked alone. */
+import type { Finding } from '../../analyzers/finding.ts'
+import { joined } from '../../analyzers/quoting.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { BuiltObject } from '../../workspace/built-objects.ts'
+import type { YamlDocument } from '../../yaml/document.ts'
+import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
+import { spanOf } from '../../yaml/locate.ts'
+import { atValue } from '../../yaml/path.ts'
+import { findParts } from '../../yaml/template/find-parts.ts'
+import type { SourceFinding } from './object-findings.ts'
+
+/** A finding about the output of a template, which says what it takes for granted. */
+export function inOutput(finding: Finding, { object, release }: BuiltObject): Finding {
+  const { switches = [], hasDefaultValues } = release ?? {}
+  const isUnset = finding.apiServer && hasDefaultValues && hasEmptyOutput(object, finding)
+  const notes = [
+    ...(isUnset ? ['A value is empty here unless the user of the chart sets it.'] : []),
+    ...(switches.length > 0 ? [`Checked with ${joined(switches, 'and', one => one)}.`] : []),
+  ]
+  // Helm accepts repeated keys. kustomize does not, and Flux passes the output through it.
+  const isRepeated = finding.rule === 'yaml/duplicate-key'
+  // The chart may expect further values together with the switches.
+  const isUnsure = finding.severity === 'error' && (isRepeated || switches.length > 0)
+  const severity = isUnset ? 'information' : isUnsure ? 'warning' : finding.severity
+  return { ...finding, severity, message: [finding.message, ...notes].join(' ') }
+}
+
+/** Whether a line of the value comes from one with actions that all print nothing. */
+function hasEmptyOutput({ document, rendered }: KubernetesObject, { at }: Finding): boolean {
+  // A missing field is reported at the first line of its mapping.
+  const { start, end } = at.span ?? spanOf(document.root, atValue(at.path))
+  return Array.from(document.text.slice(start, end).matchAll(/\S.*/g)).some(({ index }) => {
+    const written = rendered?.sourceOf({ start: start + index, end: start + index + 1 })
+    const line = written ? lineOf(written.object.document, written.span.start) : ''
+    const literal = findParts(line).reduceRight((rest, part) => rest.slice(0, part.start) + rest.slice(part.end), line)
+    return literal !== line && withoutBlanks(literal) === withoutBlanks(lineOf(document, start + index))
+  })
+}
+
+const withoutBlanks = (line: string): string => line.replaceAll(/[\s"']/g, '')
+
+const lineStarts = memoizeByObject(({ text }: YamlDocument) => lineStartsOf(text))
+
+function lineOf(document: YamlDocument, offset: number): string {
+  const starts = lineStarts(document)
+  const line = lineAt(starts, offset)
+  return document.text.slice(starts[line], starts[line + 1])
+}
+
+const startOf = ({ object, finding: { at } }: SourceFinding): number =>
+  (at.span ?? spanOf(object.document.root, at)).start
+
+/** An action and what it prints start at different columns. */
+const lineKeyOf = (one: SourceFinding): string =>
+  `${one.finding.rule} ${one.object.outerPath} ${lineAt(lineStarts(one.object.document), startOf(one))}`
+
+/**
+ * One finding for what the text and the output have in common. `alone` are those of the output without other objects: if
+ * the other objects resolve one of these or make it harmless, they also do that for the text.
+ */
+export function mergeWithText(
+  written: readonly SourceFinding[],
+  printed: readonly SourceFinding[],
+  alone: readonly SourceFinding[],
+): SourceFinding[] {
+  const [byLine, aloneByLine] = [groupBy(printed, lineKeyOf), groupBy(alone, lineKeyOf)]
+  const merged = written.flatMap(one => {
+    const find = (all: typeof byLine) => {
+      const same = all.get(lineKeyOf(one)) ?? []
+      return same.find(other => startOf(other) === startOf(one)) ?? same[0]
+    }
+    const [known, unknown] = [find(byLine)?.finding, find(aloneByLine)?.finding]
+    if (!unknown || (known?.message === unknown.message && known.severity === unknown.severity)) return one
+    // Only the text has fixes.
+    return known ? { ...one, finding: { ...known, at: one.finding.at, fixes: one.finding.fixes } } : []
+  })
+  const lines = new Set(written.map(lineKeyOf))
+  // Several objects can include the same definition.
+  const others = groupBy(
+    printed.filter(one => !lines.has(lineKeyOf(one))),
+    one => `${startOf(one)} ${one.finding.message}`,
+  )
+  return [...merged, ...[...others.values()].flatMap(same => same.slice(0, 1))]
+}
