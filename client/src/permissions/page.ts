@@ -32,9 +32,14 @@ export function permissionsPage(
 /** Who can send a request: one row for each subject, with a link to its line. */
 export function holdersPage(title: string, { holders, ...notes }: Limited<Holders>, nonce: string): string {
   const rows = holders.map(one => ({
-    cells: [partHtml(placed(holderName(one), one)), escapeHtml(countRuleFromOne(one.by)), escapeHtml(one.via)],
+    cells: [
+      partHtml(placed(holderName(one), one)),
+      escapeHtml(namespaceInWords(one.grantedIn)),
+      escapeHtml(countRuleFromOne(one.by)),
+      escapeHtml(one.via),
+    ],
   }))
-  const table = tableHtml(['Who', 'Rule', 'Binding'], rows, 'names')
+  const table = tableHtml(['Who', 'Where', 'Rule', 'Binding'], rows, 'names')
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     rows.length > 0 ? table : '<p>No one, according to these files.</p>',

@@ -8,6 +8,7 @@ export type WithLocation<T> = Omit<T, 'uri' | 'document' | 'range' | 'path'> & {
 
 export interface PermissionsDraft extends Omit<Permissions, 'permissions' | keyof AboutDeployments> {
   permissions: WithLocation<Permission>[]
+  notes: string[]
 }
 
 export interface HoldersDraft extends Omit<Holders, 'holders' | keyof AboutDeployments> {

@@ -2,7 +2,10 @@ import type { AboutDeployments } from './deployment.ts'
 import type { RequestProblem } from './request.ts'
 import type { Range } from './text.ts'
 
-/** A user, as authenticated. Without groups, those that the name implies (system:authenticated, …) are used. */
+/**
+ * A user, as authenticated; a service account also as "shop/web", or as "web" if only one namespace has it. Without groups, those
+ * that the name implies (system:authenticated, …) are used.
+ */
 export interface Who {
   user: string
   groups?: string[]
@@ -45,7 +48,7 @@ export interface Permission extends PlaceInFile {
   via: string
 }
 
-/** Everyone who can send a request, regardless of its user. */
+/** Everyone who can send a request, regardless of its user. A text without a namespace, or the namespace "*", means any. */
 export interface Holders extends AboutDeployments {
   /** One entry for each subject and binding. */
   holders: Holder[]
@@ -63,6 +66,8 @@ export interface Holder extends PlaceInFile {
   name: string
   /** The namespace of a ServiceAccount; "" for others, and if it is the unknown namespace of the files. */
   namespace: string
+  /** The namespace where the binding grants it; "" for all namespaces, null for one that the files do not name. */
+  grantedIn: string | null
   by: string
   via: string
 }

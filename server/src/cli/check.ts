@@ -1,14 +1,10 @@
-import { resolve } from 'node:path'
 import type { CheckOptions, Preset, Problem, Severity } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
-import { INPUT_LIMITS } from '../base/limits.ts'
 import { listOr } from '../base/wording.ts'
 import { checkSnapshot } from '../features/check/diagnostics.ts'
 import { isCause } from '../features/fix/fix-rounds.ts'
 import { fixTexts } from '../features/fix/fix-texts.ts'
 import { formatMinor, NEWEST } from '../kubernetes/version.ts'
-import { decodeText } from '../node/files/decode.ts'
-import { readFile } from '../node/files/read-file.ts'
 import { PRESETS } from '../rules/presets.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { hasSupportedObjects } from '../workspace/supported-objects.ts'
@@ -16,7 +12,7 @@ import { parseStream } from '../yaml/stream.ts'
 import { readArguments } from './arguments.ts'
 import { readBaseline } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
-import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, isRendered, requireInput, withDeployment } from './deployment.ts'
+import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, isRendered, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { type FileGroup, type FilesToCheck, optionsOf, readFilesToCheck, snapshotOf } from './files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from './formats/index.ts'
@@ -40,7 +36,7 @@ import { type TextFile, writeText } from './text-file.ts'
 
 const HELP = `whichrule check: find problems in Kubernetes policy files.
 
-Usage: whichrule check [OPTIONS] PATH…
+Usage: whichrule check [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
@@ -106,12 +102,11 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
       .flatMap(name => choiceOption('preset', name, PRESETS) ?? []),
     as: choiceOption('as', values.as, ['audit-policy'] as const),
   }
-  requireInput('check', positionals, values)
   if (values.fix && positionals.includes('-')) throw new CommandError('--fix cannot be used with standard input.')
   if (isRendered(values) && (values.fix || values.baseline?.startsWith('git:')))
     throw new CommandError('--fix and --baseline git:REV cannot be used with rendered manifests.')
   if (values.unsafe && !values.fix) throw new CommandError('--unsafe needs --fix.')
-  const workload = await readFilesToCheck(positionals, terminal, values, given)
+  const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
   const presets = workload.groups.flatMap(group => optionsOf(group, given).presets ?? [])
   const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
   const files = workload.groups.flatMap(group => group.files)
@@ -155,9 +150,8 @@ interface GroupResult {
   rejected: string[]
 }
 
-/** Nothing is reported about the kustomizations that were only read because they are around the files. */
-const checkIn = (snapshot: Snapshot, { around }: FileGroup, options: CheckOptions): Problem[] =>
-  checkSnapshot(snapshot, options).filter(({ uri }) => !around.some(one => one.uri === uri))
+const checkIn = (snapshot: Snapshot, { unchecked }: FileGroup, options: CheckOptions): Problem[] =>
+  checkSnapshot(snapshot, options, file => !unchecked.has(file))
 
 const checkTexts = (files: readonly SourceText[], group: FileGroup, options: CheckOptions): Problem[] =>
   checkIn(snapshotOf([{ ...group, files }], options), group, options)
@@ -227,7 +221,7 @@ function writeLeft(problems: readonly Problem[], unsafe: boolean, terminal: Term
 }
 
 function toReport(
-  { groups, ignored, unread, toSources }: FilesToCheck,
+  { groups, ignored, unread }: FilesToCheck,
   results: GroupResult[],
   given: CheckOptions,
   terminal: Terminal,
@@ -236,12 +230,12 @@ function toReport(
   const configs = groups.flatMap(({ config }) => (config ? [config] : []))
   const texts = results.flatMap(result => result.texts)
   const versions = groups.map(group => optionsOf(group, given).kubernetesVersion ?? formatMinor(NEWEST))
-  const found = toSources(results.flatMap(result => result.problems))
+  const found = results.flatMap(result => result.problems)
   const problems = [...configs.flatMap(config => config.problems), ...found]
-  const known = new Set(texts.map(({ uri }) => uri))
-  const led = [...new Set(found.map(({ uri }) => uri))]
-    .filter(uri => !known.has(uri))
-    .map(uri => ({ uri, text: decodeText(readFile(resolve(terminal.cwd, uri), INPUT_LIMITS.foundFileBytes)).text }))
+  const withProblems = new Set(found.map(({ uri }) => uri))
+  const led = groups
+    .flatMap(({ around }) => around.filter(({ uri }) => withProblems.has(uri)))
+    .map(file => ({ uri: file.uri, text: file.text() }))
   return {
     kubernetesVersion: [...new Set(versions)].join(', ') || (given.kubernetesVersion ?? formatMinor(NEWEST)),
     problems,

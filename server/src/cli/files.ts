@@ -3,8 +3,8 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isDamaged, isManifest } from '../node/files/read-file.ts'
+import { type FoundFile, filesBelow, typeAt } from '../node/files/walk.ts'
 import { CommandError } from './command.ts'
-import { type FoundFile, filesBelow, typeAt } from './walk.ts'
 
 /** An input: a file, or an open descriptor such as standard input. */
 export type InputFile = {
@@ -22,7 +22,7 @@ export const STDIN_URI = '<stdin>'
 
 export const PATHS_HELP = `A PATH is a file, a folder (all *.yaml, *.yml and *.json in it, and templates such as *.yaml.j2 and
 *.yaml.tmpl; not in .git and node_modules), a glob in quotes ('policies/**/*.yaml'), or - for standard
-input. Files over 1 MB are only read if PATH names them.`
+input. The default is the current folder. Files over 1 MB are only read if PATH names them.`
 
 /** The files that the command line names, without repetition, in the order of the arguments. */
 export function findFiles(words: readonly string[], cwd: string): InputFile[] {

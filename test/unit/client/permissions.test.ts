@@ -62,7 +62,7 @@ test('a page of permissions links each rule to its line, and lists roles that ar
 
 test('a page of subjects has a row for each of them', () => {
   const html = holdersPage('Who can get pods', whoMay([ROLES], 'get pods web-0 -n shop'), 'n')
-  assert.deepEqual(rowsOf(html), ['[User &lt;alice&gt;](10) | Role shop/reader rule 1 | RoleBinding shop/b'])
+  assert.deepEqual(rowsOf(html), ['[User &lt;alice&gt;](10) | in shop | Role shop/reader rule 1 | RoleBinding shop/b'])
 })
 
 test('pages without rows say so', () => {
@@ -70,8 +70,8 @@ test('pages without rows say so', () => {
   assert.match(holdersPage('', whoMay([], 'get pods'), 'n'), /No one, according to these files/)
 })
 
-test('pages say that their answer depends on the namespace', () => {
-  const condition = /<li>Depends on the namespace that these files are applied to\.<\/li>/
+test('pages say which namespace they assume', () => {
+  const condition = /<li>Assumes: namespace shop<\/li>/
   const open = { uri: ROLES.uri, text: ROLES.text.replaceAll(', namespace: shop', '') }
   assert.match(holdersPage('', whoMay([open], 'get pods web-0 -n shop'), 'n'), condition)
   assert.doesNotMatch(holdersPage('', whoMay([ROLES], 'get pods web-0 -n shop'), 'n'), condition)

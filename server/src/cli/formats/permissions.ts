@@ -4,6 +4,7 @@ import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
 import { requestTitle } from '../../request/format-request.ts'
+import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
@@ -25,8 +26,13 @@ export function permissionsText({ user, groups, permissions, ...notes }: Permiss
 export function holdersText({ holders, ...notes }: Holders, request: ApiRequest, { color }: View): string {
   const paint = paintFor(color)
   const { user, groups, ...asked } = request
-  const rows = holders.map(({ kind, name, namespace, by, via, ...place }) => ({
-    cells: [`${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`, countRuleFromOne(by), via],
+  const rows = holders.map(({ kind, name, namespace, grantedIn, by, via, ...place }) => ({
+    cells: [
+      `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`,
+      ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(grantedIn)] : []),
+      countRuleFromOne(by),
+      via,
+    ],
     where: formatLocation(place),
   }))
   const none = rows.length === 0 ? ['no one, according to these files'] : table(rows, paint)

@@ -22,7 +22,7 @@ import { hasObjectWithoutNamespace, namespacesIn } from '../../workspace/scenari
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
-import { allowedBy, underAssumptions, verdictByName, withRejection } from './conditional-answers.ts'
+import { allowedBy, onPorts, portsOf, underAssumptions, verdictByName, withRejection } from './conditional-answers.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
   /** The analyzers that answer. Default: all. */
@@ -100,8 +100,8 @@ function createQuestion(
   const resultOf = ([first]: ExplanationDraft[]) => allowedBy(first) ?? byDefault
   return {
     ...common,
-    wordFor: all => (resultOf(all) === 'depends' ? 'depends' : resultOf(all) ? 'allowed' : 'denied'),
-    isSame: (a, b) => resultOf(a) === resultOf(b),
+    wordFor: all => (resultOf(all) === 'depends' ? 'depends' : resultOf(all) ? `allowed${onPorts(all[0])}` : 'denied'),
+    isSame: (a, b) => resultOf(a) === resultOf(b) && portsOf(a[0]) === portsOf(b[0]),
     weightOf: all => (all.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(all))),
     // Further roles and bindings take no permission away.
     isFinal: all => !byDefault && resultOf(all) === true,

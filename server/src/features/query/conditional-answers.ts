@@ -1,6 +1,7 @@
 /** Adds to an answer what it depends on, and what kube-apiserver rejects. */
 
 import type { ExplanationDraft } from '../../analyzers/explanation.ts'
+import { portsInWords } from '../../analyzers/port-ranges.ts'
 import { joined } from '../../analyzers/quoting.ts'
 import { capital } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -11,6 +12,16 @@ import { atValue } from '../../yaml/path.ts'
 
 export const allowedBy = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
   answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
+
+/** " on TCP 80" for a connection without a port. */
+export function onPorts(answer: ExplanationDraft | undefined): string {
+  const ports = answer?.kind === 'network-policy' ? answer.outcome.ports : undefined
+  return ports ? ` on ${portsInWords(ports)}` : ''
+}
+
+/** Such answers only agree if they allow the same ports. */
+export const portsOf = (answer: ExplanationDraft | undefined): string | undefined =>
+  answer?.kind === 'network-policy' ? JSON.stringify(answer.outcome.ports) : undefined
 
 /** The reasons of the assumptions, and then those that an evaluator has given. */
 export const listReasons = (assumptions: readonly Assumption[], own: readonly string[] = []): string[] => [

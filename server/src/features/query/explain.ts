@@ -15,6 +15,7 @@ import { isMount } from '../../request/mount.ts'
 import { parseRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
 import { requestFilesOf } from '../../workspace/request-files.ts'
+import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { FixPlan } from '../../yaml/change.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
@@ -47,7 +48,7 @@ export function* explainRequest(
 /** A text, or an object from a caller who may have no types. */
 export const readInput = (input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest =>
   typeof input === 'string'
-    ? parseRequest(input, requestFilesOf(snapshot), options.namespace)
+    ? parseRequest(input, requestFilesOf(snapshotFor(snapshot, options)), options.namespace)
     : isRequest(input)
       ? { requests: [input] }
       : requestProblem(

@@ -1,0 +1,59 @@
+/** Finds the service account that people mean by "shop/web" or "web". */
+import { mapTask, runSync, type Task } from '../base/task.ts'
+import { listAnd } from '../base/wording.ts'
+import { userOfAccount } from '../kubernetes/identities.ts'
+import { isDns1123Label, isDns1123Subdomain } from '../kubernetes/names.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import { readerOf } from '../objects/struct-reader.ts'
+import type { MeantUser } from '../request/user.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
+import { choiceOf, type InstallableChart } from './charts/chart-deployment.ts'
+import type { Deployment } from './deployment.ts'
+import { releaseFor } from './scenarios/releases.ts'
+import { type Member, membersFor } from './scenarios/subjects.ts'
+import type { Snapshot } from './snapshot.ts'
+
+/** A user of this very name in a binding or an audit policy wins. `likely` is the namespace of the question. */
+export function meantUser(user: string, snapshot: Snapshot, likely = 'default'): MeantUser {
+  const parts = user.split('/')
+  const [name = '', namespace] = [parts.at(-1), parts.at(-2)]
+  const isAccount = parts.length < 3 && isDns1123Subdomain(name) && isDns1123Label(namespace ?? 'default')
+  if (!isAccount || snapshot.writtenObjects().some(object => object.memo(usersIn).includes(user))) return { user }
+  if (namespace !== undefined) return { user: userOfAccount(namespace, name) }
+  const named = runSync(accountsNamed(name, snapshot))
+  const homes = [...new Set(named.map(one => (one.namespace === '' ? likely : one.namespace)))]
+  const [home, ...others] = homes.includes(likely) ? [likely] : homes
+  if (home === undefined) return { user }
+  if (others.length === 0) return { user: userOfAccount(home, name) }
+  return { user, doubt: `${listAnd(homes)} have a service account ${name}. Add the namespace, as in ${home}/${name}.` }
+}
+
+function usersIn({ kind, root, path }: KubernetesObject): string[] {
+  const items = (key: string) =>
+    readerOf(root, path)
+      .items(key)
+      .map(item => readerOf(item.node, item.path))
+  if (kind !== 'RoleBinding' && kind !== 'ClusterRoleBinding') return items('rules').flatMap(one => one.texts('users'))
+  return items('subjects').flatMap(one => (one.text('kind') === 'User' ? one.text('name') : []))
+}
+
+/** Of several charts, only those that the name spells out are rendered. Only these get a release from it, or any user would fit. */
+function* accountsNamed(name: string, snapshot: Snapshot): Task<Member[]> {
+  const { deployed, charts } = yield* snapshot.deployments()
+  const subject = { type: 'account', name } as const
+  const accountsIn = (all: readonly Deployment[]) => all.flatMap(one => membersFor(subject, one))
+  const built = accountsIn(deployed)
+  if (built.length > 0) return built.filter(({ namespace }) => !hasPlaceholder(namespace))
+  const isSpelled = ({ chart }: InstallableChart) => name.includes(chart.name)
+  const likely = charts().filter(one => one.isNamed || charts().length === 1 || isSpelled(one))
+  const choice = choiceOf({})
+  const releases = yield* mapTask(likely, one =>
+    isSpelled(one) ? releaseFor(one, [subject], choice) : one.deploy(choice),
+  )
+  // The namespace of a release is up to the question, unless the user has set it.
+  return releases.flatMap((release, i) =>
+    accountsIn([release]).map(one =>
+      one.namespace === release.namespace && !likely[i]?.definition.namespace ? { ...one, namespace: '' } : one,
+    ),
+  )
+}
