@@ -4,7 +4,7 @@ import { runSync } from '../base/task.ts'
 import { isFileOf } from './charts/chart-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** For `snapshot.memo`. Objects are built anew for each deployment and namespace, so their files are compared. */
+/** For `snapshot.memo`. Objects are built again for each deployment and namespace, so their files are compared. */
 export function createTogetherTest({ files, deployments }: Snapshot): AreTogether {
   const containing = memoize((uri: string) => {
     const { all, charts } = runSync(deployments())
