@@ -116,3 +116,11 @@ test('Only workspace/ creates clusters, and only across reads the cases of a sce
   assert.deepEqual(new Set(creating.map(name => name.split('/')[0])), new Set(['workspace']))
   assert.deepEqual(filesWith(/\.scenario\(\)|\.assume\(/), ['workspace/scenarios/across.ts'])
 })
+
+test('No rule or evaluator knows how an object was built', () => {
+  const knowing = filesWith(/\.(?:changedBy|addedLabels|patches|rendered)\b|\/templates\//)
+  assert.deepEqual(
+    knowing.filter(name => /^(?:analyzers|cluster)\b/.test(name)),
+    [],
+  )
+})

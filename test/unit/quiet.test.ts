@@ -245,7 +245,7 @@ it('a role and its binding can write their name with "template" and "include"', 
 
 const problemsIn = (files: Record<string, string>) =>
   check(
-    Object.entries(files).map(([name, text]) => ({ uri: `file:///repo/${name}.yaml`, text })),
+    Object.entries(files).map(([name, text]) => ({ uri: `file:///${name}.yaml`, text })),
     { presets: PRESETS },
   )
 

@@ -145,8 +145,8 @@ export function pathOf(uri: string, relative = ''): string {
   return path.join('/').normalize()
 }
 
-/** The same for a folder, which can end with a slash. */
-export const folderPath = (uri: string): string => pathOf(uri.replace(/\/$/, ''))
+/** The same for a folder, which can end with a slash. The top of a file system is "file://". */
+export const folderPath = (uri: string): string => pathOf(uri.replace(/(?<!:\/)\/$/, ''))
 
 function decoded(uri: string): string {
   try {
