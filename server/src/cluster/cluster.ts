@@ -5,6 +5,7 @@ import type { KubernetesObject } from '../objects/object.ts'
 import type { Labels } from '../objects/selectors.ts'
 import type { AccessObject } from './access.ts'
 import { workloadAt } from './find-workload.ts'
+import type { Gap } from './gap.ts'
 import { type OtherPolicy, readOtherPolicy } from './other-policy.ts'
 import { hasTemplateLabels } from './pod-labels.ts'
 import { readAccess } from './read-access.ts'
@@ -28,6 +29,7 @@ export interface ClusterPart {
   access: AccessObject[]
   otherPolicies: OtherPolicy[]
   definitions: Definition[]
+  gaps?: readonly Gap[]
   /** All objects of the part, if one of them depends on the namespace that the files are applied to. */
   open: readonly KubernetesObject[]
 }
@@ -47,6 +49,8 @@ export interface ManifestCluster {
   access: readonly AccessObject[]
   otherPolicies: readonly OtherPolicy[]
   definitions: readonly Definition[]
+  /** What it has in addition. */
+  gaps: readonly Gap[]
   /** The Namespaces in the files, by name. */
   namespaces: ReadonlyMap<string, Namespace>
   workloadsIn(namespace: string): readonly Workload[]
@@ -122,6 +126,7 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
     access: parts.flatMap(part => part.access),
     otherPolicies: parts.flatMap(part => part.otherPolicies),
     definitions: parts.flatMap(part => part.definitions),
+    gaps: parts.flatMap(part => part.gaps ?? []),
     namespaces,
     workloadsIn: namespace => workloadsByNamespace.get(namespace) ?? [],
     servicesIn: namespace => servicesByNamespace.get(namespace) ?? [],

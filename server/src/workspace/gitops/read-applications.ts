@@ -14,7 +14,14 @@ export const hasApplications = (object: KubernetesObject): boolean =>
   deployerKindOf(object) !== undefined || object.apiVersion?.startsWith('kyverno.io/') === true
 
 /** What controllers apply because an object is in a cluster. */
-export function readApplications(object: KubernetesObject, repository: Repository, project: Project) {
+export function readApplications(object: KubernetesObject, repository: Repository, project: Project): Application[] {
+  const all = readByKind(object, repository, project)
+  if (!object.document.template) return all
+  const reason = `the objects of ${titleOfObject(object)} (a template that is not rendered)`
+  return all.map(({ title, cluster, ...one }) => asGap({ object, title, cluster }, one.gap ?? { reason }))
+}
+
+function readByKind(object: KubernetesObject, repository: Repository, project: Project): Application[] {
   switch (deployerKindOf(object)) {
     case 'Kustomization':
       return [readFluxKustomization(object, repository)]
@@ -44,7 +51,13 @@ function readKyvernoRules(object: KubernetesObject): Application[] {
       const title = `rule ${rule.text('name')} of ${owner}`
       const namespace = knownNamespace(object.kind === 'Policy' ? nameOf(object).namespace : one.text('namespace'))
       const isNamespaced = !kinds.some(kind => kind.startsWith('Cluster'))
-      const gap = { reason: `the objects that ${title} generates`, kinds, isClusterWide: true }
+      const types = structAt(one, 'data', 'spec').texts('policyTypes')
+      const gap = {
+        reason: `the objects that ${title} generates`,
+        kinds,
+        policyTypes: types.length > 0 ? types : undefined,
+        isClusterWide: true,
+      }
       return kinds.length === 0
         ? []
         : asGap({ object, title: `${title} ${i}`, cluster: '' }, { ...gap, ...(isNamespaced && { namespace }) })
