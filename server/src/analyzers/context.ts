@@ -33,6 +33,8 @@ export const areInOneFile: AreTogether = (a, b) => a.uri === b.uri
 export interface ExplainContext extends CheckContext {
   /** The workloads, Namespaces, Services and other objects in the files. */
   cluster: ManifestCluster
+  /** What an answer points to if the cluster only has policies of other kinds. */
+  anyPolicy?: KubernetesObject | undefined
   /** Only the result is needed, so an answer can leave out policies that cannot change it. */
   isBrief?: boolean
 }

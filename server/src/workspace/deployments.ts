@@ -61,6 +61,7 @@ export function* findDeployments(
   const findOthers = onceTask(function* () {
     const built = [
       ...(yield* buildOverlays(project, definitions, isReached, reuse)),
+      ...outputsIn(project),
       ...unknownDefinitions(project, definitions).map(unknownDeployment),
       ...(yield* readPlainFiles(project, isReached, structure, reuse)),
     ]
@@ -94,7 +95,10 @@ export function* findDeployments(
   const others = () => runSync(findOthers())
   const overlays = definitions ? yield* buildOverlays(project, definitions, isReached, reuse) : []
   return {
-    deployed: overlays.length > 0 ? others().all.filter(({ source }) => source !== 'files') : entries.deployed,
+    deployed:
+      overlays.length + outputsIn(project).length > 0
+        ? others().all.filter(({ source }) => source !== 'files')
+        : entries.deployed,
     charts,
     isComplete: true,
     get all() {
@@ -116,6 +120,18 @@ export const unknownDefinitions = (project: Project, definitions: readonly Deplo
     if (kustomize === undefined || project.kustomizationAt(folderPath(kustomize))) return []
     return project.entryFiles().some(path => isInside(path, folderPath(kustomize))) ? [] : kustomize
   })
+
+/** What kubectl or Helm has printed. */
+const outputsIn = memoizeByObject(({ files, resourcesAt }: Project): Deployment[] =>
+  files.flatMap(({ path, outputOf }) => {
+    if (!outputOf) return []
+    const { name, assumptions, namespace } = outputOf
+    const resources = resourcesAt(path).map(one =>
+      namespace === undefined ? one : { ...one, object: inDefaultNamespace(one.object, namespace) },
+    )
+    return { source: 'output', path: name, files: new Set([path]), resources, gaps: [], assumptions }
+  }),
+)
 
 const unknownDeployment = (path: string): Deployment => ({
   source: 'files',

@@ -1,5 +1,4 @@
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
-import { type Rendering, type RenderSettings, renderedObjects } from './rendering.ts'
 import { RenderError, runTool } from './run-tool.ts'
 
 /**
@@ -51,8 +50,16 @@ const RESOURCES: readonly (readonly [AnalyzerId, readonly string[]])[] = [
   ],
 ]
 
-/** The objects of a running cluster. kubectl only reads. */
-export async function renderCluster(context: string, { signal }: RenderSettings): Promise<Rendering> {
+interface ClusterObjects {
+  text: string
+  /** What could not be read, in the words of kubectl. */
+  unread: string[]
+  /** The analyzers that need these objects. */
+  lacks: readonly AnalyzerId[]
+}
+
+/** The objects of a running cluster. kubectl only reads, and `signal` ends it. */
+export async function readCluster(context: string, signal?: AbortSignal): Promise<ClusterObjects> {
   const kubectl = (...args: string[]) => runTool('kubectl', [...args, `--context=${context}`], signal)
   const served = await kubectl('api-resources', '--verbs=list', '--output=name').catch(incompleteNames)
   const isServed = (name: string): boolean => served.split('\n').includes(name)
@@ -72,8 +79,7 @@ export async function renderCluster(context: string, { signal }: RenderSettings)
   }
   if (problems[0] && outputs.length === 0) throw problems[0]
   return {
-    objects: renderedObjects(outputs.join('---\n'), ({ text }) => ({ text })),
-    sources: [],
+    text: outputs.join('---\n'),
     unread: problems.map(({ details }) => details),
     lacks,
   }

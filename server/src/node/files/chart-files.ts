@@ -14,11 +14,11 @@ import { filesBelow, isFileIn } from './walk.ts'
 
 /** Paths are relative to one folder, or absolute, with "/". */
 export interface ChartReader {
-  /** All files in a chart's folder. Links must not lead out of `boundary`, by default this folder. */
+  /** All files in a folder. Links must not lead out of `boundary`, by default this folder. */
   filesIn(folder: string, boundary?: string): SourceFile[]
   /** The files that Helm reads, also of file:// dependencies and of the charts next to it that can replace a missing one. */
   load(folder: string): { chart: Chart; files: SourceFile[] } | undefined
-  /** One file that is no manifest, such as values. */
+  /** One file that is not a manifest, such as values. */
   fileAt(uri: string): SourceFile
 }
 

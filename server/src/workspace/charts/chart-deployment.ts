@@ -12,7 +12,7 @@ import type { Deployment } from '../deployment.ts'
 import { folderPath, pathOf } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { versionsOf } from '../options.ts'
-import { prefixOf } from './find-charts.ts'
+import { prefixOf, relativePath } from './find-charts.ts'
 import { install } from './install.ts'
 
 /** What the definition of a chart may leave open. What it has comes first. */
@@ -83,9 +83,11 @@ function createInstallable(
 ): InstallableChart {
   const layers = valuesFiles.flatMap(file => (typeof file === 'string' ? [] : { file }))
   const gaps = valuesFiles.flatMap(file =>
-    typeof file === 'string' ? { reason: `the values in ${file}, which is not in these files` } : [],
+    typeof file === 'string'
+      ? { reason: `the values in ${file.includes('://') ? shortPath(file, chart) : file}, which is not in these files` }
+      : [],
   )
-  const shortPath = ({ file }: { file: ChartFile }) => file.path.replace(prefixOf(chart.folder), '')
+  const paths = layers.map(({ file }) => file.path)
 
   function* deployOnce(choice: ReleaseChoice): Task<ChartDeployment> {
     const { kubernetesVersion, release: name = chart.name, namespace = 'default', set: added = [] } = choice
@@ -93,7 +95,6 @@ function createInstallable(
     const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
     const built = yield* install(chart, release, path => files.get(path))
     const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
-    const values = ['values.yaml', ...layers.map(shortPath), ...set].join(' + ')
     return {
       ...built,
       source: 'chart',
@@ -102,10 +103,7 @@ function createInstallable(
       release: name,
       namespace,
       gaps: [...gaps, ...built.gaps],
-      assumptions: [
-        `chart ${chart.name} with ${values}, release ${name}, namespace ${namespace}`,
-        ...built.assumptions,
-      ],
+      assumptions: [assumptionOf(chart, paths, set, release), ...built.assumptions],
       *withTemplate(template) {
         const set = yield* switches(template)()
         return set && { set, deployment: yield* deploy({ ...choice, set: [...added, ...set] }) }
@@ -120,6 +118,20 @@ function createInstallable(
     return deployments(JSON.stringify({ kubernetesVersion, release, namespace, set }))()
   }
   return { chart, definition, isNamed, path, deploy }
+}
+
+const shortPath = (path: string, { folder }: Chart): string =>
+  path.includes('://') ? relativePath(folder, pathOf(path)) : path.replace(prefixOf(folder), '')
+
+/** What an answer says about a release with these files of values and arguments of --set. */
+export function assumptionOf(
+  chart: Chart,
+  files: readonly string[],
+  set: readonly string[],
+  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+): string {
+  const values = ['values.yaml', ...files.map(path => shortPath(path, chart)), ...set]
+  return `chart ${chart.name} with ${values.join(' + ')}, release ${name}, namespace ${namespace}`
 }
 
 /** Whether a file is the chart's own, one of a subchart, or has values for it. */

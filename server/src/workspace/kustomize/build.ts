@@ -59,6 +59,8 @@ function asOptional(resource: Resource, optional: string): Resource {
   return known.last
 }
 
+const missingAt = (path: string): Gap => ({ ...objectsFrom(titleOf(path)), missing: path })
+
 const lacking = (build: Build, source: string): Build => ({ ...build, gaps: [...build.gaps, objectsFrom(source)] })
 
 const distinct = (gaps: readonly Gap[]): Gap[] => [
@@ -79,7 +81,7 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
   function* take(path: string, parents: readonly string[]): Task<Build> {
     const inner = project.kustomizationAt(path)
     if (inner) return yield* build(inner, parents)
-    return { resources: project.resourcesAt(path), gaps: project.has(path) ? [] : [objectsFrom(titleOf(path))] }
+    return { resources: project.resourcesAt(path), gaps: project.has(path) ? [] : [missingAt(path)] }
   }
 
   /** A component gets the resources that were taken in before it. */
@@ -103,7 +105,7 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
     }
     for (const path of by.components) {
       const component = project.kustomizationAt(path)
-      all = component ? yield* addTo(all, component, way) : lacking(all, titleOf(path))
+      all = component ? yield* addTo(all, component, way) : { ...all, gaps: [...all.gaps, missingAt(path)] }
     }
     return yield* change(all, by)
   }

@@ -51,7 +51,9 @@ export interface Project {
 const kustomizationsIn = memoizeByObject((file: SourceFile) =>
   isKustomization(file.uri) ? file.documents().flatMap(readKustomization).slice(0, 1) : [],
 )
-const isEntryFile = memoizeByObject((file: SourceFile) => !isKustomization(file.path) && mayHaveEntryPoint(file.text()))
+export const isEntryFile = memoizeByObject(
+  (file: SourceFile) => !isKustomization(file.path) && mayHaveEntryPoint(file.text()),
+)
 const resourcesIn = memoizeByObject((file: SourceFile) => file.objects().flatMap(one => one.memo(asResource)))
 const folderOf = memoizeByObject((file: SourceFile) => pathOf(file.path, '..'))
 
@@ -74,7 +76,9 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
   const patches = new Set(kustomizations.flatMap(one => one.patches))
   const commented = new Set(kustomizations.flatMap(one => one.commented))
   const charts = findCharts(files, reuse)
-  const others = all.filter(({ path }) => !taken.has(path) && !isKustomization(path) && !charts.isOfChart(path))
+  const others = all.filter(
+    ({ path, outputOf }) => !outputOf && !taken.has(path) && !isKustomization(path) && !charts.isOfChart(path),
+  )
   const othersIn = once(() => groupBy(others, folderOf))
   const plain = new Set(others.flatMap(one => (byFolder.has(folderOf(one)) || commented.has(one.path) ? [] : one.path)))
   const optionalFor = memoize(({ folder, commented }: Kustomization) => {
