@@ -4,6 +4,7 @@ import { groupBy } from '../base/group-by.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
 import { isManifest } from '../node/files/read-file.ts'
+import { CHART_FILE, isChartFile } from '../workspace/charts/find-charts.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { CommandError } from './command.ts'
@@ -77,7 +78,10 @@ export async function readFilesToCheck(
 type Files = { config: ConfigFile | undefined; files: readonly TextFile[] }
 
 /** A template can have any extension. Manifests that are not among the files are ignored or too large. */
-const isOtherTemplate = ({ path }: SourceFile): boolean => /(?:^|\/)templates\//.test(path) && !isManifest(path)
+function otherTemplatesIn(files: readonly SourceFile[], all: readonly { uri: string }[]): Set<SourceFile> {
+  const folders = all.flatMap(({ uri }) => (isChartFile(uri) ? `${uri.slice(0, -CHART_FILE.length)}templates/` : []))
+  return new Set(files.filter(({ uri }) => !isManifest(uri) && folders.some(folder => uri.startsWith(folder))))
+}
 
 /** With the deployments of the options. */
 function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
@@ -85,7 +89,8 @@ function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
   const around = missingIn(group.files, needed)
   const values = named.flatMap(({ definition }) => definition.values ?? [])
   const foreign = new Set(named.flatMap(({ foreign }) => foreign))
-  const unchecked = around.filter(file => !values.includes(file.uri) && (foreign.has(file) || !isOtherTemplate(file)))
+  const templates = otherTemplatesIn(around, [...group.files, ...around])
+  const unchecked = around.filter(file => !values.includes(file.uri) && (foreign.has(file) || !templates.has(file)))
   return { ...group, around, unchecked: new Set(unchecked), definitions: named.map(({ definition }) => definition) }
 }
 
@@ -94,7 +99,7 @@ function withFound(group: Files, inputs: readonly InputFile[], reader: ChartRead
   const uris = group.files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
   const charts = chartsAround(inputs, reader, cwd)
   const around = missingIn(group.files, [...kustomizationsAround(uris, cwd), ...charts.all])
-  const checked = new Set(charts.inPath.filter(isOtherTemplate))
+  const checked = otherTemplatesIn(charts.inPath, [...group.files, ...around])
   return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
 }
 

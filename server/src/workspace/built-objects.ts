@@ -3,6 +3,7 @@ import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { mapTask, runSync, type Task } from '../base/task.ts'
+import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import { choiceOf, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
@@ -24,7 +25,7 @@ export interface BuiltObject {
   own(): Cluster
   /** With all deployments that can share a cluster with it. Only what these also lack is missing. */
   shared(): Cluster
-  /** The same with charts, which are all rendered for this. */
+  /** The same with charts, which are all rendered for this, and without the gaps that only concern their own deployment. */
   withCharts(): Cluster
 }
 
@@ -55,6 +56,10 @@ const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
   ),
 )
 
+/** Whether a gap says which namespaces it concerns. */
+const hasPlace = ({ namespace, near, isClusterWide = false }: Gap): boolean =>
+  isClusterWide || (namespace ?? near) !== undefined
+
 function createFinder(snapshot: Snapshot) {
   const { all, deployed, charts, sets, layout } = runSync(snapshot.deployments())
   const isAsWritten =
@@ -70,7 +75,7 @@ function createFinder(snapshot: Snapshot) {
   for (const one of all) numberOf(one)
 
   const clusterOf = memoize((key: string): Cluster => {
-    const [list, isWhole] = JSON.parse(key) as [number[], boolean]
+    const [list, isWhole, isWide] = JSON.parse(key) as [number[], boolean, boolean]
     const resources = list
       .flatMap(i => numbered[i]?.resources ?? [])
       .filter(one => isWhole || one.optional === undefined)
@@ -78,13 +83,18 @@ function createFinder(snapshot: Snapshot) {
       [...resources.map(({ object }) => object), ...snapshot.memo(embeddedObjects)],
       key,
       layout,
-      list.flatMap(i => numbered[i]?.gaps ?? []),
+      list.flatMap(i => numbered[i]?.gaps ?? []).filter(gap => !isWide || hasPlace(gap)),
     )
   })
   const clusterWith = (some: readonly Deployment[], isWhole = true): Cluster =>
     isAsWritten && some.length === all.length
       ? snapshot.written()
-      : clusterOf(JSON.stringify([some.map(numberOf), isWhole]))
+      : clusterOf(JSON.stringify([some.map(numberOf), isWhole, false]))
+  // Otherwise, one remote resource anywhere in the files would hide everything that is missing.
+  const widerClusterWith = (some: readonly Deployment[]): Cluster =>
+    some.every(({ gaps }) => gaps.every(hasPlace))
+      ? clusterWith(some)
+      : clusterOf(JSON.stringify([some.map(numberOf), true, true]))
 
   const clustersFor = memoize((deployment: Deployment) => {
     const isChart = deployment.source === 'chart'
@@ -97,15 +107,17 @@ function createFinder(snapshot: Snapshot) {
       isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], isOptional),
     )
     const withCharts = (choice: ReleaseChoice) =>
-      clusterWith([
+      widerClusterWith([
         ...(isChart ? all : charts().map(chart => runSync(checkedRelease(chart, choice)).deployment)),
         ...companions(),
       ])
     const shared = once(() => clusterWith(companions()))
     // An entry point has its charts. What none reaches can still be applied to any of their clusters.
     if (deployed[0]?.source !== 'entry point') return { own, shared, withCharts }
-    const withEntryPoints = once(() => clusterWith([...deployed, ...companions()]))
-    return { own, shared, withCharts: deployed.includes(deployment) ? shared : withEntryPoints }
+    const withEntryPoints = once(() =>
+      widerClusterWith([...(deployed.includes(deployment) ? [] : deployed), ...companions()]),
+    )
+    return { own, shared, withCharts: withEntryPoints }
   })
 
   return (source: SourceDocument, releases: readonly CheckedRelease[], choice: ReleaseChoice): BuiltObject[] => {

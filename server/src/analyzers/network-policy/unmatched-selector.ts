@@ -22,10 +22,13 @@ export function findUnmatchedSelector(
   // A selector that only excludes labels matches nearly every workload's own metadata.
   if (selector.matchLabels.size === 0 && selector.matchExpressions.every(isExclusion)) return undefined
   const known = namespaces.filter(name => cluster.workloadsIn(name).length > 0)
-  if (known.length === 0 || known.some(lookup.hasIncomplete)) return undefined
+  if (known.length === 0 || known.some(name => cluster.workloadsIn(name).some(({ incomplete }) => incomplete)))
+    return undefined
   if (known.some(name => lookup.workloads(name, selector).length > 0)) return undefined
   const owner = known.flatMap(name => lookup.owners(name, selector)).find(({ kind }) => kind !== 'Pod')
   if (owner) return { owner }
+  // A gap can have pods with similar labels, but hardly pods with the labels of another workload.
+  if (known.some(lookup.hasIncomplete)) return undefined
   const near = nearLabel(selector, labelsIn(known, cluster))
   return near && { near }
 }
