@@ -112,6 +112,13 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
     sync('targetNamespace: shop\nnamePrefix: a-\nnameSuffix: -z', OVERLAY),
     'home: shop/a-ada-z=view',
   ],
+  [
+    'A selector can exclude objects',
+    sync(`patches: [${TO_EDIT.replace('kind: RoleBinding', 'labelSelector: "a!=b"')}]`, {
+      'apps/web/all.yaml': join(binding('a', 'view', 'labels: {a: b}'), binding('b')),
+    }),
+    'home: /a=view, /b=edit',
+  ],
   ['Patches are appended', sync(`patches: [${TO_EDIT}]`, OVERLAY), 'home: own/own-ada=edit'],
   [
     'Components are relative to the path',
@@ -363,6 +370,17 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
     'What it does not reach is not deployed',
     { ...APP, ...cluster('dev'), 'old/web.yaml': flux('old', './apps/web') },
     'clusters/dev: dev/ada=view',
+  ],
+  [
+    'An Application that only applies itself hides no other',
+    { ...application('path: apps/web'), 'own/all.yaml': join(argo('own', 'path: own'), binding('own')) },
+    'home: shop/ada=view, shop/own=view',
+  ],
+  [
+    'A folder next to a cluster is one, even if it does not reach itself',
+    { ...APP, ...cluster('dev'), 'clusters/prod/web.yaml': flux('web', './apps/web') },
+    'clusters/dev: dev/ada=view',
+    'clusters/prod: /ada=view',
   ],
   [
     'Once one URL is proved, the others are remote',
