@@ -56,6 +56,9 @@ const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
   ),
 )
 
+/** Whether a cluster has the objects that are switched off: all, none, or those with this `optional`. */
+type SwitchedOn = boolean | string
+
 /** Whether a gap says which namespaces it concerns. */
 const hasPlace = ({ namespace, near, isClusterWide = false }: Gap): boolean =>
   isClusterWide || (namespace ?? near) !== undefined
@@ -75,10 +78,10 @@ function createFinder(snapshot: Snapshot) {
   for (const one of all) numberOf(one)
 
   const clusterOf = memoize((key: string): Cluster => {
-    const [list, isWhole, isWide] = JSON.parse(key) as [number[], boolean, boolean]
+    const [list, switchedOn, isWide] = JSON.parse(key) as [number[], SwitchedOn, boolean]
     const resources = list
       .flatMap(i => numbered[i]?.resources ?? [])
-      .filter(one => isWhole || one.optional === undefined)
+      .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
     return snapshot.reader.read(
       [...resources.map(({ object }) => object), ...snapshot.memo(embeddedObjects)],
       key,
@@ -86,10 +89,10 @@ function createFinder(snapshot: Snapshot) {
       list.flatMap(i => numbered[i]?.gaps ?? []).filter(gap => !isWide || hasPlace(gap)),
     )
   })
-  const clusterWith = (some: readonly Deployment[], isWhole = true): Cluster =>
+  const clusterWith = (some: readonly Deployment[], switchedOn: SwitchedOn = true): Cluster =>
     isAsWritten && some.length === all.length
       ? snapshot.written()
-      : clusterOf(JSON.stringify([some.map(numberOf), isWhole, false]))
+      : clusterOf(JSON.stringify([some.map(numberOf), switchedOn, false]))
   // Otherwise, one remote resource anywhere in the files would hide everything that is missing.
   const widerClusterWith = (some: readonly Deployment[]): Cluster =>
     some.every(({ gaps }) => gaps.every(hasPlace))
@@ -103,8 +106,8 @@ function createFinder(snapshot: Snapshot) {
       return isChart ? [deployment] : all.filter(one => together.has(one))
     })
     const isPlain = deployment.source === 'files'
-    const own = memoize((isOptional: boolean) =>
-      isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], isOptional),
+    const own = memoize((switchedOn: SwitchedOn) =>
+      isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], switchedOn),
     )
     const withCharts = (choice: ReleaseChoice) =>
       widerClusterWith([
@@ -121,10 +124,12 @@ function createFinder(snapshot: Snapshot) {
   })
 
   return (source: SourceDocument, releases: readonly CheckedRelease[], choice: ReleaseChoice): BuiltObject[] => {
-    const builtIn = (deployment: Deployment, object: KubernetesObject, isOptional: boolean): BuiltObject => {
+    const builtIn = (deployment: Deployment, object: KubernetesObject, optional?: string): BuiltObject => {
+      // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
+      const switchedOn = optional !== undefined && (deployment.source !== 'entry point' || optional)
       const { own, shared, withCharts } = clustersFor(deployment)
       const overlay = deployment.source === 'files' ? undefined : deployment.path
-      return { object, overlay, own: () => own(isOptional), shared, withCharts: () => withCharts(choice) }
+      return { object, overlay, own: () => own(switchedOn), shared, withCharts: () => withCharts(choice) }
     }
     const path = snapshot.files.get(source.uri)?.path ?? ''
     const plain = snapshot.project().isPlain(path) && (byPath.get(path) ?? byPath.get(path.replace(/\/?[^/]*$/, '')))
@@ -132,12 +137,12 @@ function createFinder(snapshot: Snapshot) {
     const builtBy = (deployment: Deployment) =>
       (resourcesByDocument(deployment).get(document) ?? []).flatMap(({ resource: { object, optional } }) =>
         // A patch is not at fault for what it would do to an object that its kustomization does not take in.
-        optional !== undefined && object.outer !== document ? [] : builtIn(deployment, object, optional !== undefined),
+        optional !== undefined && object.outer !== document ? [] : builtIn(deployment, object, optional),
       )
     const rendered = releases.flatMap(release => builtBy(release.deployment).map(one => ({ ...one, release })))
     if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
     const objects = objectsIn(source).filter(one => one.outerPath.length === 0 && !hasDirective(one))
-    return [...objects.map(object => builtIn(plain, object, false)), ...rendered]
+    return [...objects.map(object => builtIn(plain, object)), ...rendered]
   }
 }
 

@@ -117,3 +117,8 @@ test('check names a few of many gaps', async () => {
   assert.match(stderr, /have 20 gaps/)
   assert.equal(status, 0)
 })
+
+test('the files of a chart are not templates just because its folder has that name', async () => {
+  const files = { 'templates/Chart.yaml': chart('shop'), 'templates/notes/role.txt': role(WRONG_RULE) }
+  assert.deepEqual(placesIn(await runWith(files, 'check')), [])
+})

@@ -158,7 +158,9 @@ function* objectFindings(
   const given = { ...settings, findOld, withinLimit, writtenOf, lookUp: written && lookUp }
   const found = snapshot ? yield* builtFindings(document.document, built, { ...given, snapshot }) : []
   const builds = new Map(
-    built.flatMap(one => (one.object.document === document.document ? [[one.object.path.join(), one]] : [])),
+    built.flatMap(one =>
+      one.object.outer === document.document && !one.object.rendered ? [[one.object.path.join(), one]] : [],
+    ),
   )
   const obsolete = new Set<string>()
   const asWritten = yield* flatMapTask(supported, policy => {
