@@ -1,14 +1,13 @@
 /** What the rules run on: each object as each deployment builds it, with the clusters that it is compared with. */
-import { mayContainSupportedObject } from '../analyzers/find-analyzer.ts'
-import { analyzers } from '../analyzers/index.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { mapTask, runSync, type Task } from '../base/task.ts'
+import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
-import { choiceOf, type InstallableChart, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
-import { isChartFile } from './charts/find-charts.ts'
+import { choiceOf, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
+import { type CheckedRelease, checkedRelease } from './charts/checked-release.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
 import { deployerKindOf } from './gitops/kinds.ts'
@@ -20,11 +19,13 @@ export interface BuiltObject {
   object: KubernetesObject
   /** The path of its deployment; undefined in a plain file. */
   overlay: string | undefined
+  /** If its deployment is a chart. */
+  release?: CheckedRelease
   /** Its own deployment. Only these objects can contradict it. All plain files that can share a cluster count as one. */
   own(): Cluster
   /** With all deployments that can share a cluster with it. Only what these also lack is missing. */
   shared(): Cluster
-  /** The same with charts, which are all rendered for this. */
+  /** The same with charts, which are all rendered for this, and without the gaps that only concern their own deployment. */
   withCharts(): Cluster
 }
 
@@ -35,19 +36,12 @@ export function* builtFrom(snapshot: Snapshot, source: SourceDocument, options: 
   const choice = choiceOf(options)
   const releases = yield* mapTask(
     charts().filter(chart => isFileOf(chart, path)),
-    chart => releaseWith(chart, path, choice),
+    chart => checkedRelease(chart, choice, path),
   )
   const { deployment: name } = options
   return snapshot
     .memo(createFinder)(source, releases, choice)
     .filter(({ overlay }) => typeof name !== 'string' || overlay === undefined || snapshot.nameOf(overlay) === name)
-}
-
-/** A template with a policy is checked even if the values switch it off. */
-function* releaseWith(chart: InstallableChart, path: string, choice: ReleaseChoice): Task<Deployment> {
-  const release = yield* chart.deploy(choice)
-  const template = release.silent.find(one => one.path === path && mayContainSupportedObject(one.text(), analyzers))
-  return (template && (yield* release.withTemplate(template))?.deployment) ?? release
 }
 
 const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
@@ -61,6 +55,13 @@ const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
     ({ document }) => document,
   ),
 )
+
+/** Whether a cluster has the objects that are switched off: all, none, or those with this `optional`. */
+type SwitchedOn = boolean | string
+
+/** Whether a gap says which namespaces it concerns. */
+const hasPlace = ({ namespace, near, isClusterWide = false }: Gap): boolean =>
+  isClusterWide || (namespace ?? near) !== undefined
 
 function createFinder(snapshot: Snapshot) {
   const { all, deployed, charts, sets, layout } = runSync(snapshot.deployments())
@@ -77,21 +78,26 @@ function createFinder(snapshot: Snapshot) {
   for (const one of all) numberOf(one)
 
   const clusterOf = memoize((key: string): Cluster => {
-    const [list, isWhole] = JSON.parse(key) as [number[], boolean]
+    const [list, switchedOn, isWide] = JSON.parse(key) as [number[], SwitchedOn, boolean]
     const resources = list
       .flatMap(i => numbered[i]?.resources ?? [])
-      .filter(one => isWhole || one.optional === undefined)
+      .filter(({ optional }) => switchedOn === true || optional === undefined || optional === switchedOn)
     return snapshot.reader.read(
       [...resources.map(({ object }) => object), ...snapshot.memo(embeddedObjects)],
       key,
       layout,
-      list.flatMap(i => numbered[i]?.gaps ?? []),
+      list.flatMap(i => numbered[i]?.gaps ?? []).filter(gap => !isWide || hasPlace(gap)),
     )
   })
-  const clusterWith = (some: readonly Deployment[], isWhole = true): Cluster =>
+  const clusterWith = (some: readonly Deployment[], switchedOn: SwitchedOn = true): Cluster =>
     isAsWritten && some.length === all.length
       ? snapshot.written()
-      : clusterOf(JSON.stringify([some.map(numberOf), isWhole]))
+      : clusterOf(JSON.stringify([some.map(numberOf), switchedOn, false]))
+  // Otherwise, one remote resource anywhere in the files would hide everything that is missing.
+  const widerClusterWith = (some: readonly Deployment[]): Cluster =>
+    some.every(({ gaps }) => gaps.every(hasPlace))
+      ? clusterWith(some)
+      : clusterOf(JSON.stringify([some.map(numberOf), true, true]))
 
   const clustersFor = memoize((deployment: Deployment) => {
     const isChart = deployment.source === 'chart'
@@ -100,23 +106,30 @@ function createFinder(snapshot: Snapshot) {
       return isChart ? [deployment] : all.filter(one => together.has(one))
     })
     const isPlain = deployment.source === 'files'
-    const own = memoize((isOptional: boolean) =>
-      isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], isOptional),
+    const own = memoize((switchedOn: SwitchedOn) =>
+      isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], switchedOn),
     )
     const withCharts = (choice: ReleaseChoice) =>
-      clusterWith([...(isChart ? all : charts().map(chart => runSync(chart.deploy(choice)))), ...companions()])
+      widerClusterWith([
+        ...(isChart ? all : charts().map(chart => runSync(checkedRelease(chart, choice)).deployment)),
+        ...companions(),
+      ])
     const shared = once(() => clusterWith(companions()))
     // An entry point has its charts. What none reaches can still be applied to any of their clusters.
     if (deployed[0]?.source !== 'entry point') return { own, shared, withCharts }
-    const withEntryPoints = once(() => clusterWith([...deployed, ...companions()]))
-    return { own, shared, withCharts: deployed.includes(deployment) ? shared : withEntryPoints }
+    const withEntryPoints = once(() =>
+      widerClusterWith([...(deployed.includes(deployment) ? [] : deployed), ...companions()]),
+    )
+    return { own, shared, withCharts: withEntryPoints }
   })
 
-  return (source: SourceDocument, releases: readonly Deployment[], choice: ReleaseChoice): BuiltObject[] => {
-    const builtIn = (deployment: Deployment, object: KubernetesObject, isOptional: boolean): BuiltObject => {
+  return (source: SourceDocument, releases: readonly CheckedRelease[], choice: ReleaseChoice): BuiltObject[] => {
+    const builtIn = (deployment: Deployment, object: KubernetesObject, optional?: string): BuiltObject => {
+      // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
+      const switchedOn = optional !== undefined && (deployment.source !== 'entry point' || optional)
       const { own, shared, withCharts } = clustersFor(deployment)
       const overlay = deployment.source === 'files' ? undefined : deployment.path
-      return { object, overlay, own: () => own(isOptional), shared, withCharts: () => withCharts(choice) }
+      return { object, overlay, own: () => own(switchedOn), shared, withCharts: () => withCharts(choice) }
     }
     const path = snapshot.files.get(source.uri)?.path ?? ''
     const plain = snapshot.project().isPlain(path) && (byPath.get(path) ?? byPath.get(path.replace(/\/?[^/]*$/, '')))
@@ -124,20 +137,19 @@ function createFinder(snapshot: Snapshot) {
     const builtBy = (deployment: Deployment) =>
       (resourcesByDocument(deployment).get(document) ?? []).flatMap(({ resource: { object, optional } }) =>
         // A patch is not at fault for what it would do to an object that its kustomization does not take in.
-        optional !== undefined && object.outer !== document ? [] : builtIn(deployment, object, optional !== undefined),
+        optional !== undefined && object.outer !== document ? [] : builtIn(deployment, object, optional),
       )
-    if (!plain) return [...overlays, ...releases].flatMap(builtBy)
+    const rendered = releases.flatMap(release => builtBy(release.deployment).map(one => ({ ...one, release })))
+    if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
     const objects = objectsIn(source).filter(one => one.outerPath.length === 0 && !hasDirective(one))
-    return [...objects.map(object => builtIn(plain, object, false)), ...releases.flatMap(builtBy)]
+    return [...objects.map(object => builtIn(plain, object)), ...rendered]
   }
 }
 
-/** No file shows where the objects in a string are applied, so they count for every cluster. So does what a Chart.yaml says. */
+/** No file shows where the objects in a string are applied, so they count for every cluster. */
 export function embeddedObjects({ files, project }: Snapshot): KubernetesObject[] {
   const { isOfChart } = project().charts
-  return [...files.values()].flatMap(file =>
-    isChartFile(file.path) ? file.objects() : isOfChart(file.path) ? [] : embeddedIn(file),
-  )
+  return [...files.values()].flatMap(file => (isOfChart(file.path) ? [] : embeddedIn(file)))
 }
 
 export const embeddedIn = memoizeByObject((file: SourceFile) => {

@@ -74,7 +74,7 @@ export function kustomizationOf(object: KubernetesObject): Kustomization {
     namespace: textOf(field('namespace')),
     prefix: textOf(field('namePrefix')),
     suffix: textOf(field('nameSuffix')),
-    labels: labelsIn(field('labels'), field('commonLabels'), folder),
+    labels: labelsIn(field('labels'), field('commonLabels')),
     annotations: pairsOf(field('commonAnnotations')),
     hasVars: listOf(field('vars')).length > 0,
     resources: [...new Set(['resources', 'bases'].flatMap(pathsIn))],
@@ -116,13 +116,13 @@ const PATCHES = [
   'configurations',
 ]
 
-function labelsIn(labels: unknown, commonLabels: unknown, folder: string): AddedLabels[] {
+function labelsIn(labels: unknown, commonLabels: unknown): AddedLabels[] {
   return [...listOf(labels), { pairs: commonLabels, includeSelectors: true }]
     .map(fieldsOf)
     .flatMap(({ pairs, includeSelectors, includeTemplates }) => {
       const added = pairsOf(pairs)
       const to = includeSelectors === true ? 'selectors' : includeTemplates === true ? 'templates' : 'objects'
-      return added.length === 0 ? [] : [{ to, added, folder }]
+      return added.length === 0 ? [] : [{ to, added }]
     })
 }
 
@@ -146,8 +146,8 @@ export function pathOf(uri: string, relative = ''): string {
   return path.join('/').normalize()
 }
 
-/** The same for a folder, which can end with a slash. */
-export const folderPath = (uri: string): string => pathOf(uri.replace(/\/$/, ''))
+/** The same for a folder, which can end with a slash. The top of a file system is "file://". */
+export const folderPath = (uri: string): string => pathOf(uri.replace(/(?<!:\/)\/$/, ''))
 
 function decoded(uri: string): string {
   try {
