@@ -2,7 +2,7 @@
 import type { CheckOptions } from '../api/problem.ts'
 import { groupBy } from '../base/group-by.ts'
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
-import { mapTask, runSync, type Task } from '../base/task.ts'
+import { mapTask, runSync, type Task, taskOf } from '../base/task.ts'
 import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
@@ -26,7 +26,7 @@ export interface BuiltObject {
   /** With all deployments that can share a cluster with it. Only what these also lack is missing. */
   shared(): Cluster
   /** The same with charts, which are all rendered for this, and without the gaps that only concern their own deployment. */
-  withCharts(): Cluster
+  withCharts(): Task<Cluster>
 }
 
 /** The objects that are built from a document, that a patch in it changes, or that have lines from it. */
@@ -109,18 +109,17 @@ function createFinder(snapshot: Snapshot) {
     const own = memoize((switchedOn: SwitchedOn) =>
       isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], switchedOn),
     )
-    const withCharts = (choice: ReleaseChoice) =>
-      widerClusterWith([
-        ...(isChart ? all : charts().map(chart => runSync(checkedRelease(chart, choice)).deployment)),
-        ...companions(),
-      ])
+    function* withCharts(choice: ReleaseChoice): Task<Cluster> {
+      const releases = yield* mapTask(isChart ? [] : charts(), chart => checkedRelease(chart, choice))
+      return widerClusterWith([...(isChart ? all : releases.map(({ deployment }) => deployment)), ...companions()])
+    }
     const shared = once(() => clusterWith(companions()))
     // An entry point has its charts. What none reaches can still be applied to any of their clusters.
     if (deployed[0]?.source !== 'entry point') return { own, shared, withCharts }
     const withEntryPoints = once(() =>
       widerClusterWith([...(deployed.includes(deployment) ? [] : deployed), ...companions()]),
     )
-    return { own, shared, withCharts: withEntryPoints }
+    return { own, shared, withCharts: () => taskOf(withEntryPoints()) }
   })
 
   return (source: SourceDocument, releases: readonly CheckedRelease[], choice: ReleaseChoice): BuiltObject[] => {

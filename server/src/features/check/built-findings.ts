@@ -3,7 +3,7 @@ import type { Finding } from '../../analyzers/finding.ts'
 import { joined } from '../../analyzers/quoting.ts'
 import type { CheckOptions } from '../../api/problem.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { flatMapTask, type Task } from '../../base/task.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
 import { withSeverity } from '../../rules/severity.ts'
 import type { FindOld } from '../../workspace/baseline.ts'
@@ -28,7 +28,7 @@ import { inOutput } from './rendered-findings.ts'
 export interface BuiltSettings extends CheckOptions {
   snapshot: Snapshot
   findOld: FindOld
-  withinLimit: ProblemLimit
+  limit: ProblemLimit
   /** A built object as it is written in the document that is checked. */
   writtenOf(built: KubernetesObject): SupportedObject | undefined
   /** Returns the cluster that a rule asks for; absent while some files are not known yet. */
@@ -44,15 +44,17 @@ export function* builtFindings(
   const byObject = groupBy(built, ({ object }) => `${object.uri} ${object.index} ${object.path}`)
   const found: SourceFinding[] = []
   for (const builds of byObject.values()) {
-    const all = yield* flatMapTask(builds, build => {
+    const each = yield* mapTask(builds, function* (build) {
       const policy = build === builds[0] ? settings.snapshot.reader.policyOf(build.object) : undefined
-      const find = () => findingsOf(build, settings)
-      return (policy ? settings.withinLimit(policy, find) : find())
+      if (policy && settings.limit.isReached()) return []
+      const own = yield* findingsOf(build, settings)
+      return (policy ? settings.limit.add(policy, own) : own)
         .map(one => (build.object.rendered ? { ...one, finding: inOutput(one.finding, build) } : one))
         .map(one => toSource(one, inNamespace(build.object, settings.namespace)))
         .filter(({ object }) => object.outer === document)
         .map(one => ({ ...one, build }))
     })
+    const all = each.flat()
     for (const one of builds[0]?.overlay === undefined ? all : mergeOverlays(all, builds, settings.snapshot))
       found.push(one)
   }
@@ -60,7 +62,7 @@ export function* builtFindings(
 }
 
 /** Only the object's own deployment can contradict it, and only what all that can share its cluster lack is missing. */
-function findingsOf(build: BuiltObject, settings: BuiltSettings): AnalyzerFinding[] {
+function* findingsOf(build: BuiltObject, settings: BuiltSettings): Task<AnalyzerFinding[]> {
   const { snapshot, lookUp, namespace } = settings
   const object = inNamespace(build.object, namespace)
   const ofWorkload = workloadFindings(object, settings, { cluster: lookUp && (() => lookUp(build.shared())) })
@@ -82,8 +84,8 @@ function findingsOf(build: BuiltObject, settings: BuiltSettings): AnalyzerFindin
   const own = findIn(build.own)
   if (!own.some(({ finding }) => withSeverity(finding, settings).length > 0)) return [...own, ...ofWorkload]
   const places = new Set(own.map(placeKeyOf))
-  const isShared = hasLookedUp && build.withCharts() !== build.own()
-  const found = isShared ? findIn(build.withCharts).filter(one => places.has(placeKeyOf(one))) : own
+  const wider = hasLookedUp ? yield* build.withCharts() : undefined
+  const found = wider && wider !== build.own() ? findIn(() => wider).filter(one => places.has(placeKeyOf(one))) : own
   return [...withWrittenNames(found, build, settings), ...ofWorkload]
 }
 

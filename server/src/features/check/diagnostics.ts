@@ -151,11 +151,11 @@ function* objectFindings(
     return namespace === undefined ? cluster : cluster.appliedTo(namespace)
   }
   const written = snapshot && !isIncomplete ? () => lookUp(snapshot.written()) : undefined
-  const withinLimit = createProblemLimit(settings)
+  const limit = createProblemLimit(settings)
   const byPath = once(() => new Map(supported.map(one => [`${one.object.outerPath} ${one.object.path}`, one])))
   const writtenOf = ({ outer, path }: KubernetesObject) =>
     outer === document.document ? byPath().get(` ${path}`) : undefined
-  const given = { ...settings, findOld, withinLimit, writtenOf, lookUp: written && lookUp }
+  const given = { ...settings, findOld, limit, writtenOf, lookUp: written && lookUp }
   const found = snapshot ? yield* builtFindings(document.document, built, { ...given, snapshot }) : []
   const builds = new Map(
     built.flatMap(one =>
@@ -169,7 +169,7 @@ function* objectFindings(
     const build = isStored ? builds.get(object.path.join()) : undefined
     const find = (given: FindOld | undefined) =>
       policyFindings(policy, settings, { cluster: isStored && !build ? undefined : written, findOld: given })
-    if (!build) return withinLimit(policy, () => find(findOld)).map(one => ({ ...one, object }))
+    if (!build) return limit.isReached() ? [] : limit.add(policy, find(findOld)).map(one => ({ ...one, object }))
     if (build.overlay === undefined || !findOld(object, analyzer)) return []
     // A baseline is not built, so what it adds and removes is found for the text.
     const [withOld, withoutOld] = [find(findOld), find(undefined)]
@@ -187,7 +187,7 @@ function* objectFindings(
   ]
   const rendered = built.filter(({ object }) => object.rendered)
   if (!snapshot || rendered.length === 0) return inText
-  const apart = { ...given, snapshot, lookUp: undefined, withinLimit: createProblemLimit(settings) }
+  const apart = { ...given, snapshot, lookUp: undefined, limit: createProblemLimit(settings) }
   const alone = inText.length === 0 ? [] : yield* builtFindings(document.document, rendered, apart)
   return mergeWithText(
     inText,

@@ -27,18 +27,23 @@ export function removeDuplicates(found: readonly LocatedFinding[]): LocatedFindi
 
 const compare = (a: Position, b: Position): number => a.line - b.line || a.character - b.character
 
-/** Runs the check of an object, unless the earlier objects of its document already have too many problems. */
-export type ProblemLimit = (policy: SupportedObject, find: () => AnalyzerFinding[]) => AnalyzerFinding[]
+/** An object is not checked if the earlier objects of its document already have too many problems. */
+export interface ProblemLimit {
+  isReached(): boolean
+  /** Counts the findings of an object, and adds one if they reach the limit. */
+  add(policy: SupportedObject, found: AnalyzerFinding[]): AnalyzerFinding[]
+}
 
 export function createProblemLimit(options: CheckOptions): ProblemLimit {
   let count = 0
   const isReached = () => count > INPUT_LIMITS.documentProblems
-  return ({ object, analyzer }, find) => {
-    if (isReached()) return []
-    const found = find()
-    // A rule can be switched off.
-    count += found.flatMap(({ finding }) => withSeverity(finding, options)).length
-    return isReached() ? [...found, { analyzer, finding: tooManyProblems(object) }] : found
+  return {
+    isReached,
+    add({ object, analyzer }, found) {
+      // A rule can be switched off.
+      count += found.flatMap(({ finding }) => withSeverity(finding, options)).length
+      return isReached() ? [...found, { analyzer, finding: tooManyProblems(object) }] : found
+    },
   }
 }
 
