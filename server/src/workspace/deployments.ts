@@ -5,7 +5,7 @@
 
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import { groupBy } from '../base/group-by.ts'
-import { memoize, once } from '../base/memoize.ts'
+import { memoize, memoizeByObject, once } from '../base/memoize.ts'
 import { createReuse, type Reuse } from '../base/reuse.ts'
 import { flatMapTask, mapTask, onceTask, runSync, type Task } from '../base/task.ts'
 import { createBudget } from '../helm/failure.ts'

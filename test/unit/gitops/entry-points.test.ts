@@ -295,6 +295,17 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
     'home: shop/ada=view, the chart of Application web (not in these files), the objects of Application web (a plugin builds them)',
   ],
   [
+    'A URL with many paths that exist is this repository, even if the one path of another contains its object',
+    {
+      ...Object.fromEntries([...'abcd'].map(name => [`apps/${name}/binding.yaml`, binding(name)])),
+      'home/all.yaml': join(
+        ...[...'abcd'].map(name => argo(name, `path: apps/${name}`)),
+        argo('team', '[{repoURL: "https://example.com/team.git", path: home}]'),
+      ),
+    },
+    'home: shop/a=view, shop/b=view, shop/c=view, shop/d=view, the objects of Application team (home is not in these files)',
+  ],
+  [
     'Each destination is a cluster',
     {
       ...APP,

@@ -109,11 +109,19 @@ export function readRepository(project: Project): Repository {
     roots.flatMap((root, i) => (isInside(file, targets[i] ?? '') ? { id, root } : [])),
   )
   const proofsAt = groupBy(proofs, ({ root }) => root)
-  const canBe = (id: string, root: string) => {
-    const urls = proofsAt.get(root)?.filter(one => isUrl(one.id)) ?? []
-    return !isUrl(id) || urls.length === 0 || urls.some(one => one.id === id)
-  }
   const usesById = groupBy(uses, ({ id }) => id)
+  const urlsAt = memoize((root: string): string[] => {
+    const proved = proofsAt.get(root)?.flatMap(({ id }) => (isUrl(id) ? id : [])) ?? []
+    const countOf = memoize(
+      (id: string) => new Set(usesById.get(id)?.flatMap(({ path, roots }) => (roots.includes(root) ? path : []))).size,
+    )
+    const urls = proved.length > 0 ? [...usesById.keys()].filter(isUrl) : []
+    const most = Math.max(...urls.map(countOf))
+    // The repository of another team can have the same layout, and so a path that seems to contain its object.
+    const likely = proved.filter(id => countOf(id) * 3 >= most)
+    return likely.length > 0 ? likely : urls.filter(id => countOf(id) === most)
+  })
+  const canBe = (id: string, root: string) => !isUrl(id) || urlsAt(root).length === 0 || urlsAt(root).includes(id)
   const votesFor = memoize((id: string) => {
     const own = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use])).values()]
     const found = own.filter(({ roots }) => roots.length > 0)
