@@ -36,7 +36,10 @@ export const selects = (selector: LabelSelector, labels: Labels): boolean => {
 }
 
 /** Tests one condition. A missing label is "not in" every list; an unknown operator matches nothing. */
-export function meets(labels: Labels, { key, operator, values }: SelectorRequirement): boolean {
+export function meets(
+  labels: Labels,
+  { key, operator, values }: Pick<SelectorRequirement, 'key' | 'operator' | 'values'>,
+): boolean {
   const value = labels.get(key)
   switch (operator) {
     case 'In':

@@ -64,6 +64,14 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
     },
     'Denied if the changes that apps makes to NetworkPolicy deny do not matter',
   ],
+  ...(['in (a, b)', 'notin (a)'] as const).map((condition, i): (typeof CASES)[number] => [
+    `The target of a patch can have a label ${condition}`,
+    {
+      ...APPS,
+      'apps/kustomization.yaml': `resources: [db.yaml, deny.yaml]\n${DELETE.replace('Policy', `Policy, labelSelector: "tier ${condition}"`)}`,
+    },
+    i === 0 ? 'Denied at ingress by shop/deny' : 'Allowed',
+  ]),
   [
     'An empty resource changes nothing',
     {

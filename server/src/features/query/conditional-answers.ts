@@ -3,6 +3,7 @@
 import type { ExplanationDraft } from '../../analyzers/explanation.ts'
 import { portsInWords } from '../../analyzers/port-ranges.ts'
 import { joined } from '../../analyzers/quoting.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { capital } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
@@ -43,13 +44,15 @@ export function underAssumptions(answer: ExplanationDraft, assumptions: readonly
     : { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
 }
 
-/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined without values. */
+/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined if all have the same word. */
 export function verdictByName<T>(values: readonly NamedValue<T>[], wordFor: (value: T) => string): string | undefined {
-  const sentences = values.map(({ value, isDefinite, names }) => {
+  const byWord = groupBy(values, ({ value, isDefinite }) => (isDefinite ? wordFor(value) : 'depends'))
+  const sentences = Array.from(byWord, ([word, same]) => {
+    const names = same.flatMap(one => one.names)
     const place = names.length > 0 ? joined(names, 'and', titleOfDeployment) : 'the others'
-    return `${capital(isDefinite ? wordFor(value) : 'depends')} in ${place}`
+    return `${capital(word)} in ${place}`
   })
-  return sentences.length > 0 ? sentences.join('. ') : undefined
+  return sentences.length > 1 ? sentences.join('. ') : undefined
 }
 
 /** "NetworkPolicy db" */

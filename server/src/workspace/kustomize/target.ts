@@ -1,4 +1,6 @@
+import { type LabelOperator, parseLabelSelector } from '../../kubernetes/label-selector.ts'
 import { isNamespaced } from '../../objects/applied-to.ts'
+import { type Labels, meets } from '../../objects/selectors.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Resource } from './resource.ts'
 
@@ -48,12 +50,21 @@ function matches(pattern: string, texts: readonly string[]): boolean | undefined
 const isLike = (pattern: string, text: string): boolean =>
   pattern.length === text.length && [...pattern].every((one, i) => one === '.' || one === text[i])
 
-/** Selectors such as "app=web,tier!=db,!old". */
-function hasPairs(selector: string, pairs: ReadonlyMap<string, string> | undefined): boolean | undefined {
-  if (selector === '') return true
-  if (/[^\w.,=!/-]/.test(selector)) return undefined
-  return selector.split(',').every(term => {
-    const [key = '', value] = term.replace('!', '').split(/==?/)
-    return (value === undefined ? pairs?.has(key) === true : pairs?.get(key) === value) !== term.includes('!')
-  })
+const OPERATORS: Partial<Record<LabelOperator, string>> = {
+  '=': 'In',
+  '==': 'In',
+  in: 'In',
+  '!=': 'NotIn',
+  notin: 'NotIn',
+  exists: 'Exists',
+  '!': 'DoesNotExist',
+}
+
+/** Selectors such as "app=web,tier notin (db),!old". */
+function hasPairs(selector: string, pairs: Labels = new Map()): boolean | undefined {
+  const requirements = parseLabelSelector(selector)
+  if (!requirements?.every(({ operator }) => OPERATORS[operator])) return undefined
+  return requirements.every(({ key, operator, values }) =>
+    meets(pairs, { key, operator: OPERATORS[operator] ?? '', values }),
+  )
 }

@@ -2,6 +2,7 @@
 
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
@@ -68,7 +69,7 @@ export function* gapsOf<T>(
   const { isComplete } = yield* snapshot.deployments()
   return asked.map((selection, i) => {
     const { value, values } = answer.cases[i] ?? answer
-    const changed = changedIn(selection, analyzer.id, subjects)
+    const changed = changedIn(selection, analyzer.id, subjects).filter(one => canApplyTo(one, request))
     if (isFinal?.(value)) return describeGap(changed.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
     if (!isComplete) return describeGap(changed, 'the objects from further overlays')
     const question = { analyzer: analyzer.id, subjects, request, connection: connectionOf?.(value) }
@@ -78,6 +79,10 @@ export function* gapsOf<T>(
     return describeGap(changed, others.length > 0 ? `${first} and ${more}` : first, others.length > 0)
   })
 }
+
+/** Whatever is changed in a Role or a RoleBinding, it only applies in a namespace. */
+const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): boolean =>
+  !(request && 'verb' in request && !request.namespace && (kind === 'Role' || kind === 'RoleBinding'))
 
 /** An unknown change of one of the objects, or else the other reason. */
 function describeGap(

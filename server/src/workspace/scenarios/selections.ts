@@ -101,7 +101,7 @@ function* joiningCharts(
 ): Task<Deployment[]> {
   if (charts.length === 0) return []
   const isKnown = (subject: Subject) => built.some(one => membersFor(subject, one).length > 0)
-  // A user whom no other deployment knows can still get permissions as one of all users.
+  // A user that no other deployment knows can still get permissions as one of all users.
   const isStranger = subjects.some(({ type }) => type === 'user') && !subjects.some(isKnown)
   const implied: Subject[] = isStranger ? [{ type: 'group', name: 'system:authenticated' }] : []
   const named = yield* releasesWith(charts, [...subjects, ...implied], choiceOf(options), isKnown)
