@@ -1,4 +1,9 @@
-import { dependsOnLines, deploymentLines, namespaceInWords } from '../../../server/src/api/answer-notes.ts'
+import {
+  bindingInWords,
+  dependsOnLines,
+  deploymentLines,
+  namespaceInWords,
+} from '../../../server/src/api/answer-notes.ts'
 import type { Holders, Permissions } from '../../../server/src/api/permissions.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
 import type { Limited } from '../../../server/src/lsp/protocol.ts'
@@ -15,7 +20,7 @@ export function permissionsPage(
       partHtml(placed(one.words, one)),
       escapeHtml(namespaceInWords(one.namespace)),
       escapeHtml(countRuleFromOne(one.by)),
-      escapeHtml(one.via),
+      escapeHtml(bindingInWords(one)),
       escapeHtml(one.subject),
     ],
   }))
@@ -36,7 +41,7 @@ export function holdersPage(title: string, { holders, ...notes }: Limited<Holder
       partHtml(placed(holderName(one), one)),
       escapeHtml(namespaceInWords(one.grantedIn)),
       escapeHtml(countRuleFromOne(one.by)),
-      escapeHtml(one.via),
+      escapeHtml(bindingInWords(one)),
     ],
   }))
   const table = tableHtml(['Who', 'Where', 'Rule', 'Binding'], rows, 'names')

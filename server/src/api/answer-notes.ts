@@ -19,3 +19,7 @@ export const dependsOnLines = (dependsOn: readonly string[]): string[] =>
 /** Where a permission applies: "everywhere", "in shop". */
 export const namespaceInWords = (namespace: string | null): string =>
   namespace === '' ? 'everywhere' : `in ${namespace ?? 'one namespace'}`
+
+/** "RoleBinding shop/web, only in overlays/dev" */
+export const bindingInWords = ({ via, onlyIn }: { via: string; onlyIn?: readonly string[] }): string =>
+  onlyIn ? `${via}, only in ${onlyIn.join(' and ')}` : via

@@ -74,6 +74,8 @@ export interface Holder extends PlaceInFile {
 
 /** The place in the file: the rule, the binding of a default role, or the subject. */
 interface PlaceInFile {
+  /** The deployments that have it, if others that the answer is about do not. */
+  onlyIn?: string[]
   uri: string
   /** The 0-based index of the document in the file. */
   document: number

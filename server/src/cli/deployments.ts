@@ -76,7 +76,7 @@ function deploymentText({ name, source, objects, assumptions, gaps }: Deployment
   const paint = paintFor(color)
   return [
     `${paint.bold(printable(name))}  ${source}, ${objects === 1 ? '1 object' : `${objects} objects`}`,
-    ...(assumptions.length > 0 ? [paint.dim(`  Assumes: ${printable(assumptions.join(', '))}`)] : []),
+    ...(assumptions.length > 0 ? [paint.dim(`  Assumes: ${printable(assumptions.join('; '))}`)] : []),
     ...gaps.map(gap => `  ${paint.result('depends', '?')} Not known: ${printable(gap)}`),
     '',
   ].join('\n')

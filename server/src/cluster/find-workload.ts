@@ -44,7 +44,7 @@ const SUFFIXES: Readonly<Record<string, RegExp>> = {
 /** A Deployment, a Rollout and a DeploymentConfig create their pods through an object for each revision. */
 const THROUGH_REVISION = /^-[0-9a-z]{1,10}-[0-9a-z]{5}$/
 
-const isNameFrom = (podName: string, { kind, name }: Workload): boolean =>
+export const isNameFrom = (podName: string, { kind, name }: Pick<Workload, 'kind' | 'name'>): boolean =>
   name !== '' && podName.startsWith(name) && suffixOf(kind).test(podName.slice(name.length))
 
 const suffixOf = (kind: string): RegExp => (Object.hasOwn(SUFFIXES, kind) && SUFFIXES[kind]) || THROUGH_REVISION

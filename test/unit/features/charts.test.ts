@@ -92,6 +92,11 @@ describe('A question tells the release and the namespace', () => {
       )
     })
 
+  for (const account of ['shop-db', 'shopp', 'workshop', 'blue-shopp', 'shop-jbos'])
+    it(`but not with the account ${account}`, () => {
+      assert.notEqual(ask(`get pods -n eu --as system:serviceaccount:eu:${account}`).allowed, true)
+    })
+
   it('but not if its definition has them', () => {
     const deployment = { helm: 'shop', release: 'green', namespace: 'us', set: ['isolate=true'] }
     assert.deepEqual(ask('us/(app=jobs) -> us/(app=db,release=blue) 5432', {}, { deployment }).assumptions, [
@@ -165,6 +170,13 @@ describe('A missing dependency', () => {
   }
   it('is a gap for workloads that no file shows', () => {
     assert.match(ask('eu/shop-web -> eu/shop-cache 6379', lacking).dependsOn.join(), /the dependency cache/)
+  })
+  it('is a gap for a workload whose name only starts like that of another', () => {
+    const changed = {
+      ...lacking,
+      'templates/own.yaml': workload('').replace('}}- }', '}} }').replace('app: ,', 'app: own,'),
+    }
+    assert.match(ask('eu/shop-web -> eu/shop-cache 6379', changed).dependsOn.join(), /the dependency cache/)
   })
   it('is an assumption for the others', () => {
     const { allowed, assumptions } = ask('eu/shop-jobs -> eu/shop-db 5432', lacking)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { check, explain, permissions, reach } from '../../../server/src/index.ts'
+import { check, explain, permissions, reach, whoMay } from '../../../server/src/index.ts'
 
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: { name: db, namespace: shop, labels: { app: db } }\n'
 const DENY =
@@ -170,6 +170,25 @@ for (const [title, files, verdict, notes = []] of CASES)
     const [answer] = explain(textsOf(files), REQUEST)
     assert.deepEqual([answer?.verdict.split(': ')[0], answer?.notes], [verdict, notes])
   })
+
+it('Lists say which alternative has a row', () => {
+  const binding = (...users: string[]) =>
+    `apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRoleBinding\nmetadata: { name: a }\nroleRef: { kind: ClusterRole, name: view }\nsubjects: [${users.map(name => `{ kind: User, name: ${name} }`)}]`
+  const { holders } = whoMay(
+    textsOf({ 'dev.yaml': binding('ada', 'bob'), 'prod.yaml': binding('ada', 'eve') }),
+    'list pods -n a',
+  )
+  assert.deepEqual(
+    holders.map(({ name, onlyIn }) => [name, onlyIn]),
+    [
+      ['ada', undefined],
+      ['bob', ['dev.yaml']],
+      ['eve', ['prod.yaml']],
+    ],
+  )
+  const texts = textsOf({ 'db.yaml': POD, 'open.yaml': ALLOW, 'strict.yaml': DENY })
+  assert.match(reach(texts, { workload: 'shop/db' }).notes.join(), /^This list is for open\.yaml only/)
+})
 
 it('A role and its binding can both be switched off', () => {
   const header = 'apiVersion: rbac.authorization.k8s.io/v1\nmetadata: { name: a }\n'

@@ -316,7 +316,11 @@ describe('an answer about a connection', () => {
   })
 
   it('is not given to a request for the API', () => {
-    assert.deepEqual(explain([{ uri: 'a.yaml', text: ingress('[]') }], 'get pods -n shop --as alice'), [])
+    const answers = explain([{ uri: 'a.yaml', text: ingress('[]') }], 'get pods -n shop --as alice')
+    assert.deepEqual(
+      answers.map(({ kind }) => kind),
+      ['rbac'],
+    )
   })
 
   it('says that an end is not there', () => {

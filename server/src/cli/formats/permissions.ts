@@ -1,4 +1,4 @@
-import { dependsOnLines, deploymentLines, namespaceInWords } from '../../api/answer-notes.ts'
+import { bindingInWords, dependsOnLines, deploymentLines, namespaceInWords } from '../../api/answer-notes.ts'
 import type { Holders, Permissions } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
@@ -13,8 +13,8 @@ import type { View } from '../report.ts'
 export function permissionsText({ user, groups, permissions, ...notes }: Permissions, { color }: View): string {
   const paint = paintFor(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
-  const rows = permissions.map(({ namespace, words, via, by, ...place }) => ({
-    cells: [namespaceInWords(namespace), words, via],
+  const rows = permissions.map(({ namespace, words, by, ...place }) => ({
+    cells: [namespaceInWords(namespace), words, bindingInWords(place)],
     where: `${countRuleFromOne(by)}  ${formatLocation(place)}`,
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
@@ -26,12 +26,12 @@ export function permissionsText({ user, groups, permissions, ...notes }: Permiss
 export function holdersText({ holders, ...notes }: Holders, request: ApiRequest, { color }: View): string {
   const paint = paintFor(color)
   const { user, groups, ...asked } = request
-  const rows = holders.map(({ kind, name, namespace, grantedIn, by, via, ...place }) => ({
+  const rows = holders.map(({ kind, name, namespace, grantedIn, by, ...place }) => ({
     cells: [
       `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`,
       ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(grantedIn)] : []),
       countRuleFromOne(by),
-      via,
+      bindingInWords(place),
     ],
     where: formatLocation(place),
   }))

@@ -16,6 +16,7 @@ import { mainRequest } from '../../request/parse-request.ts'
 import { requestProblem } from '../../request/problem.ts'
 import { meantUser } from '../../workspace/account-names.ts'
 import { versionsOf } from '../../workspace/options.ts'
+import type { NamedValue } from '../../workspace/scenarios/alternatives.ts'
 import { askSnapshot } from '../../workspace/scenarios/ask.ts'
 import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import { latestObjects } from '../../workspace/scenarios/stored.ts'
@@ -123,7 +124,7 @@ function* widestList<R extends Row, Default>(
   )
   const about = yield* answer.about()
   return {
-    rows: rows.map(createRangeAdder(locate)),
+    rows: withDeployments(rows, answer.byName()).map(createRangeAdder(locate)),
     byDefault,
     dependsOn: listReasons(answer.assumptions, dependsOn),
     ...about,
@@ -132,6 +133,16 @@ function* widestList<R extends Row, Default>(
 }
 
 const meaningOf = ({ object, at, ...row }: Row): string => JSON.stringify(row)
+
+/** A row that some of the alternatives lack gets the names of the others. */
+function withDeployments<R extends Row>(rows: readonly R[], values: readonly NamedValue<{ rows: readonly R[] }>[]) {
+  const lists = values.map(({ names, value }) => ({ names, meanings: new Set(value.rows.map(meaningOf)) }))
+  return rows.map((row): R & { onlyIn?: string[] } => {
+    const some = lists.filter(({ meanings }) => meanings.has(meaningOf(row)))
+    const onlyIn = some.length < lists.length ? some.flatMap(({ names }) => names) : []
+    return onlyIn.length > 0 ? { ...row, onlyIn } : row
+  })
+}
 
 function mergeRows<R extends Row>(rows: readonly R[], others: readonly R[]): R[] {
   const known = new Set(others.length > 0 ? rows.map(meaningOf) : [])

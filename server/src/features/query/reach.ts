@@ -5,6 +5,7 @@ import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Reach, ReachOptions } from '../../api/reach.ts'
 import { memoize } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
 import type { Workload } from '../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
@@ -74,10 +75,14 @@ export function* listConnections(snapshot: Snapshot, settings: ReachSettings): T
     mostConnections,
   })
   if (!found) return NOTHING
+  const about = yield* answer.about()
+  const names = answer.byName().find(({ value }) => value === answer.value)?.names ?? []
+  const note = `This list is for ${names.length > 0 ? `${listAnd(names)} only` : 'the deployments together'}. To see one of them, select it.`
   return {
     ...withRanges(yield* found, locate),
     dependsOn: listReasons(answer.assumptions),
-    ...(yield* answer.about()),
+    ...about,
+    notes: answer.alternatives.length > 0 ? [note] : [],
   }
 }
 

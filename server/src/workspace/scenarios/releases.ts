@@ -1,5 +1,7 @@
 /** Finds the charts that a question is about, with the release name and the namespace that it tells. */
+
 import { mapTask, type Task } from '../../base/task.ts'
+import { nearest } from '../../kubernetes/nearest.ts'
 import type { ChartDeployment, InstallableChart, ReleaseChoice } from '../charts/chart-deployment.ts'
 import { isNamed, membersFor, membersLike, membersOf, namesFor, type Subject } from './subjects.ts'
 
@@ -33,7 +35,9 @@ function candidatesFor(subject: Subject, probe: ChartDeployment, { chart }: Inst
   const releasesIn = (text: string, probed: string) => [
     ...releaseIn(text, probed),
     ...[chart.name, ...chart.dependencies].flatMap(name =>
-      releaseIn(text, probed.replace(`${PROBE}-${name}`, PROBE)).filter(release => release.includes(name)),
+      releaseIn(text, probed.replace(`${PROBE}-${name}`, PROBE)).filter(release =>
+        `-${release}-`.includes(`-${name}-`),
+      ),
     ),
   ]
   const members = membersOf(probe).filter(({ type }) => type === subject.type)
@@ -66,7 +70,13 @@ export function* releaseFor(
     named.reduce((sum, subject) => sum + (countIn(one, [subject]) || (hasLabelOf(one, subject, probe) ? 0.25 : 0)), 0)
   const candidates = named.map(subject => candidatesFor(subject, probe, chart))
   const votesFor = (release: string) => candidates.filter(some => some.includes(release)).length
-  const ranked = [...new Set(candidates.flat())].sort((a, b) => votesFor(b) - votesFor(a) || a.length - b.length)
+  // "shop-db" and "shop-wbe" could be releases, but next to the workloads shop-db and shop-web they are not.
+  const names = membersOf(best).map(({ name }) => name)
+  const isMisspelled = ({ name }: Subject) => name !== undefined && (names.includes(name) || nearest(name, names))
+  const likely = named.flatMap(
+    (one, i) => candidates[i]?.filter(release => votesFor(release) > 1 || !isMisspelled(one)) ?? [],
+  )
+  const ranked = [...new Set(likely)].sort((a, b) => votesFor(b) - votesFor(a) || a.length - b.length)
   const fixed = named.filter(one => membersLike(one, probe).length > 0).length
   for (const release of ranked) {
     if (votesFor(release) + fixed <= scoreOf(best)) break

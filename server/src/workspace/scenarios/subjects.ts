@@ -1,6 +1,7 @@
 import type { End, Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
+import { isNameFrom } from '../../cluster/find-workload.ts'
 import { serviceAccountOf } from '../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Labels } from '../../objects/selectors.ts'
@@ -56,6 +57,8 @@ export interface Member {
   /** "" if the files do not say. */
   namespace: string
   name: string
+  /** For a workload. */
+  kind?: string
   labels?: Labels
   /** The part that has to be switched on. */
   optional?: string | undefined
@@ -66,7 +69,7 @@ function membersIn(object: KubernetesObject): Member[] {
   if (kind === 'Service' || kind === 'ServiceAccount')
     return [{ type: kind === 'Service' ? 'pods' : 'account', ...nameOf(object) }]
   if (kind !== 'RoleBinding' && kind !== 'ClusterRoleBinding')
-    return partOf(object).workloads.map(({ labels }) => ({ type: 'pods', labels, ...nameOf(object) }))
+    return partOf(object).workloads.map(({ kind, labels }) => ({ type: 'pods', kind, labels, ...nameOf(object) }))
   return readerOf(object.root, [])
     .items('subjects')
     .flatMap(({ node }): Member[] => {
@@ -96,9 +99,12 @@ export const namesFor = ({ type, name }: Subject): string[] =>
 
 /** The members of a deployment that have the name or the labels of a subject, in any namespace. */
 export function membersLike(subject: Subject, deployment: Deployment): readonly Member[] {
-  if (subject.name !== undefined) {
-    const found = namesFor(subject).map(name => membersByName(deployment).get(`${subject.type} ${name}`))
-    return found.find(Boolean) ?? []
+  const { type, name } = subject
+  if (name !== undefined) {
+    const [same = [], ...shorter] = namesFor(subject).map(one => membersByName(deployment).get(`${type} ${one}`) ?? [])
+    return same.length > 0
+      ? same
+      : shorter.flat().filter(({ kind, ...one }) => kind && isNameFrom(name, { kind, ...one }))
   }
   const labels = Object.entries(subject.labels ?? {})
   return labels.length === 0
