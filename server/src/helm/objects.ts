@@ -1,4 +1,7 @@
-/** The built-in objects of templates, as `helm template` 4.2 has them. */
+/** The built-in objects of templates, as `helm install` 4.2 has them in a cluster without add-ons. */
+import { memoize } from '../base/memoize.ts'
+import { builtInResources, servedAt } from '../kubernetes/resources.ts'
+import type { Minor } from '../kubernetes/version.ts'
 import type { Instance } from './coalesce.ts'
 import type { LoadedChart } from './load.ts'
 import { listAt, textAt } from './metadata.ts'
@@ -6,37 +9,28 @@ import { NOWHERE, type Source, sourceOf } from './trace.ts'
 import type { ChartFile, Release } from './types.ts'
 import { type Dict, dictOf, isDict, listOf, structOf, type Value, valueAt } from './value.ts'
 
-/** What client-go registers, whatever the version of the cluster. A group that ends with "." is in k8s.io. */
-const API_VERSIONS: Readonly<Record<string, string>> = {
-  'admissionregistration.': 'v1 v1alpha1 v1beta1',
-  'internal.apiserver.': 'v1alpha1',
-  apps: 'v1 v1beta1 v1beta2',
-  'authentication.': 'v1 v1alpha1 v1beta1',
-  'authorization.': 'v1 v1beta1',
-  autoscaling: 'v1 v2',
-  batch: 'v1 v1beta1',
-  'certificates.': 'v1 v1beta1 v1alpha1',
-  'coordination.': 'v1alpha2 v1beta1 v1',
-  'discovery.': 'v1 v1beta1',
-  'events.': 'v1 v1beta1',
-  extensions: 'v1beta1',
-  'flowcontrol.apiserver.': 'v1 v1beta1 v1beta2 v1beta3',
-  'networking.': 'v1 v1beta1',
-  'node.': 'v1 v1alpha1 v1beta1',
-  policy: 'v1 v1beta1',
-  'rbac.authorization.': 'v1 v1beta1 v1alpha1',
-  'resource.': 'v1 v1beta2 v1beta1 v1alpha3',
-  'scheduling.': 'v1alpha2 v1beta1 v1',
-  'storage.': 'v1beta1 v1 v1alpha1',
-  'storagemigration.': 'v1beta1',
-  'apiextensions.': 'v1beta1 v1',
-}
+/**
+ * What discovery lists, with and without the kind (GetVersionSet in pkg/action/action.go). Alpha versions are off by default,
+ * and so are the beta versions of resources that had none before Kubernetes 1.24 (KEP-3136).
+ */
+const servedApis = memoize((minor: Minor): string[] => {
+  const apis = builtInResources.flatMap(({ group, kind, versions, origin }) => {
+    const hasOldBeta = versions.some(({ version, introduced }) => version.includes('beta') && introduced < 24)
+    return versions
+      .filter(one => origin !== 'metrics-server' && servedAt(one, minor))
+      .filter(({ version }) => !version.includes('alpha') && (hasOldBeta || !version.includes('beta')))
+      .map(({ version }) => (group ? `${group}/${version}` : version))
+      .flatMap(api => [api, `${api}/${kind}`])
+  })
+  return [...new Set(apis)]
+})
 
-export function sharedObjectsOf({ name, namespace, kubernetesVersion }: Release): Record<string, Value> {
+/** `asked` gets each API that a template asks for. */
+export function sharedObjectsOf(
+  { name, namespace, kubernetesVersion }: Release,
+  asked: string[],
+): Record<string, Value> {
   const [Major = '', Minor = '', patch = '0'] = kubernetesVersion.split('.')
-  const versions = Object.entries(API_VERSIONS).flatMap(([group, all]) =>
-    all.split(' ').map(version => `${group.replace(/\.$/, '.k8s.io')}/${version}`),
-  )
   const build = { Version: 'v4.2.0', GitCommit: '', GitTreeState: 'clean', GoVersion: 'go1.26' }
   return {
     Release: dictOf({
@@ -49,7 +43,7 @@ export function sharedObjectsOf({ name, namespace, kubernetesVersion }: Release)
     }),
     Capabilities: structOf('*common.Capabilities', {
       KubeVersion: structOf('common.KubeVersion', { Version: `v${Major}.${Minor}.${patch}`, Major, Minor }),
-      APIVersions: listOf(['v1', ...versions], 'common.VersionSet'),
+      APIVersions: Object.assign(listOf(servedApis(Number(Minor)), 'common.VersionSet'), { asked }),
       HelmVersion: structOf('version.BuildInfo', build),
     }),
   }

@@ -26,6 +26,8 @@ export interface Plan {
   instances: Instance[]
   templates: PlannedTemplate[]
   values: Dict
+  /** The APIs that templates have asked for so far. */
+  asked: string[]
 }
 
 export type Definitions = ReadonlyMap<string, Template>
@@ -34,8 +36,8 @@ export const parsedOf = memoizeByObject((file: ChartFile) => parseTemplate(file.
 
 export function planOf(chart: LoadedChart, release: Release): Plan {
   const { root, values } = install(chart, release)
-  const plan: Plan = { instances: [], templates: [], values }
-  const shared = sharedObjectsOf(release)
+  const plan: Plan = { instances: [], templates: [], values, asked: [] }
+  const shared = sharedObjectsOf(release, plan.asked)
   const add = (instance: Instance, path: string, own: Dict): Dict => {
     const { chart, children } = instance
     spend(10 * chart.files.size)

@@ -99,6 +99,7 @@ export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
     gaps: [gapOf(error, chart.origin)],
     borrowed: [],
     silent: [],
+    asked: [],
   })
   const plan = chart.error ?? attempt(budget, () => planOf(chart, release))
   if (plan instanceof RenderError) return failed(plan)
@@ -112,10 +113,12 @@ export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
   const missing = new Set(gaps.flatMap(({ dependency }) => dependency ?? []))
   const outputs: Output[] = []
   const isSilent = new Map<ChartFile, boolean>()
+  const asked: Rendering['asked'][number][] = []
   let length = 0
   for (const template of plan.templates) {
     const { chart, file, name, isPartial } = template
     const printed = attempt(budget, () => runOrExplain(template, definitions, missing))
+    if (plan.asked.length > 0) asked.push({ file, apis: plan.asked.splice(0) })
     if (printed instanceof RenderError) {
       isSilent.set(file, false)
       const isAlone = !isPartial && budget.steps >= 0
@@ -139,5 +142,5 @@ export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
     ),
   )
   const silent = [...isSilent].flatMap(([file, is]) => (is ? file : [])).reverse()
-  return { outputs: [...crdsOf(plan), ...outputs.reverse()], gaps, borrowed: [...borrowed.values()], silent }
+  return { outputs: [...crdsOf(plan), ...outputs.reverse()], gaps, borrowed: [...borrowed.values()], silent, asked }
 }

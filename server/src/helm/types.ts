@@ -80,4 +80,6 @@ export interface Rendering {
   borrowed: readonly { name: string; folder: string }[]
   /** The templates that print nothing, without those that only define. */
   silent: readonly ChartFile[]
+  /** The APIs that each template looks for in .Capabilities. */
+  asked: readonly { file: ChartFile; apis: readonly string[] }[]
 }

@@ -23,7 +23,7 @@ export interface Item {
 }
 
 /** `type` is Go's name, unless the items can be of any type. Maps with `isStruct` have a fixed set of keys. */
-export type List = Item[] & { type?: string }
+export type List = Item[] & { type?: string; asked?: string[] }
 export type Dict = Map<string, Item> & { type?: string; isStruct?: boolean }
 
 export const isDict = (value: unknown): value is Dict => value instanceof Map

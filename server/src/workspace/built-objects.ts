@@ -7,11 +7,12 @@ import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import { choiceOf, isFileOf, type ReleaseChoice } from './charts/chart-deployment.ts'
-import { type CheckedRelease, checkedRelease } from './charts/checked-release.ts'
+import { type CheckedRelease, checkedReleases } from './charts/checked-release.ts'
 import type { Cluster } from './cluster.ts'
 import type { Deployment } from './deployment.ts'
 import { deployerKindOf } from './gitops/kinds.ts'
 import { hasDirective } from './kustomize/directives.ts'
+import { nameOf } from './kustomize/resource.ts'
 import type { Snapshot } from './snapshot.ts'
 import { objectsIn, type SourceFile } from './source-file.ts'
 
@@ -36,7 +37,7 @@ export function* builtFrom(snapshot: Snapshot, source: SourceDocument, options: 
   const choice = choiceOf(options)
   const releases = yield* mapTask(
     charts().filter(chart => isFileOf(chart, path)),
-    chart => checkedRelease(chart, choice, path),
+    chart => checkedReleases(chart, choice, path),
   )
   const { deployment: name } = options
   return snapshot
@@ -110,8 +111,11 @@ function createFinder(snapshot: Snapshot) {
       isPlain ? clusterWith(companions().filter(one => one.source === 'files')) : clusterWith([deployment], switchedOn),
     )
     function* withCharts(choice: ReleaseChoice): Task<Cluster> {
-      const releases = yield* mapTask(isChart ? [] : charts(), chart => checkedRelease(chart, choice))
-      return widerClusterWith([...(isChart ? all : releases.map(({ deployment }) => deployment)), ...companions()])
+      const releases = yield* mapTask(isChart ? [] : charts(), chart => checkedReleases(chart, choice))
+      return widerClusterWith([
+        ...(isChart ? all : releases.flat().map(({ deployment }) => deployment)),
+        ...companions(),
+      ])
     }
     const shared = once(() => clusterWith(companions()))
     // An entry point has its charts. What none reaches can still be applied to any of their clusters.
@@ -122,7 +126,7 @@ function createFinder(snapshot: Snapshot) {
     return { own, shared, withCharts: () => taskOf(withEntryPoints()) }
   })
 
-  return (source: SourceDocument, releases: readonly CheckedRelease[], choice: ReleaseChoice): BuiltObject[] => {
+  return (source: SourceDocument, releases: readonly CheckedRelease[][], choice: ReleaseChoice): BuiltObject[] => {
     const builtIn = (deployment: Deployment, object: KubernetesObject, optional?: string): BuiltObject => {
       // The parts that one kustomization leaves out usually belong together, but not those of a whole cluster.
       const switchedOn = optional !== undefined && (deployment.source !== 'entry point' || optional)
@@ -138,7 +142,12 @@ function createFinder(snapshot: Snapshot) {
         // A patch is not at fault for what it would do to an object that its kustomization does not take in.
         optional !== undefined && object.outer !== document ? [] : builtIn(deployment, object, optional),
       )
-    const rendered = releases.flatMap(release => builtBy(release.deployment).map(one => ({ ...one, release })))
+    // An object is checked in the first release of its chart that has it.
+    const rendered = releases.flatMap(ofChart => {
+      const built = ofChart.flatMap(release => builtBy(release.deployment).map(one => ({ ...one, release })))
+      const same = groupBy(built, ({ object }) => JSON.stringify([object.kind, nameOf(object)]))
+      return [...same.values()].flatMap(some => some.filter(({ release }) => release === some[0]?.release))
+    })
     if (!plain) return [...overlays.flatMap(builtBy), ...rendered]
     const objects = objectsIn(source).filter(one => one.outerPath.length === 0 && !hasDirective(one))
     return [...objects.map(object => builtIn(plain, object)), ...rendered]

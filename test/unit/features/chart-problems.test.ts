@@ -93,3 +93,30 @@ it('The objects that one template prints in a loop are compared with each other'
   const files = { 'values.yaml': 'policies: { deny: [], open: [{}] }', 'templates/all.yaml': loop }
   assert.ok(listed(files, { presets: ['security'] }).includes('information netpol/deny-expected'))
 })
+
+describe('A template that the values switch off', () => {
+  const role = (rules: string, head = RBAC) => `${head}\nkind: Role\nmetadata: { name: a }\nrules:\n${rules}\n`
+  const behind = (condition: string, text: string) => `{{- if ${condition} }}\n${text}{{- end }}\n`
+  const RULE = '- { apiGroups: [""], resources: [configmap], verbs: [get] }'
+  it('has an error if its literal text is rejected', () => {
+    const template = behind('.Values.isolate', policy('in', '  policyTypes: [ingress]'))
+    assert.deepEqual(listed({ 'templates/in.yaml': template }), ['error apiserver/not-supported'])
+  })
+  it.each([
+    ['values.yaml', `rules:\n${RULE}\n`, 'toYaml .Values.rules'],
+    ['templates/_rules.tpl', `{{- define "rules" -}}\n${RULE}\n{{- end }}`, 'include "rules" .'],
+  ])('has the problems that lead to %s', (path, text, action) => {
+    const found = problemsOf({ [path]: text, 'templates/role.yaml': behind('.Values.rbac', role(`{{ ${action} }}`)) })
+    assert.deepEqual(
+      found.map(({ uri, message }) => [uri, message.endsWith(' Checked with rbac=true.')]),
+      [[`shop/${path}`, true]],
+    )
+  })
+  it('can have an old API for other clusters', () => {
+    const old = `${role('', `${RBAC}beta1`)}---\n${role('', `${RBAC}beta1`).replace('name: a', 'name: b')}`
+    const guardedBy = (api: string) =>
+      listed({ 'templates/a.yaml': behind(`.Capabilities.APIVersions.Has "${api}"`, old) })
+    assert.deepEqual(guardedBy('policy/v1beta1/PodSecurityPolicy'), [])
+    assert.deepEqual(guardedBy('policy/v1'), ['error apiserver/no-kind-match', 'error apiserver/no-kind-match'])
+  })
+})

@@ -207,3 +207,40 @@ it('A test of a chart is not installed', () => {
   const count = (changed: Record<string, string>) => shopWith(changed).deployments()[0]?.objects ?? 0
   assert.deepEqual([count(hook('test')), count(hook('pre-install'))], [count({}), count({}) + 1])
 })
+
+describe('A policy that asks for an API', () => {
+  const behind = (api: string, kubernetesVersion = '1.34') => {
+    const text = SHOP['templates/policy.yaml']?.replace('.Values.isolate', `.Capabilities.APIVersions.Has "${api}"`)
+    return ask('shop-jobs -> shop-db 5432', { 'templates/policy.yaml': text ?? '' }, { kubernetesVersion })
+  }
+  it.each([
+    ['networking.k8s.io/v1/NetworkPolicy', '1.34', true],
+    ['v1/Pod', '1.34', true],
+    ['policy/v1beta1', '1.24', true],
+    ['policy/v1beta1', '1.25', false],
+    ['resource.k8s.io/v1beta1', '1.34', false],
+  ])('%s in %s is installed: %s', (api, version, isInstalled) => {
+    const { allowed, assumptions } = behind(api, version)
+    assert.deepEqual([allowed, assumptions.length], [!isInstalled, 1])
+  })
+  it('of an add-on is left out, and the answer says so', () => {
+    const { allowed, assumptions } = behind('cilium.io/v2')
+    assert.deepEqual([allowed, assumptions.at(-1)], [true, 'no API cilium.io/v2'])
+  })
+})
+
+it('If the values cannot be read, the answer names the place and does not use the text of the templates', () => {
+  const { allowed, verdict, trace } = ask('shop-web -> shop-db 5432', { 'values.yaml': 'port: [1\n' })
+  assert.deepEqual([allowed, trace], ['depends', []])
+  assert.match(verdict, /^Allowed if chart shop, which cannot be rendered \(values\.yaml:\d: invalid YAML/)
+})
+
+it('A rejected policy is named if it selects the pod of a denied connection', () => {
+  const rejectedFor = (app: string) => ({
+    ...ISOLATED,
+    'templates/more.yaml': `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: more }
+spec: { podSelector: { matchLabels: { app: ${app} } }, ingress: [{ ports: [{ port: 99999 }] }] }\n`,
+  })
+  assert.match(ask('shop-jobs -> shop-db 5432', rejectedFor('db')).verdict, /^Denied.*rejects NetworkPolicy more/)
+  assert.doesNotMatch(ask('shop-jobs -> shop-db 5432', rejectedFor('web')).verdict, /rejects/)
+})

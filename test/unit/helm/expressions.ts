@@ -71,10 +71,7 @@ export const LANGUAGE: readonly Expression[] = [
     '{{ with .Capabilities.KubeVersion }}{{ . }} {{ .GitVersion }} {{ .Major }} {{ .Minor }}{{ end }}',
     'v1.34.0 v1.34.0 1 34',
   ],
-  [
-    '{{ with .Capabilities.APIVersions }}{{ len . }} {{ .Has "policy/v1beta1" }} {{ "apps/v1/Deployment" | .Has }}{{ end }}',
-    '55 true false',
-  ],
+  ['{{ with .Capabilities.APIVersions }}{{ .Has "policy/v1" }} {{ "cilium.io/v2" | .Has }}{{ end }}', 'true false'],
   [
     '{{ .Files.Get "files/a.txt" }}{{ .Files.Get "values.yaml" }}{{ .Files.Lines "files/a.txt" }}',
     'one\ntwo\n[one two]',

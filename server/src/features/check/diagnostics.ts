@@ -30,7 +30,7 @@ import { createProblemLimit, removeDuplicates } from './listed-problems.ts'
 import { placeKeyOf, policyFindings, type SourceFinding, workloadFindings } from './object-findings.ts'
 import { keepValidOptions, optionProblems } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
-import { mergeWithText } from './rendered-findings.ts'
+import { isForOtherVersions, mergeWithText } from './rendered-findings.ts'
 import { suppressed } from './suppressed.ts'
 import { syntaxFindings } from './syntax.ts'
 import { textFindings } from './text-findings.ts'
@@ -144,7 +144,8 @@ function* objectFindings(
   const source = snapshot?.sourceDocument(uri, document.document)
   const built = snapshot && source ? yield* builtFrom(snapshot, source, settings) : []
   // Other values can make a template print something.
-  const isOfChart = snapshot?.project().charts.isOfChart(snapshot.files.get(uri)?.path ?? '')
+  const file = snapshot?.files.get(uri)
+  const isOfChart = file && snapshot?.project().charts.isOfChart(file.path)
   if (isOfChart || built.some(({ overlay }) => overlay !== undefined)) onLookUp?.()
   const lookUp = (cluster: Cluster) => {
     onLookUp?.()
@@ -181,7 +182,7 @@ function* objectFindings(
   for (const one of asWritten) if (one.object.outerPath.length === 0) obsolete.add(placeKeyOf(one))
   const workloads = builds.size === 0 && mayHoldWorkloads(document.document.text) ? objectsOf(uri, document) : []
   const inText = [
-    ...asWritten,
+    ...asWritten.filter(one => !(isOfChart && isForOtherVersions(one, file))),
     ...found.filter(one => !one.isRendered && (obsolete.size === 0 || !obsolete.has(placeKeyOf(one)))),
     ...workloads.flatMap(object => workloadFindings(object, settings, {}).map(one => ({ ...one, object }))),
   ]

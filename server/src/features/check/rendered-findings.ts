@@ -5,10 +5,13 @@ import { groupBy } from '../../base/group-by.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { BuiltObject } from '../../workspace/built-objects.ts'
+import { branchesBefore } from '../../workspace/scenarios/conditions.ts'
+import type { SourceFile } from '../../workspace/source-file.ts'
 import type { YamlDocument } from '../../yaml/document.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { spanOf } from '../../yaml/locate.ts'
 import { atValue } from '../../yaml/path.ts'
+import { branchesIn } from '../../yaml/template/branches.ts'
 import { findParts } from '../../yaml/template/find-parts.ts'
 import type { SourceFinding } from './object-findings.ts'
 
@@ -52,6 +55,15 @@ function lineOf(document: YamlDocument, offset: number): string {
 
 const startOf = ({ object, finding: { at } }: SourceFinding): number =>
   (at.span ?? spanOf(object.document.root, at)).start
+
+const ABOUT_VERSIONS = ['apiserver/no-kind-match', 'rbac/resource-not-served']
+
+/** A block that asks for .Capabilities can be meant for other clusters. If this one gets it, the output has the finding. */
+export function isForOtherVersions(one: SourceFinding, file: SourceFile): boolean {
+  const { document, outer } = one.object
+  if (!ABOUT_VERSIONS.includes(one.finding.rule)) return false
+  return /capabilities/i.test(branchesIn(document.text, branchesBefore(file).get(outer) ?? [])(startOf(one)).join())
+}
 
 /** An action and what it prints start at different columns. */
 const lineKeyOf = (one: SourceFinding): string =>

@@ -22,7 +22,15 @@ import { hasObjectWithoutNamespace, namespacesIn } from '../../workspace/scenari
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
-import { allowedBy, onPorts, portsOf, underAssumptions, verdictByName, withRejection } from './conditional-answers.ts'
+import {
+  allowedBy,
+  onPorts,
+  portsOf,
+  underAssumptions,
+  verdictByName,
+  withoutPolicies,
+  withRejection,
+} from './conditional-answers.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
   /** The analyzers that answer. Default: all. */
@@ -59,11 +67,11 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const question = createQuestion(request, analyzer, options)
   const answer = yield* askSnapshot(snapshot, question, options)
   const { about, rejected } = answer
-  // If nothing can be built, the files are all that is known.
+  // If nothing can be built, the files are all that is known. The text of a chart says nothing about its objects.
   const isUnbuilt = answer.value.length === 0 && answer.assumptions.length > 0
-  const value = isUnbuilt
-    ? yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options)
-    : answer.value
+  const written = isUnbuilt && (yield* askWritten(request, analyzer, snapshot.memo(writtenPolicies)(analyzer), options))
+  const hasCharts = snapshot.project().charts.folders.size > 0
+  const value = written ? written.flatMap(one => (hasCharts ? withoutPolicies(one) : one)) : answer.value
   const shown = [{ ...answer, value }, ...('volume' in request ? answer.alternatives : [])]
   const drafts = shown.flatMap(({ value, assumptions }) => value.map(one => underAssumptions(one, assumptions)))
   const { wordFor } = question

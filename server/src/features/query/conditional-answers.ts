@@ -60,15 +60,15 @@ const titleOf = (object: KubernetesObject): string => `${object.kind} ${nameOf(o
 
 export const describeRejection = (object: KubernetesObject): string => `kube-apiserver rejects ${titleOf(object)}`
 
-/** The answers with a note on the rejected object that would change them. `value` is the answer if it were accepted. */
+/** The answers with a note on a rejected object that matters to them. `value` is the answer if it were accepted. */
 export function withRejection(
   answers: readonly ExplanationDraft[],
-  { object, value }: { object: KubernetesObject; value: readonly ExplanationDraft[] },
+  { object, value, isSame }: { object: KubernetesObject; value: readonly ExplanationDraft[]; isSame?: boolean },
 ): ExplanationDraft[] {
   const note = {
     label: titleOf(object),
     result: 'not-reached' as const,
-    reason: 'would change the answer, but kube-apiserver rejects it',
+    reason: `would ${isSame ? 'select the pod' : 'change the answer'}, but kube-apiserver rejects it`,
     at: atValue(object.path),
     object,
   }
@@ -79,16 +79,23 @@ export function withRejection(
   }))
 }
 
-/** The answer if the rejected objects are the only ones. */
-function withoutPolicies({ kind, object }: ExplanationDraft): ExplanationDraft[] {
+/** The answer if no object is left, or none can be built. */
+export function withoutPolicies({ kind, object }: ExplanationDraft): ExplanationDraft[] {
   const common = { object, trace: () => [] }
+  const saying = (word: string, reason: string) => (condition?: string) =>
+    `${word}${condition ? ` if ${condition}` : ''}: ${reason}`
   if (kind === 'rbac')
     return [
-      { ...common, kind, verdict: () => 'Denied: no binding grants it', outcome: { allowed: false, dependsOn: [] } },
+      {
+        ...common,
+        kind,
+        verdict: saying('Denied', 'no binding grants it'),
+        outcome: { allowed: false, dependsOn: [] },
+      },
     ]
   if (kind !== 'network-policy') return []
   const open = { egress: 'allowed', ingress: 'allowed' } as const
   const outcome = { allowed: true, dependsOn: [], ...open, byPolicies: [], assumes: [] }
-  const verdict = () => 'Allowed: no policy selects the pods'
+  const verdict = saying('Allowed', 'no policy selects the pods')
   return [{ ...common, kind, verdict, outcome: { ...outcome, defaultAllow: ['egress', 'ingress'] } }]
 }

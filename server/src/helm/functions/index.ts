@@ -77,7 +77,12 @@ const METHODS: Readonly<Record<string, Functions>> = {
   },
   'common.Values': VALUES_METHODS,
   'map[string]interface {}': VALUES_METHODS,
-  'common.VersionSet': { Has: define('ls', (versions, wanted) => versions.some(({ value }) => value === wanted)) },
+  'common.VersionSet': {
+    Has: define('ls', (versions, wanted) => {
+      versions.asked?.push(wanted)
+      return versions.some(({ value }) => value === wanted)
+    }),
+  },
   'common.KubeVersion': {
     GitVersion: define('d', version => textAt(version, 'Version')),
     String: define('d', version => textAt(version, 'Version')),

@@ -2,10 +2,11 @@
 import { mayContainSupportedObject } from '../../analyzers/find-analyzer.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
-import type { Task } from '../../base/task.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import { withText } from '../../objects/changed-tree.ts'
 import { createObject } from '../../objects/object.ts'
 import type { Deployment } from '../deployment.ts'
+import { pathOf } from '../kustomize/kustomization.ts'
 import { nameOf, type Resource } from '../kustomize/resource.ts'
 import type { ChartDeployment, InstallableChart, ReleaseChoice } from './chart-deployment.ts'
 
@@ -17,17 +18,25 @@ export interface CheckedRelease {
   hasDefaultValues: boolean
 }
 
-/** The template at `path` is checked even if the values switch it off, if it has a policy. */
-export function* checkedRelease(chart: InstallableChart, choice: ReleaseChoice, path?: string): Task<CheckedRelease> {
+/**
+ * The release, and one for each template with a policy that the values switch off and that can print lines of the file at
+ * `path`: the template itself, or any if the file has values or definitions.
+ */
+export function* checkedReleases(chart: InstallableChart, choice: ReleaseChoice, path = ''): Task<CheckedRelease[]> {
   const release = yield* chart.deploy(choice)
-  const template = release.silent.find(one => one.path === path && mayContainSupportedObject(one.text(), analyzers))
-  const { deployment = release, set: switches = [] } = (template && (yield* release.withTemplate(template))) ?? {}
   const { namespace = choice.namespace, values = [], set = [] } = chart.definition
-  return {
+  const isShared = /(?:^|\/)(?:values\.yaml|_[^/]*)$/.test(path) || values.some(one => pathOf(one) === path)
+  const templates = release.silent.filter(
+    one => (isShared || one.path === path) && mayContainSupportedObject(one.text(), analyzers),
+  )
+  const switched = yield* mapTask(templates, release.withTemplate)
+  const all = new Map([[release, [] as readonly string[]]])
+  for (const one of switched) if (one) all.set(one.deployment, one.set)
+  return Array.from(all, ([deployment, switches]) => ({
     deployment: namespace === undefined ? inAnyNamespace(deployment) : deployment,
     switches,
     hasDefaultValues: values.length + set.length === 0,
-  }
+  }))
 }
 
 /** Its objects are then like those of plain files without a namespace, which can be applied to any. */

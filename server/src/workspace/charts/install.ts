@@ -5,6 +5,7 @@ import { listAnd } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
 import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
+import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
@@ -14,7 +15,7 @@ import { prefixOf } from './find-charts.ts'
 import { type FileAt, renderedObjects } from './rendered-objects.ts'
 
 export interface Installation extends Build {
-  /** About the dependencies that are missing, or taken from elsewhere in the files. */
+  /** About the dependencies that are missing, or taken from elsewhere in the files, and about APIs of add-ons. */
   assumptions: readonly string[]
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
@@ -33,7 +34,7 @@ export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart
 
 /** Objects without a namespace get that of the release. */
 export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<Installation> {
-  const { outputs, gaps, borrowed, silent } = yield* renderChart(chart, release)
+  const { outputs, gaps, borrowed, silent, asked } = yield* renderChart(chart, release)
   const objects = yield* flatMapTask(outputs, output => renderedObjects(output, fileAt))
   const installed = { chart, release }
   for (const { rendered } of objects) if (rendered) installedCharts.set(rendered, installed)
@@ -53,6 +54,7 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
     ]
   })
   const lacking = [...new Set(gaps.flatMap(({ dependency }) => dependency ?? []))]
+  const addOns = asked.flatMap(({ file, apis }) => (POLICY_KIND.test(file.text()) ? apis.filter(isOfAddOn) : []))
   return {
     resources: objects
       .filter(({ document }) => document.problems.length === 0)
@@ -60,11 +62,16 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
     gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken],
     assumptions: [
       ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
+      ...new Set(addOns.map(api => `no API ${api}`)),
       ...(lacking.length > 0 ? [`no effect of the missing ${listAnd(lacking)} on other workloads`] : []),
     ],
     silent,
   }
 }
+
+const POLICY_KIND = /^kind:.*(?:NetworkPolicy|Role|CSIDriver)/m
+
+const isOfAddOn = (api: string): boolean => /^[^/]*\./.test(api) && !isBuiltInGroup(api.replace(/\/.*/, ''))
 
 const inChart = (path: string, { folder }: Chart): string =>
   path.startsWith(prefixOf(folder)) ? path.slice(prefixOf(folder).length) : path
@@ -80,7 +87,8 @@ function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Ch
       namespace,
       dependency,
     }
-  const kinds = template === undefined ? undefined : kindsIn(template)
+  if (template === undefined) return { reason: `chart ${chart.name}, which cannot be rendered (${place}: ${reason})` }
+  const kinds = kindsIn(template)
   return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds, template }
 }
 

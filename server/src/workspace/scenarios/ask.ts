@@ -10,6 +10,7 @@ import { once } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Cluster } from '../cluster.ts'
+import { nameOf } from '../kustomize/resource.ts'
 import { versionsOf } from '../options.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { describeDeployments } from './about.ts'
@@ -45,7 +46,7 @@ export interface SnapshotAnswer<T> extends Answer<T> {
   byName(): NamedValue<T>[]
   about(): Task<AboutDeployments>
   /** An object that kube-apiserver rejects, and the answer if it did not. */
-  rejected?: { object: KubernetesObject; value: T } | undefined
+  rejected?: { object: KubernetesObject; value: T; isSame?: boolean } | undefined
 }
 
 /** What the steps of one answer have in common. */
@@ -121,9 +122,20 @@ function* findRejected<T>({ question, storedFor, ask }: Asking<T>, asked: readon
   const [first] = rejected
   if (!first) return undefined
   const { value } = yield* ask(asked, one => storedFor(one).all)
-  if (question.isSame(value, answer.value)) return undefined
+  if (question.isSame(value, answer.value)) {
+    // What makes it invalid can also be why it would not allow the connection.
+    const { allowed, byPolicies = [] } = question.connectionOf?.(value) ?? {}
+    const denying = byPolicies.filter(({ effect }) => allowed === false && effect === 'isolate')
+    const object = rejected.find(one => denying.some(({ policy }) => isNameOf(policy, one)))
+    return object && { object, value, isSame: true }
+  }
   const deciding = question.decidingObjects(value)
   return { object: rejected.find(one => deciding.some(same => isSameObject(same, one))) ?? first, value }
+}
+
+function isNameOf(policy: string, object: KubernetesObject): boolean {
+  const { name, namespace } = nameOf(object)
+  return policy === name || policy.endsWith(`${namespace}/${name}`)
 }
 
 /** Whether the answer depends on the conditions of a template that is not rendered. */

@@ -55,7 +55,7 @@ const createRemover = ({ policies, manifests }: Cluster) =>
   })
 
 /** A condition can contain several documents. Returns the branch in which each one starts. */
-const branchesBefore = memoizeByObject((file: SourceFile) => {
+export const branchesBefore = memoizeByObject((file: SourceFile) => {
   const starts = new Map<YamlDocument, Branch>()
   let branch: Branch = []
   for (const { document } of file.stream().documents) {
