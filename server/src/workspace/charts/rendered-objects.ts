@@ -1,6 +1,6 @@
 /** Reads the objects in the output of a template. Each of their values leads back to the text that it comes from. */
 import { objectsOf } from '../../analyzers/objects.ts'
-import { memoizeByObject, once } from '../../base/memoize.ts'
+import { memoizeByObject, memoizeLast, once } from '../../base/memoize.ts'
 import type { Origin, Output } from '../../helm/types.ts'
 import { createObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
@@ -26,10 +26,13 @@ export function renderedObjects(output: Output, fileAt: FileAt): KubernetesObjec
   })
 }
 
+/** Most documents stay the same after a keystroke, and when a value is switched on. */
+const parseOutput = memoizeLast(parseDocument, 200)
+
 type ToWritten = (span: Span) => WrittenSpan | undefined
 
 function objectsIn(text: string, toWritten: ToWritten, template: Origin, fileAt: FileAt): KubernetesObject[] {
-  const document = parseDocument(text)
+  const document = parseOutput(text)
   const whole = { start: 0, end: text.length }
   const all = once(() => linesIn(text, whole).flatMap(line => toWritten(line) ?? []))
   const [first] = linesIn(text, document.root ?? whole)
