@@ -1,11 +1,6 @@
+import { isManifest } from '../../server/src/base/file-names.ts'
 import { INPUT_LIMITS } from '../../server/src/base/limits.ts'
-import {
-  chartFoldersIn,
-  isArchive,
-  isManifestName,
-  isSkippedFolder,
-  mostBytesOf,
-} from '../../server/src/lsp/file-kinds.ts'
+import { chartFoldersIn, isArchive, isSkippedFolder, mostBytesOf } from '../../server/src/lsp/file-kinds.ts'
 
 /** What the server asks about files that it cannot read itself. Files are named by URI. */
 export interface Files {
@@ -32,10 +27,14 @@ export interface FileAccess {
 export const openFiles = (access: FileAccess, patience = 3000): Files => ({
   async list() {
     const searching = access
-      .find('**/{*.yaml,*.yml,*.json,Kustomization}', '**/node_modules/**', INPUT_LIMITS.workspaceFiles + 1)
+      .find(
+        '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}',
+        '**/node_modules/**',
+        INPUT_LIMITS.workspaceFiles + 1,
+      )
       .catch(() => [])
     const found = await Promise.race([searching, nothingAfter(patience)])
-    const manifests = found.length > 0 ? found : await walk(access, access.folders(), isManifestName)
+    const manifests = found.length > 0 ? found : await walk(access, access.folders(), isManifest)
     const { all, chartFileOf } = chartFoldersIn(manifests)
     const charts = [...all].filter(uri => chartFileOf(uri) === uri).map(uri => uri.slice(0, uri.lastIndexOf('/')))
     return [...new Set([...manifests, ...(await walk(access, charts, () => true))])]

@@ -91,7 +91,10 @@ test('A client that provides settings is asked for notifications of changes', as
     client.registered.map(({ method, registerOptions }) => [method, registerOptions]),
     [
       ['workspace/didChangeConfiguration', { section: 'whichrule' }],
-      ['workspace/didChangeWatchedFiles', { watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,Kustomization}' }] }],
+      [
+        'workspace/didChangeWatchedFiles',
+        { watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}' }] },
+      ],
     ],
   )
 })

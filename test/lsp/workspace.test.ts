@@ -304,7 +304,9 @@ test('Manifests and configurations are watched', async () => {
   client.open(policy('web', 80), POLICY)
   await client.pull(undefined, POLICY)
   const watch = client.registered.find(({ method }) => method === 'workspace/didChangeWatchedFiles')
-  assert.deepEqual(watch?.registerOptions, { watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,Kustomization}' }] })
+  assert.deepEqual(watch?.registerOptions, {
+    watchers: [{ globPattern: '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}' }],
+  })
 })
 
 test('Patches are not whole objects, from the moment that a kustomization names them', async () => {

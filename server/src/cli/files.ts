@@ -1,8 +1,9 @@
 import { relative, resolve } from 'node:path'
+import { isManifest } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { withSlashes } from '../node/files/configuration.ts'
-import { isDamaged, isManifest } from '../node/files/read-file.ts'
+import { isDamaged } from '../node/files/read-file.ts'
 import { type FoundFile, filesBelow, typeAt } from '../node/files/walk.ts'
 import { CommandError } from './command.ts'
 

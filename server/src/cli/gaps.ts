@@ -35,8 +35,10 @@ export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal,
     })),
   )
   const shown = all
-    .flatMap(({ gaps, ...of }) => gaps.filter(({ object }) => !object).map((gap, rank) => ({ ...of, gap, rank })))
-    .sort((a, b) => a.rank - b.rank || Number(!a.gap.template) - Number(!b.gap.template))
+    .flatMap(({ gaps, ...of }) =>
+      gaps.filter(({ object, isError }) => isError || !object).map((gap, rank) => ({ ...of, gap, rank })),
+    )
+    .sort((a, b) => a.rank - b.rank || Number(!a.gap.isError) - Number(!b.gap.isError))
     .slice(0, DISPLAY_LIMITS.names)
   for (const { gap, deployment, opened } of shown) err(describe(gap, deployment, opened, cwd))
   const count = all.flatMap(({ gaps }) => gaps).length
@@ -86,7 +88,7 @@ function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: O
     const neighbors = isAlone ? `, or use --helm ${name} if it is next to this chart` : ''
     return `${start} Run "helm dependency build"${neighbors}.`
   }
-  if (source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
+  if (gap.isError || source !== 'kustomization' || !snapshot.project().kustomizationAt(path)) return start
   if (gap.missing === undefined) return `${start} To let kubectl build it, use --kustomize ${name} --external.`
   return isOnDisk(gap, cwd) && !group.definitions ? `${start} To include them, use --kustomize ${name} instead.` : start
 }

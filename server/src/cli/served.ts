@@ -107,11 +107,11 @@ function serveDeployments(
   const chosen = chooseDeployment(whole, name)
   reportGaps(chosen, terminal)
   return chosen.flatMap(opened =>
-    deploymentsFor(opened).map(({ path, files, resources }) => {
+    deploymentsFor(opened).map(({ source, path, files, resources }) => {
       const { fileAt } = opened.snapshot.project()
       if ([...files].some(one => isKustomization(one) && NOT_BUILT.test(fileAt(one)?.text() ?? '')))
         terminal.err(
-          `whichrule: "images", "replicas" and generators are not applied in ${opened.snapshot.nameOf(path)}. --external applies them.`,
+          `whichrule: "images", "replicas" and generators are not applied in ${opened.snapshot.nameOf(path)}.${source === 'entry point' ? '' : ' --external applies them.'}`,
         )
       const applied = resources.filter(({ object, optional }) => object.kind !== undefined && optional === undefined)
       const { namespace } = opened.options

@@ -16,6 +16,10 @@ export interface Gap {
   missing?: string
   /** The name of a dependency that a chart lacks. */
   dependency?: string
+  /** A mistake in the files causes it, and not something that is elsewhere. */
+  isError?: boolean
+  /** For unknown values: the `changedBy` of the objects that are rendered without them. */
+  values?: string | undefined
   /** The text of the template that fails. */
   template?: string | undefined
   /** Without a namespace, in an entry point: those of its application. It is not a gap of other applications. */

@@ -1,10 +1,6 @@
 /** What the name of a file tells. The client also uses this, to list files for a server that cannot. */
 import { INPUT_LIMITS } from '../base/limits.ts'
 
-const MANIFEST = /\/Kustomization$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:j2|tmpl|gotmpl|template))?$/i
-
-export const isManifestName = (uri: string): boolean => MANIFEST.test(uri)
-
 export const isArchive = (uri: string): boolean => uri.endsWith('.tgz')
 
 export const isChartYaml = (uri: string): boolean => uri.endsWith('/Chart.yaml')

@@ -1,4 +1,5 @@
 import { type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
+import { isManifest, mayBeData } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import { formatCount } from '../base/wording.ts'
@@ -6,7 +7,7 @@ import { createManifestRoom } from '../workspace/manifest-room.ts'
 import { type SourceFile, savedFile } from '../workspace/source-file.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
 import { type FindConfiguration, readConfigurations } from './configurations.ts'
-import { type ChartFolders, chartFoldersIn, isManifestName } from './file-kinds.ts'
+import { type ChartFolders, chartFoldersIn } from './file-kinds.ts'
 import { FileRequest, FilesRequest } from './protocol.ts'
 
 /** The source of the files related to the open ones: a file system, or a client that has one. */
@@ -69,15 +70,14 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
       if (content === undefined) return undefined
       const text = typeof content === 'string' ? content : ''
       const isInChart = charts.chartFileOf(uri) !== undefined
-      const isManifest =
-        isManifestName(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
+      const hasObjects = isManifest(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
       // Any YAML file can have the values of a release. Other files count as empty, and not as missing resources.
-      if (!isManifest && !isInChart && !isValues && !/\.ya?ml$/i.test(uri)) return savedFile(uri, '', 'none')
+      if (!hasObjects && !isInChart && !isValues && !mayBeData(uri)) return savedFile(uri, '', 'none')
       const isForHelm = charts.isForHelm(uri)
-      if (isManifest && !isForHelm ? hasRoom(uri, text) : hasRoomForData(uri, content.length))
-        return savedFile(uri, content, !isManifest ? 'none' : isForHelm ? 'if named' : 'all')
-      warn(isManifest && !isForHelm ? TOO_LARGE : TOO_MUCH_DATA)
-      return skip(uri, `the ${isManifest ? 'manifests' : 'files'} of the workspace are too large`)
+      if (hasObjects && !isForHelm ? hasRoom(uri, text) : hasRoomForData(uri, content.length))
+        return savedFile(uri, content, !hasObjects ? 'none' : isForHelm ? 'if named' : 'all')
+      warn(hasObjects && !isForHelm ? TOO_LARGE : TOO_MUCH_DATA)
+      return skip(uri, `the ${hasObjects ? 'manifests' : 'files'} of the workspace are too large`)
     }
     return {
       uris,

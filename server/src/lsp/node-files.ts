@@ -2,10 +2,11 @@ import { type Dirent, existsSync, statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { isManifest } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { decodeText } from '../node/files/decode.ts'
 import { readFile } from '../node/files/read-file.ts'
-import { encodeName, isArchive, isChartYaml, isManifestName, isSkippedFolder, mostBytesOf } from './file-kinds.ts'
+import { encodeName, isArchive, isChartYaml, isSkippedFolder, mostBytesOf } from './file-kinds.ts'
 import type { FileSource } from './file-source.ts'
 
 interface Folder {
@@ -32,7 +33,7 @@ export const nodeFiles: FileSource = {
         const uri = `${folder.uri}/${encodeName(entry.name)}`
         if (entry.isDirectory()) {
           if (!isSkippedFolder(entry.name)) waiting.push({ path: join(folder.path, entry.name), uri, isInChart })
-        } else if (isManifestName(uri)) manifests.push(uri)
+        } else if (isManifest(uri)) manifests.push(uri)
         else if (isInChart) others.push(uri)
       }
     }

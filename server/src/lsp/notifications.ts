@@ -127,7 +127,7 @@ export function handleNotifications(connection: Connection, session: Session): {
 }
 
 /** Manifests and the configuration. */
-const WATCHED_FILES = '**/{*.yaml,*.yml,*.json,Kustomization}'
+const WATCHED_FILES = '**/{*.yaml,*.yml,*.json,*.env,.sourceignore,Kustomization}'
 
 const isConfiguration = (uri: string): boolean => uri.endsWith(`/${CONFIG_FILE}`)
 

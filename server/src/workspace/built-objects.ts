@@ -47,9 +47,10 @@ export function* builtFrom(snapshot: Snapshot, source: SourceDocument, options: 
 const resourcesByDocument = memoizeByObject(({ resources }: Deployment) =>
   groupBy(
     resources.flatMap(resource => {
-      const { object } = resource
-      const written = [object, ...(object.patches ?? []).map(patch => patch.object)]
-      const documents = written.flatMap(({ outer, rendered }) => (rendered ? [...rendered.documents()] : [outer]))
+      // A patch can be written in an object that is patched itself.
+      const written = new Set([resource.object])
+      for (const { patches = [] } of written) for (const { object } of patches) written.add(object)
+      const documents = [...written].flatMap(({ outer, rendered }) => (rendered ? [...rendered.documents()] : [outer]))
       return Array.from(new Set(documents), document => ({ document, resource }))
     }),
     ({ document }) => document,

@@ -85,6 +85,14 @@ const cluster = (name: string, rest = '') => ({
   [`clusters/${name}/web.yaml`]: flux('web', './apps/web', `targetNamespace: ${name}`),
 })
 
+const OTHER = argo('other', '[{repoURL: "https://example.com/other.git", path: apps/web}]', 'namespace: other')
+const generating = (generators: string, files: Files = {}): Files => ({
+  ...release('valuesFrom: [{kind: ConfigMap, name: values}]'),
+  'apps/kustomization.yaml': `namespace: shop\nresources: [web.yaml]\n${generators}`,
+  ...files,
+})
+const FROM_FILE = 'configMapGenerator: [{name: values, files: [values.yaml=own.yaml]}]'
+
 const CASES: [title: string, files: Files, ...expected: string[]][] = [
   [
     'Flux takes all YAML files below a folder without a kustomization, and a subfolder with one as a whole',
@@ -303,7 +311,58 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
         argo('team', '[{repoURL: "https://example.com/team.git", path: home}]'),
       ),
     },
-    'home: shop/a=view, shop/b=view, shop/c=view, shop/d=view, the objects of Application team (home is not in these files)',
+    'home: shop/a=view, shop/b=view, shop/c=view, shop/d=view, the objects of Application team (its source seems to be another repository)',
+  ],
+  [
+    'Without a proof, only the URL with the most paths is this repository',
+    { ...APP, 'root.yaml': argo('root', 'path: home'), 'home/all.yaml': join(argo('web', 'path: apps/web'), OTHER) },
+    'root.yaml: shop/ada=view, the objects of Application other (its source seems to be another repository)',
+  ],
+  ['In a tie, none is', { ...APP, 'home/all.yaml': join(argo('web', 'path: apps/web'), OTHER) }],
+  [
+    'The parameters of .argocd-source files replace those of the Application',
+    application('path: charts/web, helm: {parameters: [{name: role, value: a}]}', {
+      ...CHART,
+      'charts/web/.argocd-source.yaml': 'helm: {parameters: [{name: role, value: b}]}',
+      'charts/web/.argocd-source-web.yaml': 'helm: {parameters: [{name: role, value: c}]}',
+      'charts/web/.argocd-source-other.yaml': 'helm: {releaseName: d}',
+    }),
+    'home: shop/web=c',
+  ],
+  [
+    'Their other settings are a gap',
+    application('path: apps/web', { ...OVERLAY, 'apps/web/.argocd-source.yaml': 'kustomize: {namespace: a}' }),
+    'home: the objects of Application web (.argocd-source.yaml changes them)',
+  ],
+  [
+    'Values can come from a generator',
+    generating(`${FROM_FILE}\ngeneratorOptions: {disableNameSuffixHash: true}`, { 'apps/own.yaml': 'role: own' }),
+    'home: shop/web=own',
+  ],
+  [
+    'Also with a hash and a prefix',
+    generating(`${FROM_FILE}\nnamePrefix: a-\nconfigurations: [names.yaml]`, {
+      'apps/own.yaml': 'role: own',
+      'apps/names.yaml':
+        'nameReference: [{kind: ConfigMap, fieldSpecs: [{kind: HelmRelease, path: spec/valuesFrom/name}]}]',
+    }),
+    'home: shop/a-web=own',
+  ],
+  [
+    'They are unknown if its file is missing',
+    generating(FROM_FILE),
+    'home: shop/web=default?, the values of HelmRelease shop/web from ConfigMap shop/values',
+  ],
+  [
+    'Variables can come from merged literals and envs',
+    {
+      ...withRole('${a}${b}${c}', 'postBuild: {substituteFrom: [{kind: ConfigMap, name: a}]}'),
+      'base/kustomization.yaml': 'configMapGenerator: [{name: a, literals: [a=1, \'b="2"\', c=old]}]',
+      'home/kustomization.yaml':
+        'namespace: flux-system\nresources: [sync.yaml, ../base]\nconfigMapGenerator: [{name: a, behavior: merge, envs: [a.env]}]',
+      'home/a.env': '# c=comment\nc=x\n',
+    },
+    'home: /ada=12x',
   ],
   [
     'Each destination is a cluster',
@@ -405,7 +464,7 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
         flux('same', './apps/web', '', 'same'),
       ),
     },
-    'clusters/dev: dev/ada=view, /ada=view, the objects of Kustomization flux-system/other (./apps/web is not in these files)',
+    'clusters/dev: dev/ada=view, /ada=view, the objects of Kustomization flux-system/other (its source seems to be another repository)',
   ],
   [
     'The root is a folder above the object',
@@ -457,6 +516,24 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
 ]
 
 for (const [title, files, ...expected] of CASES) test(title, () => assert.deepEqual(describe(files), expected))
+
+test('An optional ConfigMap that is missing is assumed to be absent', () => {
+  const [home] = open(release('valuesFrom: [{kind: ConfigMap, name: values, optional: true}]')).deployments()
+  assert.deepEqual([home?.gaps, home?.assumptions], [[], ['no optional ConfigMap shop/values']])
+})
+
+test('Unknown values only concern the answers that their release can change', () => {
+  const workspace = open({
+    ...release('valuesFrom: [{kind: Secret, name: values}]', join(pod('a', 'blog'), pod('b', 'blog'), pod('db'))),
+    'charts/web/values.yaml': 'role: view',
+    'charts/web/templates/policy.yaml': policy('all', 'ingress: [{}]'),
+  })
+  const depends = (request: string) => workspace.explain(request)[0]?.outcome.dependsOn.join()
+  assert.deepEqual(['get pods -n blog --as bob', 'blog/a -> blog/b 80'].map(depends), ['', ''])
+  assert.match(depends('get pods -n shop --as bob') ?? '', /^the values of HelmRelease/)
+  for (const request of ['get pods -n shop --as ada', 'blog/a -> shop/db 80'])
+    assert.match(depends(request) ?? '', /Secret shop\/values/)
+})
 
 test('A definition follows the entry point of a folder without a kustomization', () => {
   const files = { ...APP, ...cluster('dev'), ...cluster('prod') }
@@ -526,6 +603,14 @@ test('A problem of a patch or of values is reported where they are written', () 
   }
   assert.deepEqual(problemsIn({ ...release('values:\n  types:\n  - In'), ...template }), [
     'apps/web.yaml:8 apiserver/not-supported',
+  ])
+  assert.deepEqual(problemsIn(generating(FROM_FILE, { ...template, 'apps/own.yaml': 'types:\n- In' })), [
+    'apps/own.yaml:2 apiserver/not-supported',
+  ])
+  const renderer = `[{kustomize: {patches: [{target: {name: db}, patch: '[{op: add, path: /spec/policyTypes, value: [In]}]'}]}}]`
+  const patched = `patches:\n- target: {name: web}\n  patch: "[{op: add, path: /spec/postRenderers, value: ${renderer}}]"`
+  assert.deepEqual(problemsIn(generating(patched, { ...release('values: {types: [Ingress]}'), ...template })), [
+    'apps/kustomization.yaml:4 apiserver/not-supported',
   ])
 })
 

@@ -19,8 +19,9 @@ export function* allDeployments(snapshot: Snapshot, options: ExplainOptions): Ta
 
 /** Each gap once, and the changes to policies that only kustomize itself can make. */
 export function allGapsOf({ gaps, resources }: Deployment, { reader }: Snapshot): Gap[] {
+  const values = new Set(gaps.map(gap => gap.values))
   const changes = resources.flatMap(({ object, optional }) =>
-    object.changedBy !== undefined && optional === undefined && reader.policyOf(object)
+    object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && reader.policyOf(object)
       ? { reason: `the changes that ${titleOf(object.changedBy)} makes to ${object.kind} ${nameOf(object).name}` }
       : [],
   )

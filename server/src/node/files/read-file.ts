@@ -1,10 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats, statSync } from 'node:fs'
 
-/** The files that are read in a folder: YAML and JSON, their templates with the usual second extension, definitions of Helm, and kustomizations. */
-const MANIFEST = /(?:^|[/\\])Kustomization$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:j2|tmpl|gotmpl|template))?$/i
-
-export const isManifest = (name: string): boolean => MANIFEST.test(name)
-
 export class TooLargeError extends Error {
   constructor(limit: number) {
     super(`it is larger than ${limit / 1_000_000} MB`)

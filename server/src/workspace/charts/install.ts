@@ -48,6 +48,7 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
       {
         reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
         kinds: [kind ?? ''],
+        isError: true,
         template: fileAt(pathOf(uri))?.text(),
       },
     ]
@@ -81,7 +82,12 @@ function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Ch
       dependency,
     }
   const kinds = template === undefined ? undefined : kindsIn(template)
-  return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds, template }
+  return {
+    reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`,
+    kinds,
+    template,
+    isError: true,
+  }
 }
 
 /** The kinds that a template can print; undefined if one is computed, or a document may come from elsewhere. */

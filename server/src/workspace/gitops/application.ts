@@ -130,23 +130,25 @@ interface ChartSettings extends Omit<Release, 'kubernetesVersion'> {
   title: string
   /** The titles of the values that are missing or encrypted. They can change, add and remove any object. */
   unknown: readonly string[]
+  assumed?: readonly string[]
   /** The values that are not files are the same as long as these are. */
   inputs: readonly unknown[]
 }
 
 export function installChart(chart: Chart, settings: ChartSettings, context: Context): Task<Applied> {
   const { project, kubernetesVersion, reuse } = context
-  const { object, title, unknown, inputs, ...release } = settings
+  const { object, title, unknown, assumed = [], inputs, ...release } = settings
   const layers = release.values.flatMap(layer => ('file' in layer ? layer.file : []))
   const files: ChartFile[] = [...chart.files, ...(release.defaults ?? []), ...layers]
   return reuse('chart', [chart, ...files, ...inputs, ...unknown], () =>
     onceTask(function* (): Task<Applied> {
       const { resources, gaps, assumptions } = yield* install(chart, { ...release, kubernetesVersion }, project.fileAt)
+      const [first] = unknown
       const missing = unknown.map(one => ({
+        values: first,
         namespace: release.namespace,
         reason: `the values of ${title} from ${one.replaceAll(PLACEHOLDER, '…')}`,
       }))
-      const [first] = unknown
       return {
         resources: first === undefined ? resources : resources.map(one => withUnknownChange(one, first)),
         gaps: [...missing, ...gaps].map(gap => ({
@@ -156,7 +158,7 @@ export function installChart(chart: Chart, settings: ChartSettings, context: Con
           object,
         })),
         files: files.map(({ path }) => path),
-        assumptions,
+        assumptions: [...assumptions, ...assumed],
       }
     }),
   )()

@@ -8,11 +8,14 @@ import type { ValuesLayer } from '../../helm/types.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { keyName } from '../../yaml/key.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { parseDocument } from '../../yaml/parse-document.ts'
+import type { Node } from '../../yaml/tree.ts'
 import { isChartFile, prefixOf } from '../charts/find-charts.ts'
 import { isKustomization } from '../kustomize/kustomization.ts'
 import { nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
+import type { SourceFile } from '../source-file.ts'
 import {
   type Application,
   type Applied,
@@ -92,7 +95,7 @@ function folderOf(source: StructReader, { object, name }: ArgoApplication, repos
   const folder = root === undefined ? undefined : joinPath(root, path)
   const files = folder === undefined ? undefined : repository.list(folder)
   const gap = (cause: string) => ({ reason: `the objects of Application ${name} (${cause})` })
-  if (folder === undefined || !files) return gap(`${path || 'its source'} is not in these files`)
+  if (folder === undefined || !files) return { ...gap(repository.lackOf(object, path)), isError: root !== undefined }
   if (source.given('plugin')) return gap('a plugin builds them')
   if (files.some(file => isKustomization(file) || isChartFile(file))) return folder
   if (['kustomize', 'helm'].some(key => !structAt(source, key).empty))
@@ -115,9 +118,32 @@ function mergeSources(parts: readonly Applied[], change: (one: Resource) => Reso
   }
 }
 
+/** These files replace fields of the source: mergeSourceParameters. */
+const overridesIn = (folder: string, name: string, { project }: Context): SourceFile[] =>
+  ['', `-${name}`].flatMap(end => project.fileAt(`${prefixOf(folder)}.argocd-source${end}.yaml`) ?? [])
+
+/** Only what tools write there is followed: parameters, and images, which change no answer. */
+const overrideOf = memoizeByObject(({ text }: SourceFile) => {
+  const { root, problems } = parseDocument(text())
+  const keysOf = (node: Node | undefined) =>
+    node?.type === 'mapping' ? node.entries.map(({ key }) => keyName(key) ?? '') : []
+  const fields = keysOf(root).flatMap(key => keysOf(nodeAt(root, [key])).map(inner => `${key}.${inner}`))
+  const isKnown = problems.length === 0 && fields.every(one => ['helm.parameters', 'kustomize.images'].includes(one))
+  return { isKnown, helm: fields.includes('helm.parameters') ? structAt(readerOf(root, []), 'helm') : undefined }
+})
+
 function* buildSource(source: StructReader, folder: string, application: ArgoApplication, context: Context) {
-  const { object, inputs } = application
-  const { project } = context
+  const { object, name, inputs } = application
+  const { project, reuse } = context
+  const unknown = overridesIn(folder, name, context).find(file => !overrideOf(file).isKnown)
+  if (unknown) {
+    const reason = `the objects of Application ${name} (${unknown.path.slice(prefixOf(folder).length)} changes them)`
+    return reuse(
+      'override',
+      [unknown, object],
+      (): Applied => ({ resources: [], gaps: [{ reason, object }], files: [] }),
+    )
+  }
   const chart = source.given('kustomize') ? undefined : project.charts.at(folder)
   if (chart) return yield* installChart(chart, releaseOf(source, folder, application, context), context)
   if (!project.kustomizationAt(folder)) return readDirectory(structAt(source, 'directory'), folder, context)
@@ -168,10 +194,11 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
   const path = [...helm.path, key]
   const own =
     key === 'values' ? parseDocument(helm.text(key)).root : nodeAt(object.root, path.slice(object.path.length))
+  const overrides = overridesIn(folder, name, context)
   const values: ValuesLayer[] = [
     ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
     ...(own ? [valuesIn(object, path, own, project)] : []),
-    ...structsIn(helm, 'parameters').map(toSetArgument),
+    ...structsIn(overrides.flatMap(one => overrideOf(one).helm ?? []).at(-1) ?? helm, 'parameters').map(toSetArgument),
   ]
   const others = helm.items('fileParameters').map(({ node }) => readerOf(node, []).text('path'))
   return {
@@ -181,7 +208,7 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
     namespace: helm.text('namespace') || structAt(spec, 'destination').text('namespace') || 'default',
     values,
     unknown: [...files.filter(file => typeof file === 'string'), ...others],
-    inputs,
+    inputs: [...inputs, ...overrides],
   }
 }
 

@@ -94,7 +94,8 @@ function toDeployments({ path, entries }: Group, names: Set<string>, reuse: Reus
   // The start alone says nothing about the cluster in which the tool runs.
   if (targets.size > 1 && !targets.has('')) clusters.delete('')
   const namespace = entries[0]?.start.definition?.namespace
-  const base = names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
+  const isTop = entries.some(({ root, start }) => root === path && !start.definition)
+  const base = isTop || names.has(path) ? (entries[0]?.start.files[0] ?? path) : path
   names.add(base)
   return [...clusters].flatMap(([cluster, parts]) => {
     if (parts.every(({ optional }) => optional !== undefined)) return []

@@ -37,7 +37,8 @@ export function readFluxKustomization(object: KubernetesObject, repository: Repo
   const folder = root === undefined ? undefined : joinPath(root, path)
   if (folder === undefined || !repository.list(folder))
     return asGap(common, {
-      reason: `the objects of ${common.title} (${path || 'its source'} is not in these files)`,
+      reason: `the objects of ${common.title} (${repository.lackOf(object, path)})`,
+      isError: root !== undefined,
       namespace: knownNamespace(namespace),
     })
   const needs = structsIn(structAt(spec, 'postBuild'), 'substituteFrom').map(one => titleOfSource(one, object))
@@ -65,7 +66,11 @@ export function withVariables(built: Applied, variables: Variables | undefined, 
   const change = reuse('variables', [variables && JSON.stringify([...variables.values]), variables?.isComplete], () =>
     memoizeByObject((resource: Resource) => substituted(resource, variables)),
   )
-  return reuse('substituted', [built, change], (): Applied => ({ ...built, resources: built.resources.map(change) }))
+  return reuse(
+    'substituted',
+    [built, change],
+    (): Applied => ({ ...built, resources: built.resources.map(change), generated: built.generated?.map(change) }),
+  )
 }
 
 /** An item of "substituteFrom" or "valuesFrom" names an object in the same namespace. */
@@ -76,10 +81,7 @@ export const titleOfSource = (item: StructReader, owner: KubernetesObject): stri
 export function dataOf({ root, kind }: KubernetesObject): Map<string, string> {
   const own = readerOf(root, [])
   const read = (key: string, decode = (text: string) => text) =>
-    Array.from(
-      own.textMap(key),
-      ([name, text]) => [name, text.startsWith('ENC[') ? PLACEHOLDER : decode(text)] as const,
-    )
+    Array.from(own.textMap(key), ([name, text]) => [name, text.includes('ENC[') ? PLACEHOLDER : decode(text)] as const)
   return new Map(kind === 'Secret' ? [...read('data', fromBase64), ...read('stringData')] : read('data'))
 }
 

@@ -8,6 +8,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import { pathOf, titleOf } from '../kustomize/kustomization.ts'
 import { nameOf, type Resource, withUnknownChange } from '../kustomize/resource.ts'
 import { type Application, type Applied, type Context, titleOfObject } from './application.ts'
+import { dataOf } from './flux.ts'
 import { readApplications } from './read-applications.ts'
 import { isInside } from './repository.ts'
 
@@ -40,13 +41,13 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
   const contextOf = (one: Waiting): Context => ({
     ...tools,
     reuse: reuse(keyOf(one), [], createReuse),
-    find: title => known.get(`${one.cluster} ${title}`),
+    find: title => generatedIn(one.parent, title) ?? known.get(`${one.cluster} ${title}`),
   })
 
   function add(part: Part): void {
     parts.push(part)
     const { applied, cluster, depth } = part
-    for (const { object, optional = part.optional } of applied.resources) {
+    for (const { object, optional = part.optional } of withNamedData(applied)) {
       if (isData(object) && optional === undefined) known.set(`${cluster} ${titleOfObject(object)}`, object)
       const found = readApplications(object, tools)
       // An application that applies the start can change it.
@@ -72,8 +73,8 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
     const fresh = next.filter(one => !done.has(keyOf(one)) && done.add(keyOf(one)))
     for (const one of best === 0 || best === 2 ? fresh : []) {
       const built = hasRoom(one, tools) ? yield* one.application.prepare?.(contextOf(one)) ?? [] : undefined
-      for (const { object, optional } of built?.resources ?? [])
-        if (isData(object) && optional === undefined && !object.document.text.includes('${'))
+      for (const { object, optional } of built ? withNamedData(built) : [])
+        if (isData(object) && optional === undefined && ![...object.memo(dataOf).values()].join().includes('${'))
           known.set(`${one.cluster} ${titleOfObject(object)}`, object)
     }
     for (const one of fresh) {
@@ -86,6 +87,21 @@ export function* follow(start: Applied, tools: Tools, reuse: Reuse): Task<Part[]
 }
 
 const isData = ({ kind }: KubernetesObject): boolean => kind === 'ConfigMap' || kind === 'Secret'
+
+const withNamedData = ({ resources, generated = [] }: Applied): Resource[] => [
+  ...resources,
+  ...generated.filter(({ hash }) => hash === ''),
+]
+
+/** Only the objects of the same build can refer to a name with a hash. They can use any name that it had. */
+function generatedIn({ generated = [] }: Applied, title: string): KubernetesObject | undefined {
+  const [first, ...others] = generated.filter(
+    ({ object, names, optional }) =>
+      optional === undefined &&
+      names.some(({ name }) => `${titleOfObject(object).replace(/[^ /]*$/, '')}${name}` === title),
+  )
+  return others.length === 0 ? first?.object : undefined
+}
 
 const hasRoom = ({ depth }: Waiting, { room }: Tools): boolean =>
   room.applications > 0 && room.objects > 0 && depth <= INPUT_LIMITS.kustomizationDepth

@@ -46,6 +46,8 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
 
   const apply = function* (context: Context): Task<Applied> {
     const sources = needs.map(context.find)
+    // An optional Secret is more likely to be created by hand.
+    const isAbsent = items.map((item, i) => !sources[i] && item.bool('optional') && item.text('kind') === 'ConfigMap')
     const layers = items.map((item, i) => layerFrom(item, sources[i], project))
     const files = template.texts('valuesFiles').map(one => project.fileAt(joinPath(root, one)) ?? one)
     const missing = template.bool('ignoreMissingValuesFiles') ? [] : files.filter(one => typeof one === 'string')
@@ -60,7 +62,8 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
         ...(own ? [valuesIn(object, [...spec.path, 'values'], own, project)] : []),
         ...layers.flatMap(layer => (layer && 'set' in layer ? layer : [])),
       ],
-      unknown: [...missing, ...needs.filter((_, i) => !layers[i])],
+      unknown: [...missing, ...needs.filter((_, i) => !layers[i] && !isAbsent[i])],
+      assumed: needs.flatMap((one, i) => (isAbsent[i] ? `no optional ${one}` : [])),
       inputs: [object, ...sources],
     }
     return postRendered(yield* installChart(chart, settings, context))(object)
@@ -81,7 +84,8 @@ function layerFrom(
   if (target !== '') return { set: `${target}=${quoted ?? text}`, isString: quoted !== undefined }
   const { root, problems } = parseDocument(text)
   if (problems.length > 0) return undefined
-  return root ? valuesIn(source, [...source.path, 'data', key], root, project) : { set: '' }
+  const field = nodeAt(source.root, ['stringData', key]) ? 'stringData' : 'data'
+  return root ? valuesIn(source, [...source.path, field, key], root, project) : { set: '' }
 }
 
 /** "postRenderers" are patches of kustomize. */

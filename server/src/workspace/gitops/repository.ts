@@ -18,6 +18,8 @@ export interface Repository {
   list(folder: string): readonly string[] | undefined
   /** The folder at which the paths of a source start; undefined if it is another repository. `path` is one of them. */
   rootOf(object: KubernetesObject, source: Source, path: string): string | undefined
+  /** Why a path of an object is not followed. */
+  lackOf(object: KubernetesObject, path: string): string
   /** Whether the path of an object in another folder leads to this one, or to a folder around it. */
   isTarget(folder: string): boolean
 }
@@ -42,9 +44,14 @@ function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
   const kind = deployerKindOf(object)
   const spec = kind === 'ApplicationSet' ? structAt(specOf(object), 'template', 'spec') : specOf(object)
   if (kind === 'Kustomization') return [{ source: structAt(spec, 'sourceRef'), path: spec.text('path') }]
-  return (kind ? [structAt(spec, 'source'), ...structsIn(spec, 'sources')] : []).flatMap(one =>
+  const generated = structsIn(specOf(object), 'generators')
+    .flatMap(one => [one, ...structsIn(structAt(one, 'matrix'), 'generators')])
+    .map(one => structAt(one, 'git'))
+    .flatMap(git => structsIn(git, 'directories').map(one => ({ source: git.text('repoURL'), path: one.text('path') })))
+  const written = (kind ? [structAt(spec, 'source'), ...structsIn(spec, 'sources')] : []).flatMap(one =>
     one.given('path') ? { source: one.text('repoURL'), path: one.text('path') } : [],
   )
+  return [...written, ...generated]
 }
 
 export function literalPart(path: string): string {
@@ -110,18 +117,21 @@ export function readRepository(project: Project): Repository {
   )
   const proofsAt = groupBy(proofs, ({ root }) => root)
   const usesById = groupBy(uses, ({ id }) => id)
-  const urlsAt = memoize((root: string): string[] => {
+  const urlsAt = memoize((root: string): string[] | undefined => {
     const proved = proofsAt.get(root)?.flatMap(({ id }) => (isUrl(id) ? id : [])) ?? []
     const countOf = memoize(
       (id: string) => new Set(usesById.get(id)?.flatMap(({ path, roots }) => (roots.includes(root) ? path : []))).size,
     )
-    const urls = proved.length > 0 ? [...usesById.keys()].filter(isUrl) : []
+    const urls = [...usesById.keys()].filter(isUrl)
     const most = Math.max(...urls.map(countOf))
+    if (most <= 0) return undefined
     // The repository of another team can have the same layout, and so a path that seems to contain its object.
     const likely = proved.filter(id => countOf(id) * 3 >= most)
-    return likely.length > 0 ? likely : urls.filter(id => countOf(id) === most)
+    const best = urls.filter(id => countOf(id) === most)
+    // Without a proof, it is the URL with the most paths here. In a tie, none is followed.
+    return likely.length > 0 ? likely : proved.length > 0 || best.length === 1 ? best : []
   })
-  const canBe = (id: string, root: string) => !isUrl(id) || urlsAt(root).length === 0 || urlsAt(root).includes(id)
+  const canBe = (id: string, root: string) => !isUrl(id) || (urlsAt(root)?.includes(id) ?? true)
   const votesFor = memoize((id: string) => {
     const own = [...new Map(usesById.get(id)?.map(use => [`${use.path} ${use.roots}`, use])).values()]
     const found = own.filter(({ roots }) => roots.length > 0)
@@ -143,6 +153,10 @@ export function readRepository(project: Project): Repository {
       const roots = found.length > 0 ? found : foldersAround(pathOf(uri)).filter(root => countOf(root) > 0)
       return roots.filter(root => canBe(idOf(source), root)).sort((a, b) => countOf(b) - countOf(a))[0]
     },
+    lackOf: ({ uri }, path) =>
+      rootsFor(pathOf(uri), path).length > 0
+        ? 'its source seems to be another repository'
+        : `${path} is not in these files`,
     isTarget: folder =>
       foldersAround(`${folder}/.`).some(one => users.get(one)?.some(({ file }) => !isInside(file, folder))),
   }

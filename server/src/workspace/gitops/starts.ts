@@ -6,6 +6,7 @@ import { mapTask, onceTask, runSync, type Task } from '../../base/task.ts'
 import { combine } from '../combinations.ts'
 import { folderPath, pathOf } from '../kustomize/kustomization.ts'
 import { type Project, pathsOf } from '../kustomize/project.ts'
+import type { Build } from '../kustomize/resource.ts'
 import type { Applied } from './application.ts'
 import { manifestsBelow, withVariables } from './flux.ts'
 import { type Tools, withPlacedGaps } from './follow.ts'
@@ -81,12 +82,12 @@ function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: R
   })
   const all = yield* reuse('start', inputs, () =>
     onceTask(function* (): Task<Applied> {
-      const builds = yield* mapTask(paths, function* (path) {
+      const builds = yield* mapTask(paths, function* (path): Task<Build> {
         const by = project.kustomizationAt(path)
         return by ? yield* build(by) : { resources: project.resourcesAt(path), gaps: [] }
       })
       const [resources, gaps] = [builds.flatMap(one => one.resources), builds.flatMap(one => one.gaps)]
-      return { resources, gaps, files: pathsOf(inputs) }
+      return { resources, gaps, generated: builds.flatMap(one => one.generated ?? []), files: pathsOf(inputs) }
     }),
   )()
   return withPlacedGaps(withVariables(all, undefined, { reuse }))

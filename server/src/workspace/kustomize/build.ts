@@ -8,9 +8,10 @@ import type { Reuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
-import { type Kustomization, titleOf } from './kustomization.ts'
+import { withGenerated } from './generators.ts'
+import { type Kustomization, pathOf, titleOf } from './kustomization.ts'
 import { renamed } from './names.ts'
-import { generatedBy, toOutput } from './output.ts'
+import { toOutput } from './output.ts'
 import { patched, patchedSilently, readPatches } from './patches.ts'
 import type { Project } from './project.ts'
 import { type Build, objectsFrom, type Resource, withUnknownChange } from './resource.ts'
@@ -61,6 +62,14 @@ function asOptional(resource: Resource, optional: string): Resource {
 
 const missingAt = (path: string): Gap => ({ ...objectsFrom(titleOf(path)), missing: path })
 
+/** kustomize rejects such a file, and what error recovery makes of it is a guess. */
+function syntaxErrorOf({ folder, object }: Kustomization, project: Project): Gap | undefined {
+  const [problem] = project.kustomizationAt(folder) && !object.document.template ? object.document.problems : []
+  if (!problem) return undefined
+  const place = `${titleOf(pathOf(object.uri))}:${object.toRange(problem).start.line + 1}`
+  return { ...objectsFrom(`${place}, which is invalid YAML (${problem.message})`), isError: true, isClusterWide: true }
+}
+
 const lacking = (build: Build, source: string): Build => ({ ...build, gaps: [...build.gaps, objectsFrom(source)] })
 
 const distinct = (gaps: readonly Gap[]): Gap[] => [
@@ -88,6 +97,8 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
   function* addTo(before: Build, by: Kustomization, parents: readonly string[]): Task<Build> {
     // kustomize fails for a kustomization that takes in itself.
     if (parents.includes(by.folder)) return lacking(before, `${titleOf(by.folder)} (which takes in itself)`)
+    const error = syntaxErrorOf(by, project)
+    if (error) return { ...before, gaps: [...before.gaps, error] }
     const tooLarge = lacking(before, `${titleOf(by.folder)} (too large to build)`)
     if (parents.length > INPUT_LIMITS.kustomizationDepth || --room < 0) return tooLarge
     const way = [...parents, by.folder]
@@ -98,7 +109,7 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
     room -= [...taken.map(one => one.resources), ...optional].reduce((sum, { length }) => sum + length, 0)
     if (room < 0) return tooLarge
     let all: Build = {
-      resources: [...taken.flatMap(one => one.resources), ...optional.flat(), ...generatedBy(by)],
+      resources: withGenerated([...taken.flatMap(one => one.resources), ...optional.flat()], by, project.fileAt),
       hasVars: by.hasVars || taken.some(one => one.hasVars),
       gaps: distinct([...by.remote, ...taken.flatMap(one => one.gaps)]),
       unreadPatchIn: taken.find(one => one.unreadPatchIn !== undefined)?.unreadPatchIn,

@@ -4,6 +4,7 @@ import type { Gap } from '../../cluster/gap.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import type { SourceDocument } from '../../objects/source-documents.ts'
 import type { StructReader } from '../../objects/struct-reader.ts'
+import { textObject } from '../../objects/text-object.ts'
 import { toValue } from '../../yaml/value.ts'
 import { objectsFrom } from './resource.ts'
 
@@ -44,7 +45,9 @@ export const isKustomization = (uri: string): boolean =>
   KUSTOMIZATION_FILES.includes(uri.slice(Math.max(uri.lastIndexOf('/'), uri.lastIndexOf('\\')) + 1))
 
 export function readKustomization({ uri, document }: SourceDocument): Kustomization[] {
-  const object = isKustomization(uri) ? wholeObject(uri, document) : undefined
+  if (!isKustomization(uri)) return []
+  const isBroken = document.document.problems.length > 0
+  const object = wholeObject(uri, document) ?? (isBroken ? textObject(uri, document) : undefined)
   return object ? [kustomizationOf(object)] : []
 }
 

@@ -1,34 +1,14 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
-import { changedAt, replaceTexts, withTexts } from '../../objects/changed-tree.ts'
-import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import { changedAt, replaceTexts } from '../../objects/changed-tree.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { isDeep } from '../../yaml/deep.ts'
 import { keyName } from '../../yaml/key.ts'
-import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import type { Node } from '../../yaml/tree.ts'
-import type { Kustomization } from './kustomization.ts'
 import { canMatter } from './patches.ts'
 import { createReferenceUpdater, describeRenamings } from './references.ts'
-import { type Build, type Resource, toResource, withRoot, withUnknownChange } from './resource.ts'
-
-const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
-
-/** Only the names of generated objects matter, because roles can list them. */
-export const generatedBy = memoizeByObject(({ object }: Kustomization): Resource[] => {
-  const written = readerOf(object.root, [])
-  return Object.entries(GENERATORS).flatMap(([key, kind]) =>
-    written.items(key).flatMap(({ node }) => {
-      const item = readerOf(node, [])
-      if (['merge', 'replace'].includes(item.text('behavior'))) return []
-      const names = ['name', 'namespace'].map(field => [field, item.text(field)] as const)
-      const root = changedAt(withTexts(undefined, []), ['metadata'], () => withTexts(undefined, names))
-      const options = [written.struct('generatorOptions'), item.struct('options')]
-      const hash = options.some(one => one?.bool('disableNameSuffixHash')) ? '' : `-${PLACEHOLDER}`
-      return [{ ...toResource(createObject({ ...object, apiVersion: 'v1', kind, root })), hash }]
-    }),
-  )
-})
+import { type Build, type Resource, withRoot, withUnknownChange } from './resource.ts'
 
 /** What kustomize only does for the outermost folder: kustomize 5.7, api/internal/target, makeCustomizedResMap. */
 export function toOutput(build: Build, folder: string, reuse: Reuse): Build {
@@ -42,7 +22,7 @@ export function toOutput(build: Build, folder: string, reuse: Reuse): Build {
     })
   })
   const resources = named.filter(one => one.hash === undefined && !one.object.memo(isLocal)).map(finish)
-  return { ...build, resources }
+  return { ...build, resources, generated: build.resources.filter(one => one.hash !== undefined) }
 }
 
 function withHash(resource: Resource): Resource {

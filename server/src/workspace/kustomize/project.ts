@@ -9,6 +9,7 @@ import { deployerKindOf, mayHaveEntryPoint } from '../gitops/kinds.ts'
 import { literalDocument, literalObject } from '../gitops/literal.ts'
 import type { SourceFile } from '../source-file.ts'
 import { hasDirective } from './directives.ts'
+import { generatorFilesOf } from './generators.ts'
 import {
   filesOf,
   folderPath,
@@ -112,7 +113,7 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
       const at = (path: string) => (path === overlay.folder ? overlay : byFolder.get(path))
       for (const path of paths) {
         const by = at(path)
-        for (const inner of by ? [...filesOf(by), ...optionalFor(by)] : []) paths.add(inner)
+        for (const inner of by ? [...filesOf(by), ...optionalFor(by), ...generatorFilesOf(by)] : []) paths.add(inner)
       }
       return Array.from(paths, path => at(path) ?? files.get(path) ?? path)
     },

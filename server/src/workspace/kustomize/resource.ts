@@ -24,6 +24,8 @@ export interface Resource {
 /** What `kubectl kustomize` prints for a folder, as far as the files show it. */
 export interface Build {
   resources: readonly Resource[]
+  /** The objects of generators, without their hashes. They are not among the resources. */
+  generated?: readonly Resource[] | undefined
   gaps: readonly Gap[]
   /** The folder of a kustomization with a patch that was not read, which can change any object. */
   unreadPatchIn?: string | undefined

@@ -51,7 +51,8 @@ export function configured(resource: Resource, { root }: Patch, folder: string):
   const own = readerOf(root, [])
   const isChanged = [own, ...own.items('nameReference').map(({ node }) => readerOf(node, []))]
     .flatMap(one => FIELD_LISTS.flatMap(key => specsFor(resource, one, key)))
-    .some(spec => canMatter(resource, spec.text('path')))
+    // Flux's references to generated objects are followed by their written names.
+    .some(spec => canMatter(resource, spec.text('path')) && !/(?:values|substitute)From\/name$/.test(spec.text('path')))
   return isChanged ? withUnknownChange(resource, folder) : resource
 }
 

@@ -4,6 +4,7 @@ import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Connection, Request } from '../../api/request.ts'
 import { canHaveKind, type Gap } from '../../cluster/gap.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import type { Deployment } from '../deployment.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import { homesOf, isNamed, membersFor, membersOf, type Subject, subjectAt } from './subjects.ts'
@@ -39,6 +40,16 @@ export function decisiveGaps(deployments: readonly Deployment[], kinds: readonly
   return [...found.filter(isLikely), ...found.filter(gap => !isLikely(gap))]
 }
 
+/** Unknown values are a gap of their release. Beyond that, its objects only count where the question is, or if they name a subject. */
+export function isAround(object: KubernetesObject, deployments: readonly Deployment[], asked: Asked): boolean {
+  const { subjects, request } = asked
+  const namespace = nameOf(object)[object.kind === 'Namespace' ? 'name' : 'namespace']
+  if (subjects.length === 0) return true
+  if (namespace === '') return subjects.some(({ name }) => name && object.document.text.includes(name))
+  if (request && 'verb' in request) return namespace === request.namespace
+  return subjects.some(one => isIn({ namespace }, namespacesOf(one, deployments)))
+}
+
 /** "" means any namespace. */
 function namespacesOf(subject: Subject, deployments: readonly Deployment[]): string[] {
   if (subject.namespace) return [subject.namespace]
@@ -46,7 +57,7 @@ function namespacesOf(subject: Subject, deployments: readonly Deployment[]): str
   return found.length > 0 ? found : ['']
 }
 
-const isIn = ({ namespace }: Gap, places: readonly string[]): boolean =>
+const isIn = ({ namespace }: Pick<Gap, 'namespace'>, places: readonly string[]): boolean =>
   namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
 
 /** A missing dependency of a chart is only a gap for its own workloads and accounts, which no file shows. */

@@ -12,7 +12,7 @@ import { titleOf } from '../kustomize/kustomization.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { Answer, Question } from './across.ts'
-import { type Asked, decisiveGaps } from './decisive-gaps.ts'
+import { type Asked, decisiveGaps, isAround } from './decisive-gaps.ts'
 import type { Assumption } from './scenario.ts'
 import type { Selection } from './selections.ts'
 import type { Subject } from './subjects.ts'
@@ -76,7 +76,11 @@ export function* gapsOf<T>(
     const gaps = decisiveGaps(selection.deployments, policyKindsOf(analyzer.id), question)
     const [first, ...others] = new Set(gaps.map(({ reason }) => reason))
     const more = others.length === 1 ? others[0] : `${others.length} more gaps`
-    return describeGap(changed, others.length > 0 ? `${first} and ${more}` : first, others.length > 0)
+    const unknown = new Set(selection.deployments.flatMap(one => one.gaps.flatMap(gap => gap.values ?? [])))
+    const own = changed.filter(
+      one => !unknown.has(one.changedBy ?? '') || (gaps.length === 0 && isAround(one, selection.deployments, question)),
+    )
+    return describeGap(own, others.length > 0 ? `${first} and ${more}` : first, others.length > 0)
   })
 }
 

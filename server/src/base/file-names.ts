@@ -1,0 +1,7 @@
+const MANIFEST = /(?:^|[/\\])Kustomization$|\.tpl$|\.(?:ya?ml|json)(?:\.(?:j2|tmpl|gotmpl|template))?$/i
+
+/** These have no objects, but can decide what is deployed: values, "envs" of a generator, and what Flux ignores. */
+export const mayBeData = (name: string): boolean => /\.ya?ml$|\w\.env$|\.sourceignore$/i.test(name)
+
+/** The files that are read in a folder: also JSON, templates with the usual second extension, and definitions of Helm. */
+export const isManifest = (name: string): boolean => MANIFEST.test(name) || mayBeData(name)

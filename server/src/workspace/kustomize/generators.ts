@@ -1,0 +1,72 @@
+/** "configMapGenerator" and "secretGenerator": kustomize 5.7, api/kv. Roles can list their names, and Flux reads their data. */
+import { memoizeByObject } from '../../base/memoize.ts'
+import { changedAt, withTexts } from '../../objects/changed-tree.ts'
+import { createObject } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { textObject } from '../../objects/text-object.ts'
+import { PLACEHOLDER } from '../../yaml/placeholder.ts'
+import type { FileAt } from '../charts/rendered-objects.ts'
+import { type Kustomization, pathOf } from './kustomization.ts'
+import { type ObjectName, type Resource, toResource, withRoot } from './resource.ts'
+
+const GENERATORS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' }
+
+function pairOf(text: string): [string, string] {
+  const [key = '', ...rest] = text.split('=')
+  return [key, rest.join('=')]
+}
+
+const generatorsOf = memoizeByObject(({ object }: Kustomization) => {
+  const written = readerOf(object.root, [])
+  const at = (path: string) => pathOf(object.uri, `../${path}`)
+  return Object.entries(GENERATORS).flatMap(([key, kind]) =>
+    written.items(key).map(({ node }) => {
+      const item = readerOf(node, [])
+      const files = item.texts('files').map(pairOf)
+      const options = [written.struct('generatorOptions'), item.struct('options')]
+      return {
+        item,
+        kind,
+        hash: options.some(one => one?.bool('disableNameSuffixHash')) ? '' : `-${PLACEHOLDER}`,
+        envs: [...item.texts('envs'), item.text('env')].filter(Boolean).map(at),
+        files: files.map(([key, path]) => ({ key: key.replace(/.*\//, ''), path: at(path || key) })),
+      }
+    }),
+  )
+})
+
+export const generatorFilesOf = (by: Kustomization): string[] =>
+  generatorsOf(by).flatMap(({ envs, files }) => [...envs, ...files.map(({ path }) => path)])
+
+/** The content of a file that was not read is a placeholder. An editor keeps such files as empty texts. */
+export function withGenerated(resources: Resource[], by: Kustomization, fileAt: FileAt): Resource[] {
+  for (const { item, kind, hash, envs, files } of generatorsOf(by)) {
+    const field = kind === 'Secret' ? 'stringData' : 'data'
+    const lines = envs.flatMap(path => (fileAt(path)?.text() || `=${PLACEHOLDER}`).match(/^[ \t]*[^#\s].*/gm) ?? [])
+    const data = [
+      ...lines.map(line => pairOf(line.trimStart())),
+      ...item.texts('literals').map(one => pairOf(one.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'))),
+      ...files.map(({ key, path }) => [key, fileAt(path)?.text() || PLACEHOLDER] as const),
+    ]
+    const patches = files.flatMap(({ key, path }) => {
+      const [first] = fileAt(path)?.documents() ?? []
+      return first ? { path: [field, key], object: textObject(first.uri, first.document), at: [] } : []
+    })
+    const filled = (one: Resource) => {
+      const kept = item.text('behavior') === 'merge' ? readerOf(one.object.root, []).textMap(field) : []
+      const root = changedAt(one.object.root, [field], () => withTexts(undefined, [...new Map([...kept, ...data])]))
+      return withRoot(one, root, [...(one.object.patches ?? []), ...patches])
+    }
+    if (['merge', 'replace'].includes(item.text('behavior'))) {
+      const isMeant = ({ name, namespace }: ObjectName) =>
+        name === item.text('name') && (namespace || 'default') === (item.text('namespace') || 'default')
+      for (const [i, one] of resources.entries())
+        if (one.object.kind === kind && one.names.some(isMeant)) resources[i] = filled(one)
+    } else {
+      const names = ['name', 'namespace'].map(key => [key, item.text(key)] as const)
+      const root = changedAt(withTexts(undefined, []), ['metadata'], () => withTexts(undefined, names))
+      resources.push(filled({ ...toResource(createObject({ ...by.object, apiVersion: 'v1', kind, root })), hash }))
+    }
+  }
+  return resources
+}
