@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { binding, CHART, flux, helmRelease, join } from '../gitops/files.ts'
-import { runWith } from './in-process.ts'
+import { folderWith, runIn, runWith } from './in-process.ts'
 
 const HOME = { 'home/sync.yaml': flux('apps', './apps') }
 
@@ -33,7 +33,7 @@ test('A kustomization with a syntax error is a gap, with or without an entry poi
       (await runWith(files, 'check')).stderr,
       /apps\/kustomization\.yaml:2, which is invalid YAML \(.*\)\.$/m,
     )
-    assert.match((await runWith(files, 'explain get pods -n shop --as ada')).stdout, /invalid YAML/)
+    assert.match((await runIn(folderWith(files), ['explain', 'get pods -n shop --as ada'])).stdout, /invalid YAML/)
   }
 })
 

@@ -154,9 +154,9 @@ export function readRepository(project: Project): Repository {
       return roots.filter(root => canBe(idOf(source), root)).sort((a, b) => countOf(b) - countOf(a))[0]
     },
     lackOf: ({ uri }, path) =>
-      rootsFor(pathOf(uri), path).length > 0
+      path !== '' && rootsFor(pathOf(uri), path).length > 0
         ? 'its source seems to be another repository'
-        : `${path} is not in these files`,
+        : `${path || 'its source'} is not in these files`,
     isTarget: folder =>
       foldersAround(`${folder}/.`).some(one => users.get(one)?.some(({ file }) => !isInside(file, folder))),
   }
