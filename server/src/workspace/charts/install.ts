@@ -49,6 +49,7 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
       {
         reason: `${place} of chart ${chart.name}, which prints invalid YAML (${problem.message})`,
         kinds: [kind ?? ''],
+        isError: true,
         template: fileAt(pathOf(uri))?.text(),
       },
     ]
@@ -87,9 +88,9 @@ function toGap({ origin, reason, template, dependency }: RenderingGap, chart: Ch
       namespace,
       dependency,
     }
-  if (template === undefined) return { reason: `chart ${chart.name}, which cannot be rendered (${place}: ${reason})` }
-  const kinds = kindsIn(template)
-  return { reason: `a template of chart ${chart.name} that cannot be rendered (${place}: ${reason})`, kinds, template }
+  const failed = template === undefined ? `chart ${chart.name}, which` : `a template of chart ${chart.name} that`
+  const kinds = template === undefined ? undefined : kindsIn(template)
+  return { reason: `${failed} cannot be rendered (${place}: ${reason})`, kinds, template, isError: true }
 }
 
 /** The kinds that a template can print; undefined if one is computed, or a document may come from elsewhere. */
