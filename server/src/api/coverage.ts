@@ -71,10 +71,11 @@ export interface LogCoverage extends LogVolume {
   unread: number
   /** Which rules decide, by size. */
   rules: LogRule[]
-  /** The 0-based indexes of the rules that match no event. */
+  /** The 0-based indexes of the rules that match no event. Not those with level None, whose events a log usually lacks. */
   unused: number[]
-  /** Events of which the policy would log less or more than the log contains, because the level differs. */
-  lowerLevel: LogVolume
+  /** About how large the log would be with this policy: without the events, bodies and managed fields that it drops. */
+  predictedBytes: number
+  /** Events that the policy would log at a higher level. Their bodies are unknown, so `predictedBytes` lacks them. */
   higherLevel: LogVolume
   /** The log has too many different events to keep all of them, so the sizes of sources are lower bounds. */
   areSourcesEstimated?: true

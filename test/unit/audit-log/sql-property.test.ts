@@ -38,6 +38,10 @@ const LINES = [
     lineOf({ ...(REQUESTS.find(({ resourceRequest }) => resourceRequest) as RequestAttributes), ...part }, 400 + i),
   ),
   lineOf({ ...(REQUESTS[0] as RequestAttributes), resourceRequest: false, path: '/a%20b%2Fc+d' }, 500),
+  JSON.stringify({
+    ...{ kind: 'Event', apiVersion: 'audit.k8s.io/v1', level: 'Request', stage: 'ResponseComplete', verb: 'create' },
+    ...{ requestURI: '/api/v1/nodes', user: { username: 'alice' }, objectRef: { resource: 'nodes', namespace: ODD } },
+  }),
   ...['damaged', '{"kind":"Event"', 'null', '', '{"kind":"Event","apiVersion":"v1"}'],
 ]
 const TEXT = `${LINES.join('\n')}\n`

@@ -3,6 +3,7 @@ import { it } from 'vitest'
 import type { AuditLevel, AuditStage } from '../../../server/src/api/explanation.ts'
 import { acceptedPolicyOf, policyIn } from '../../../server/src/features/query/coverage.ts'
 import { coverage } from '../../../server/src/index.ts'
+import { countEvents } from '../../../server/src/node/audit-log/count-events.ts'
 import { createTally } from '../../../server/src/node/audit-log/tally.ts'
 import { mainRequest, parseRequest } from '../../../server/src/request/parse-request.ts'
 
@@ -44,7 +45,7 @@ it('Events count for the rule that decides, and for what the policy would log of
   ])
   assert.deepEqual(rest, {
     ...{ events: 6, bytes: 280, unread: 0, unused: [3] },
-    lowerLevel: { events: 1, bytes: 70 },
+    predictedBytes: 90,
     higherLevel: { events: 1, bytes: 20 },
   })
   const pods = { verb: 'get', target: 'pods', user: 'system:nodes' }
@@ -126,4 +127,49 @@ it('An event with a control character in a name counts as damaged', () => {
   const tally = createTally(accepted)
   tally.add(new Map([['{"request":{"user":"a\0"}}', { events: 2, bytes: 100 }]]))
   assert.equal(tally.result().unread, 2)
+})
+
+it('A rule with level None is not unused, because its own log cannot contain its events', () => {
+  const policy = policyOf(
+    { level: 'None', users: ['bob'] },
+    { level: 'Request', users: ['carol'] },
+    { level: 'Metadata' },
+  )
+  assert.deepEqual(resultOf(policy, [[1, 'list pods --as alice']]).unused, [1])
+})
+
+/** The event of a ClusterRole that is created with metadata.namespace. Only the level stays as it was. */
+function createdRole(bodies: readonly string[], hasManagedFields: boolean): string {
+  const managedFields = [{ manager: 'kubectl', fieldsV1: { 'f:rules': {} } }]
+  const role = { metadata: { name: 'a', ...(hasManagedFields && { managedFields }) }, rules: [{ verbs: ['get'] }] }
+  return `${JSON.stringify({
+    ...{
+      kind: 'Event',
+      apiVersion: 'audit.k8s.io/v1',
+      level: 'RequestResponse',
+      auditID: 'a',
+      stage: 'ResponseComplete',
+    },
+    ...{ requestURI: '/apis/rbac.authorization.k8s.io/v1/clusterroles', verb: 'create', user: { username: 'alice' } },
+    objectRef: { resource: 'clusterroles', namespace: 'shop', name: 'a', apiGroup: 'rbac.authorization.k8s.io' },
+    ...Object.fromEntries(bodies.map(body => [body, role])),
+    requestReceivedTimestamp: '2026-01-01T00:00:00.000000Z',
+  })}\n`
+}
+
+const BOTH = ['requestObject', 'responseObject']
+
+it.each([
+  [{ level: 'RequestResponse' }, createdRole(BOTH, true)],
+  [{ level: 'RequestResponse', omitManagedFields: true }, createdRole(BOTH, false)],
+  [{ level: 'Request' }, createdRole(['requestObject'], true)],
+  [{ level: 'Request', omitManagedFields: true }, createdRole(['requestObject'], false)],
+  [{ level: 'Metadata' }, createdRole([], false)],
+  [{ level: 'None' }, ''],
+])('The size of the log is predicted for %j, and a namespace in the body does not count', (rule, expected) => {
+  const accepted = acceptedPolicyOf(policyIn(policyOf({ level: 'None', namespaces: ['shop'] }, rule)))
+  assert(accepted)
+  const tally = createTally(accepted)
+  tally.add(countEvents(Buffer.from(createdRole(BOTH, true).repeat(2)), new Set()))
+  assert.equal(tally.result().predictedBytes, 2 * expected.length)
 })

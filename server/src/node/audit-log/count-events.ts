@@ -2,6 +2,7 @@ import type { LogVolume } from '../../api/coverage.ts'
 import type { AuditLevel, AuditStage } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { auditedRequest } from '../../request/document/audit-event.ts'
+import { addBodies, type BodySizes, noBodies } from './body-sizes.ts'
 
 /** The parts of an audit event that an audit policy can distinguish. */
 export interface LoggedEvent {
@@ -11,7 +12,7 @@ export interface LoggedEvent {
 }
 
 /** By the JSON text of a LoggedEvent. "" is for lines that are no audit events, for example because they are damaged. */
-export type EventCounts = Map<string, LogVolume>
+export type EventCounts = Map<string, LogVolume & { bodies?: BodySizes }>
 
 /** Replaces object names that make no difference. No name contains a slash. */
 const OTHER_NAME = '/'
@@ -29,11 +30,12 @@ export function countEvents(lines: Uint8Array, names: ReadonlySet<string>): Even
     const isWhole = (next < 0 || next > end) && text[end - 1] === '}'
     const event = (isWhole && readQuickly(text, start, names)) || readSlowly(text.slice(start, end), names)
     if (event === undefined) continue
-    const count = counts.get(event)
-    if (count) {
-      count.events++
-      count.bytes += end + 1 - start
-    } else counts.set(event, { events: 1, bytes: end + 1 - start })
+    const count = counts.get(event) ?? { events: 0, bytes: 0 }
+    if (count.events++ === 0) counts.set(event, count)
+    count.bytes += end + 1 - start
+    if (!event.startsWith('{"level":"Request')) continue
+    count.bodies ??= noBodies()
+    addBodies(count.bodies, text.slice(start, end))
   }
   return new Map(Array.from(counts, ([event, count]) => [fromBytes(event), count]))
 }
@@ -78,6 +80,8 @@ function readQuickly(text: string, start: number, names: ReadonlySet<string>): s
   const [, level, stage, path = '', verb, user = '', groups = '', resource, namespace, name, apiGroup, subresource] =
     found
   if (resource === undefined && path.includes('%')) return undefined
+  // The namespace in objectRef can be from the body, which the policy did not see.
+  if (namespace && !path.includes('/namespaces/')) return undefined
   const who = user === '' && groups === '' ? 'null' : `"${user}","groups":[${groups}]`
   const what =
     resource === undefined

@@ -56,7 +56,9 @@ WITH parsed AS (
   SELECT size, e.stage AS stage, e.verb AS verb, e."user".groups AS user_groups,
     CASE WHEN coalesce(e."user".username, '') <> '' OR length(e."user".groups) > 0 THEN coalesce(e."user".username, '') END AS user_name,
     coalesce(e.objectRef.resource, '') AS resource, coalesce(e.objectRef.subresource, '') AS subresource,
-    coalesce(e.objectRef.apiGroup, '') AS api_group, coalesce(e.objectRef.namespace, '') AS namespace,
+    coalesce(e.objectRef.apiGroup, '') AS api_group,
+    -- A namespace that is only in the body makes no difference.
+    CASE WHEN e.requestURI LIKE '/api%/%' AND e.requestURI NOT LIKE '%/namespaces/%' THEN '' ELSE coalesce(e.objectRef.namespace, '') END AS namespace,
     CASE WHEN subresource = '' THEN resource ELSE resource || '/' || subresource END AS target,
     -- Names that are only in the body make no difference.
     CASE WHEN verb IN ('create', 'deletecollection') AND subresource = '' THEN '' ELSE coalesce(e.objectRef.name, '') END AS name,

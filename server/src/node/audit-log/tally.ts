@@ -1,10 +1,11 @@
-import { compile, type Evaluate } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
+import { compile, type Evaluate, type RuleOutcome } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
 import { LEVELS } from '../../analyzers/audit-policy/levels.ts'
 import type { AuditPolicy } from '../../analyzers/audit-policy/model.ts'
 import type { LogCoverage, LogRule, LogVolume } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
+import type { BodySizes } from './body-sizes.ts'
 import type { EventCounts, LoggedEvent } from './count-events.ts'
 import { bySize, describeSource, originOf, type Source } from './source.ts'
 import { suggestionsFor } from './suggestions.ts'
@@ -20,21 +21,27 @@ interface Row extends Omit<LogRule, 'sources'> {
   sources: Map<string, Source>
 }
 
+/** What equal events count for, and how the policy would log them, if at all. */
+interface Counters {
+  volumes: LogVolume[]
+  logged?: RuleOutcome
+}
+
 /** Adds up the events of a log by the rules of a policy. The memory that it needs does not depend on the length of the log. */
 export function createTally({ policy, version, ownRequests = [] }: AcceptedPolicy) {
   const evaluate = compile(policy, version)
-  const totals: Totals = { ...nothing(), unread: 0, lowerLevel: nothing(), higherLevel: nothing(), rows: new Map() }
-  /** What the events with each text count for. */
-  const known = new Map<string, LogVolume[]>()
+  const totals: Totals = { ...nothing(), unread: 0, predictedBytes: 0, higherLevel: nothing(), rows: new Map() }
+  const known = new Map<string, Counters>()
   return {
     /** The object names that make a difference. */
     names: policy.rules.flatMap(({ resources }) => resources.flatMap(({ resourceNames }) => resourceNames)),
     add(counts: EventCounts): void {
-      for (const [text, { events, bytes }] of counts) {
-        const volumes = entryOf(known, text, () => {
+      for (const [text, { events, bytes, bodies }] of counts) {
+        const { volumes, logged } = entryOf(known, text, () => {
           const event = parseLoggedEvent(text)
-          return event ? countsFor(event, evaluate, totals) : []
+          return event ? countsFor(event, evaluate, totals) : { volumes: [] }
         })
+        if (logged) totals.predictedBytes += bytes - (bodies ? removedBytes(bodies, logged) : 0)
         if (volumes.length === 0) totals.unread += events
         for (const volume of volumes) {
           volume.events += events
@@ -60,8 +67,9 @@ function parseLoggedEvent(text: string): LoggedEvent | undefined {
   }
 }
 
-function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Evaluate, totals: Totals): LogVolume[] {
-  const { level, ruleIndex: rule, omitStages } = evaluate(request)
+function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Evaluate, totals: Totals): Counters {
+  const outcome = evaluate(request)
+  const { level, ruleIndex: rule, omitStages } = outcome
   const isStageOmitted = level !== 'None' && omitStages.includes(stage)
   const row = entryOf(totals.rows, `${rule} ${isStageOmitted}`, () => ({
     ...{ rule, level, ...nothing(), ...(isStageOmitted && { isStageOmitted }) },
@@ -69,9 +77,16 @@ function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Eva
   }))
   const origin = originOf(request)
   const source = entryOf(row.sources, JSON.stringify(origin), () => ({ ...origin, ...nothing() }))
-  const counts = [totals, row, source]
-  if (!isLoggedSource(row) || level === before) return counts
-  return [...counts, LEVELS.indexOf(level) < LEVELS.indexOf(before) ? totals.lowerLevel : totals.higherLevel]
+  const volumes = [totals, row, source]
+  if (!isLoggedSource(row)) return { volumes }
+  const isHigher = LEVELS.indexOf(level) > LEVELS.indexOf(before)
+  return { volumes: isHigher ? [...volumes, totals.higherLevel] : volumes, logged: outcome }
+}
+
+function removedBytes({ request, response }: BodySizes, { level, omitManagedFields }: RuleOutcome): number {
+  const removed = ({ all, managedFields }: BodySizes['request'], isLogged: boolean) =>
+    !isLogged ? all : omitManagedFields ? managedFields : 0
+  return removed(request, level !== 'Metadata') + removed(response, level === 'RequestResponse')
 }
 
 function forgetSmallSources({ bytes: all, rows }: Totals): void {
@@ -90,7 +105,9 @@ function resultOf({ rows, ...totals }: Totals, policy: AuditPolicy, ownRequests:
       ...row,
       sources: [...sources.values()].sort(bySize).slice(0, DISPLAY_LIMITS.items).map(describeSource),
     })),
-    unused: policy.rules.map(({ index }) => index).filter(index => !matched.has(index)),
+    unused: policy.rules
+      .filter(({ index, level }) => level !== 'None' && !matched.has(index))
+      .map(({ index }) => index),
     suggestions: suggestionsFor(logged, totals.bytes, ownRequests),
   }
 }

@@ -66,22 +66,22 @@ function notesOn(log: LogCoverage): string[] {
   return [...(log.events > 0 ? notesOnEvents(log) : []), ...(log.unread > 0 ? [damaged] : [])]
 }
 
-function notesOnEvents({ rules, unused, lowerLevel, higherLevel, ...all }: LogCoverage): string[] {
+function notesOnEvents({ rules, unused, predictedBytes, higherLevel, ...all }: LogCoverage): string[] {
   const dropped = { events: 0, bytes: 0 }
   for (const row of rules.filter(row => !isLoggedSource(row))) {
     dropped.events += row.events
     dropped.bytes += row.bytes
   }
   return [
-    dropped.events > 0
-      ? `This policy would drop ${percent(dropped.bytes, all.bytes)} of the log: ${volume(dropped)}.`
+    predictedBytes < all.bytes
+      ? `With this policy, the log would have ${higherLevel.events > 0 ? 'at least' : 'about'} ${sizeOf(predictedBytes)}, which is ${percent(all.bytes - predictedBytes, all.bytes)} less.`
       : 'This policy would drop nothing of the log.',
-    lowerLevel.events > 0 && `It would log ${volume(lowerLevel)} at a lower level, which can need less space.`,
+    dropped.events > 0 && `It would drop ${volume(dropped)}.`,
     higherLevel.events > 0 && `It would log ${volume(higherLevel)} at a higher level, which can need more space.`,
     unused.length > 0 && `No event matches ${unused.length === 1 ? 'rule' : 'rules'} ${numbersOf(unused)}.`,
     all.areSourcesEstimated === true &&
       'The log has so many different events that the sizes of sources are lower bounds.',
-    'Requests that were not logged at that time are unknown.',
+    'Requests and stages that were not logged at that time are unknown.',
   ].filter(note => note !== false)
 }
 
