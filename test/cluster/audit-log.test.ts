@@ -68,7 +68,9 @@ async function compareRequest(policy: string, request: SampleRequest) {
   const line = `${request.method} ${request.path} as ${user}`
   const { status, events } = await cluster.send(policy, sender, request)
   assert.equal(status, request.status, line)
-  const differences = findEventDifferences(request.title, explainLine(policy, line), events)
+  // The answer names the bodies "if it succeeds". A failed login never does.
+  const namesBodies = status < 300 || sender === undefined
+  const differences = findEventDifferences(request.title, explainLine(policy, line), events, namesBodies)
   return { level: events[0]?.level, differences: differences.map(one => ({ ...one, input: `${line}\n${policy}` })) }
 }
 

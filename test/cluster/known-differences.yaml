@@ -269,26 +269,7 @@ the audit log has the events that explain names:
   - cases: ["apply YAML: ResponseComplete"]
     whichrule: Request...
     real: no event
-    reason: kube-apiserver cannot encode an event whose request body is YAML that is not also JSON, and drops it.
-  - cases: ["get /api: responseObject in ResponseComplete", "get /apis/apps/v1: responseObject in ResponseComplete"]
-    whichrule: not logged
-    real: logged
-    reason: Whichrule assumes that non-resource requests have no bodies, but discovery answers with an API object.
-  - cases:
-      - "denied create: requestObject in ResponseComplete"
-      - "denied delete: requestObject in ResponseComplete"
-      - "create from broken JSON: requestObject in ResponseComplete"
-    whichrule: logged
-    real: not logged
-    reason: Whichrule describes a request that succeeds. kube-apiserver only logs a body after it has authorized and decoded it.
-  - cases:
-      - "denied exec: responseObject in Response..."
-      - "denied watch: responseObject in Response..."
-      - "denied get /metrics: responseObject in ResponseComplete"
-      - "failed login: responseObject in ResponseStarted"
-    whichrule: not logged
-    real: logged
-    reason: Whichrule describes a request that succeeds. One that fails has a Status as its response body.
+    reason: kube-apiserver cannot encode an event whose request body is YAML that is not also JSON, and drops it. A line does not show the body, so the verdict only warns of this.
   - cases: ["delete without a body: requestObject in ResponseComplete"]
     whichrule: logged
     real: not logged
@@ -300,14 +281,7 @@ the audit policy sees the groups that explain assumes:
     real: None
     reason: If a request names groups, Whichrule uses only those. kube-apiserver adds system:authenticated.
 
-an operation that coverage shows as logged leaves an event:
-  - cases:
-      - create-pod with level None for patch pods
-      - bind-roles with level None for update clusterrolebindings
-      - change-roles with level None for patch clusterroles
-    whichrule: logged
-    real: "no event: ..."
-    reason: An operation of coverage has only some of the verbs with its effect. Server-side apply and PUT also create and change objects.
+an operation that coverage shows as logged leaves an event: []
 
 # kubectl commands
 

@@ -64,6 +64,8 @@ export interface Analyzer {
   partitionKey?(object: KubernetesObject): string
   /** Reads the objects once, and returns a function that explains one request. There may be no objects. */
   explain(objects: readonly KubernetesObject[], context: ExplainContext): (request: Request) => Task<ExplanationDraft[]>
+  /** Whether one of its objects uses a file as its audit policy in mode blocking-strict. */
+  isStrictFor?(uri: string, objects: readonly KubernetesObject[]): boolean
   /** Steps that its objects add to an answer of another kind. */
   completes?(objects: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[]
   /** The Kubernetes version of those of its objects that use a file. */

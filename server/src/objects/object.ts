@@ -27,6 +27,8 @@ export interface KubernetesObject {
   implied?: boolean
   /** The Kubernetes version that the object around it names. */
   clusterVersion?: Minor | undefined
+  /** It is the audit policy of a kube-apiserver with a backend in mode blocking-strict. */
+  isStrictlyAudited?: boolean
   apiVersion: string | undefined
   kind: string | undefined
   /** The labels that kustomizations have added; undefined if none has built it. */

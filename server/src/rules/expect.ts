@@ -2,7 +2,6 @@ import type { RulePage } from './rule-page.ts'
 
 const HEAD = `apiVersion: audit.k8s.io/v1
 kind: Policy
-omitStages: [RequestReceived]
 rules:
 `
 
@@ -24,7 +23,7 @@ export const expectRules: readonly RulePage[] = [
       finds: 'An "# expect:" comment whose request has another answer.',
       why: 'The comment says what the policies must do: which requests are logged, which connections are allowed, what a user can do. A change has broken this promise, in this file or in a related one. An answer that depends on something unknown is not "allowed" or "denied"; expect "depends" if that is intended.',
       fixes: 'Replaces the expected answer, if the change is intended.',
-      bad: `${PROMISE}\n${HEAD}  - level: Metadata\n`,
+      bad: `${PROMISE}\n${HEAD}  - level: Metadata\n    omitStages: [RequestReceived]\n`,
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,
     },
   },

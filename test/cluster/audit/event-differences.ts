@@ -14,6 +14,7 @@ export function findEventDifferences(
   title: string,
   outcome: AuditOutcome,
   events: readonly AuditEvent[],
+  namesBodies: boolean,
 ): Difference[] {
   const parts = STAGES.flatMap(stage => {
     const expected = outcome.events?.find(event => event.stage === stage)
@@ -24,7 +25,7 @@ export function findEventDifferences(
       real: written.map(event => event.level).join(' and ') || 'no event',
     }
     const [event] = written
-    if (!expected || !event) return [level]
+    if (!expected || !event || !namesBodies) return [level]
     const bodies = (['requestObject', 'responseObject'] as const).map(body => ({
       case: `${title}: ${body} in ${stage}`,
       whichrule: formatBody(expected[body]),

@@ -135,27 +135,59 @@ it('changesBetween finds every pair of rules that record a random request differ
     namespace: fc.constantFrom('shop', 'dev', ''),
     name: fc.constantFrom('x', 'y', ''),
   })
+  const hasUrl = ({ verb, subresource, name }: { verb: string; subresource: string; name: string }) =>
+    name !== '' || (subresource === '' && verb !== 'get')
   const toUrls = ({ user, groups }: { user: string; groups: string[] }) =>
     ['/a', '/ab', '/a/b', '/a/c', '/b'].map(path => ({ user, groups, verb: 'get', path }))
   const audit = (rules: object[]) => ({ apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules })
   fc.assert(
-    fc.property(policy, policy, fc.array(request, { minLength: 20, maxLength: 20 }), (old, now, requests) => {
-      const policies = [old, now].map(rules => policyOf(audit(rules)))
-      const [before, after] = policies as [AuditPolicy, AuditPolicy]
-      const changes = outcomeChanges(before, after, 37) ?? assert.fail()
-      const pairs = changes.map(one => `${one.before.ruleIndex} ${one.after.ruleIndex}`)
-      const evaluate = policies.map(one => compile(one, 37))
-      for (const change of [...changes, ...withExamples(changes, [before, after], 37)]) {
-        const outcomes = evaluate.map(evaluated => evaluated(toApiRequest(change.request)))
-        assert.deepEqual(outcomes, [change.before, change.after])
-      }
-      for (const one of [...requests, ...requests.flatMap(toUrls)]) {
-        const [was, is] = evaluate.map(evaluated => evaluated(one)) as [AuditOutcome, AuditOutcome]
-        if (JSON.stringify([was.level, was.events]) === JSON.stringify([is.level, is.events])) continue
-        if (was.events?.length === 0 && is.events?.length === 0) continue
-        assert(pairs.includes(`${was.ruleIndex} ${is.ruleIndex}`), JSON.stringify(one))
-      }
-    }),
+    fc.property(
+      policy,
+      policy,
+      fc.array(request.filter(hasUrl), { minLength: 20, maxLength: 20 }),
+      (old, now, requests) => {
+        const policies = [old, now].map(rules => policyOf(audit(rules)))
+        const [before, after] = policies as [AuditPolicy, AuditPolicy]
+        const changes = outcomeChanges(before, after, 37) ?? assert.fail()
+        const pairs = changes.map(one => `${one.before.ruleIndex} ${one.after.ruleIndex}`)
+        const evaluate = policies.map(one => compile(one, 37))
+        for (const change of [...changes, ...withExamples(changes, [before, after], 37)]) {
+          const outcomes = evaluate.map(evaluated => evaluated(toApiRequest(change.request)))
+          assert.deepEqual(outcomes, [change.before, change.after])
+        }
+        for (const one of [...requests, ...requests.flatMap(toUrls)]) {
+          const [was, is] = evaluate.map(evaluated => evaluated(one)) as [AuditOutcome, AuditOutcome]
+          if (JSON.stringify([was.level, was.events]) === JSON.stringify([is.level, is.events])) continue
+          if (was.events?.length === 0 && is.events?.length === 0) continue
+          assert(pairs.includes(`${was.ruleIndex} ${is.ruleIndex}`), JSON.stringify(one))
+        }
+      },
+    ),
     { numRuns: 150, seed: 1 },
   )
+})
+
+const fileOf = (...rules: object[]) => ({
+  uri: 'policy.json',
+  text: JSON.stringify({ apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules: [...rules, { level: 'Metadata' }] }),
+})
+
+it.each([
+  ['create-pod', 'patch', '', 'pods', true],
+  ['create-pod', 'update', '', 'pods', false],
+  ['bind-roles', 'update', 'rbac.authorization.k8s.io', 'clusterrolebindings', true],
+  ['change-roles', 'patch', 'rbac.authorization.k8s.io', 'clusterroles', true],
+])('%s can leave no event with level None for %s %s %s: %s', (id, verb, group, resource, isHidden) => {
+  const file = fileOf({ level: 'None', verbs: [verb], resources: [{ group, resources: [resource] }] })
+  const dropped = coverage(file)?.exceptions.filter(one => one.id === id && one.level === 'None') ?? []
+  const isReported = check([file]).some(({ rule }) => rule === 'audit/blind-spot')
+  assert.deepEqual([dropped.length > 0, isReported], [isHidden, isHidden])
+})
+
+it.each([
+  { verbs: ['list'], nonResourceURLs: ['/healthz'] },
+  { verbs: ['deletecollection', 'list'], resources: [{ resources: ['pods/status'] }] },
+  { namespaces: ['shop'], resources: [{ resources: ['namespaces'], resourceNames: ['dev'] }] },
+])('a rule for requests that no URL has changes nothing: %j', conditions => {
+  assert.deepEqual(coverage(fileOf({ level: 'None', ...conditions }), { baseline: fileOf() })?.changes, [])
 })

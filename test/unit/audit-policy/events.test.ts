@@ -66,7 +66,24 @@ const cases: Case[] = [
     { ...alice, verb: 'get', path: '/debug/pprof/profile' },
     [RECEIVED, STARTED, COMPLETE],
   ],
-  ['a failed login has one event', 'RequestResponse', { user: null, verb: 'create', resource: 'pods' }, [STARTED]],
+  [
+    'a failed login has one event',
+    'RequestResponse',
+    { user: null, verb: 'create', resource: 'pods' },
+    [`${STARTED} response`],
+  ],
+  [
+    'discovery answers with an object',
+    'RequestResponse',
+    { ...alice, verb: 'get', path: '/apis/apps/v1' },
+    [RECEIVED, `${COMPLETE} response`],
+  ],
+  [
+    'the version is not an object',
+    'RequestResponse',
+    { ...alice, verb: 'get', path: '/version' },
+    [RECEIVED, COMPLETE],
+  ],
 ]
 for (const [what, level, request, events] of cases) {
   test(what, () => assert.deepEqual(written(level, request), events))

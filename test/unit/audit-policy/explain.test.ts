@@ -88,7 +88,7 @@ const cases: Case[] = [
   {
     what: 'a body is named with the event that holds it',
     request: { ...bob, verb: 'create', resource: 'services', namespace: 'shop' },
-    verdict: 'Request by rule 7 of 9: ResponseComplete; request body in ResponseComplete',
+    verdict: 'Request by rule 7 of 9: ResponseComplete; request body in ResponseComplete if it succeeds',
     trace: [
       '✗ rule 6: resources: services is not among secrets, configmaps @ rules[5].resources[0].resources',
       '✓ rule 7: Request @ rules[6]',
@@ -99,7 +99,8 @@ const cases: Case[] = [
   {
     what: 'both bodies are named together',
     request: { ...bob, verb: 'update', resource: 'pods', namespace: 'shop', name: 'web-0' },
-    verdict: 'RequestResponse by rule 4 of 9: ResponseComplete; request and response bodies in ResponseComplete',
+    verdict:
+      'RequestResponse by rule 4 of 9: ResponseComplete; request and response bodies in ResponseComplete if it succeeds',
     trace: ['✓ rule 4: RequestResponse @ rules[3]'],
   },
   {
@@ -164,7 +165,7 @@ const cases: Case[] = [
     what: 'after a failed authentication rules for users never match',
     request: { user: null, verb: 'get', path: '/healthz' },
     verdict:
-      'RequestResponse by rule 9 of 9: ResponseStarted; no bodies. Authentication failed: there is no user, and rules with users or userGroups never match',
+      'RequestResponse by rule 9 of 9: ResponseStarted; response body in ResponseStarted. Authentication failed: there is no user, and rules with users or userGroups never match',
     trace: [
       '✗ rule 1: users: authentication failed, so there is no user @ rules[0].users',
       '✗ rule 8: userGroups: authentication failed, so there is no user @ rules[7].userGroups',

@@ -39,11 +39,14 @@ subjects:
 /** One file with several documents. */
 export const joinDocuments = (...documents: string[]): string => documents.join('---\n')
 
+/** Such a rule needs RequestReceived, which is the only event of a patch in YAML. */
+const logsPatchBodies = (rule: string): boolean =>
+  rule.includes('level: Request') && !/verbs:(?!.*patch)|nonRes/.test(rule)
+
 /** An audit policy for a rule's page; each of `rules` is the YAML of one rule, without the dash on its first line. */
 export const policyExample = (...rules: string[]): string => `apiVersion: audit.k8s.io/v1
 kind: Policy
-omitStages: [RequestReceived]
-rules:
+${rules.some(logsPatchBodies) ? '' : 'omitStages: [RequestReceived]\n'}rules:
 ${rules.map(rule => `  - ${rule.replaceAll('\n', '\n    ')}\n`).join('')}`
 
 /** A policy with a rule for these entries of `resources`, and a last rule for everything else. */

@@ -30,7 +30,7 @@ export default defineAnalyzer<AuditPolicy>({
   read(object, { version, isVersionAssumed = false }) {
     const analysis = validateFile(object, version)
     const findings = findingsOf(object, analysis)
-    const { policy } = analysis
+    const policy = object.isStrictlyAudited ? { ...analysis.policy, isStrict: true } : analysis.policy
     return { model: policy, findings: isVersionAssumed ? [...findings, ...rejectedBefore(policy, version)] : findings }
   },
   risks: (before, after, { version }) => policyRisks(before, after, version),

@@ -4,7 +4,7 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { capital, numbersOf } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { normalizeRequest } from '../../request/normalize.ts'
+import { normalizeRequest, type RequestAttributes } from '../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../request/user.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { CAVEATS } from '../audit-caveats.ts'
@@ -37,7 +37,7 @@ export function explainPolicy(
     one => one.index < (rule?.index ?? policy.rules.length) && hasConditions(ruleAnswer(one, attributes, version)),
   )
   const outcome = outcomeFor(ruleOutcome(policy, rule), attributes)
-  const decision = { policy, open, rule, outcome, template: object.document.template, rejection }
+  const decision = { policy, open, rule, outcome, attributes, template: object.document.template, rejection }
   return {
     kind: 'audit-policy',
     object,
@@ -73,6 +73,7 @@ interface PolicyDecision {
   /** The first rule that certainly matches. */
   rule: AuditRule | undefined
   outcome: AuditOutcome
+  attributes: RequestAttributes
   /** Whether the file is a template. */
   template: boolean
   rejection: string | undefined
@@ -106,7 +107,7 @@ function withGaps(decision: PolicyDecision): string {
   return `${cause}; ${open.length === 0 ? 'as written,' : `${ruleNumbers(open.map(({ index }) => index + 1))} may match, otherwise`} ${answer}`
 }
 
-function decided({ policy, rule, outcome }: PolicyDecision): string {
+function decided({ policy, rule, outcome, attributes }: PolicyDecision): string {
   const count = policy.rules.length
   if (count === 0) return 'the policy has no rules, so kube-apiserver rejects it'
   if (rule === undefined) return 'no rule matches: nothing is logged'
@@ -115,7 +116,7 @@ function decided({ policy, rule, outcome }: PolicyDecision): string {
   if (outcome.level === 'None') return `None by ${by}: nothing is logged`
   if ([...policy.omitStages, ...rule.omitStages].some(hasPlaceholder))
     return `${outcome.level} by ${by}: the stages depend on template values`
-  return `${outcome.level} by ${by}: ${eventsInWords(outcome.events ?? [])}`
+  return `${outcome.level} by ${by}: ${eventsInWords(outcome, attributes)}`
 }
 
 function unknownLevel({ level }: AuditRule, by: string): string {

@@ -17,6 +17,8 @@ export interface AuditPolicy {
   kindLeftOut: boolean
   /** The file has only a part, such as the rules, to which a program adds the rest. */
   isPart: boolean
+  /** See KubernetesObject.isStrictlyAudited. */
+  isStrict?: boolean
   omitStages: string[]
   omitManagedFields: boolean | undefined
   rules: AuditRule[]

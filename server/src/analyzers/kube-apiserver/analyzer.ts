@@ -8,7 +8,7 @@ import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { defineAnalyzer } from '../analyzer.ts'
 import type { CheckContext } from '../context.ts'
-import { destinationsOf } from './destinations.ts'
+import { destinationsOf, isStrictFor } from './destinations.ts'
 import { editing } from './editing.ts'
 import { isKubeconfig, readKubeconfig } from './kubeconfig.ts'
 import type { ApiServer } from './model.ts'
@@ -38,6 +38,7 @@ export default defineAnalyzer<ServerContext>({
   versionFor: serverVersionOf,
   references: fileReferences,
   completes: destinationsOf,
+  isStrictFor,
   explain: () => () => flatMapTask([], () => []),
 })
 

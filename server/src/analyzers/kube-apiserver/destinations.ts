@@ -19,6 +19,14 @@ export function destinationsOf(servers: readonly KubernetesObject[], answer: Exp
   })
 }
 
+/** Whether a server rejects requests if it cannot write their RequestReceived event under this policy. */
+export const isStrictFor = (uri: string, objects: readonly KubernetesObject[]): boolean =>
+  serversUsing(uri, 'audit-policy-file', objects).some(server =>
+    ['audit-log-mode', 'audit-webhook-mode'].some(
+      name => server.memo(reviewOf)?.flags.given.get(name)?.text === 'blocking-strict',
+    ),
+  )
+
 /** The URL in the server's kubeconfig, without a password or token that it may contain. */
 function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[]): string | undefined {
   const found = kubeconfigsOf(server, objects).filter(({ uri }) =>

@@ -19,6 +19,7 @@ import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SourceFile } from '../../workspace/source-file.ts'
+import { withStrictMode } from '../../workspace/strict-mode.ts'
 import { type SupportedObject, supportedObjects } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
 import { parseFile } from '../../yaml/open-file.ts'
@@ -74,7 +75,8 @@ export interface CheckSettings extends CheckOptions {
 export function* checkTask(uri: string, document: StreamDocument, settings: CheckSettings): Task<Problem[]> {
   const { snapshot, isIncomplete, onLookUp, ...options } = settings
   const written = supportedObjects(uri, document, { ...options, findKustomizeUse: snapshot?.findKustomizeUse })
-  const supported = written.map(one => withServerVersion(one, () => snapshot?.written().policies ?? []))
+  const all = () => snapshot?.written().policies ?? []
+  const supported = written.map(one => withStrictMode(withServerVersion(one, all), all))
   const { kept, remarks } = suppressed(document, yield* findIn(uri, document, supported, settings))
   const known = isIncomplete ? undefined : snapshot
   const expectations = yield* checkExpectations(uri, document, supported, { ...options, snapshot: known })

@@ -1,4 +1,4 @@
-import { operations } from '../../analyzers/audit-policy/coverage/operations.ts'
+import { operations, withEquivalents } from '../../analyzers/audit-policy/coverage/operations.ts'
 import { combinedResource } from '../../analyzers/audit-policy/evaluate/conditions.ts'
 import type { LogSuggestion } from '../../api/coverage.ts'
 import type { ApiRequest } from '../../api/request.ts'
@@ -20,7 +20,9 @@ export function suggestionsFor(
   ownRequests: readonly ApiRequest[],
 ): LogSuggestion[] {
   const kept = [
-    ...operations().flatMap(({ requests }) => requests.map(({ request }) => toApiRequest(request))),
+    ...operations()
+      .flatMap(withEquivalents)
+      .map(({ request }) => toApiRequest(request)),
     ...ownRequests,
   ]
   const targets = new Set(kept.map(request => targetOf(originOf(request))))

@@ -6,7 +6,7 @@ import { AGGREGATED_GROUPS } from '../evaluate/evaluate.ts'
 import { listedIn, type MatchBox, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'
 
-/** Every request that kube-apiserver can receive. */
+/** Every request that kube-apiserver can make of an HTTP method and a URL. */
 export const allRequests = (kind: RequestKind): RequestSpace => ({
   start: {
     ...{ user: undefined, groups: [], verb: '', resourceRequest: kind === 'resource', path: '' },
@@ -17,20 +17,45 @@ export const allRequests = (kind: RequestKind): RequestSpace => ({
       ? ['user', 'groups', 'path', 'verb']
       : ['user', 'groups', 'apiGroup', 'resource', 'subresource', 'verb', 'namespace', 'name'],
   choices: (part, state) => choicesOf(part, state),
-  contains(part, { resourceRequest, verb, subresource, name, path }) {
-    if (part === 'verb') return !resourceRequest || VERBS.includes(verb)
-    if (part === 'path') return path.startsWith('/')
-    return part !== 'name' || name === '' || subresource !== '' || (verb !== 'create' && verb !== 'deletecollection')
+  contains(part, request) {
+    if (part === 'verb') return (request.resourceRequest ? VERBS : METHODS).includes(request.verb)
+    if (part === 'path') return request.path.startsWith('/')
+    return part !== 'name' || hasUrl(request)
   },
   keyOf: request =>
     [
       ...[request.user === undefined, longRunning(request), request.resourceRequest && request.verb],
       ...[AGGREGATED_GROUPS.has(request.apiGroup), request.subresource === ''],
+      isNamespace(request) && `${request.namespace} ${NAMESPACE_SUBRESOURCES.includes(request.subresource)}`,
     ].join(),
 })
 
 /** An OPTIONS request has the verb "". */
 const VERBS = ['get', 'list', 'create', 'update', 'patch', 'delete', 'watch', 'deletecollection', '']
+
+/** The verb of a non-resource request is its HTTP method. */
+const METHODS = ['get', 'post', 'put', 'patch', 'delete', 'head', 'options']
+
+/** Any other word after the name of a Namespace is a resource in it. */
+const NAMESPACE_SUBRESOURCES = ['', 'status', 'finalize']
+
+export const isNamespace = ({ apiGroup, resource }: RequestAttributes): boolean =>
+  apiGroup === '' && resource === 'namespaces'
+
+/** NewRequestInfo of k8s.io/apiserver pkg/endpoints/request: without a name, get is list and delete is deletecollection. */
+function hasUrl(request: RequestAttributes): boolean {
+  const { verb, subresource, namespace, name } = request
+  // A list gets its name from a field selector.
+  const isCollection =
+    subresource === '' && (name === '' || verb === 'list' || (verb === 'watch' && namespace !== name))
+  if (
+    isNamespace(request) &&
+    (namespace !== (isCollection ? '' : name) || !NAMESPACE_SUBRESOURCES.includes(subresource))
+  )
+    return false
+  if (subresource !== '') return name !== '' && verb !== 'list' && verb !== 'deletecollection'
+  return name === '' ? verb !== 'get' && verb !== 'delete' : verb !== 'create' && verb !== 'deletecollection'
+}
 
 /** The request with each of the `preferred` values of a part, and then with one value of each class. */
 export function* choicesOf(part: Part, state: SearchState, preferred: readonly string[] = []) {
@@ -60,11 +85,11 @@ function valuesOf(part: Exclude<Part, 'groups'>, boxes: readonly MatchBox[], req
     case 'subresource':
       return ['', ...listed, 'exec', other('status')]
     case 'verb':
-      return request.resourceRequest ? VERBS : ['get', 'post', ...listed, other('options')]
+      return request.resourceRequest ? VERBS : METHODS
     case 'namespace':
-      return [...listed, other('elsewhere')]
+      return [...listed, other('elsewhere'), ...(isNamespace(request) ? ['', ...listedIn(boxes, 'name')] : [])]
     case 'name':
-      return ['', ...listed, other('other')]
+      return ['', ...listed, other('other'), request.namespace]
     case 'path':
       return [...listed, '/*', '/debug/pprof/*'].flatMap(url => pathsOf(url, taken))
   }

@@ -107,7 +107,7 @@ function changeOf(
 ): OutcomeChange | undefined {
   const recorded = (i: 0 | 1) => outcomeFor(ruleOutcome(policies[i], rules[i]), request)
   const change = { request, rules, before: recorded(0), after: recorded(1) }
-  return isSameRecord(change.before, change.after) ? undefined : change
+  return isSameRecord(change) ? undefined : change
 }
 
 const pairOf = ({ before, after }: OutcomeChange): string => `${before.ruleIndex} ${after.ruleIndex}`
@@ -126,11 +126,14 @@ export function changeDetail({ before, after }: OutcomeChange): string | undefin
   return stages.join(' and ') || `${after.omitManagedFields ? 'no ' : ''}managed fields`
 }
 
-/** Without a body, there are no managed fields to omit. */
-function isSameRecord(a: AuditOutcome, b: AuditOutcome): boolean {
+/** Only the bodies of objects have managed fields to omit. */
+function isSameRecord({ before: a, after: b, request }: OutcomeChange): boolean {
   const [events = [], others = []] = [a.events, b.events]
   if (events.length === 0 && others.length === 0) return true
-  const hasBody = events.some(event => event.requestObject || event.responseObject)
+  const hasBody =
+    request.resourceRequest &&
+    request.user !== undefined &&
+    events.some(event => event.requestObject || event.responseObject)
   return (
     a.level === b.level &&
     JSON.stringify(events) === JSON.stringify(others) &&

@@ -3,7 +3,7 @@ import { ANONYMOUS } from '../../../kubernetes/identities.ts'
 import { isBuiltInGroup, resourceIn, resourcesInGroup, servedAt } from '../../../kubernetes/resources.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import { allRequests, choicesOf, pathsOf } from './all-requests.ts'
+import { allRequests, choicesOf, isNamespace, pathsOf } from './all-requests.ts'
 import { listedIn, type Part, type RequestKind } from './boxes.ts'
 import type { RequestSpace, SearchState } from './distinct-requests.ts'
 import { NO_NAMES, type OwnNames } from './own-names.ts'
@@ -72,8 +72,6 @@ const isPlain = (part: Part, request: RequestAttributes): boolean =>
   part === 'groups' ? request.groups.every(isPlainValue) : isPlainValue(request[part])
 
 const isPlainValue = (value: string | undefined): boolean => value !== undefined && !value.includes('*')
-
-const isNamespace = ({ apiGroup, resource }: RequestAttributes): boolean => apiGroup === '' && resource === 'namespaces'
 
 /** Whether clients send such a request. Unknown custom resources are assumed to be namespaced, with all verbs. */
 function isSent(part: Part, request: RequestAttributes): boolean {

@@ -1,7 +1,7 @@
 import { memoizeByObject, once } from '../../../base/memoize.ts'
 import { type IdentityList, identityMistake } from '../../access-lists/identities.ts'
 import type { AuditRule } from '../model.ts'
-import { type Operation, operations, type TypicalRequest, typicalRequest } from './operations.ts'
+import { type Operation, operations, type TypicalRequest, typicalRequest, withEquivalents } from './operations.ts'
 
 /** A sender and a namespace that a rule with level None names. The typical requests only have a few of both. */
 export interface NamedScope {
@@ -38,7 +38,7 @@ export const namedScopes = memoizeByObject((rules: readonly AuditRule[]): NamedS
 /** What a person does with resources in the operations, and the words around the namespace. */
 const actionsOfPerson = once(() =>
   operations().flatMap(operation =>
-    operation.requests
+    withEquivalents(operation)
       .filter(({ sender, request }) => sender === 'person' && request.resource)
       .map(({ action, request }) => ({ operation, action, request, words: action.split(/(?<=-n )\S+/) })),
   ),

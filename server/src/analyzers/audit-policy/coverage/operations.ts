@@ -1,6 +1,7 @@
 import { memoizeByObject, once } from '../../../base/memoize.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../../request/parse-request.ts'
+import { equivalentActions } from './equivalent-actions.ts'
 import rows from './operations.json' with { type: 'json' }
 
 /** Something that people search for in an audit log, with typical requests. */
@@ -47,9 +48,25 @@ export const operations = once((): readonly Operation[] =>
   })),
 )
 
-/** The same actions by the other authenticated senders, and in the other namespace. Policies often treat these differently. */
-export const variationsOf = memoizeByObject(({ requests }: Operation): TypicalRequest[] => {
-  const actions = requests.filter(({ sender }) => AUTHENTICATED.includes(sender)).map(({ action }) => action)
+/** The typical requests, and then those that have the same effect with another verb. */
+export const withEquivalents = memoizeByObject(({ requests }: Operation): TypicalRequest[] => {
+  const derived = requests.flatMap(({ action, sender, request }) =>
+    equivalentActions(action, request).flatMap(other => typicalRequest(other, sender)),
+  )
+  const keyOf = ({ sender, request: { verb, resource, subresource, namespace, path } }: TypicalRequest) =>
+    [sender, verb, resource, subresource, namespace, resource ? '' : path].join()
+  const listed = new Set(requests.map(keyOf))
+  return [
+    ...requests,
+    ...new Map(derived.filter(one => !listed.has(keyOf(one))).map(one => [keyOf(one), one])).values(),
+  ]
+})
+
+/** All these actions by the other authenticated senders, and in the other namespace. Policies often treat these differently. */
+export const variationsOf = memoizeByObject((operation: Operation): TypicalRequest[] => {
+  const actions = withEquivalents(operation)
+    .filter(({ sender }) => AUTHENTICATED.includes(sender))
+    .map(({ action }) => action)
   const moved = actions.map(action =>
     action.replace(/-n (shop|kube-system)/, (_, name) => (name === 'shop' ? '-n kube-system' : '-n shop')),
   )

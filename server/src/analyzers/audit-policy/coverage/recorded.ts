@@ -8,7 +8,7 @@ import { CONDITIONS, ruleMatches, senderMatches } from '../evaluate/conditions.t
 import { compileRules, type RuleOutcome, ruleOutcome } from '../evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
 import { namedScopes, requestsIn } from './named-scopes.ts'
-import { type Operation, operations, type TypicalRequest } from './operations.ts'
+import { type Operation, operations, type TypicalRequest, withEquivalents } from './operations.ts'
 
 export interface RecordedOperation {
   operation: Operation
@@ -17,7 +17,7 @@ export interface RecordedOperation {
 }
 
 const allRequests = once(() =>
-  operations().flatMap(operation => operation.requests.map(request => ({ operation, request }))),
+  operations().flatMap(operation => withEquivalents(operation).map(request => ({ operation, request }))),
 )
 
 /** What the policy records of each request of the operations. */

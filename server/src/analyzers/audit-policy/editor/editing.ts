@@ -86,12 +86,11 @@ const TEMPLATE: Template = {
     'An audit policy to start from: no health checks or version requests, no bodies with credentials, the bodies of changes, and the metadata of everything else.',
   snippet: `apiVersion: audit.k8s.io/v1
 kind: Policy
-omitStages:
-  - RequestReceived
 rules:
   - level: None
     nonResourceURLs: ["/healthz*", "/livez*", "/readyz*", "/version"]
   - level: Metadata
+    omitStages: [RequestReceived]
     resources:
       - group: ""
         resources: ["secrets", "configmaps", "serviceaccounts/token"]

@@ -46,7 +46,8 @@ function writes(stages: readonly AuditStage[]): string {
 function bodiesInWords(policy: AuditPolicy, rule: AuditRule): string {
   const level = levelOf(rule)
   if (level === 'Metadata') return 'Bodies are not logged'
-  if (isUrlRule(rule)) return 'Non-resource requests are logged without bodies'
+  if (isUrlRule(rule) && level === 'Request') return 'Non-resource requests have no request body'
+  if (isUrlRule(rule)) return 'Only discovery (/api, /apis) and failed requests are logged with a response body'
   if (longRunningShare(rule) === 'all') return 'Streams are logged without bodies'
   const bodies = level === 'Request' ? 'The request body is logged' : 'The request and response bodies are logged'
   return (rule.omitManagedFields ?? policy.omitManagedFields ?? false) ? `${bodies}, without managed fields` : bodies

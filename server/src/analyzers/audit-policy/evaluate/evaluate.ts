@@ -81,9 +81,19 @@ export const AGGREGATED_GROUPS: ReadonlySet<string> = new Set([
   'external.metrics.k8s.io',
 ])
 
-/** The bodies that level RequestResponse logs for a request. Non-resource requests transfer no objects. */
+const RESPONSE_BODY: Bodies = { request: false, response: true }
+
+/** Of the non-resource requests, only discovery answers with an API object. */
+function isDiscovery({ verb, path }: RequestAttributes): boolean {
+  const found = /^\/(?:api|apis(?:\/([^/]+)(\/[^/]+)?)?|api\/v1)\/?$/.exec(path)
+  return verb === 'get' && found !== null && !(found[2] && AGGREGATED_GROUPS.has(found[1] ?? ''))
+}
+
+/** The bodies that level RequestResponse logs for a request that succeeds. A failed login is answered with a Status. */
 function bodiesOf(request: RequestAttributes): Bodies {
-  if (!request.resourceRequest || LONG_RUNNING_SUBRESOURCES.has(request.subresource)) return NO_BODIES
+  if (request.user === undefined) return RESPONSE_BODY
+  if (!request.resourceRequest) return isDiscovery(request) ? RESPONSE_BODY : NO_BODIES
+  if (LONG_RUNNING_SUBRESOURCES.has(request.subresource)) return NO_BODIES
   if (AGGREGATED_GROUPS.has(request.apiGroup)) return NO_BODIES
   return BODIES_OF_VERBS.get(request.verb) ?? NO_BODIES
 }
@@ -104,11 +114,12 @@ function stagesOf(request: RequestAttributes): readonly AuditStage[] {
 export function eventsOf(level: AuditLevel, omitStages: readonly string[], request: RequestAttributes): AuditEvent[] {
   if (level === 'None') return []
   const bodies = level === 'Metadata' ? NO_BODIES : bodiesOf(request)
-  return stagesOf(request)
+  const stages = stagesOf(request)
+  return stages
     .filter(stage => !omitStages.includes(stage))
     .map(stage => ({
       stage,
-      requestObject: bodies.request && stage === 'ResponseComplete',
-      responseObject: bodies.response && level === 'RequestResponse' && stage === 'ResponseComplete',
+      requestObject: bodies.request && stage === stages.at(-1),
+      responseObject: bodies.response && level === 'RequestResponse' && stage === stages.at(-1),
     }))
 }

@@ -3,6 +3,7 @@ import type { FixPlan } from '../../../yaml/change.ts'
 import { atKey, atValue } from '../../../yaml/path.ts'
 import { policyExample } from '../../access-lists/examples.ts'
 import { defineRule } from '../../rule.ts'
+import { isUrlRule } from '../evaluate/conditions.ts'
 import { ruleOutcome } from '../evaluate/evaluate.ts'
 import { isLogged } from '../lint/stages/stages.ts'
 import type { AuditPolicy, AuditRule } from '../model.ts'
@@ -13,9 +14,9 @@ export default defineRule<AuditPolicy>()({
   severity: 'hint',
   docs: {
     finds: 'RequestReceived is not omitted, so each request is logged twice.',
-    why: 'The RequestReceived event has neither a response code nor a body, and the later event repeats everything in it. It doubles the number of events.',
+    why: 'The RequestReceived event has neither a response code nor a body, and it doubles the number of events. At level Metadata, the later event repeats everything in it.',
     ignores:
-      'Policies that omit the stage at the top or in every rule that logs. With --audit-log-mode=blocking-strict the stage is useful: a request fails if this event cannot be logged.',
+      'Policies that omit the stage at the top or in every rule that logs. Policies with a rule that logs the bodies of patches and keeps the stage: kube-apiserver drops the later event of a patch in YAML, so this one is its only trace. Policies of a kube-apiserver in mode blocking-strict, which rejects a request if this event cannot be logged, and has no effect without it.',
     fixes: 'Adds omitStages: [RequestReceived] at the top of the policy.',
     bad: `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -29,11 +30,11 @@ rules:
     some: '{rules} each request twice, when it arrives and when it completes. The other rules omit RequestReceived.',
   },
   check(policy, { report }) {
-    if (policy.incomplete || policy.isPart || policy.omitStages.includes('RequestReceived')) return
+    if (policy.incomplete || policy.isPart || policy.isStrict || policy.omitStages.includes('RequestReceived')) return
     const logged = policy.rules.filter(isLogged)
     const twice = logged.filter(rule => isTwice(policy, rule))
     const [first] = twice
-    if (!first) return
+    if (!first || twice.some(logsPatchBodies)) return
     if (twice.length === logged.length) {
       return report('all', atKey([...policy.path, 'rules']), {}, { fixes: [omitEverywhere(policy)] })
     }
@@ -47,6 +48,9 @@ rules:
     })
   },
 })
+
+const logsPatchBodies = (rule: AuditRule): boolean =>
+  rule.level !== 'Metadata' && !isUrlRule(rule) && (rule.verbs.length === 0 || rule.verbs.includes('patch'))
 
 /** Never applied automatically, because it changes what is logged. */
 function omitEverywhere(policy: AuditPolicy): FixPlan {

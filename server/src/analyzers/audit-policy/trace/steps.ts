@@ -56,7 +56,7 @@ export function matchStep(
   version: Minor,
 ): StepDraft {
   const conditions = evaluateConditions(rule, request, version).map(conditionStep)
-  const written = levelOf(rule) === undefined ? [] : [writesStep(rule, outcome)]
+  const written = levelOf(rule) === undefined ? [] : [writesStep(rule, outcome, request)]
   return {
     role: 'rule',
     label: ruleLabel(rule),
@@ -88,8 +88,8 @@ export function unreachedSteps(rules: readonly AuditRule[], { document }: Kubern
 
 const ruleLabel = (rule: AuditRule): string => `rule ${rule.index + 1}`
 
-function writesStep(rule: AuditRule, outcome: AuditOutcome): StepDraft {
-  const reason = outcome.level === 'None' ? 'nothing' : eventsInWords(outcome.events ?? [])
+function writesStep(rule: AuditRule, outcome: AuditOutcome, request: RequestAttributes): StepDraft {
+  const reason = outcome.level === 'None' ? 'nothing' : eventsInWords(outcome, request)
   return { label: 'writes', result: 'match', reason, at: atValue([...rule.path, 'level']) }
 }
 

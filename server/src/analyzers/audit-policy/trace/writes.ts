@@ -1,9 +1,17 @@
-import type { AuditEvent } from '../../../api/explanation.ts'
+import type { AuditEvent, AuditOutcome } from '../../../api/explanation.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
 
-/** "RequestReceived, ResponseComplete; request body in ResponseComplete" */
-export function eventsInWords(events: readonly AuditEvent[]): string {
+/** "RequestReceived, ResponseComplete; request body in ResponseComplete if it succeeds" */
+export function eventsInWords({ level, events = [] }: AuditOutcome, { user, verb }: RequestAttributes): string {
   if (events.length === 0) return 'no events, because their stages are omitted'
-  return `${events.map(({ stage }) => stage).join(', ')}; ${bodiesInWords(events)}`
+  const stages = events.map(({ stage }) => stage)
+  const hasRequestBody = events.some(({ requestObject }) => requestObject)
+  // A denied request has no request body, and each request that fails has a Status as its response body.
+  const canDiffer = hasRequestBody || (level === 'RequestResponse' && stages.at(-1) !== 'RequestReceived')
+  const condition = canDiffer && user !== undefined ? ' if it succeeds' : ''
+  const canBeLost = hasRequestBody && verb === 'patch' && !stages.includes('RequestReceived')
+  const loss = canBeLost ? ' (a patch in YAML can leave no event)' : ''
+  return `${stages.join(', ')}; ${bodiesInWords(events)}${condition}${loss}`
 }
 
 function bodiesInWords(events: readonly AuditEvent[]): string {

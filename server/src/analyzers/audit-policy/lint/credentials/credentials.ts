@@ -15,8 +15,8 @@ export interface Credential extends GroupResource {
 }
 
 const WRITES = ['create', 'update', 'patch']
-/** deletecollection returns the deleted objects; delete usually returns a Status. */
-const READS = ['get', 'list', 'deletecollection']
+/** deletecollection returns the deleted objects; delete returns an object that has a finalizer. */
+const READS = ['get', 'list', 'deletecollection', 'delete']
 
 export const CREDENTIALS: readonly Credential[] = [
   {

@@ -1,0 +1,29 @@
+import { resourceIn } from '../../../kubernetes/resources.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+
+/** Other verbs with the same effect. Server-side apply is a patch that also creates an object. */
+const SAME_EFFECT: Readonly<Record<string, readonly string[]>> = {
+  create: ['patch'],
+  update: ['patch'],
+  patch: ['update'],
+  delete: ['deletecollection'],
+  deletecollection: ['delete'],
+}
+
+/** PUT creates an object if its strategy in pkg/registry has AllowCreateOnUpdate. These are the ones of the operations. */
+const isCreatedByUpdate = ({ apiGroup, resource }: RequestAttributes): boolean =>
+  apiGroup === 'rbac.authorization.k8s.io' || (apiGroup === '' && resource === 'services')
+
+/** The other requests that do what `action` does: "patch pods example -n shop" for "create pods -n shop". */
+export function equivalentActions(action: string, request: RequestAttributes): string[] {
+  const { verb, apiGroup, resource, subresource, namespace, name } = request
+  const known = resourceIn(apiGroup, resource)
+  const served = (subresource === '' ? known : known?.subresources.get(subresource))?.verbs ?? []
+  // To create a subresource, such as exec or token, is a call and stores nothing.
+  if (verb === 'create' && subresource !== '') return []
+  const [, target] = action.split(' ')
+  const scope = known?.namespaced ? ` -n ${namespace}` : ''
+  return [...(SAME_EFFECT[verb] ?? []), ...(verb === 'create' && isCreatedByUpdate(request) ? ['update'] : [])]
+    .filter(other => served.includes(other))
+    .map(other => `${other} ${target}${other === 'deletecollection' ? '' : ` ${name || 'example'}`}${scope}`)
+}

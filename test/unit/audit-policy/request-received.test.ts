@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict'
+import { it } from 'vitest'
+import { LOG_FLAG, POLICY_FLAG, serverExample } from '../../../server/src/analyzers/kube-apiserver/examples.ts'
+import { check, explain, type SourceText } from '../../../server/src/index.ts'
+
+const policyWith = (rule: string): SourceText => ({
+  uri: 'policy.yaml',
+  text: `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ ${rule} }]\n`,
+})
+
+const isAdvised = (...files: SourceText[]): boolean =>
+  check(files, { presets: ['tidy'] }).some(({ rule }) => rule === 'audit/request-received-logged')
+
+it.each([
+  ['level: Metadata', true],
+  ['level: Request, verbs: [create]', true],
+  ['level: Request, verbs: [patch]', false],
+  ['level: RequestResponse', false],
+])('omitting RequestReceived is only advised if a patch in YAML keeps an event: %s', (rule, expected) => {
+  assert.equal(isAdvised(policyWith(rule)), expected)
+})
+
+it.each([
+  ['blocking', true],
+  ['blocking-strict', false],
+])('omitting RequestReceived is only advised if the mode does not need it: %s', (mode, expected) => {
+  const text = serverExample({ flags: [POLICY_FLAG, LOG_FLAG, `audit-log-mode: ${mode}`] })
+  assert.equal(isAdvised(policyWith('level: Metadata'), { uri: 'kubeadm.yaml', text }), expected)
+})
+
+it.each([
+  ['level: Request, omitStages: [RequestReceived]', true],
+  ['level: Request', false],
+  ['level: Metadata, omitStages: [RequestReceived]', false],
+])('the answer says if a patch can leave no event: %s', (rule, expected) => {
+  const [answer] = explain([policyWith(rule)], 'patch pods web -n shop --as alice')
+  assert.equal(answer?.verdict.includes('can leave no event'), expected)
+})
