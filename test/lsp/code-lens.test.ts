@@ -10,7 +10,7 @@ const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]
   ['audit', 'Records 42 of 42 operations that matter'],
   [
     'audit',
-    'Records 4 of 42 operations that matter, and 20 more in part',
+    'Records 3 of 42 operations that matter, and 21 more in part',
     ['- level: Metadata', '- {level: Metadata, verbs: [create]}'],
   ],
   ['audit', 'Explain...', ['Metadata', '{{ .Values.level }}']],
