@@ -1,7 +1,7 @@
 /** Does kube-apiserver start exactly if Whichrule finds no error in its static pod and the files that this names? */
 import assert from 'node:assert/strict'
 import { stringify } from 'yaml'
-import { check, loadAuditPolicy, type Problem, type SourceText } from '../../server/src/index.ts'
+import { check, loadAuditPolicy, type SourceText } from '../../server/src/index.ts'
 import { randomFrom } from '../random.ts'
 import { type Container, findStartError } from './audit/server-start.ts'
 import {
@@ -36,12 +36,8 @@ function listSources({ flags, mounts, files }: Container): SourceText[] {
   return Object.entries({ '/etc/kube-apiserver.yaml': stringify(pod), ...files }).map(([uri, text]) => ({ uri, text }))
 }
 
-/** Errors in mounts and kubeconfigs have no verdict of the server. In a policy, such errors are only about its meaning. */
-const preventsStart = ({ apiServer, severity, uri }: Problem): boolean =>
-  apiServer ? apiServer.fatal : severity === 'error' && uri !== POLICY_FILE
-
 const predictByCheck: Predict = container =>
-  check(listSources(container), { kubernetesVersion }).find(preventsStart)?.message
+  check(listSources(container), { kubernetesVersion }).find(({ apiServer }) => apiServer?.fatal)?.message
 
 const predictByLoader: Predict = ({ files }) => {
   const { ok, errors } = loadAuditPolicy(files[POLICY_FILE] ?? '', { kubernetesVersion })

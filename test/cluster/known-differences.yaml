@@ -189,10 +189,6 @@ access reviews with aggregated roles:
 # Audit policies and flags
 
 kube-apiserver starts with an audit policy:
-  - cases: [empty, only a comment, in a ConfigMap, in a PolicyList, JSON with a trailing comma, YAML in braces, after two separators, after another object]
-    whichrule: "check: starts"
-    real: "fails: ...loading audit policy file: ..."
-    reason: check reads the file that --audit-policy-file names like any other manifest, and not as kube-apiserver's loader does.
   - cases: [APIVersion and Kind in upper case, "apiVersion: audit.k8s.io/v1 (capitalized)"]
     whichrule: "...: fails: ..."
     real: starts
@@ -203,57 +199,9 @@ kube-apiserver starts with audit flags:
     whichrule: "check: starts"
     real: "fails: ...ensureLogFile: ...no such file or directory..."
     versions: 1.24
-    reason: This version does not create the folder of the log. Whichrule assumes that all versions do.
-  - cases: [--audit-log-compress true, audit-log-maxage=30, –audit-log-maxage=30]
-    whichrule: "check: starts"
-    real: "fails: ...does not take any arguments..."
-    reason: Whichrule skips words of the command that are not flags. kube-apiserver rejects them.
-  - cases: ['--audit-policy-file="/etc/audit/policy.yaml"', --audit-policy-file=policy.yaml, "--audit-webhook-config-file=https://collector.example.com"]
-    whichrule: "check: starts"
-    real: "fails: ...no such file or directory..."
-    reason: Whichrule does not check a path that does not start with "/".
-  - cases: [--audit-log-path=/etc/audit/policy.yaml/audit.log, --audit-log-path=/var/log/audit/new/]
-    whichrule: "check: starts"
-    real: "fails: ... a directory..."
-    reason: Whichrule checks that the log is in a mounted folder, but not that its path can be that of a file.
-  - cases: [--feature-gates=DynamicAuditing=true]
-    whichrule: "check: starts"
-    real: "fails: ...unrecognized feature gate..."
-    reason: Whichrule does not check the names in --feature-gates.
-  - cases: [--audit-webhook-config-file=/etc/unmounted/webhook.yaml --audit-policy-file=]
-    whichrule: "check: fails: ...nothing is mounted..."
-    real: starts
-    reason: Without a policy, kube-apiserver does not read the webhook's kubeconfig.
+    reason: This version does not create the folder of the log. Only the node knows whether it exists.
 
-kube-apiserver starts with the kubeconfig of an audit webhook:
-  - cases: ["apiVersion: v1 (...)", "kind: Config (...)", "clusters: (...)", "contexts: (...)"]
-    whichrule: "check: starts"
-    real: "fails: ...initializing audit webhook: ..."
-    reason: Whichrule only checks the named file if it finds apiVersion v1, kind Config and "clusters" there. A syntax error can hide them.
-  - cases: ["..."]
-    whichrule: "check: starts"
-    real: "fails: ...error loading config file ...json: cannot unmarshal ... into Go struct field ..."
-    reason: Whichrule has no schema for a kubeconfig, so it accepts values of the wrong type.
-  - cases: ["certificate-authority-data: -----BEGIN CERTIFICATE-----", "certificate-authority-data: ZXhhbXBsZQ=="]
-    whichrule: "check: starts"
-    real: "fails: ...initializing audit webhook: ..."
-    reason: Whichrule does not check that the value is a PEM certificate in base64.
-  - cases: ["tokenFile: /etc/unmounted/token"]
-    whichrule: "check: starts"
-    real: "fails: ...no such file or directory..."
-    reason: Whichrule checks that the files of certificates are mounted, but not that of a token.
-  - cases: ["token: example, username: audit, password: example", "exec: {command: login}"]
-    whichrule: "check: starts"
-    real: "fails: ...invalid configuration: ..."
-    reason: Whichrule does not check that a user has only one way to authenticate, and that it is complete.
-  - cases: ["server: https://collector.example.com:port"]
-    whichrule: "check: starts"
-    real: "fails: ...host must be a URL or a host:port pair..."
-    reason: Whichrule does not check the port of the server.
-  - cases: ["- name: sender (repeated)"]
-    whichrule: "check: starts"
-    real: "fails: ...duplicate name..."
-    reason: Whichrule does not check that the names of users are unique.
+kube-apiserver starts with the kubeconfig of an audit webhook: []
 
 the audit log has the events that explain names:
   - cases: ["watch: ResponseStarted"]
@@ -546,13 +494,5 @@ kube-apiserver starts with the policies and flags of the rule pages:
     real: "rejected: ...ensureLogFile: ...no such file or directory..."
     versions: 1.24
     reason: This version does not create the folder of the log, so it does not start if it is not mounted.
-  - cases: ["Reported: apiserver-flags/file-not-mounted", "Reported: apiserver-flags/webhook-config"]
-    whichrule: accepted
-    real: "rejected: ...audit ..."
-    reason: These rules report an error, but their problems have no verdict of the server, which would mark them as fatal.
 
-kube-apiserver stays idle with the correct examples:
-  - cases: ["Correct: apiserver-flags/without-effect"]
-    whichrule: correct
-    real: uses a whole core
-    reason: The example has batches of 10 without --audit-log-batch-max-wait. Its default is 0, so the server never waits for an event.
+kube-apiserver stays idle with the correct examples: []

@@ -68,6 +68,8 @@ export interface Analyzer {
   completes?(objects: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[]
   /** The Kubernetes version of those of its objects that use a file. */
   versionFor?(uri: string, objects: readonly KubernetesObject[]): Minor | undefined
+  /** Whether one of its objects reads a file as an audit policy, whatever the file contains. */
+  readsAsPolicy?(object: KubernetesObject, uri: string): boolean
   /** Where an object of any kind names or selects others, as far as that concerns this kind. `own`: its objects. */
   references?(object: KubernetesObject, own: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
   /** The connections that its objects allow between workloads. Only for kinds that control connections. */

@@ -4,7 +4,7 @@ import { type Schema, schemaIn } from '../objects/schema-terms.ts'
 import { auditPolicySchema } from './audit-policy/schema.ts'
 import { driverSchema } from './csi-driver/schema.ts'
 import type { AnalyzerId } from './explanation.ts'
-import { apiServerSchema } from './kube-apiserver/schema.ts'
+import { apiServerSchema, kubeconfigSchema } from './kube-apiserver/schema.ts'
 import { networkPolicySchema } from './network-policy/schema.ts'
 import { schemas as rbacSchemas } from './rbac/schema.ts'
 
@@ -14,7 +14,7 @@ export const schemasByKind: Readonly<Record<AnalyzerId, Readonly<Record<string, 
   'network-policy': { NetworkPolicy: networkPolicySchema },
   rbac: rbacSchemas,
   'csi-driver': { CSIDriver: driverSchema },
-  'kube-apiserver': { KubeApiServer: apiServerSchema },
+  'kube-apiserver': { KubeApiServer: apiServerSchema, Kubeconfig: kubeconfigSchema },
 }
 
 const inVersion = memoize((minor: Minor) => memoize((schema: Schema) => schemaIn(minor, schema)))

@@ -84,6 +84,7 @@ flags:
   - --audit-webhook-config-file=/etc/unmounted/webhook.yaml
   - --audit-webhook-config-file=/etc/unmounted/webhook.yaml --audit-policy-file=
   - --feature-gates=DynamicAuditing=true
+  - --feature-gates=AdvancedAuditing=true
 
 # What replaces the last line of the kubeconfig's user, or follows that of its cluster.
 users:
@@ -91,6 +92,12 @@ users:
   - "client-certificate: /etc/unmounted/client.crt"
   - "token: example\nusername: audit\npassword: example"
   - "exec: {command: login}"
+  - "exec: {command: login, apiVersion: client.authentication.k8s.io/v1}"
+  - "exec: {command: login, apiVersion: client.authentication.k8s.io/v1beta1}"
+  - "token: example\npassword: example"
+  - "token: example\ntokenFile: /etc/unmounted/token"
+  - "client-key-data: ZXhhbXBsZQ=="
+  - "client-certificate-data: ZXhhbXBsZQ==\nclient-key-data: ZXhhbXBsZQ=="
 clusters:
   - "insecure-skip-tls-verify: true"
   - 'insecure-skip-tls-verify: "true"'

@@ -26,8 +26,9 @@ describe('the audit flags of kube-apiserver', () => {
   for (const { args, parseError, errors } of table.cases)
     it(`are read and validated like the real ones: ${args.join(' ')}`, () => {
       const { given, bad } = readFlags(args.map((text, i) => ({ text, path: [i] })))
-      assert.equal(bad[0]?.error ?? '', parseError)
-      if (bad.length === 0)
+      // The cases are those of pflag, which leaves words that are not flags to the command.
+      assert.equal(bad.find(({ fault }) => fault !== 'word')?.error ?? '', parseError)
+      if (parseError === '')
         assert.deepEqual(
           validateFlags(given, NEWEST).map(({ error }) => error),
           errors,

@@ -1,12 +1,12 @@
-import { NEWEST } from '../../kubernetes/version.ts'
+import { type Minor, NEWEST, OLDEST } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { atEntry } from '../../yaml/path.ts'
 import { displayText, hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ExplanationDraft, StepDraft } from '../explanation.ts'
 import { readKubeconfig } from './kubeconfig.ts'
 import { kubeconfigsOf, reviewOf, serversUsing } from './named-files.ts'
-import { fileOf, mountOf, pathOnNode, type ServerContext, STREAMS } from './review.ts'
-import { validateFlags } from './validate.ts'
+import { fileOf, isBelowFile, mistakeInPath, mountOf, pathOnNode, type ServerContext, STREAMS } from './review.ts'
+import { findRemovedGates, validateFlags } from './validate.ts'
 
 /** Where the servers that use an audit policy write the events that it logs. */
 export function destinationsOf(servers: readonly KubernetesObject[], answer: ExplanationDraft): StepDraft[] {
@@ -15,7 +15,9 @@ export function destinationsOf(servers: readonly KubernetesObject[], answer: Exp
   const around = servers.filter(({ outer }) => outer === policy.outer)
   return serversUsing(policy.uri, 'audit-policy-file', around.length > 0 ? around : servers).flatMap(object => {
     const target = object.memo(reviewOf)
-    return target ? stepsOf(target, webhookOf(object, servers)).map(step => ({ ...step, object })) : []
+    return target
+      ? stepsOf(target, webhookOf(object, servers), object.clusterVersion ?? OLDEST).map(step => ({ ...step, object }))
+      : []
   })
 }
 
@@ -28,20 +30,27 @@ function webhookOf(server: KubernetesObject, objects: readonly KubernetesObject[
   return url && displayText(url.replace(/\/\/[^/]*@/, '//').replace(/\?.*/, ''))
 }
 
-/** A flag with which the server does not start. The defaults are valid in each version. */
-function faultOf(target: ServerContext): string | undefined {
+/** The flag or word with which the server does not start. The defaults are valid in each version. */
+function faultOf(target: ServerContext, version: Minor): string | undefined {
   const { flags, server } = target
   const unusable = ['audit-policy-file', 'audit-webhook-config-file', 'audit-log-path'].find(name => {
+    if (name !== 'audit-log-path' && mistakeInPath(flags.given.get(name)?.text ?? '')) return true
     const file = fileOf(target, name)
     if (!file || server.incomplete) return false
     const mount = mountOf(file.value, target)
-    return mount?.source === 'none' || (name === 'audit-log-path' ? mount?.readOnly : !mount)
+    if (file.value.endsWith('/') || (mount && isBelowFile(file.value, mount))) return true
+    return mount?.needsApi || mount?.source === 'none' || (name === 'audit-log-path' ? mount?.readOnly : !mount)
   })
-  return flags.bad[0]?.name ?? validateFlags(flags.given, NEWEST)[0]?.flag ?? unusable
+  if (findRemovedGates(flags, version).length > 0) return '--feature-gates'
+  const [bad] = flags.bad
+  if (bad?.fault === 'word') return `argument: ${bad.text}`
+  const name = bad?.name ?? validateFlags(flags.given, NEWEST)[0]?.flag ?? unusable
+  return name && `--${name}`
 }
 
-function placeOf(log: string, target: ServerContext): string {
-  if (!fileOf(target, 'audit-log-path')) return log
+function placeOf(written: string, target: ServerContext): string {
+  const log = fileOf(target, 'audit-log-path')?.value
+  if (log === undefined) return written
   const mount = mountOf(log, target)
   const path = mount && pathOnNode(log, mount)
   if (path) return `${path} on the node`
@@ -50,16 +59,16 @@ function placeOf(log: string, target: ServerContext): string {
   return `${log} in the container${isLost ? ', and lost with the pod' : ''}`
 }
 
-function stepsOf(target: ServerContext, url: string | undefined): StepDraft[] {
+function stepsOf(target: ServerContext, url: string | undefined, version: Minor): StepDraft[] {
   const { flags, server } = target
   const steps: StepDraft[] = []
   const add = (name: string, label: string, reason: string, result: StepDraft['result'] = 'match') => {
     const path = flags.given.get(name)?.path ?? server.path
     steps.push({ role: 'rule', label, result, reason: displayText(reason), at: atEntry(path) })
   }
-  const fault = faultOf(target)
+  const fault = faultOf(target, version)
   if (fault !== undefined) {
-    add(fault, 'audit log', `nothing is written: kube-apiserver does not start with this --${fault}`, 'no-match')
+    add(fault.slice(2), 'audit log', `nothing is written: kube-apiserver does not start with this ${fault}`, 'no-match')
     return steps
   }
   const log = flags.given.get('audit-log-path')

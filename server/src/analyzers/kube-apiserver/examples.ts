@@ -32,3 +32,5 @@ export const LOG_FLAG = `audit-log-path: ${LOG_FOLDER}/audit.log`
 export const LOG_MOUNT = LOG_FOLDER
 export const POLICY_MOUNT = POLICY_FOLDER
 export const WEBHOOK_FLAG = `audit-webhook-config-file: ${POLICY_FOLDER}/webhook.yaml`
+export const BATCH_FLAGS = ['audit-log-mode: batch', 'audit-log-batch-max-size: "10"']
+export const WAIT_FLAG = 'audit-log-batch-max-wait: 1s'

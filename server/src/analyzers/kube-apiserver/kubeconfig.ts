@@ -10,8 +10,11 @@ export interface Kubeconfig {
   user: StructReader | undefined
 }
 
-export const isKubeconfig = ({ kind, apiVersion, root }: KubernetesObject): boolean =>
-  kind === 'Config' && apiVersion === 'v1' && fieldOf(root, 'clusters') !== undefined
+/** Three of its five usual fields are enough, so that it is also found with a mistake in the others. */
+export function isKubeconfig({ kind, apiVersion, root }: KubernetesObject): boolean {
+  const fields = ['clusters', 'contexts', 'current-context'].filter(key => fieldOf(root, key))
+  return fields.length + Number(kind === 'Config') + Number(apiVersion === 'v1') >= 3
+}
 
 /** k8s.io/client-go/tools/clientcmd, 1.34: a missing name is "", and selects an entry without a name. */
 export function readKubeconfig(object: KubernetesObject): Kubeconfig {

@@ -7,6 +7,10 @@ export interface ApiServer {
   mounts: readonly Mount[]
   /** Arguments that kubeadm cannot read, with the type that it expects. */
   misread: readonly { path: Path; wanted: 'list' | 'mapping' | 'string' | 'entry' }[]
+  /** Lists of arguments that are repeated, so that only the last one counts. */
+  repeated?: readonly Path[]
+  /** The folder that relative paths start from; undefined if it is not known. */
+  workingDir?: string
   /** The files and folders that a kind node gets from the computer that runs it; undefined for other nodes. */
   nodeFiles?: readonly { containerPath: string; hostPath: string }[]
   /** The changes of the kind cluster that give its nodes this file, from the folder in which kind runs. */
@@ -37,7 +41,9 @@ export interface Mount {
   path: Path
   /** Another container mounts the volume, so it may fill it or collect the log from it. */
   isShared?: boolean
-  /** kubeadm adds it, so it is not in the file. */
+  /** The kubelet needs the API for its volume, and a static pod cannot use the API. */
+  needsApi?: boolean
+  /** The installer adds it, so it is not in the file. */
   isOwn?: true
   /** The changes that make it another mount, with the same name. */
   replace(mount: NewMount): Change[]

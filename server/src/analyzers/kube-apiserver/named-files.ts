@@ -32,8 +32,22 @@ export function kubeconfigsOf(server: KubernetesObject, objects: readonly Kubern
   )
 }
 
+/**
+ * Whether the server reads this file as its policy, whatever it contains. The name is not enough for that: the file has to
+ * be next to the server, or in a folder with the right name. Cluster API and volumes can take the content out of an object.
+ */
+export function readsAsPolicy(server: KubernetesObject, uri: string): boolean {
+  const target = server.memo(reviewOf)
+  const flag = target && fileOf(target, 'audit-policy-file')
+  if (!flag || server.path.length > 0 || server.uri === uri || !mountOf(flag.value, target)?.hostPath) return false
+  const folder = server.uri.slice(0, -nameOf(server.uri).length)
+  const endOf = (path: string) => path.split('/').slice(-2).join('/')
+  const paths = server.memo(pathsOfFiles)['audit-policy-file']
+  return paths.some(path => uri === folder + nameOf(path) || endOf(uri) === endOf(path))
+}
+
 function namesFile(server: KubernetesObject, flag: FileFlag, uri: string): boolean {
-  const names = server.memo(namesOfFiles)[flag]
+  const names = server.memo(pathsOfFiles)[flag].map(nameOf)
   return names.length > 0 && (server.uri === uri || names.includes(nameOf(uri)))
 }
 
@@ -49,19 +63,19 @@ export function serverVersionOf(uri: string, objects: readonly KubernetesObject[
 }
 
 /** A file can have different names in the container, on the node, and on the computer that runs a kind cluster. */
-function namesOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
+function pathsOfFiles(object: KubernetesObject): Record<FileFlag, string[]> {
   const target = object.memo(reviewOf)
-  const namesOf = (flag: FileFlag): string[] => {
+  const pathsOf = (flag: FileFlag): string[] => {
     const path = target && fileOf(target, flag)?.value
     if (!target || path === undefined) return []
     const mount = mountOf(path, target)
     const onNode = (mount && pathOnNode(path, mount)) ?? path
     const outside = target.server.nodeFiles?.find(({ containerPath }) => containerPath === onNode)?.hostPath
-    return (outside === undefined ? [path, onNode] : [outside]).map(nameOf)
+    return outside === undefined ? [path, onNode] : [outside]
   }
   return {
-    'audit-policy-file': namesOf('audit-policy-file'),
-    'audit-webhook-config-file': namesOf('audit-webhook-config-file'),
+    'audit-policy-file': pathsOf('audit-policy-file'),
+    'audit-webhook-config-file': pathsOf('audit-webhook-config-file'),
   }
 }
 

@@ -18,7 +18,7 @@ export interface BadFlag {
   path: Path
   name: string
   text: string
-  fault: 'unknown' | 'one-dash' | 'dashes' | 'no-value' | 'value'
+  fault: 'unknown' | 'one-dash' | 'dashes' | 'no-value' | 'value' | 'word'
   /** What kube-apiserver prints. */
   error: string
 }
@@ -27,17 +27,26 @@ export interface Flags {
   /** By name. If a flag is repeated, the last one counts. */
   given: ReadonlyMap<string, GivenFlag>
   bad: readonly BadFlag[]
+  /** The names in --feature-gates. */
+  gates: ReadonlyMap<string, Path>
 }
 
-/** Reads the flags for auditing like github.com/spf13/pflag. Others are not checked. */
+/** Reads the flags for auditing like github.com/spf13/pflag. Of the others, only the form is checked. */
 export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Flags {
   const given = new Map<string, GivenFlag>()
   const bad: BadFlag[] = []
+  const gates = new Map<string, Path>()
   for (let i = 0; i < words.length; i++) {
     const { text: word, path } = words[i] as Argument
     if (word === '--') break
     const [, dashes = '', written = '', value] = /^(-+)([^=]*)(?:=(.*))?$/s.exec(withPlaceholders(word)) ?? []
     const name = written.replaceAll('_', '-')
+    if (isStray(words, i)) {
+      const error = `"kube-apiserver" does not take any arguments, got [${JSON.stringify(word)}]`
+      bad.push({ path, name: '', text: word, fault: 'word', error })
+    }
+    if (name === 'feature-gates')
+      for (const gate of value?.split(',') ?? []) gates.set(gate.replace(/=.*/s, '').trim(), path)
     if (!name.startsWith('audit-') || hasPlaceholder(name)) continue
     const definition = definitionOf(name)
     const flag = { path, name }
@@ -59,7 +68,15 @@ export function readFlags(words: readonly Pick<Argument, 'text' | 'path'>[]): Fl
     if ('value' in parsed) given.set(name, { ...flag, text, value: parsed.value })
     else bad.push({ ...flag, text, fault: 'value', error: invalidArgument(name, text, parsed.error) })
   }
-  return { given, bad }
+  return { given, bad, gates }
+}
+
+/** A word that is neither a flag nor the value of one. Words before the first flag can belong to the image's program. */
+function isStray(words: readonly Pick<Argument, 'text'>[], i: number): boolean {
+  const [word, before] = [words[i]?.text ?? '', words[i - 1]?.text ?? '']
+  if (word === '' || word.startsWith('-') || hasPlaceholder(withPlaceholders(word))) return false
+  if (!before.startsWith('-')) return /^\W*audit-[\w-]+=/.test(word)
+  return before.includes('=') || definitionOf(before.slice(2)) !== undefined
 }
 
 const invalidArgument = (name: string, text: string, error: string): string =>

@@ -31,6 +31,7 @@ export function readKubeadm(
   return {
     ...extra,
     mounts: [...mounts.values()],
+    workingDir: '/',
     incomplete: extra.incomplete || [cluster, server, ...volumes].some(one => one.incomplete()),
     path: server.given('extraArgs') ? [...server.path, 'extraArgs'] : server.path,
     add: parts => addToKubeadm(cluster, server, asList, parts),
@@ -47,7 +48,7 @@ const CERTIFICATES = {
   'usr-share-ca-certificates': '/usr/share/ca-certificates',
 }
 
-const ownMount = (mountPath: string, path: Path): Mount => ({
+export const ownMount = (mountPath: string, path: Path): Mount => ({
   mountPath,
   readOnly: true,
   source: 'folder',

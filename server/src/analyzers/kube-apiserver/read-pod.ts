@@ -9,11 +9,14 @@ import type { ApiServer, Argument, Mount, NewMount, ServerParts } from './model.
 
 /** The kube-apiserver of a static pod; undefined if the pod runs something else. */
 export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
-  const spec = readerOf(root, path).struct('spec')
+  const pod = readerOf(root, path)
+  const spec = pod.struct('spec')
   const containers = spec ? structsOf(spec, 'containers') : []
   const container = containers.find(isApiServer)
   if (!spec || !container) return undefined
-  const volumes = new Map(structsOf(spec, 'volumes').map(volumeOf))
+  // The kube-apiserver of a hosted control plane is an ordinary pod of another cluster.
+  const isStatic = spec.bool('hostNetwork') === true || pod.struct('metadata')?.text('namespace') === 'kube-system'
+  const volumes = new Map(structsOf(spec, 'volumes').map(one => volumeOf(one, isStatic)))
   const names = [...volumes.keys(), ...structsOf(container, 'volumeMounts').map(one => one.text('name'))]
   const others = [...containers.filter(one => one !== container), ...structsOf(spec, 'initContainers')]
   const shared = new Set(others.flatMap(one => structsOf(one, 'volumeMounts')).map(one => one.text('name')))
@@ -25,6 +28,7 @@ export function readPod(root: MappingNode, path: Path): ApiServer | undefined {
     arguments: words.slice(words.findIndex(({ text }) => PROGRAM.test(text)) + 1),
     mounts,
     misread: [],
+    workingDir: container.text('workingDir') || '/',
     // A container without any command line is a patch.
     incomplete: spec.incomplete() || container.incomplete() || words.length === 0 || names.some(hasPlaceholder),
     path: [...container.path, list],
@@ -48,16 +52,24 @@ const wordsOf = (container: StructReader, key: string): Argument[] =>
     return { text, path, withValue: value => ({ op: 'set', path, value: `${text.split('=')[0]}=${value}` }) }
   })
 
-type Volume = Pick<Mount, 'source' | 'hostPath'> & { path?: Path }
+type Volume = Pick<Mount, 'source' | 'hostPath' | 'needsApi'> & { path?: Path }
 
-function volumeOf(volume: StructReader): [string, Volume] {
+const FROM_API = ['configMap', 'secret', 'persistentVolumeClaim']
+
+function volumeOf(volume: StructReader, isStatic: boolean): [string, Volume] {
   const host = volume.struct('hostPath')
   const source = host ? sourceOfHostPath(host.text('type')) : volume.given('emptyDir') ? 'pod' : 'any'
-  return [volume.text('name'), { source, hostPath: host?.text('path'), path: volume.path }]
+  const needsApi = isStatic && FROM_API.some(key => volume.given(key))
+  return [volume.text('name'), { source, needsApi, hostPath: host?.text('path'), path: volume.path }]
 }
 
 function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>, isShared: boolean): Mount {
-  const { source, hostPath, path }: Volume = volumes.get(mount.text('name')) ?? { source: 'none', hostPath: undefined }
+  const {
+    source,
+    hostPath,
+    path,
+    needsApi = false,
+  }: Volume = volumes.get(mount.text('name')) ?? { source: 'none', hostPath: undefined }
   const subPath = mount.text('subPath')
   return {
     mountPath: mount.text('mountPath'),
@@ -66,6 +78,7 @@ function readMount(mount: StructReader, volumes: ReadonlyMap<string, Volume>, is
     hostPath: hostPath && subPath ? `${hostPath}/${subPath}` : hostPath,
     path: mount.path,
     isShared,
+    needsApi,
     replace(other) {
       const named = { ...other, name: mount.text('name') }
       return path && !isShared

@@ -21,12 +21,25 @@ export const STREAMS: ReadonlyMap<string, string> = new Map([
   ['/dev/null', 'discarded in /dev/null'],
 ])
 
-/** A flag with the path of a file; undefined if it has none, or one that a template fills in. */
-export function fileOf({ flags }: ServerContext, name: string): (GivenFlag & { value: string }) | undefined {
+/** The flag that switches each backend on, by the prefix of its other flags. */
+export const BACKENDS = { 'audit-log-': 'audit-log-path', 'audit-webhook-': 'audit-webhook-config-file' }
+
+/** No shell removes the quotes of a word, and kube-apiserver downloads nothing. */
+export const mistakeInPath = (text: string): 'quotes' | 'url' | undefined =>
+  /^["'“‘]/.test(text) ? 'quotes' : /^https?:\/\//.test(text) ? 'url' : undefined
+
+/** A flag with the absolute path of a file; undefined if it has none, or one that is not known. */
+export function fileOf({ flags, server }: ServerContext, name: string): (GivenFlag & { value: string }) | undefined {
   const flag = flags.given.get(name)
-  const isFile = flag?.text.startsWith('/') === true && !hasPlaceholder(flag.text) && !STREAMS.has(flag.text)
-  return isFile ? { ...flag, value: flag.text } : undefined
+  if (!flag?.text || hasPlaceholder(flag.text) || STREAMS.has(flag.text) || mistakeInPath(flag.text)) return undefined
+  if (flag.text.startsWith('/')) return { ...flag, value: flag.text }
+  if (server.workingDir === undefined || flag.text.includes('..')) return undefined
+  return { ...flag, value: `${trimmed(server.workingDir)}/${flag.text.replace(/^\.\//, '')}` }
 }
+
+/** Without a policy, kube-apiserver does not read the kubeconfig of the webhook. */
+export const isRead = (target: ServerContext, name: string): boolean =>
+  name !== 'audit-webhook-config-file' || target.server.incomplete || isSet(target, 'audit-policy-file')
 
 /** Whether a flag is set to something; "" switches a backend off. */
 export const isSet = ({ flags }: ServerContext, name: string): boolean => (flags.given.get(name)?.text ?? '') !== ''
@@ -49,6 +62,11 @@ export const pathOnNode = (path: string, { mountPath, hostPath }: Mount): string
 
 /** Whether exactly this path is mounted, not only a folder that contains it. */
 export const isMountedItself = (path: string, { mountPath }: Mount): boolean => trimmed(path) === trimmed(mountPath)
+
+/** Whether the mount is a file, but the path needs a folder there. A source with the name of the file is that file. */
+export const isBelowFile = (path: string, mount: Mount): boolean =>
+  !isMountedItself(path, mount) &&
+  (mount.source === 'file' || (mount.source === 'any' && /\/([^/]+\.[^/]+)\/\1$/.test(pathOnNode(path, mount) ?? '')))
 
 export const isWithin = (path: string, folder: string): boolean => `${trimmed(path)}/`.startsWith(`${trimmed(folder)}/`)
 

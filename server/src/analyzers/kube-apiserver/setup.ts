@@ -1,5 +1,6 @@
 import type { Minor } from '../../kubernetes/version.ts'
 import type { FixPlan } from '../../yaml/change.ts'
+import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ApiServer, NewMount, ServerParts } from './model.ts'
 import type { GivenFlag } from './read-flags.ts'
 import { isMountedItself, type ServerContext } from './review.ts'
@@ -82,4 +83,9 @@ export function mountFromNode(server: ApiServer, added: NewMount, file = added.p
 export function setFlag(server: ApiServer, { name, path }: GivenFlag, value: string): FixPlan[] {
   const change = server.arguments.find(word => word.path === path && word.text.includes('='))?.withValue(value)
   return change ? [{ title: `Set --${name} to ${value}`, changes: [change] }] : []
+}
+
+export function withoutQuotes(server: ApiServer, flag: GivenFlag): FixPlan[] {
+  const [, path] = /^["'“‘](.+)["'”’]$/.exec(flag.text) ?? []
+  return path === undefined || hasPlaceholder(path) ? [] : setFlag(server, flag, path)
 }

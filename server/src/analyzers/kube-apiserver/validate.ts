@@ -1,9 +1,10 @@
 import { listOr } from '../../base/wording.ts'
-import type { Minor } from '../../kubernetes/version.ts'
+import { type Minor, minorOf } from '../../kubernetes/version.ts'
+import type { Path } from '../../yaml/path.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { defaultOf, definitionOf } from './flags.ts'
 import { parseValue } from './parse-value.ts'
-import type { GivenFlag } from './read-flags.ts'
+import type { Flags, GivenFlag } from './read-flags.ts'
 
 /** A value with which kube-apiserver does not start. */
 export interface Rejection {
@@ -97,3 +98,12 @@ function apiVersion(flag: string, value: string): Rejection[] {
     : `unexpected GroupVersion string: ${value}`
   return [rejection(flag, `must be ${VERSION}`, error)]
 }
+
+/** Feature gates of auditing, with the oldest version that was seen to reject each. */
+const REMOVED_GATES = new Map([
+  ['DynamicAuditing', minorOf('1.24')],
+  ['AdvancedAuditing', minorOf('1.29')],
+])
+
+export const findRemovedGates = ({ gates }: Flags, version: Minor): [name: string, path: Path][] =>
+  [...gates].filter(([name]) => version >= (REMOVED_GATES.get(name) ?? Number.POSITIVE_INFINITY))

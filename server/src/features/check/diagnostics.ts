@@ -27,6 +27,7 @@ import { checkExpectations } from '../query/comments/expectations.ts'
 import { builtFindings } from './built-findings.ts'
 import { editedDocument, firstAccepted } from './first-accepted.ts'
 import { createProblemLimit, removeDuplicates } from './listed-problems.ts'
+import { namedPolicyFindings } from './named-policy-file.ts'
 import { placeKeyOf, policyFindings, type SourceFinding, workloadFindings } from './object-findings.ts'
 import { keepValidOptions, optionProblems } from './option-problems.ts'
 import { type ChooseFixes, type LocatedFinding, toProblem } from './problems.ts'
@@ -130,7 +131,10 @@ function* findIn(
     [...broken, ...held.filter(one => one.object.document === object.document)].every(one =>
       isBefore(range.end, one.range.start),
     )
-  return [...broken, ...held, ...found.filter(isReadable)]
+  const { snapshot, isIncomplete, as, onLookUp } = settings
+  const isFirst = document.index === 0 && snapshot && !isIncomplete && !as
+  const ofFile = isFirst ? namedPolicyFindings(uri, supported, snapshot, onLookUp) : []
+  return [...broken, ...foundInText(uri, document, 'audit-policy', ofFile), ...held, ...found.filter(isReadable)]
 }
 
 /** What no deployment builds is checked as it is written: audit policies, patches, and objects in strings. */

@@ -1,8 +1,18 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, LOG_MOUNT, POLICY_FLAG, serverExample } from '../examples.ts'
-import { fileOf, isMountedItself, isWithin, mountOf, pathOnNode, type ServerContext } from '../review.ts'
-import { mountFromNode, policyMount } from '../setup.ts'
+import {
+  fileOf,
+  isBelowFile,
+  isMountedItself,
+  isRead,
+  isWithin,
+  mistakeInPath,
+  mountOf,
+  pathOnNode,
+  type ServerContext,
+} from '../review.ts'
+import { mountFromNode, policyMount, withoutQuotes } from '../setup.ts'
 
 /** Files that kube-apiserver reads when it starts. */
 const FILES = { 'audit-policy-file': 'audit policy', 'audit-webhook-config-file': 'webhook configuration' } as const
@@ -13,6 +23,7 @@ export default defineRule<ServerContext>()({
   docs: {
     finds: 'An audit policy or webhook configuration that is not in the container of kube-apiserver.',
     why: 'The flag names a path in the container, not on the node. If nothing is mounted there, kube-apiserver does not start.',
+    ignores: 'A webhook configuration without an audit policy: kube-apiserver does not read it.',
     fixes: 'Mounts the file of the node at the same path.',
     bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG], mounts: [LOG_MOUNT] }),
     good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
@@ -21,6 +32,9 @@ export default defineRule<ServerContext>()({
     missing: 'kube-apiserver does not start: nothing is mounted at {path}, so it does not find the {file}.',
     folder:
       'kube-apiserver does not start: a folder is mounted at {path}, but the {file} is a file. Use the type File.',
+    file: 'kube-apiserver does not start: a file is mounted at {folder}, but the path of the {file} needs a folder there.',
+    quotes: 'kube-apiserver does not start: the quotes are part of the path, because no shell removes them.',
+    url: 'kube-apiserver does not start: --{name} has to be the path of a file, not a URL.',
     node: 'kube-apiserver does not start: the nodes of this kind cluster have no {path}. Add the {file} to extraMounts.',
     volume: 'kube-apiserver does not start: the pod has no volume with the name of this mount.',
     empty: 'kube-apiserver does not start: the {file} is in a new, empty volume.',
@@ -28,6 +42,10 @@ export default defineRule<ServerContext>()({
   check(target, { report }) {
     const { server } = target
     for (const [name, file] of Object.entries(FILES)) {
+      const given = target.flags.given.get(name)
+      if (!given || !isRead(target, name)) continue
+      const mistake = mistakeInPath(given.text)
+      if (mistake) report(mistake, atEntry(given.path), { name }, { fixes: withoutQuotes(server, given) })
       const flag = fileOf(target, name)
       if (!flag) continue
       const mount = mountOf(flag.value, target)
@@ -40,6 +58,8 @@ export default defineRule<ServerContext>()({
         if (!server.incomplete) report('volume', atEntry(mount.path))
       } else if (mount.source === 'folder' && isMountedItself(flag.value, mount)) {
         report('folder', atEntry(mount.path), data, { fixes })
+      } else if (isBelowFile(flag.value, mount)) {
+        if (!server.incomplete) report('file', atEntry(mount.path), { file, folder: mount.mountPath })
       } else if (mount.source === 'pod' && !mount.isShared) {
         report('empty', atEntry(mount.path), data, { fixes })
       } else {

@@ -57,13 +57,30 @@ const sameMountPath = defineCheck<ServerContext>()({
   },
 })
 
+const apiVolumes = defineCheck<ServerContext>()({
+  messages: {
+    api: 'kube-apiserver does not start: a static pod cannot mount a ConfigMap, Secret or PersistentVolumeClaim. Use a hostPath volume.',
+  },
+  check({ server }, { report }) {
+    for (const { needsApi, path } of server.mounts) if (needsApi) report('api', atEntry(path))
+  },
+})
+
+const repeatedLists = defineCheck<ServerContext>()({
+  severity: 'warning',
+  messages: { repeated: 'Only the last "{key}" of this file counts. Write all arguments in one list.' },
+  check({ server }, { report }) {
+    for (const path of server.repeated ?? []) report('repeated', atKey(path), { key: String(path.at(-1)) })
+  },
+})
+
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/invalid-manifest',
   severity: 'error',
   docs: {
     finds:
-      'Arguments or volumes of kube-apiserver that kubeadm or the kubelet rejects: extraArgs in the wrong form, two volumes at the same path.',
-    why: 'kube-apiserver does not start. In kubeadm.k8s.io/v1beta4 and later, extraArgs is a list of names and values; before, it was a mapping. All values are strings, also numbers. Each volume needs its own path.',
+      'Arguments or volumes of kube-apiserver that kubeadm or the kubelet rejects: extraArgs in the wrong form, two volumes at the same path, a ConfigMap in a static pod.',
+    why: 'kube-apiserver does not start. In kubeadm.k8s.io/v1beta4 and later, extraArgs is a list of names and values; before, it was a mapping. All values are strings, also numbers. Each volume needs its own path, and a static pod cannot read objects from the API. k3s and RKE2 start with a repeated kube-apiserver-arg, but only use the last one.',
     fixes: 'Converts the arguments to the right form.',
     bad: `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
@@ -73,5 +90,5 @@ apiServer:
 `,
     good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG] }),
   },
-  checks: [kubeadmArguments, sameMountPath],
+  checks: [kubeadmArguments, sameMountPath, apiVolumes, repeatedLists],
 })

@@ -4,13 +4,14 @@ import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
 import { AUDIT_FLAGS, definitionOf, type FlagType } from '../flags.ts'
 import type { ServerContext } from '../review.ts'
-import { validateFlags } from '../validate.ts'
+import { findRemovedGates, validateFlags } from '../validate.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/invalid',
   severity: 'error',
   docs: {
-    finds: 'An audit flag that does not exist, or with a value that kube-apiserver rejects.',
+    finds:
+      'An audit flag that does not exist, or with a value that kube-apiserver rejects, and a word that is not a flag.',
     why: 'kube-apiserver does not start. On a control plane with one node, the cluster then has no API until the file on the node is corrected.',
     ignores: 'Flags that are not about auditing, and values for a backend that is switched off: these are not read.',
     bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: async'] }),
@@ -24,6 +25,8 @@ export default defineRule<ServerContext>()({
       'kube-apiserver does not start: --{name} gets too many dashes. In extraArgs, write the name without dashes.',
     'no-value': 'kube-apiserver does not start: --{name} has no value.',
     value: 'kube-apiserver does not start: --{name} must be {type}, and "{text}" is not.',
+    word: 'kube-apiserver does not start: "{text}" is not a flag. Write each flag as one word, --name=value.',
+    gate: 'kube-apiserver does not start: the feature gate {text} no longer exists. Remove it.',
     invalid: 'kube-apiserver does not start: --{name} {problem}.',
   },
   check({ flags, server }, { version, report }) {
@@ -36,6 +39,8 @@ export default defineRule<ServerContext>()({
       const message = suggestion === undefined ? fault : 'misspelt'
       report(message, atEntry(path), { name, text, type, suggestion: suggestion ?? '' }, rejected(error, 'decode'))
     }
+    for (const [text, path] of findRemovedGates(flags, version))
+      report('gate', atEntry(path), { text }, rejected(`unrecognized feature gate: ${text}`, 'validation'))
     if (flags.bad.length > 0) return
     for (const { flag, problem, error } of validateFlags(flags.given, version)) {
       const at = atEntry(flags.given.get(flag)?.path ?? server.path)

@@ -1,8 +1,16 @@
 import { atEntry } from '../../../yaml/path.ts'
 import { defineRule } from '../../rule.ts'
 import { LOG_FLAG, POLICY_FLAG, POLICY_MOUNT, serverExample } from '../examples.ts'
-import { fileOf, isMountedItself, mountOf, type ServerContext } from '../review.ts'
-import { logMount, mountFromNode } from '../setup.ts'
+import {
+  fileOf,
+  isBelowFile,
+  isMountedItself,
+  isWithin,
+  mistakeInPath,
+  mountOf,
+  type ServerContext,
+} from '../review.ts'
+import { logMount, mountFromNode, withoutQuotes } from '../setup.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/log-not-kept',
@@ -20,14 +28,25 @@ export default defineRule<ServerContext>()({
     pod: 'The audit log is lost when the pod is replaced: this volume is deleted with it.',
     'read-only': 'kube-apiserver does not start: it cannot write the audit log into a mount with readOnly.',
     folder: 'kube-apiserver does not start: a folder is mounted at this path. Add the name of the log file.',
+    slash: 'kube-apiserver does not start: this path is a folder. Add the name of the log file.',
+    below: 'kube-apiserver does not start: {path} is a file, but the path of the audit log needs a folder there.',
+    quotes: 'The audit log is not written to this path: the quotes are part of it, because no shell removes them.',
     volume: 'kube-apiserver does not start: the pod has no volume with the name of this mount.',
     file: 'The audit log cannot be rotated: a mounted file cannot be renamed. Mount its folder instead.',
   },
   check(target, { report }) {
     const { server } = target
+    const given = target.flags.given.get('audit-log-path')
+    if (given && mistakeInPath(given.text) === 'quotes')
+      report('quotes', atEntry(given.path), {}, { fixes: withoutQuotes(server, given) })
     const log = fileOf(target, 'audit-log-path')
     if (!log) return
     const mount = mountOf(log.value, target)
+    if (log.value.endsWith('/')) return report('slash', atEntry(log.path), {}, { severity: 'error' })
+    const isInMountedFile = mount && !server.incomplete && isBelowFile(log.value, mount)
+    const file = isInMountedFile ? mount.mountPath : fileOf(target, 'audit-policy-file')?.value
+    if (file !== undefined && file !== log.value && isWithin(log.value, file))
+      return report('below', atEntry(log.path), { path: file }, { severity: 'error' })
     const added = logMount(log.value)
     const fixes = mountFromNode(server, added, log.value)
     if (!mount) {

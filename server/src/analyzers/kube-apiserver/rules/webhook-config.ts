@@ -1,10 +1,11 @@
 import type { StructReader } from '../../../objects/struct-reader.ts'
 import type { FixPlan } from '../../../yaml/change.ts'
 import { atEntry, atKey } from '../../../yaml/path.ts'
-import { defineRule } from '../../rule.ts'
+import { defineCheck, defineRule } from '../../rule.ts'
 import { POLICY_FLAG, serverExample, WEBHOOK_FLAG } from '../examples.ts'
 import { entriesOf } from '../kubeconfig.ts'
 import { mountOf, type ServerContext } from '../review.ts'
+import { credentials, decoding } from './kubeconfig-checks.ts'
 
 const example = (last: string): string => `${serverExample({ flags: [POLICY_FLAG, WEBHOOK_FLAG] })}---
 # webhook.yaml
@@ -20,21 +21,13 @@ contexts:
       cluster: collector
 ${last}`
 
-/** kube-apiserver 1.34 was started with each of these mistakes. */
-export default defineRule<ServerContext>()({
-  id: 'apiserver-flags/webhook-config',
-  severity: 'error',
-  docs: {
-    finds: 'A kubeconfig for the audit webhook with which kube-apiserver does not start.',
-    why: 'The current context has to lead to a cluster with a server, and the certificates have to be in the container of kube-apiserver.',
-    ignores: 'A kubeconfig that no kube-apiserver in the checked files names with --audit-webhook-config-file.',
-    fixes: 'Uses the only context or cluster of the file.',
-    bad: example(''),
-    good: example('current-context: audit\n'),
-  },
+const INVALID_PORT = /^https?:\/\/[^/@[:]*:\d*[^\d/?#@:][^/@:]*(?:\/|$)/
+
+const connection = defineCheck<ServerContext>()({
   messages: {
     name: 'kube-apiserver does not start: "{key}" has to name a {part} of this file.',
-    server: 'kube-apiserver does not start: "server" has to be the URL of the webhook, with http:// or https://.',
+    server:
+      'kube-apiserver does not start: "server" has to be the URL of the webhook, such as https://example.com:8443/events.',
     insecure: 'kube-apiserver does not start: insecure-skip-tls-verify cannot be used with a certificate authority.',
     key: 'kube-apiserver does not start: the client certificate needs client-key or client-key-data.',
     file: 'kube-apiserver does not start: nothing is mounted at {path} in its container.',
@@ -48,7 +41,7 @@ export default defineRule<ServerContext>()({
       return report('name', at, { key, part }, { fixes: useOnly(entriesOf(root, part), owner, key) })
     }
     const server = cluster.text('server')
-    if (server === '' || (!server.includes('://') && /\/./.test(server)))
+    if (server === '' || (!server.includes('://') && /\/./.test(server)) || INVALID_PORT.test(server))
       report('server', atKey([...cluster.path, 'server']))
     if (
       cluster.bool('insecure-skip-tls-verify') &&
@@ -61,6 +54,7 @@ export default defineRule<ServerContext>()({
       [cluster, 'certificate-authority'],
       [user, 'client-certificate'],
       [user, 'client-key'],
+      [server.startsWith('https:') && !user?.text('token') ? user : undefined, 'tokenFile'],
     ] as const) {
       const written = owner?.text(key) ?? ''
       if (!owner || written === '' || written.includes('..')) continue
@@ -68,6 +62,21 @@ export default defineRule<ServerContext>()({
       if (!usedBy.server.incomplete && !mountOf(path, usedBy)) report('file', atEntry([...owner.path, key]), { path })
     }
   },
+})
+
+/** kube-apiserver 1.34 was started with each of these mistakes. */
+export default defineRule<ServerContext>()({
+  id: 'apiserver-flags/webhook-config',
+  severity: 'error',
+  docs: {
+    finds: 'A kubeconfig for the audit webhook with which kube-apiserver does not start.',
+    why: 'The current context has to lead to a cluster with a server, and certificates and tokens have to be in the container of kube-apiserver. Names have to be unique, data has to be PEM in base64, and a user cannot have both a token and a password.',
+    ignores: 'A kubeconfig that no kube-apiserver in the checked files names with --audit-webhook-config-file.',
+    fixes: 'Uses the only context or cluster of the file.',
+    bad: example(''),
+    good: example('current-context: audit\n'),
+  },
+  checks: [decoding, connection, credentials],
 })
 
 const has = (owner: StructReader, key: string): boolean => owner.text(key) + owner.text(`${key}-data`) !== ''

@@ -2,9 +2,9 @@ import type { Minor } from '../../../kubernetes/version.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { defineRule } from '../../rule.ts'
-import { LOG_FLAG, POLICY_FLAG, serverExample } from '../examples.ts'
+import { BATCH_FLAGS, LOG_FLAG, POLICY_FLAG, serverExample, WAIT_FLAG } from '../examples.ts'
 import { definitionOf } from '../flags.ts'
-import { isSet, type ServerContext, settingOf } from '../review.ts'
+import { BACKENDS, isSet, type ServerContext, settingOf } from '../review.ts'
 
 export default defineRule<ServerContext>()({
   id: 'apiserver-flags/without-effect',
@@ -14,7 +14,7 @@ export default defineRule<ServerContext>()({
     finds: 'An audit flag that has no effect, because of another flag or because it is deprecated.',
     why: 'kube-apiserver accepts it and does not use it: options of batches in another mode, options of a backend that is switched off, or the rotation of standard output.',
     bad: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-batch-max-size: "10"'] }),
-    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, 'audit-log-mode: batch', 'audit-log-batch-max-size: "10"'] }),
+    good: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, ...BATCH_FLAGS, WAIT_FLAG] }),
   },
   messages: {
     unused: '--{name} has no effect {reason}.',
@@ -31,7 +31,6 @@ export default defineRule<ServerContext>()({
   },
 })
 
-const BACKENDS = { 'audit-log-': 'audit-log-path', 'audit-webhook-': 'audit-webhook-config-file' }
 const ROTATION = ['audit-log-maxage', 'audit-log-maxbackup', 'audit-log-maxsize', 'audit-log-compress']
 
 function whyUnused(name: string, target: ServerContext, version: Minor): string | undefined {

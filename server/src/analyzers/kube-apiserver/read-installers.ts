@@ -1,0 +1,72 @@
+/** Installers that mount the files themselves, or run kube-apiserver on the node. */
+import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
+import { deref, fieldsOf } from '../../yaml/fields.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { Path } from '../../yaml/path.ts'
+import type { MappingNode } from '../../yaml/tree.ts'
+import { AUDIT_FLAGS } from './flags.ts'
+import type { ApiServer, Argument } from './model.ts'
+import { ownMount } from './read-kubeadm.ts'
+
+const onNode = (words: readonly Argument[], path: Path, incomplete: boolean): ApiServer => ({
+  arguments: words,
+  mounts: [{ ...ownMount('/', path), readOnly: false }],
+  misread: [],
+  incomplete,
+  path,
+  add: () => [],
+})
+
+/** With "+", the list is added to that of an earlier file. */
+const K3S_KEYS = ['kube-apiserver-arg', 'kube-apiserver-arg+']
+
+/** config.yaml of k3s and RKE2. Other files, the command line and the profile of RKE2 can add arguments. */
+export function readK3s(root: MappingNode, path: Path): ApiServer | undefined {
+  const config = readerOf(root, path)
+  const keys = K3S_KEYS.filter(key => config.given(key))
+  if (keys[0] === undefined) return undefined
+  const words = keys.flatMap(key =>
+    deref(fieldsOf(root).get(key)?.value)?.type === 'sequence'
+      ? config.texts(key).map((text, i) => readK3sArgument(text, [...path, key, i]))
+      : readK3sArgument(config.text(key), [...path, key]),
+  )
+  const isRepeated = root.entries.filter(({ key }) => key.type === 'scalar' && key.text === K3S_KEYS[0]).length > 1
+  return { ...onNode(words, [...path, keys[0]], true), repeated: isRepeated ? [[...path, keys[0]]] : [] }
+}
+
+/** The dashes are optional, and an argument without a value is true. "name+=" and "name-=" extend a default. */
+function readK3sArgument(written: string, path: Path): Argument {
+  const [name = '', ...value] = written.split('=')
+  return {
+    text: `--${name.replace(/^-+|[+-]$/g, '')}=${value.length > 0 ? value.join('=') : 'true'}`,
+    path,
+    withValue: value => ({ op: 'set', path, value: `${name}=${value}` }),
+  }
+}
+
+/** The fields of kops are the flags in camel case, except for one plural. */
+const KOPS_FLAGS = new Map(
+  Object.keys(AUDIT_FLAGS).map(name => [name.replaceAll('-', '').replace('backup', 'backups'), name]),
+)
+
+/** spec.kubeAPIServer of a Cluster of kops; undefined if it has no field for auditing. */
+export function readKops(root: MappingNode, path: Path): ApiServer | undefined {
+  const fields = deref(nodeAt(root, ['spec', 'kubeAPIServer']))
+  if (fields?.type !== 'mapping') return undefined
+  const server = readerOf(fields, [...path, 'spec', 'kubeAPIServer'])
+  const words = fieldsOf(fields).all.flatMap(({ key }) => readKopsField(server, key))
+  const hasUnknownValues = words.some(({ text }) => text.endsWith('='))
+  return words.length === 0 ? undefined : onNode(words, server.path, fields.open || hasUnknownValues)
+}
+
+function readKopsField(server: StructReader, key: string): Argument[] {
+  const name = KOPS_FLAGS.get(key.toLowerCase())
+  if (name === undefined || !server.given(key)) return []
+  const path = [...server.path, key]
+  const withValue: Argument['withValue'] = text => ({
+    op: 'set',
+    path,
+    value: /^\d+$/.test(text) ? Number(text) : text,
+  })
+  return [{ text: `--${name}=${server.text(key)}`, path, withValue }]
+}

@@ -1,0 +1,11 @@
+import type { Rule } from '../../rule.ts'
+import type { ServerContext } from '../review.ts'
+
+const VERDICT = { type: 'Invalid', path: '', stage: 'validation', fatal: true } as const
+
+/** For a rule whose errors all keep kube-apiserver from starting. */
+export const withFatalErrors = (rule: Rule<ServerContext>): Rule<ServerContext> => ({
+  ...rule,
+  run: (...given) =>
+    rule.run(...given).map(finding => (finding.severity === 'error' ? { apiServer: VERDICT, ...finding } : finding)),
+})

@@ -1,0 +1,61 @@
+/** The file that --audit-policy-file names has to be a policy, even if it would be a valid manifest of another kind. */
+import type { Finding } from '../../analyzers/finding.ts'
+import { isNothing } from '../../objects/struct-reader.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { SupportedObject } from '../../workspace/supported-objects.ts'
+import type { StreamDocument } from '../../yaml/document.ts'
+import { deref } from '../../yaml/fields.ts'
+import { parseFile } from '../../yaml/open-file.ts'
+
+const isWholePolicy = ({ analyzer, object }: SupportedObject): boolean =>
+  analyzer.id === 'audit-policy' && object.index + object.path.length + object.outerPath.length === 0
+
+const nameOf = (uri: string): string => uri.slice(uri.lastIndexOf('/') + 1)
+
+const isEmpty = ({ document }: StreamDocument): boolean => isNothing(deref(document.root))
+
+/** For the first document of a file. Other files are only read if it has no policy that kube-apiserver can find. */
+export function namedPolicyFindings(
+  uri: string,
+  supported: readonly SupportedObject[],
+  snapshot: Snapshot,
+  onLookUp?: () => void,
+): Finding[] {
+  const file = snapshot.files.get(uri)
+  const documents = file?.stream().documents ?? []
+  const fault = faultOf(documents, supported.some(isWholePolicy))
+  if (!file || fault === undefined) return []
+  onLookUp?.()
+  const { policies } = snapshot.written()
+  const servers = policies.flatMap(({ analyzer, object }) => (analyzer.readsAsPolicy?.(object, uri) ? object.uri : []))
+  const isOtherPolicy = (one: SupportedObject) =>
+    one.object.uri !== uri &&
+    (servers.includes(one.object.uri)
+      ? one.analyzer.id === 'audit-policy'
+      : isWholePolicy(one) && nameOf(one.object.uri) === nameOf(uri))
+  if (servers[0] === undefined || policies.some(isOtherPolicy) || !snapshot.project().isPlain(file.path)) return []
+  const { start = 0, end = 0 } = documents[0]?.document.root ?? {}
+  return [
+    {
+      rule: 'apiserver/decode',
+      severity: 'error',
+      message: `kube-apiserver does not start: ${nameOf(servers[0])} names this file as the audit policy, but ${fault}.`,
+      at: { path: [], part: 'value', span: { start, end } },
+      apiServer: { type: 'Decode', path: '', stage: 'decode', fatal: true },
+    },
+  ]
+}
+
+/** A manifest without any policy only has the same name. Syntax errors are reported anyway. */
+function faultOf(documents: readonly StreamDocument[], isPolicy: boolean): string | undefined {
+  const [first] = documents
+  if (!first || first.document.problems.length > 0 || first.document.template) return undefined
+  const { text } = first.document
+  if (isPolicy) {
+    const isBrokenJson = text.trimStart().startsWith('{') && parseFile(text).document.problems.length > 0
+    return isBrokenJson ? 'it is not valid JSON, although it starts with "{"' : undefined
+  }
+  if (documents.every(isEmpty)) return 'it is empty'
+  if (!documents.some(({ document }) => document.text.includes('audit.k8s.io/'))) return undefined
+  return isEmpty(first) ? 'its first document is empty' : 'its first document is not a Policy'
+}
