@@ -56,12 +56,36 @@ kind: ClusterRoleBinding
 metadata: { name: all-but-rbac }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: all-but-rbac }
 subjects: [{ kind: User, name: bob }]
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: widgets.example.com }
+spec:
+  group: example.com
+  scope: Cluster
+  names: { plural: widgets, kind: Widget, shortNames: [wd] }
+  versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: shell, namespace: shop, annotations: { note: "{{ if .open }}" } }
+rules:
+  - { apiGroups: [""], resources: [pods/exec], verbs: [get] }
+  - { apiGroups: [example.com], resources: [widgets], verbs: [list] }
+  - { apiGroups: [""], resources: [secrets], verbs: [get], resourceNames: ["{{ .name }}", "\${NAME}"] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: { name: stored }
+aggregationRule: { clusterRoleSelectors: [{ matchLabels: { selects: nothing } }] }
+rules: [{ apiGroups: ["*"], resources: ["*"], verbs: [get, list] }]
 `
 
 /** kubectl asks for so many objects at a time. */
 const PAGE = 500
 
 let cluster: Cluster
+let untouched: string
 
 async function kubectl(args: string, input?: string): Promise<void> {
   const { status, stderr } = await cluster.kubectl(args.split(' '), { input })
@@ -69,9 +93,14 @@ async function kubectl(args: string, input?: string): Promise<void> {
 }
 
 beforeAll(async () => {
-  const users = [{ name: 'alice', groups: ['system:masters'] }, { name: 'bob' }]
+  const users = [{ name: 'alice', groups: ['system:masters'] }, { name: 'bob' }, { name: 'dana' }]
   cluster = await startCluster({ users, flags: folder => auditFlags(folder, AUDIT_POLICY) })
+  untouched = run('check', '--context', 'alice', '--severity', 'hint', '--preset', 'security,tidy').stdout
   await kubectl('create --filename=-', OBJECTS)
+  await kubectl('create rolebinding shell -n shop --role=shell --user=carol')
+  await kubectl('create rolebinding gone -n shop --clusterrole=gone --user=erin')
+  await kubectl('create rolebinding stored -n shop --clusterrole=stored --user=dana')
+  await kubectl('delete clusterrolebinding system:public-info-viewer')
   await kubectl('patch pod web-5d8f9c-abcde -n shop --subresource=status --patch={"status":{"podIP":"10.0.0.7"}}')
   // Lists are sorted by namespace, so these move the policy of shop to the second page.
   const path = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies'
@@ -88,7 +117,7 @@ const run = (...args: string[]) =>
 
 test('Answers are about all pages of the lists in the cluster', () => {
   const web = ['explain', '--context', 'alice', '--request', 'shop/web -> shop/db 80']
-  assert.match(run(...web).stdout, /Network {2}Allowed by .* {2}cluster alice:\d+/)
+  assert.match(run(...web).stdout, /Network {2}Allowed by .* {2}cluster alice: NetworkPolicy shop\/db$/m)
   // The Deployment represents its pod.
   assert.deepEqual(run('reach', '--context', 'alice').stdout.match(/^shop\/\S+/gm), ['shop/db', 'shop/web'])
 })
@@ -98,10 +127,49 @@ test('The address of a pod means the pod', () => {
 })
 
 test('Resources that the user may not list are reported, and questions about them have no answer', () => {
-  const { stdout, stderr, status } = run('explain', '--context', 'bob', '--request', 'get pods -n shop --as carol')
+  const requests = ['--request', 'get pods -n shop --as carol', '--request', 'shop/web -> shop/db 80']
+  const { stdout, stderr, status } = run('explain', '--context', 'bob', ...requests)
+  assert.match(stdout, /Allowed by/)
   assert.match(stdout, /no policy in these files applies/)
   assert.match(stderr, /^whichrule: --context bob: some objects could not be read.*\n.*cannot list resource "roles"/)
   assert.equal(status, 2)
+})
+
+test.each([
+  ['carol', 'get pods/exec web-0 -n shop', '/api/v1/namespaces/shop/pods/web-0/exec'],
+  ['system:anonymous', 'GET /version', '/version'],
+  ['erin', 'list pods -n shop', '/api/v1/namespaces/shop/pods'],
+  ['dana', 'list pods -n shop', '/api/v1/namespaces/shop/pods'],
+  ['carol', 'list wd -n shop', '/apis/example.com/v1/widgets'],
+  ['carol', 'get secrets password -n shop', '/api/v1/namespaces/shop/secrets/password'],
+])('The answer for %s and "%s" is that of the server', async (user, request, path) => {
+  const { stderr } = await cluster.kubectl(['get', `--raw=${path}`, `--as=${user}`])
+  const line = `${request} ${request.startsWith('GET') ? 'as' : '--as'} ${user}`
+  const { stdout } = run('explain', '--context', 'alice', '--format', 'json', line)
+  assert.equal(JSON.parse(stdout).explanations[0].outcome.allowed, !stderr.includes('Forbidden'), stdout)
+})
+
+test('An untouched cluster has no problems', () => assert.match(untouched, /^No problems/))
+
+test('A denial does not begin with the bindings of administrators', () => {
+  assert.doesNotMatch(run('explain', '--context', 'alice', 'delete nodes a --as frank').stdout, /cluster-admin/)
+})
+
+test('Who can only read a namespace gets answers about it', () => {
+  const ask = (request: string) => run('explain', '--context', 'dana', '--namespace', 'shop', request)
+  assert.match(ask('shop/web -> shop/db 80').stdout, /Network {2}Allowed by/)
+  assert.match(ask('shop/web -> default/(app=db) 80').stdout, /if the objects outside of namespace shop/)
+  assert.match(ask('list pods -n shop --as carol').stdout, /Denied if the objects of kind ClusterRole /)
+  const { stdout, status } = run('explain', '--context', 'dana', 'get secrets "{{ .name }}" -n shop --as carol')
+  assert.match(stdout, /Allowed by Role shop\/shell rule 3/)
+  assert.equal(status, 0)
+})
+
+test('A question about RBAC reads no pods', () => {
+  const count = () => readAuditEvents(cluster.folder).filter(({ objectRef }) => objectRef?.resource === 'pods').length
+  const before = count()
+  run('explain', '--context', 'alice', 'list pods -n shop --as carol')
+  assert.equal(count(), before)
 })
 
 test('kubectl says why it cannot read a cluster', () => {

@@ -51,6 +51,8 @@ export interface Analyzer {
   checkWorkload?(workload: Workload, deployed: DeployedObjects, version: Minor): Finding[]
   /** The problems of a workload that depend on no other object. */
   checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
+  /** Whether kube-apiserver itself has created this object of a running cluster. No one can fix its problems. */
+  isDefault?(object: KubernetesObject, version: Minor): boolean
   /** The risks of replacing `before` with `after`, which the author has to decide; [] if the change is safe. */
   risks(before: KubernetesObject, after: KubernetesObject, context: CheckContext): Risk[]
   /** The object as the API server stores it; undefined if it is rejected. Omitted for kinds that no server stores. */

@@ -24,7 +24,7 @@ import { PATHS_HELP } from './files.ts'
 import { type FilesToCheck, readFilesToCheck } from './files-to-check.ts'
 import { CHECK_FORMATS, checkFormats } from './formats/index.ts'
 import { deploymentsFor, reportGaps } from './gaps.ts'
-import { type FileGroup, type OpenGroup, openGroup, optionsOf } from './group.ts'
+import { type FileGroup, type OpenGroup, objectNames, openGroup, optionsOf } from './group.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
@@ -137,7 +137,10 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const all = toReport(workload, written, given, terminal)
   // Programs get all problems, people only the first of those with the same cause.
   const report = format === 'json' ? all : { ...all, problems: all.problems.filter(isCause) }
-  await terminal.out(checkFormats[format](withSeverity(report, least), terminal), format)
+  await terminal.out(
+    checkFormats[format](withSeverity(report, least), { ...terminal, nameObject: objectNames(workload.groups) }),
+    format,
+  )
   return isFailure(report) ? 1 : 0
 }
 

@@ -18,7 +18,7 @@ import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { answersAs, EXPLANATION_FORMATS } from './formats/explanation.ts'
 import { reportMissingBases, reportOtherGaps } from './gaps.ts'
-import { type OpenGroup, openGroup, openTogether } from './group.ts'
+import { type OpenGroup, objectNames, openGroup, openTogether } from './group.ts'
 import {
   BUCKET_HELP,
   BUCKET_OPTIONS,
@@ -32,7 +32,7 @@ import {
   oneVersion,
   VERSION_HELP,
 } from './options.ts'
-import { type RequestContext, type RequestLine, requestLines, splitRequest } from './requests.ts'
+import { questionOf, type RequestContext, type RequestLine, requestLines, splitRequest } from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule explain: see which rule matches a request, and why the others do not.
@@ -99,12 +99,13 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   requireSource(values, paths)
   const { answer, chosen, ...context } = await createAnswers(pathsOrDefault(paths, values), values, options, terminal)
   const source = requestSource(values, context, terminal)
+  const view = { ...terminal, nameObject: objectNames(chosen.map(({ group }) => group)) }
   let status: ExitStatus = 0
   let between = ''
   for await (const { number, requests, main, problem } of source) {
     if (problem) terminal.fail(`${values.requests}:${number}: ${problem.message}`)
     const answers = requests.map(request => ({ request, explanations: answer(request) }))
-    for (const part of answersAs(format, answers, main, terminal)) {
+    for (const part of answersAs(format, answers, main, view)) {
       await terminal.out(between + part, format)
       between = format === 'text' ? '\n' : ''
     }
@@ -152,11 +153,17 @@ function requestExcerpt(text: string, { offset }: RequestProblem): string {
 /** Everything that is in the files and can answer, ready for many requests. */
 async function createAnswers(
   paths: readonly string[],
-  deployment: DeploymentValues,
+  deployment: ExplainArguments,
   options: ExplainOptions,
   terminal: Terminal,
 ): Promise<RequestContext & { answer(request: Request): Explanation[]; chosen: OpenGroup[] }> {
-  const { groups } = await readFilesToCheck(paths, terminal, deployment, options)
+  const { groups } = await readFilesToCheck(
+    paths,
+    terminal,
+    deployment,
+    options,
+    deployment.request && questionOf(deployment.request),
+  )
   const opened = groups.map(group => openGroup(group, options))
   const chosen = chooseDeployment(opened, deployment.deployment)
   reportMissingBases(chosen, terminal)

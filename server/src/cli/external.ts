@@ -1,7 +1,7 @@
-/** The deployments that another program prints. Each becomes a file, and places in answers are lines of this output. */
+/** The deployments that another program prints. Each becomes a file. */
 import type { CheckOptions } from '../api/problem.ts'
 import type { Deployment } from '../config/deployments.ts'
-import { readCluster } from '../node/deployments/cluster.ts'
+import { type ClusterQuestion, readCluster } from '../node/deployments/cluster.ts'
 import { runHelm, runKustomize } from '../node/deployments/external.ts'
 import { RenderError } from '../node/deployments/run-tool.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
@@ -14,16 +14,17 @@ import { loadChart } from './deployment-files.ts'
 import type { Terminal } from './terminal.ts'
 import type { TextFile } from './text-file.ts'
 
-type Output = Pick<TextFile, 'uri' | 'text'> & Pick<SourceFile, 'lacks' | 'outputOf'>
+type Output = Pick<TextFile, 'uri' | 'text'> & Pick<SourceFile, 'cluster' | 'outputOf'>
 
 export async function readOutput(
   deployment: Deployment,
   options: CheckOptions,
   reader: ChartReader,
   terminal: Terminal,
+  question: ClusterQuestion,
 ): Promise<TextFile & Output> {
   try {
-    const output = await uninterrupted(() => run(deployment, options, reader, terminal))
+    const output = await uninterrupted(() => run(deployment, options, reader, terminal, question))
     return { ...output, path: undefined, byteOrderMark: false, writable: false }
   } catch (error) {
     if (error instanceof RenderError) throw new CommandError(`${optionOf(deployment)}: ${error.message}`, error.details)
@@ -31,7 +32,13 @@ export async function readOutput(
   }
 }
 
-async function run(deployment: Deployment, options: CheckOptions, reader: ChartReader, { cwd, fail }: Terminal) {
+async function run(
+  deployment: Deployment,
+  options: CheckOptions,
+  reader: ChartReader,
+  { cwd, fail }: Terminal,
+  question: ClusterQuestion,
+) {
   const { name, kustomize, helm, context = '', values = [], set = [] } = deployment
   const { kubernetesVersion, namespace = 'default' } = choiceOf(options)
   if (kustomize !== undefined) {
@@ -44,9 +51,12 @@ async function run(deployment: Deployment, options: CheckOptions, reader: ChartR
     const outputOf = { name: name ?? helm, namespace, assumptions: [assumptionOf(chart, values, set, release)] }
     return { uri: `<helm template ${helm || '.'}>`, text: await runHelm(helm, release, cwd), outputOf }
   }
-  const { text, unread, lacks } = await readCluster(context)
+  const { text, unread, cluster } = await readCluster(context, {
+    ...question,
+    namespace: options.namespace ?? question.namespace,
+  })
   for (const problem of unread)
     fail(`--context ${context}: some objects could not be read, so questions that need them have no answer.`, problem)
   const uri = `cluster ${context}`
-  return { uri, text, lacks, outputOf: { name: name ?? uri, assumptions: [] } }
+  return { uri, text, cluster, outputOf: { name: name ?? uri, assumptions: [] } }
 }

@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
 import { isManifest } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
+import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
 import { CHART_FILE, isChartFile } from '../workspace/charts/find-charts.ts'
@@ -13,7 +14,7 @@ import { type DeploymentFiles, deploymentFiles } from './deployment-files.ts'
 import { readOutput } from './external.ts'
 import { findFiles, type InputFile } from './files.ts'
 import { chartsAround, kustomizationsAround } from './files-around.ts'
-import { type FileGroup, missingIn, optionsOf } from './group.ts'
+import { type FileGroup, missingIn, optionsOf, versionOf } from './group.ts'
 import { noteNewerVersions } from './options.ts'
 import type { Terminal } from './terminal.ts'
 import { readFiles, reportUnread, type TextFile } from './text-file.ts'
@@ -32,6 +33,7 @@ export async function readFilesToCheck(
   terminal: Terminal,
   values: DeploymentValues = {},
   given: CheckOptions = {},
+  question: ClusterQuestion = {},
 ): Promise<FilesToCheck> {
   const { cwd } = terminal
   const configOf = configurationFinder(cwd, terminal.fail)
@@ -56,7 +58,7 @@ export async function readFilesToCheck(
   const [inputs, texts] = [groupBy(wanted, groupOf), groupBy(read, groupOf)]
   for (const deployment of external) {
     const config = configIn(deployment.helm ?? deployment.kustomize)
-    const file = await readOutput(deployment, optionsOf({ config }, given), reader, terminal)
+    const file = await readOutput(deployment, optionsOf({ config }, given), reader, terminal, question)
     texts.set(config, [file, ...(texts.get(config) ?? [])])
   }
   const groups: FileGroup[] = []
@@ -69,7 +71,7 @@ export async function readFilesToCheck(
     groups.push(group)
   }
   noteNewerVersions(
-    groups.map(({ config }) => given.kubernetesVersion ?? config?.config.kubernetesVersion),
+    groups.map(group => versionOf(group, given)),
     terminal,
   )
   return { groups, ignored: found.length - wanted.length, unread: wanted.length - read.length }

@@ -9,6 +9,7 @@ import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { chooseDeployment } from './deployment.ts'
+import type { NameObject } from './report.ts'
 import type { TextFile } from './text-file.ts'
 
 /** Files with the same configuration, which are checked together. */
@@ -73,12 +74,28 @@ export function missingIn(files: readonly SourceText[], needed: readonly SourceF
   return needed.filter(({ path }) => !known.has(path) && known.add(path))
 }
 
+type Configured = Pick<FileGroup, 'config'> & Partial<Pick<FileGroup, 'files'>>
+
+/** A running cluster knows its version better than the configuration. */
+export const versionOf = ({ config, files }: Configured, given: CheckOptions): string | undefined =>
+  given.kubernetesVersion ?? files?.find(({ cluster }) => cluster)?.cluster?.version ?? config?.config.kubernetesVersion
+
+/** The user never sees the text of a cluster, so its places are the names of objects. */
+export function objectNames(groups: readonly FileGroup[]): NameObject {
+  const file = groups.flatMap(({ files }) => files).find(({ cluster }) => cluster)
+  return (uri, range) => {
+    if (uri !== file?.uri) return undefined
+    const place = range && file.cluster?.places.findLast(({ line }) => line <= range.start.line)
+    return place ? `${uri}: ${place.title}` : uri
+  }
+}
+
 /** Command-line options override the configuration; presets and feature gates are merged one by one. */
-export function optionsOf({ config }: Pick<FileGroup, 'config'>, given: CheckOptions): CheckOptions {
-  const { kubernetesVersion, featureGates, namespace, presets = [], rules, bucketPermission } = config?.config ?? {}
+export function optionsOf(group: Configured, given: CheckOptions): CheckOptions {
+  const { featureGates, namespace, presets = [], rules, bucketPermission } = group.config?.config ?? {}
   return {
     ...given,
-    kubernetesVersion: limitToNewest(given.kubernetesVersion ?? kubernetesVersion),
+    kubernetesVersion: limitToNewest(versionOf(group, given)),
     featureGates: { ...featureGates, ...given.featureGates },
     namespace: given.namespace ?? namespace,
     presets: [...presets, ...(given.presets ?? [])],

@@ -13,9 +13,10 @@ import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { holdersText, permissionsText } from './formats/permissions.ts'
 import { reportMissingBases } from './gaps.ts'
-import { openTogether } from './group.ts'
+import { objectNames, openTogether } from './group.ts'
 import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption } from './options.ts'
-import { splitRequest } from './requests.ts'
+import type { View } from './report.ts'
+import { questionOf, splitRequest } from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
 const FORMATS = ['text', 'json'] as const
@@ -73,14 +74,18 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     throw new CommandError(`permissions needs either --as USER or a request in quotes, such as 'get secrets'.`)
   }
   const given = { namespace: namespaceOption(values.namespace) }
-  const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given)
+  const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given, {
+    ...questionOf(request === undefined ? [] : [request]),
+    analyzers: ['rbac'],
+  })
   const opened = openTogether(groups, given, values.deployment)
   reportMissingBases([opened], terminal)
   const { snapshot, options } = opened
-  if (request !== undefined) return tellHolders(request, snapshot, options, format, terminal)
+  const view = { ...terminal, nameObject: objectNames(groups) }
+  if (request !== undefined) return tellHolders(request, snapshot, options, format, view)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   const found = runSync(listPermissions(who, snapshot, options))
-  await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : permissionsText(found, terminal), format)
+  await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : permissionsText(found, view), format)
   return found.permissions.length > 0 ? 0 : 1
 }
 
@@ -89,7 +94,7 @@ async function tellHolders(
   snapshot: Snapshot,
   options: ExplainOptions,
   format: (typeof FORMATS)[number],
-  terminal: Terminal,
+  terminal: Terminal & View,
 ): Promise<ExitStatus> {
   const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace ?? ANY_NAMESPACE)
   if ('problem' in parsed) throw new CommandError(parsed.problem.message)

@@ -14,7 +14,7 @@ import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } f
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { reportMissingBases, reportOtherGaps } from './gaps.ts'
-import { openTogether } from './group.ts'
+import { objectNames, openTogether } from './group.ts'
 import {
   CLUSTER_OPTIONS,
   choiceOption,
@@ -81,7 +81,10 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     featureGates: gatesOption(values['feature-gates']),
     namespace: namespaceOption(values.namespace),
   }
-  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options)
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options, {
+    analyzers: ['network-policy'],
+    namespace: workload?.includes('/') ? parseScope(workload).namespace : undefined,
+  })
   const opened = openTogether(groups, options, values.deployment)
   reportMissingBases([opened], terminal)
   const { snapshot, options: settings } = opened
@@ -94,7 +97,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     terminal.err('whichrule: no workloads in these files.')
     return 1
   }
-  await terminal.out(formatReach(found, format, paintFor(terminal.color).dim), format)
+  await terminal.out(formatReach(found, format, paintFor(terminal.color).dim, objectNames(groups)), format)
   return 0
 }
 

@@ -1,4 +1,5 @@
 import type { Fix, FixRisk, Problem, Severity } from '../api/problem.ts'
+import type { Range } from '../api/text.ts'
 
 /** The result of `check`, before it is formatted. */
 export interface CheckReport {
@@ -27,9 +28,13 @@ export interface CheckReport {
   hasFailed: boolean
 }
 
+/** The place of an object that is not in a file; undefined for any other. */
+export type NameObject = (uri: string, range?: Range) => string | undefined
+
 /** What a format needs to know about its output. */
 export interface View {
   color: boolean
+  nameObject?: NameObject
 }
 
 export type CheckFormat = (report: CheckReport, view: View) => string

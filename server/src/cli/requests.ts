@@ -1,9 +1,13 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Request, RequestProblem } from '../api/request.ts'
+import { analyzersFor } from '../features/query/answers.ts'
+import { isDns1123Label } from '../kubernetes/names.ts'
+import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { openRegularFile, systemReason } from '../node/files/read-file.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { parseRequest } from '../request/parse-request.ts'
+import { namespacesIn } from '../workspace/scenarios/target-namespaces.ts'
 import { CommandError } from './command.ts'
 import { descriptorOf } from './files.ts'
 import type { Terminal } from './terminal.ts'
@@ -80,4 +84,14 @@ async function* readRequestLines(stream: AsyncIterable<Buffer | string>): AsyncG
   }
   const last = begun.join('')
   if (last !== '') yield last
+}
+
+/** What these requests need of a cluster. One that cannot be parsed without the cluster names a custom resource or a file. */
+export function questionOf(texts: readonly string[]): ClusterQuestion {
+  const parsed = texts.map(text => parseRequest(text, undefined, ''))
+  const requests = parsed.flatMap(one => ('requests' in one ? one.requests : []))
+  return {
+    analyzers: parsed.flatMap(one => ('requests' in one ? one.requests.flatMap(analyzersFor) : 'rbac')),
+    namespace: requests.flatMap(namespacesIn).find(isDns1123Label),
+  }
 }

@@ -7,6 +7,7 @@ import { replaceFile } from '../node/files/replace-file.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
 import { OutsideError } from '../node/files/walk.ts'
 import { createManifestRoom } from '../workspace/manifest-room.ts'
+import type { StoredCluster } from '../workspace/source-file.ts'
 import type { InputFile } from './files.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -15,6 +16,7 @@ export interface TextFile extends DecodedText {
   uri: string
   /** undefined for standard input and rendered manifests. */
   path: string | undefined
+  cluster?: StoredCluster | undefined
 }
 
 const TOO_MANY = `the manifests in the folders have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB in total`

@@ -12,6 +12,8 @@ export interface Gap {
   policyTypes?: readonly string[] | undefined
   /** Its objects are in this namespace, or about the accounts in it. Default: any. */
   namespace?: string | undefined
+  /** Its objects are in any namespace but this one. */
+  outside?: string | undefined
   /** The path of a file or folder that is not among the files. */
   missing?: string
   /** The name of a dependency that a chart lacks. */
@@ -41,6 +43,6 @@ export function mayProvide({ gaps }: { gaps: readonly Gap[] }, kinds: readonly s
   const isAnywhere = namespace === '' || namespace === FILES_NAMESPACE || hasPlaceholder(namespace)
   return gaps.some(gap => {
     const places = gap.namespace === undefined ? (gap.isClusterWide ? undefined : gap.near) : [gap.namespace]
-    return canHaveKind(gap, kinds) && (isAnywhere || (places?.includes(namespace) ?? true))
+    return canHaveKind(gap, kinds) && namespace !== gap.outside && (isAnywhere || (places?.includes(namespace) ?? true))
   })
 }

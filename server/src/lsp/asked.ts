@@ -18,7 +18,10 @@ export interface Asked {
 export async function askedIn(text: OpenText): Promise<Asked> {
   const { session, uri, options } = text
   const { choice, cluster } = session.selections.of(uri) ?? {}
-  if (cluster) return { snapshot: cluster.snapshot, options: { ...options, namespace: choice?.namespace } }
+  if (cluster) {
+    const kubernetesVersion = cluster.cluster?.version ?? options.kubernetesVersion
+    return { snapshot: cluster.snapshot, options: { ...options, kubernetesVersion, namespace: choice?.namespace } }
+  }
   return askedNow(text, await session.workspace.whenRead(uri))
 }
 

@@ -80,7 +80,8 @@ function* describe({ session, uri }: OpenText, { snapshot, options }: Asked): Ta
   const common = { configuration: session.workspace.groupOf(uri), isSelected: choice !== undefined }
   if (cluster) {
     const names = [choice?.name ?? `cluster ${choice?.context}`]
-    return { ...common, names, choice, assumptions: [], gaps: cluster.unread, objectsUri: cluster.uri }
+    const gaps = [...cluster.unread, ...(cluster.cluster?.gaps ?? []).map(({ reason }) => reason)]
+    return { ...common, names, choice, assumptions: [], gaps, objectsUri: cluster.uri }
   }
   const chosen = (yield* openDeployment(snapshot, options)).chosen.filter(({ source }) => source !== 'files')
   const [only] = chosen.length === 1 ? chosen : []

@@ -22,10 +22,10 @@ export interface Environment {
 export interface Clusters {
   contexts(): Promise<string[]>
   /** Rejects with a message for the user. */
-  read(context: string, signal: AbortSignal): Promise<ClusterObjects>
+  read(context: string, namespace: string | undefined, signal: AbortSignal): Promise<ClusterObjects>
 }
 
-export interface ClusterObjects extends Pick<SourceFile, 'lacks'> {
+export interface ClusterObjects extends Pick<SourceFile, 'cluster'> {
   text: string
   /** Why some objects are missing. */
   unread: string[]

@@ -5,8 +5,8 @@ import type { Clusters } from './environment.ts'
 /** The clusters that kubectl can read on this machine. */
 export const nodeClusters: Clusters = {
   contexts: clusterContexts,
-  read: (context, signal) =>
-    readCluster(context, signal).catch((error: unknown) => {
+  read: (context, namespace, signal) =>
+    readCluster(context, { namespace }, signal).catch((error: unknown) => {
       throw error instanceof RenderError ? new Error(`${error.message}\n${error.details}`.trim()) : error
     }),
 }

@@ -40,7 +40,8 @@ export function createSelections(host: Environment, workspace: Workspace): Selec
       return isRelated || selected?.cluster?.uri === uri ? selected : undefined
     },
     async select(uri, choice, signal) {
-      const cluster = choice?.context === undefined ? undefined : await readCluster(host, choice.context, signal)
+      const cluster =
+        choice?.context === undefined ? undefined : await readCluster(host, choice.context, choice.namespace, signal)
       await workspace.addValues(uri, choice?.values ?? [])
       signal.throwIfAborted()
       selected = choice && { uri, choice, cluster }
@@ -48,15 +49,24 @@ export function createSelections(host: Environment, workspace: Workspace): Selec
   }
 }
 
-async function readCluster({ clusters }: Environment, context: string, signal: AbortSignal): Promise<LiveCluster> {
+async function readCluster(
+  { clusters }: Environment,
+  context: string,
+  namespace: string | undefined,
+  signal: AbortSignal,
+): Promise<LiveCluster> {
   if (!clusters) throw new Error('kubectl cannot run here.')
-  const objects = await clusters.read(context, signal)
+  const objects = await clusters.read(context, namespace, signal)
   if (objects.text.length > INPUT_LIMITS.manifestsLength)
     throw new Error(
       `The objects have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB. The command line can read them.`,
     )
   const uri = `${RENDERED_SCHEME}:/${encodeURIComponent(`cluster ${context}`)}.yaml`
-  const file = { ...editedFile(uri, parseStream(objects.text)), lacks: objects.lacks }
+  const file = {
+    ...editedFile(uri, parseStream(objects.text)),
+    cluster: objects.cluster,
+    outputOf: { name: `cluster ${context}`, assumptions: [] },
+  }
   return { ...objects, uri, snapshot: createSnapshot([file]) }
 }
 

@@ -27,6 +27,8 @@ export interface KubernetesObject {
   implied?: boolean
   /** The Kubernetes version that the object around it names. */
   clusterVersion?: Minor | undefined
+  /** It was read from a running cluster, so kube-apiserver has accepted it, and controllers have completed it. */
+  isStored?: boolean
   apiVersion: string | undefined
   kind: string | undefined
   /** The labels that kustomizations have added; undefined if none has built it. */

@@ -10,6 +10,7 @@ import { createReuse, type Reuse } from '../base/reuse.ts'
 import { flatMapTask, mapTask, onceTask, runSync, type Task } from '../base/task.ts'
 import { createBudget } from '../helm/failure.ts'
 import { inDefaultNamespace } from '../objects/applied-to.ts'
+import { createObject } from '../objects/object.ts'
 import { type InstallableChart, installableChart } from './charts/chart-deployment.ts'
 import { topCharts } from './charts/find-charts.ts'
 import { combine } from './combinations.ts'
@@ -122,13 +123,14 @@ export const unknownDefinitions = (project: Project, definitions: readonly Deplo
 
 /** What kubectl or Helm has printed. */
 const outputsIn = memoizeByObject(({ files, resourcesAt }: Project): Deployment[] =>
-  files.flatMap(({ path, outputOf }) => {
+  files.flatMap(({ path, outputOf, cluster }) => {
     if (!outputOf) return []
     const { name, assumptions, namespace } = outputOf
-    const resources = resourcesAt(path).map(one =>
-      namespace === undefined ? one : { ...one, object: inDefaultNamespace(one.object, namespace) },
-    )
-    return { source: 'output', path: name, files: new Set([path]), resources, gaps: [], assumptions }
+    const resources = resourcesAt(path).map(one => {
+      if (cluster) return { ...one, object: createObject({ ...one.object, isStored: true }) }
+      return namespace === undefined ? one : { ...one, object: inDefaultNamespace(one.object, namespace) }
+    })
+    return { source: 'output', path: name, files: new Set([path]), resources, gaps: cluster?.gaps ?? [], assumptions }
   }),
 )
 

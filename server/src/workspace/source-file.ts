@@ -3,6 +3,7 @@ import type { DetectionSettings } from '../analyzers/find-analyzer.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import type { SourceText } from '../api/text.ts'
 import { memoizeByObject, once } from '../base/memoize.ts'
+import type { Gap } from '../cluster/gap.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { SourceDocument } from '../objects/source-documents.ts'
 import type { StreamDocument, YamlDocument, YamlStream } from '../yaml/document.ts'
@@ -10,13 +11,25 @@ import { parseStream } from '../yaml/stream.ts'
 import { pathOf } from './kustomize/kustomization.ts'
 import { mayBeManifest } from './supported-objects.ts'
 
+/** What is known about a running cluster. Apart from its gaps, it has no other objects of the kinds that were read. */
+export interface StoredCluster {
+  /** "1.34" */
+  version: string
+  /** The analyzers whose objects could not be read. They give no answers. */
+  lacks: readonly AnalyzerId[]
+  /** What the user cannot list. */
+  gaps: readonly Gap[]
+  /** The first line of each object, in order. */
+  places: readonly { line: number; title: string }[]
+}
+
 /** One version of a file. Whatever is read from it is kept with it, and so is shared by all snapshots that contain it. */
 export interface SourceFile {
   uri: string
   /** Without encoding, as kustomizations name it. */
   path: string
-  /** For a live cluster: the analyzers whose objects could not be read. They give no answers. */
-  lacks?: readonly AnalyzerId[] | undefined
+  /** Its objects are those that a running cluster has stored. It also has `outputOf`. */
+  cluster?: StoredCluster | undefined
   /** For what kubectl or Helm prints: the deployment that it is, and the namespace of its objects that name none. */
   outputOf?: { name: string; assumptions: readonly string[]; namespace?: string } | undefined
   /** All of its objects are built, even those that can matter to no problem or answer. */
@@ -34,14 +47,14 @@ export interface SourceFile {
 
 /** A file that is parsed on demand. The ranges of its objects are those in the file. */
 export function fileOfText(
-  source: SourceText & Pick<SourceFile, 'lacks' | 'outputOf'>,
+  source: SourceText & Pick<SourceFile, 'cluster' | 'outputOf'>,
   settings: DetectionSettings = {},
 ): SourceFile {
-  const { uri, text, bytes, lacks, outputOf } = source
+  const { uri, text, bytes, cluster, outputOf } = source
   const stream = once(() => parseStream(text))
   const documents = once(() => stream().documents.map(document => ({ uri, document })))
   const objects = once(() => (mayBeManifest(source, settings) ? documents().flatMap(objectsIn) : []))
-  return { uri, path: pathOf(uri), lacks, outputOf, text: () => text, bytes, stream, documents, objects }
+  return { uri, path: pathOf(uri), cluster, outputOf, text: () => text, bytes, stream, documents, objects }
 }
 
 /**

@@ -1,6 +1,7 @@
 import { defineAnalyzer } from '../analyzer.ts'
 import { schemaOf } from '../schemas.ts'
 import { analyze } from './analyze.ts'
+import { isDefaultObject } from './default-roles.ts'
 import { indexUnguarded } from './deployed-index.ts'
 import { editing } from './editor/editing.ts'
 import { rbacExplainer } from './explain/explain.ts'
@@ -41,6 +42,7 @@ export default defineAnalyzer<RbacContext>({
   },
   checkWorkloadAlone: annotationsOnWorkload.run,
   risks: rbacRisks,
+  isDefault: isDefaultObject,
   applyDefaults(object, context) {
     if (isGuarded(object, context.bucketPermission)) return undefined
     const { model, findings } = analyze(object, context)

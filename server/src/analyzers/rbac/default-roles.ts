@@ -1,9 +1,12 @@
 import { memoize } from '../../base/memoize.ts'
 import { defaultRulesAt, defaultSubjectsOf } from '../../kubernetes/default-roles.ts'
+import { userOfAccount } from '../../kubernetes/identities.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import type { Minor } from '../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
 import type { RequestAttributes } from '../../request/normalize.ts'
-import type { AggregationRule, AnyRole } from './model.ts'
+import { type AggregationRule, type AnyRole, isBinding, type LocatedObject } from './model.ts'
+import { readRbac } from './read.ts'
 
 /** A role that every cluster has, so that files need not contain it. */
 export interface DefaultRole {
@@ -71,6 +74,22 @@ export const mayBeExtended = (title: string, { resourceRequest, apiGroup }: Requ
 /** Whether every cluster creates a role with this name, in some version. */
 export const isDefaultName = (name: string): boolean =>
   name.startsWith('system:') || name === 'cluster-admin' || AGGREGATED.has(name)
+
+/** Whether kube-apiserver has created this role or binding of a running cluster. */
+export const isStoredDefault = ({ object, model: { metadata } }: Pick<LocatedObject, 'object' | 'model'>): boolean =>
+  object.isStored === true && metadata.labels.get('kubernetes.io/bootstrapping') === 'rbac-defaults'
+
+/** A default role, or a default binding to which no one has added a subject. */
+export function isDefaultObject(object: KubernetesObject, version: Minor): boolean {
+  const model = readRbac(object)
+  if (!isStoredDefault({ object, model })) return false
+  if (!isBinding(model)) return true
+  const { kind, name } = model.roleRef
+  const own = defaultSubjectsOf(kind === 'Role' ? `${model.metadata.namespace}/${name}` : name, version)
+  return model.subjects.every(({ kind, name, namespace }) =>
+    own.includes(kind === 'ServiceAccount' ? `User ${userOfAccount(namespace, name)}` : `${kind} ${name}`),
+  )
+}
 
 /** The weakest default role that gets the rules of this one. The stronger ones include it. */
 export const aggregatedInto = ({ kind, metadata }: AnyRole): string | undefined =>

@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/group-by.ts'
+import { memoize } from '../../base/memoize.ts'
 import { type Minor, NEWEST } from '../../kubernetes/version.ts'
 import { titleIn } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
@@ -98,10 +99,14 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   const bindings = [...bound.filter(({ namespace }) => namespace === ''), ...bound.filter(one => one.namespace !== '')]
   // If several have the same name, the last one counts, as with kubectl apply.
   const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
-  const defaults = defaultRolesAt(version)
-  const aggregate = createAggregation(roles, () =>
-    [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
-  )
+  // A cluster lists all objects of these kinds, or none. Its default roles are among them, unless they were deleted.
+  const isStored = (kind: string) => objects.some(one => one.isStored && one.kind === kind)
+  const isComplete = isStored('ClusterRole') && isStored('ClusterRoleBinding')
+  const defaults = isComplete ? new Map<string, DefaultRole>() : defaultRolesAt(version)
+  const isAggregated = isComplete && roles.every(({ object, namespace }) => object.isStored || namespace !== '')
+  const aggregate = isAggregated
+    ? memoize(storedRules)
+    : createAggregation(roles, () => [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)))
   const serviceAccounts = placed.filter(isIndexedAccount)
   const subjects = indexSubjects(bindings)
   const byName = new Map(roles.map(role => [role.model.metadata.name, role]))
@@ -111,7 +116,11 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     const { model, namespace } = binding
     const key = roleKey(model, namespace)
     const found = given(model, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
-    return found.role ? found : { ...found, sameName: byName.get(model.roleRef.name) }
+    if (found.role) return found
+    const isKnown = isComplete
+      ? !model.incomplete && !hasPlaceholder(key)
+      : binding.object.isStored && model.roleRef.kind === 'Role'
+    return { ...found, sameName: byName.get(model.roleRef.name), complete: found.complete || isKnown === true }
   }
   return {
     bindings,
@@ -128,6 +137,12 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     ...subjects,
   }
 }
+
+/** The controller has already written the rules of an aggregated role. */
+const storedRules = ({ rules }: AnyRole): AggregatedRules => ({
+  rules: rules.map((rule, index) => ({ rule, index, from: undefined })),
+  isCut: false,
+})
 
 export const isIndexedRole = (one: LocatedObject): one is IndexedRole => isRole(one.model)
 export const isIndexedBinding = (one: LocatedObject): one is IndexedBinding => isBinding(one.model)

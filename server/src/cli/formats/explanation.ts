@@ -45,10 +45,10 @@ function json({ request, explanations, main }: AnsweredRequest): string {
 }
 
 /** A tree: the request, then the objects that apply to it, then their rules in the order of evaluation. */
-function text({ request, explanations }: AnsweredRequest, { color }: View): string {
+function text({ request, explanations }: AnsweredRequest, { color, nameObject }: View): string {
   const paint = paintFor(color)
   const branches = explanations.map(explanation => ({
-    line: `${titleOfAnalyzer(explanation.kind)}  ${paint.bold(printable(explanation.verdict))}  ${paint.dim(documentTitle(explanation))}`,
+    line: `${titleOfAnalyzer(explanation.kind)}  ${paint.bold(printable(explanation.verdict))}  ${paint.dim(documentTitle(explanation, nameObject))}`,
     below: [
       ...stepsTree(explanation.trace, paint),
       ...deploymentLines(explanation).map(line => ({ line: paint.dim(printable(line)), below: [] })),
@@ -58,13 +58,13 @@ function text({ request, explanations }: AnsweredRequest, { color }: View): stri
   return [paint.bold(printable(requestTitle(request))), ...tree, ''].join('\n')
 }
 
-function documentTitle({ kind, uri, document, trace, outcome }: Explanation): string {
+function documentTitle({ kind, uri, document, trace, outcome }: Explanation, nameObject: View['nameObject']): string {
   // The first steps of a connection are its ends, and the policies are below them.
   const steps =
     kind === 'network-policy' ? trace.flatMap(({ steps = [] }) => steps.filter(({ role }) => role === 'policy')) : trace
   const deciding = kind === 'network-policy' && outcome.allowed === false ? 'no-match' : 'match'
   const step = steps.find(step => step.result === deciding && step.uri === uri)
-  const place = step ? `${uri}:${step.range.start.line + 1}` : uri
+  const place = nameObject?.(uri, step?.range) ?? (step ? `${uri}:${step.range.start.line + 1}` : uri)
   return printable(step || document === 0 ? place : `${place} (document ${document + 1})`)
 }
 

@@ -10,12 +10,15 @@ import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 
 /** What a user can do: one line for each rule, with the namespace, the grant and its place. */
-export function permissionsText({ user, groups, permissions, ...notes }: Permissions, { color }: View): string {
+export function permissionsText(
+  { user, groups, permissions, ...notes }: Permissions,
+  { color, nameObject }: View,
+): string {
   const paint = paintFor(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
   const rows = permissions.map(({ namespace, words, by, ...place }) => ({
     cells: [namespaceInWords(namespace), words, bindingInWords(place)],
-    where: `${countRuleFromOne(by)}  ${formatLocation(place)}`,
+    where: `${countRuleFromOne(by)}  ${formatLocation(place, nameObject)}`,
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
   const none = rows.length === 0 ? [`no ${certain}permissions in these files`] : table(rows, paint)
@@ -23,7 +26,7 @@ export function permissionsText({ user, groups, permissions, ...notes }: Permiss
 }
 
 /** Who can send a request: one line for each subject. */
-export function holdersText({ holders, ...notes }: Holders, request: ApiRequest, { color }: View): string {
+export function holdersText({ holders, ...notes }: Holders, request: ApiRequest, { color, nameObject }: View): string {
   const paint = paintFor(color)
   const { user, groups, ...asked } = request
   const rows = holders.map(({ kind, name, namespace, grantedIn, by, ...place }) => ({
@@ -33,7 +36,7 @@ export function holdersText({ holders, ...notes }: Holders, request: ApiRequest,
       countRuleFromOne(by),
       bindingInWords(place),
     ],
-    where: formatLocation(place),
+    where: formatLocation(place, nameObject),
   }))
   const none = rows.length === 0 ? ['no one, according to these files'] : table(rows, paint)
   return lines([paint.bold(printable(grantTitle(asked))), ...none, ...noteLines(notes, paint)])
@@ -62,6 +65,7 @@ function table(rows: readonly TableRow[], paint: Paint): string[] {
   })
 }
 
-const formatLocation = ({ uri, range }: { uri: string; range: Range }): string => `${uri}:${range.start.line + 1}`
+const formatLocation = ({ uri, range }: { uri: string; range: Range }, nameObject: View['nameObject']): string =>
+  nameObject?.(uri, range) ?? `${uri}:${range.start.line + 1}`
 
 const lines = (all: readonly string[]): string => `${all.join('\n')}\n`

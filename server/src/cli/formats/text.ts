@@ -5,14 +5,14 @@ import { memoize } from '../../base/memoize.ts'
 import { CONFIG_FILE } from '../../config/config.ts'
 import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'
-import { type CheckReport, isFailure, riskOf, SEVERITIES, type View } from '../report.ts'
+import { type CheckReport, isFailure, type NameObject, riskOf, SEVERITIES, type View } from '../report.ts'
 import { excerptOf, splitLines } from './excerpt.ts'
 
 /** For people: one block for each problem. Its first line is "file:line:column: severity: message [rule]". */
-export function text(report: CheckReport, { color }: View): string {
+export function text(report: CheckReport, { color, nameObject }: View): string {
   const paint = paintFor(color)
   const { problems, texts, minor = [] } = report
-  const blocks = problemBlocks(problems, texts, paint)
+  const blocks = problemBlocks(problems, texts, paint, nameObject)
   const least = SEVERITIES.findLast(one => minor.some(({ severity }) => severity === one))
   const hasFiles = report.writable.size + report.notUtf8.size > 0
   const advice = [
@@ -35,52 +35,61 @@ export function problemBlocks(
   problems: readonly Problem[],
   texts: ReadonlyMap<string, string>,
   paint: Paint = paintFor(false),
+  nameObject?: NameObject,
 ): string {
   const linesOf = memoize((uri: string) => splitLines(texts.get(uri) ?? ''))
   const firsts = new Set(
     Array.from(groupBy(problems, ({ rule, message }) => `${rule} ${message}`).values(), ([first]) => first),
   )
   return problems
-    .map(problem => (firsts.has(problem) ? block(problem, linesOf(problem.uri), paint) : repeat(problem, paint)))
+    .map(problem =>
+      firsts.has(problem)
+        ? block(problem, linesOf(problem.uri), paint, nameObject)
+        : repeat(problem, paint, nameObject),
+    )
     .join('\n')
 }
 
-const repeat = (problem: Problem, paint: Paint): string =>
-  [headline(problem, paint), ...notes(problem).map(note => `  ${paint.dim('=')} ${note}`), ''].join('\n')
+const repeat = (problem: Problem, paint: Paint, nameObject?: NameObject): string =>
+  [
+    headline(problem, paint, nameObject),
+    ...notes(problem, nameObject).map(note => `  ${paint.dim('=')} ${note}`),
+    '',
+  ].join('\n')
 
-function headline({ severity, message, rule, range, uri }: Problem, paint: Paint): string {
-  const place = paint.bold(`${printable(uri)}:${position(range)}:`)
+function headline({ severity, message, rule, range, uri }: Problem, paint: Paint, nameObject?: NameObject): string {
+  const place = paint.bold(`${printable(nameObject?.(uri, range) ?? `${uri}:${position(range)}`)}:`)
   return `${place} ${paint.severity(severity, severity)}: ${printable(message)} ${paint.dim(`[${rule}]`)}`
 }
 
-function block(problem: Problem, lines: readonly string[], paint: Paint): string {
+function block(problem: Problem, lines: readonly string[], paint: Paint, nameObject?: NameObject): string {
   const { severity, range, fixes } = problem
   const fix = fixes.find(({ preferred }) => preferred) ?? fixes[0]
-  const number = String(range.start.line + 1)
+  const number = nameObject?.(problem.uri) ? '' : String(range.start.line + 1)
   const margin = ' '.repeat(number.length)
   const { line, carets } = excerptOf(lines, range)
   const bar = paint.dim('|')
   return [
-    headline(problem, paint),
+    headline(problem, paint, nameObject),
     `  ${paint.dim(number)} ${bar} ${line}`,
     `  ${margin} ${bar} ${paint.severity(severity, carets)}`,
-    ...[...notes(problem), ...(fix ? [`fix: ${printable(fix.title)}`] : [])].map(
+    ...[...notes(problem, nameObject), ...(fix ? [`fix: ${printable(fix.title)}`] : [])].map(
       note => `  ${margin} ${paint.dim('=')} ${note}`,
     ),
     '',
   ].join('\n')
 }
 
-function notes({ versions, related = [], uri }: Problem): string[] {
+function notes({ versions, related = [], uri }: Problem, nameObject?: NameObject): string[] {
   return [
     ...(versions === undefined ? [] : [`in Kubernetes ${versions}`]),
-    ...related.map(place => relatedNote(place, uri)),
+    ...related.map(place => relatedNote(place, uri, nameObject)),
   ]
 }
 
-function relatedNote(place: RelatedPlace, uri: string): string {
+function relatedNote(place: RelatedPlace, uri: string, nameObject?: NameObject): string {
   const where = place.uri === uri ? `line ${place.range.start.line + 1}` : `${place.uri}:${position(place.range)}`
-  return `${printable(where)}: ${printable(place.message)}`
+  return `${printable(nameObject?.(place.uri, place.range) ?? where)}: ${printable(place.message)}`
 }
 
 const position = ({ start }: Range): string => `${start.line + 1}:${start.character + 1}`

@@ -49,6 +49,7 @@ export function policyFindings(
   }: CheckOptions & { snapshot?: Snapshot | undefined },
   { cluster, findOld }: Surroundings,
 ): AnalyzerFinding[] {
+  if (object.isStored && analyzer.isDefault?.(object, versionsOf(kubernetesVersion).to)) return []
   const context: Omit<CheckContext, 'version'> = {
     gates,
     isVersionAssumed: (kubernetesVersion ?? object.clusterVersion) === undefined,

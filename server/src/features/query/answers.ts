@@ -43,10 +43,10 @@ export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isB
 export type DeployedAnswer = ExplanationDraft & { about(): Task<AboutDeployments> }
 
 /** The analyzers that answer a request, in the order of their answers. */
-const analyzersFor = (request: Request): AnalyzerId[] =>
+export const analyzersFor = (request: Request): AnalyzerId[] =>
   'volume' in request ? ['csi-driver'] : 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
 
-const lacking = ({ files }: Snapshot) => new Set([...files.values()].flatMap(({ lacks = [] }) => lacks))
+const lacking = ({ files }: Snapshot) => new Set([...files.values()].flatMap(({ cluster }) => cluster?.lacks ?? []))
 
 export function* answersTo(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const asked = (options.asked ?? analyzers).filter(

@@ -12,31 +12,38 @@ import { allowedPortsInWords, reasonInWords } from './words.ts'
 /** Makes a line less prominent in a terminal. */
 type Dim = (line: string) => string
 
+/** The place of an object that is not in a file. */
+type NameObject = (uri: string) => string | undefined
+
 const FORMATS = {
   text: reachText,
   markdown: (reach: Reach) => markdownOf(reach),
   mermaid: mermaidOf,
   svg: (reach: Reach) => svgOf(reach),
   json: (reach: Reach) => `${JSON.stringify(reach)}\n`,
-} satisfies Record<string, (reach: Reach, dim: Dim) => string>
+} satisfies Record<string, (reach: Reach, dim: Dim, nameObject?: NameObject) => string>
 
 type ReachFormat = keyof typeof FORMATS
 
 export const REACH_FORMATS = Object.keys(FORMATS) as ReachFormat[]
 
 /** The result as text, for people or other programs. */
-export const formatReach = (reach: Reach, format: ReachFormat, dim: Dim = line => line): string =>
-  FORMATS[format](reach, dim)
+export const formatReach = (
+  reach: Reach,
+  format: ReachFormat,
+  dim: Dim = line => line,
+  nameObject?: NameObject,
+): string => FORMATS[format](reach, dim, nameObject)
 
 /** The connections of each workload in the scope in both directions, for a terminal. */
-function reachText(reach: Reach, dim: Dim): string {
+function reachText(reach: Reach, dim: Dim, nameObject?: NameObject): string {
   const { groups, listsFor } = reachingOf(reach)
-  const parts = groups.map(group => partOf(listsFor(group)))
+  const parts = groups.map(group => partOf(listsFor(group), nameObject))
   const notes = [...listNotesOf({ ...reach, ...asWritten() }), ...deploymentLines(reach).map(dim)]
   return [...parts, ...(notes.length > 0 ? [`${notes.join('\n')}\n`] : [])].join('\n')
 }
 
-function partOf({ members, reaches, isReachedBy }: WorkloadConnections): string {
+function partOf({ members, reaches, isReachedBy }: WorkloadConnections, nameObject?: NameObject): string {
   const width = [...reaches, ...isReachedBy].reduce((most, { ports }) => Math.max(most, ports.length), 0)
   const row = ({ allowed, ports, titles, reason }: EndpointGroup) =>
     `    ${SIGN[allowed]} ${ports.padEnd(width)}  ${titlesInWords(titles)}  (${reason})`
@@ -44,7 +51,9 @@ function partOf({ members, reaches, isReachedBy }: WorkloadConnections): string 
     `  ${title}`,
     ...withDeniedJoined(lists).map(row),
   ]
-  const head = members.map(({ title, uri, range }) => `${title}  ${uri}:${range.start.line + 1}`)
+  const head = members.map(
+    ({ title, uri, range }) => `${title}  ${nameObject?.(uri) ?? `${uri}:${range.start.line + 1}`}`,
+  )
   return [...head, ...section('reaches', reaches), ...section('is reached by', isReachedBy), ''].join('\n')
 }
 

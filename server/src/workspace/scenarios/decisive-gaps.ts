@@ -57,8 +57,10 @@ function namespacesOf(subject: Subject, deployments: readonly Deployment[]): str
   return found.length > 0 ? found : ['']
 }
 
-const isIn = ({ namespace }: Pick<Gap, 'namespace'>, places: readonly string[]): boolean =>
-  namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
+const isIn = ({ namespace, outside }: Pick<Gap, 'namespace' | 'outside'>, places: readonly string[]): boolean =>
+  outside !== undefined
+    ? places.some(place => place !== outside)
+    : namespace === undefined || places.some(place => place === namespace || !isDns1123Label(place))
 
 /** A missing dependency of a chart is only a gap for its own workloads and accounts, which no file shows. */
 function canHaveSubject(gap: Gap, subjects: readonly Subject[], deployments: readonly Deployment[]): boolean {

@@ -37,7 +37,7 @@ const createStore = ({ deployed, manifests, anyPolicy }: Cluster) =>
         )
       // The answer about a mount has its own step for a driver that is rejected.
       const isRejected = (one: KubernetesObject) =>
-        analyzer.id !== 'csi-driver' && one.memo(rejections)(analyzer)(settings)
+        analyzer.id !== 'csi-driver' && !one.isStored && one.memo(rejections)(analyzer)(settings)
       const all = clusterOf(objects)
       const rejected = objects.filter(isRejected)
       const accepted = objects.flatMap(one => (isRejected(one) ? withoutEffect(one) : one))

@@ -7,7 +7,7 @@ import { ANY_NAMESPACE, type RequestAttributes } from '../../../request/normaliz
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { hasConditions, IF_FILLED_IN, type Truth } from '../../truth.ts'
 import type { EffectiveRule } from '../aggregate.ts'
-import { type DefaultRole, mayBeExtended } from '../default-roles.ts'
+import { type DefaultRole, isStoredDefault, mayBeExtended } from '../default-roles.ts'
 import type { IndexedBinding, IndexedRole, Subject } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { evaluateRule } from './evaluate-rule.ts'
@@ -66,7 +66,14 @@ function nearMisses(
   reachable: readonly BindingResult[],
 ): Pick<RbacDecision, 'elsewhere' | 'others' | 'unbound'> {
   const outside = reachable.filter(({ scope, rule }) => scope === false && rule)
-  const inScope = index.bindings.filter(binding => !subjects.has(binding) && matchNamespace(binding, request) !== false)
+  // A running cluster has many bindings for administrators and controllers. They are only near if they have the user's name.
+  const isUnrelated = (binding: IndexedBinding): boolean =>
+    binding.object.isStored === true &&
+    (binding.namespace === '' || isStoredDefault(binding)) &&
+    !binding.model.subjects.some(({ name }) => name === request.user?.split(':').at(-1))
+  const inScope = index.bindings.filter(
+    binding => !subjects.has(binding) && matchNamespace(binding, request) !== false && !isUnrelated(binding),
+  )
   const strangers = inScope.map(binding => evaluate(binding, undefined))
   const forOthers = strangers.filter(({ rule }) => rule)
   const isBound = (role: IndexedRole): boolean => index.bindingsOf(role).length > 0
@@ -74,6 +81,7 @@ function nearMisses(
     role =>
       (role.namespace === '' || role.namespace === request.namespace) &&
       !isBound(role) &&
+      !isStoredDefault(role) &&
       firstAllowing(index.rulesOf(role), request).rule !== undefined,
   )
   return {

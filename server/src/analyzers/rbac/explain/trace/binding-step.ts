@@ -51,6 +51,7 @@ export function bindingInWords(evaluation: BindingResult, request: RequestAttrib
     return evaluation.answer === true || !subject ? start : `${start}, if the template fills in this user`
   }
   if (!given.complete) return `grants ${given.title}, ${unknownInWords(given)}`
+  if (!given.role && !given.isDefault) return `grants ${given.title}, which does not exist`
   const near = evaluation.nearest()
   if (near) return `grants ${given.title}, which does not allow it (${nearInWords(near, given)})`
   if (given.rules.length === 0) return `grants ${given.title}, which has no rules`
@@ -79,7 +80,9 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes): StepDr
       ? `rule ${rule.index + 1} allows it`
       : `allows ${ruleInWords(rule.rule)}`
     : complete
-      ? 'no rule allows it'
+      ? role || given.isDefault
+        ? 'no rule allows it'
+        : 'does not exist'
       : unknownInWords(given).replace(/^which is /, '')
   if (!role)
     return { label: title, result, reason, at: atEntry([...binding.model.path, 'roleRef']), object: binding.object }

@@ -44,7 +44,9 @@ function allowedInWords(granting: readonly BindingResult[], when: string): strin
 
 function deniedInWords(decision: RbacDecision, request: RequestAttributes): string {
   const { bindings, elsewhere, unbound } = decision
-  const near = bindings.find(evaluation => evaluation.answer === false && evaluation.nearest())
+  const near = bindings.find(
+    ({ answer, nearest, given }) => answer === false && (nearest() || !(given.role || given.isDefault)),
+  )
   if (near) return `${near.binding.title} ${bindingInWords(near, request)}`
   const [other] = elsewhere
   if (other) return `${other.binding.title} ${elsewhereInWords(other, request)}`

@@ -1,0 +1,61 @@
+/** Turns what kubectl prints about a cluster into the text that the engine reads. */
+import { isBuiltInGroup } from '../../kubernetes/resources.ts'
+import type { StoredCluster } from '../../workspace/source-file.ts'
+
+export interface ServedResource {
+  /** With its group: "deployments.apps". */
+  name: string
+  plural: string
+  group: string
+  shortNames: string[]
+  apiVersion: string
+  kind: string
+  namespaced: boolean
+  isBuiltIn: boolean
+}
+
+export interface StoredObject {
+  apiVersion?: string
+  kind?: string
+  metadata?: { name?: string; namespace?: string }
+}
+
+/** The table of "kubectl api-resources", which has no JSON before 1.33. The column of short names can be empty. */
+export const parseResources = (table: string): ServedResource[] =>
+  table.split('\n').flatMap(line => {
+    const [plural = '', ...columns] = line.trim().split(/\s+/)
+    const [kind, namespaced, apiVersion, short] = columns.reverse()
+    if (kind === undefined || apiVersion === undefined) return []
+    const group = apiVersion.replace(/\/?[^/]*$/, '')
+    const name = group === '' ? plural : `${plural}.${group}`
+    const names = { name, plural, group, shortNames: short?.split(',') ?? [], apiVersion, kind }
+    return { ...names, namespaced: namespaced === 'true', isBuiltIn: isBuiltInGroup(group) }
+  })
+
+/** Every user can read discovery, and it is much smaller than the definitions with their schemas. */
+export const definitionsOf = (served: readonly ServedResource[]): StoredObject[] =>
+  served
+    .filter(({ isBuiltIn }) => !isBuiltIn)
+    .map(({ name, group, plural, kind, shortNames, namespaced }) => ({
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name },
+      spec: { group, names: { plural, kind, shortNames }, scope: namespaced ? 'Namespaced' : 'Cluster' },
+    }))
+
+/** They are large, no answer needs them, and the annotation is a second copy of its object. */
+const UNUSED: ReadonlySet<string> = new Set(['containerStatuses', 'kubectl.kubernetes.io/last-applied-configuration'])
+
+/** One List as JSON, and the line on which each object starts. */
+export function printObjects(objects: readonly StoredObject[]): { text: string; places: StoredCluster['places'] } {
+  const texts = objects.map(one => JSON.stringify(one, (key, value) => (UNUSED.has(key) ? undefined : value), 1))
+  let next = 1
+  const places = objects.map(({ kind, metadata: { namespace, name } = {} }, i) => {
+    const line = next
+    next += texts[i]?.split('\n').length ?? 0
+    return { line, title: `${kind} ${namespace ? `${namespace}/` : ''}${name}` }
+  })
+  // A stored value is never a template. In this JSON, these pairs of characters only occur in strings.
+  const items = texts.join(',\n').replace(/\{(?=[{%#])|\$(?=[{(])/g, sign => (sign === '{' ? '\\u007b' : '\\u0024'))
+  return { text: `{"apiVersion": "v1", "kind": "List", "items": [\n${items}\n]}\n`, places }
+}

@@ -1,0 +1,94 @@
+/** A running cluster is complete and stored. test/cluster/context.test.ts compares such answers with a real one. */
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import { objectNames, openGroup } from '../../../server/src/cli/group.ts'
+import { questionOf } from '../../../server/src/cli/requests.ts'
+import type { Gap } from '../../../server/src/cluster/gap.ts'
+import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
+import { explainInput } from '../../../server/src/features/query/explain.ts'
+import { definitionsOf, parseResources, printObjects } from '../../../server/src/node/deployments/cluster-text.ts'
+
+const apiGroup = 'rbac.authorization.k8s.io'
+const object = (kind: string, metadata: object, fields: object) => ({
+  apiVersion: `${apiGroup}/v1`,
+  kind,
+  metadata,
+  ...fields,
+})
+const rule = (resource: string, verb: string, group = '') => ({
+  apiGroups: [group],
+  resources: [resource],
+  verbs: [verb],
+})
+const grant = (kind: string, role: string, subject: string, name: string) => ({
+  roleRef: { apiGroup, kind, name: role },
+  subjects: [{ apiGroup, kind: subject, name }],
+})
+const bind = (kind: string, name: string, user: string) =>
+  object('RoleBinding', { name, namespace: 'shop' }, grant(kind, name, 'User', user))
+
+const ADMIN = { name: 'cluster-admin', labels: { 'kubernetes.io/bootstrapping': 'rbac-defaults' } }
+const EVERYTHING = object('ClusterRole', ADMIN, { rules: [rule('*', '*', '*')] })
+const DEFAULTS = [
+  EVERYTHING,
+  object('ClusterRoleBinding', ADMIN, grant('ClusterRole', ADMIN.name, 'Group', 'system:masters')),
+]
+const rules = [
+  rule('pods/exec', 'get'),
+  rule('widgets', 'list', 'example.com'),
+  { ...rule('secrets', 'get'), resourceNames: ['{{ .name }}'] },
+]
+const IN_SHOP = [object('Role', { name: 'shell', namespace: 'shop' }, { rules }), bind('Role', 'shell', 'carol')]
+const aggregationRule = { clusterRoleSelectors: [{ matchLabels: { selects: 'nothing' } }] }
+const ALL = [
+  ...DEFAULTS,
+  ...IN_SHOP,
+  object('ClusterRole', { name: 'stored' }, { aggregationRule, rules: [rule('pods', 'list')] }),
+  bind('ClusterRole', 'stored', 'dana'),
+  bind('ClusterRole', 'gone', 'erin'),
+  ...definitionsOf(parseResources('bindings  v1  true  Binding\nwidgets  wd  example.com/v1  false  Widget\n')),
+]
+
+function open(objects: readonly object[], gaps: Gap[] = []) {
+  const { text, places } = printObjects(objects)
+  const cluster = { version: '1.34', lacks: [], gaps, places }
+  const output = { uri: 'cluster eu', text, cluster, outputOf: { name: 'cluster eu', assumptions: [] } }
+  const files = [{ ...output, path: undefined, byteOrderMark: false, writable: false }]
+  return openGroup({ config: undefined, files, around: [], unchecked: new Set(), definitions: undefined }, {})
+}
+
+const verdictOf = (request: string, { snapshot, options } = open(ALL)) =>
+  explainInput(request, snapshot, options)[0]?.verdict ?? ''
+
+test.each([
+  ['get pods/exec web-0 -n shop --as carol', /^Allowed by Role shop\/shell/],
+  ['GET /version as system:anonymous', /^Denied: no binding applies/],
+  ['list pods -n shop --as erin', /^Denied: .* ClusterRole gone, which does not exist/],
+  ['list pods -n shop --as dana', /^Allowed by ClusterRole stored/],
+  ['list wd -n shop --as carol', /^Denied/],
+  ['get secrets password -n shop --as carol', /^Denied/],
+  ['delete nodes a --as frank', /^Denied: no binding applies/],
+])('%s', (request, verdict) => assert.match(verdictOf(request), verdict))
+
+test('What the user cannot list only matters to questions outside of the namespace', () => {
+  const gap = { reason: 'the objects elsewhere', kinds: ['RoleBinding'], outside: 'shop', isClusterWide: true }
+  const opened = open([...DEFAULTS, ...IN_SHOP], [gap])
+  assert.match(verdictOf('list pods -n shop --as carol', opened), /^Denied: /)
+  assert.match(verdictOf('list pods -n bank --as carol', opened), /^Denied if the objects elsewhere/)
+})
+
+test('A default binding is only checked if it has another subject, and its place is its name', () => {
+  const places = ({ snapshot, options, group }: ReturnType<typeof open>) =>
+    checkSnapshot(snapshot, { ...options, presets: ['security'] }).map(({ uri, range }) =>
+      objectNames([group])(uri, range),
+    )
+  assert.deepEqual(places(open(DEFAULTS)), [])
+  const opened = object('ClusterRoleBinding', ADMIN, grant('ClusterRole', ADMIN.name, 'User', 'system:anonymous'))
+  assert.equal(places(open([EVERYTHING, opened]))[0], 'cluster eu: ClusterRoleBinding cluster-admin')
+})
+
+test('A request tells which objects to read', () => {
+  assert.deepEqual(questionOf(['get pods -n shop']), { analyzers: ['audit-policy', 'rbac'], namespace: 'shop' })
+  assert.deepEqual(questionOf(['web -> db']), { analyzers: ['network-policy'], namespace: undefined })
+  assert.deepEqual(questionOf(['list wd']).analyzers?.at(-1), 'rbac')
+})
