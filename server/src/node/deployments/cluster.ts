@@ -2,7 +2,6 @@
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { listAnd } from '../../base/wording.ts'
-import type { Gap } from '../../cluster/gap.ts'
 import { formatMinor, OLDEST } from '../../kubernetes/version.ts'
 import type { StoredCluster } from '../../workspace/source-file.ts'
 import { definitionsOf, parseResources, printObjects, type ServedResource, type StoredObject } from './cluster-text.ts'
@@ -145,7 +144,7 @@ async function readLists(
 const isOf = ({ apiVersion, kind }: ServedResource, object: StoredObject): boolean =>
   object.kind === kind && object.apiVersion?.replace(/[^/]*$/, '') === apiVersion.replace(/[^/]*$/, '')
 
-function gapsOf(lists: readonly List[], context: string): Gap[] {
+function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] {
   const partial = lists.filter(({ namespace }) => namespace !== undefined)
   const outside = partial[0]?.namespace
   const missing = lists.filter(({ error }) => error).map(({ resource }) => resource)
