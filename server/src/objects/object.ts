@@ -29,6 +29,8 @@ export interface KubernetesObject {
   clusterVersion?: Minor | undefined
   /** It is the audit policy of a kube-apiserver with a backend in mode blocking-strict. */
   isStrictlyAudited?: boolean
+  /** It was read from a running cluster, so kube-apiserver has accepted it, and controllers have completed it. */
+  isStored?: boolean
   apiVersion: string | undefined
   kind: string | undefined
   /** The labels that kustomizations have added; undefined if none has built it. */
