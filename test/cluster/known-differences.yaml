@@ -458,18 +458,6 @@ kubectl works with the permissions that Whichrule names:
     real: "fails: ... configmaps..."
     reason: &server-side If a server-side apply creates the object, kube-apiserver also requires "create". Whichrule only checks "patch".
   - cases:
-      - create role reader --verb get --resource secrets
-      - create -f role.yaml
-      - create rolebinding admins --clusterrole cluster-admin --user ada
-      - create clusterrolebinding shop-admins --clusterrole cluster-admin --user ada
-    whichrule: Allowed
-    real: "fails: ... is attempting to grant RBAC permissions not currently held..."
-    reason: Whichrule does not evaluate escalation prevention. A user can only grant permissions that the user has.
-  - cases: [certificate approve shop-client, certificate deny shop-client]
-    whichrule: Allowed
-    real: "fails: ... user not permitted to approve requests with signerName ..."
-    reason: An admission plugin also requires "approve" on the signer. Whichrule does not evaluate it.
-  - cases:
       - wait configmap/settings --for=jsonpath={.data.color}=green
       - wait pod/web-0 --for=condition=Ready
       - rollout status deploy/web

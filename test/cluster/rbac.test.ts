@@ -1,9 +1,10 @@
 /** Does `explain` give the answer of a SubjectAccessReview? */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { afterEach, beforeEach, onTestFinished } from 'vitest'
+import { afterEach, beforeEach, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import { explain } from '../../server/src/index.ts'
+import { ESCALATIONS } from '../cases/escalations.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { type Comparison, compare } from './comparison.ts'
 import { type Cluster, startCluster } from './control-plane/cluster.ts'
@@ -48,6 +49,19 @@ compare('access reviews with aggregated roles', async () => {
   onTestFinished(controller.stop)
   const scenarios = [...generateScenarios(5, generateAggregatedScenario), ...written.plain, ...written.aggregated]
   return compareScenarios(scenarios, controller.waitForRules)
+})
+
+test('escalation prevention gives the recorded answers', async () => {
+  const controller = await startAggregationController(cluster)
+  onTestFinished(controller.stop)
+  await cluster.kubectl(['create', '--filename=-'], { input: ESCALATIONS.map(({ text }) => text).join('\n---\n') })
+  await controller.waitForRules()
+  await waitForAuthorizer(cluster)
+  for (const { title, user, written, allowed } of ESCALATIONS) {
+    const args = ['create', '--filename=-', '--dry-run=server', '--validate=false', `--as=${user}`]
+    const { stderr } = await cluster.kubectl(args, { input: written })
+    assert.match(stderr, allowed ? /^$/ : /not currently held|must have cluster-admin/, `${title}: ${stderr}`)
+  }
 })
 
 function generateScenarios(count: number, generate: (random: Random) => Scenario): Scenario[] {

@@ -1,5 +1,5 @@
 import type { Who } from '../api/permissions.ts'
-import type { ApiRequest, Request } from '../api/request.ts'
+import type { ApiRequest, Request, RequestBody } from '../api/request.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
 import { formatCount } from '../base/wording.ts'
@@ -53,6 +53,8 @@ export interface Analyzer {
   checkWorkloadAlone?(workload: Workload, version: Minor): Finding[]
   /** The risks of replacing `before` with `after`, which the author has to decide; [] if the change is safe. */
   risks(before: KubernetesObject, after: KubernetesObject, context: CheckContext): Risk[]
+  /** What kube-apiserver checks against the permissions of a user who writes the object. */
+  bodyOf?(object: KubernetesObject): RequestBody | undefined
   /** The object as the API server stores it; undefined if it is rejected. Omitted for kinds that no server stores. */
   applyDefaults?(object: KubernetesObject, context: CheckContext): Record<string, unknown> | undefined
   /** The cluster-scoped kinds. */

@@ -23,7 +23,27 @@ export interface ApiRequest {
   /** The labels of the object that is sent (create, update, patch) or stored (delete). */
   labels?: Record<string, string>
   oldLabels?: Record<string, string>
+  /** With it, the answer includes the checks after authorization: escalation prevention, and the signer of an approval. */
+  body?: RequestBody
 }
+
+/** What is known about the object that a request writes. */
+export interface RequestBody {
+  name?: string
+  /** The rules of a role. For a binding, some rules of its role. */
+  rules?: GrantedRule[]
+  /** The ClusterRole has an aggregationRule with selectors. */
+  isAggregated?: boolean
+  /** A template can add rules. */
+  isIncomplete?: boolean
+  roleRef?: { kind: string; name: string }
+  /** An error shows that the request itself was authorized, so only its body is checked. */
+  isAuthorized?: boolean
+}
+
+export type GrantedRule = Partial<
+  Record<'verbs' | 'apiGroups' | 'resources' | 'resourceNames' | 'nonResourceURLs', string[]>
+>
 
 export interface Connection {
   from: End

@@ -12,15 +12,75 @@ const FORBIDDEN =
 
 /** The requests that the errors in a text are about, each once. */
 export function forbiddenRequests(text: string): ApiRequest[] {
-  const found = Array.from(text.matchAll(FORBIDDEN), requestOf)
-  return [...new Map(found.map(request => [JSON.stringify(request), request])).values()]
+  return withoutRepetition(Array.from(text.matchAll(FORBIDDEN), requestOf))
+}
+
+const withoutRepetition = (requests: readonly ApiRequest[]): ApiRequest[] => [
+  ...new Map(requests.map(request => [JSON.stringify(request), request])).values(),
+]
+
+/** ConfirmNoEscalation of k8s.io/kubernetes 1.34, pkg/registry/rbac/validation/rule.go. */
+const ESCALATION =
+  /\b((?:cluster)?role(?:binding)?s)\.rbac\.authorization\.k8s\.io "([^"]*)" is forbidden: user "([^"]*)" \(groups=\[([^\]]*)\]\) is attempting to grant RBAC permissions not currently held:((?:(?:\s|\\+n)*\{[^{}]*\})+)/g
+
+const RULE_LISTS = ['verbs', 'apiGroups', 'resources', 'resourceNames', 'nonResourceURLs'] as const
+
+const quotedIn = (text = ''): string[] => Array.from(text.matchAll(/"([^"]*)"/g), ([, word = '']) => word)
+
+/**
+ * The writes that errors of escalation prevention are about, with the missing rules. The error has no namespace, but kubectl
+ * apply prints it before. Otherwise it is `namespace`, where "" means that it is unknown.
+ */
+export function escalatingRequests(given: string, namespace: string): ApiRequest[] {
+  const text = given.replace(/\\+("?)/g, (_, quote) => quote || '\\')
+  const found = Array.from(text.matchAll(ESCALATION), (match): ApiRequest => {
+    const [, resource = '', name = '', user = '', groups, missing = ''] = match
+    const rules = missing
+      .split('}')
+      .slice(0, -1)
+      .map(rule => Object.fromEntries(RULE_LISTS.map(list => [list, listIn(rule, list)])))
+    const printed = text.split(`Name: "${name}", Namespace: "`, 2)[1]?.split('"', 1)[0]
+    return {
+      ...userNamed(user, quotedIn(groups)),
+      ...{ isResourceRequest: true, verb: 'create', apiGroup: 'rbac.authorization.k8s.io', resource },
+      namespace: resource.startsWith('cluster') ? '' : (printed ?? namespace),
+      body: { name, rules, isAuthorized: true },
+    }
+  })
+  return withoutRepetition(found)
+}
+
+/** One list of `{APIGroups:[""], Resources:["pods"], Verbs:["get" "list"]}`. */
+function listIn(rule: string, list: string): string[] {
+  const start = rule.toLowerCase().indexOf(`${list.toLowerCase()}:[`)
+  return start < 0 ? [] : quotedIn(rule.slice(start, rule.indexOf(']', start)))
 }
 
 /** What rejects a request after RBAC has allowed it, by the words of its error. */
 const REJECTIONS: readonly [RegExp, string][] = [
   [
     /is attempting to grant RBAC permissions not currently held/,
-    'A user cannot grant permissions that they do not have. Grant the user these permissions, or the verb escalate on the role, or bind for a binding.',
+    'A user can only grant permissions that they have. Paste the whole error with its quotes and rules to see which role lacks them.',
+  ],
+  [
+    /cannot set blockOwnerDeletion/,
+    'To set blockOwnerDeletion, the user needs "update" on the finalizers subresource of the owner, such as deployments/finalizers. Add it to a role.',
+  ],
+  [
+    /cannot set an ownerRef/,
+    'To change the ownerReferences of an object, the user also needs "delete" on that object. Add it to a role.',
+  ],
+  ...['approve', 'sign', 'attest'].map((verb): [RegExp, string] => [
+    new RegExp(`user not permitted to ${verb} `),
+    `The user also needs "${verb}" on signers in the API group certificates.k8s.io, for this signerName or for DOMAIN/*. Add it to a role.`,
+  ]),
+  [
+    /unable to validate against any security context constraint/,
+    'No SecurityContextConstraints that the pod can use allow it. Change the pod, or grant its service account "use" on securitycontextconstraints.',
+  ],
+  [
+    /\bUser \S+ cannot \S+ (?:resource|path) /,
+    'This error has lost its double quotes. In a shell, put it between single quotes.',
   ],
   [
     /violates PodSecurity/,
@@ -34,10 +94,10 @@ const REJECTIONS: readonly [RegExp, string][] = [
     /admission webhook \\*"[^"]*" denied the request/,
     'An admission webhook rejected this request, not RBAC. Its message says why.',
   ],
-  [/is forbidden: /, 'Admission control rejected this request after RBAC had allowed it, so no role can change that.'],
+  [/is forbidden: /, 'Admission control rejected this request after RBAC had allowed it. Its message says why.'],
 ]
 
-/** Why no rule of a role decides about an error; undefined if the text is not such an error. */
+/** What an error means that does not name a user and a request; undefined if the text is not such an error. */
 export function rejectionIn(text: string): Rejected | undefined {
   for (const [words, message] of REJECTIONS) {
     const at = text.search(words)

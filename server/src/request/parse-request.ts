@@ -2,7 +2,7 @@ import type { ApiRequest, ParsedRequest } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import { connectionWords, isConnectionLine, parseConnectionLine } from './connection.ts'
 import { isDocument, parseRequestDocuments } from './document/parse.ts'
-import { forbiddenRequests, rejectionIn } from './forbidden.ts'
+import { escalatingRequests, forbiddenRequests, rejectionIn } from './forbidden.ts'
 import { isHttpLine, parseHttpLine } from './http-line.ts'
 import { parseKubectlLine } from './kubectl/kubectl-line.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
@@ -23,6 +23,9 @@ export function parseRequest(text: string, files?: RequestFiles, namespace = 'de
   if (document && 'requests' in document) return document
   const requests = forbiddenRequests(text)
   if (requests.length > 0) return { requests }
+  // "default" is only kubectl's default, and says nothing about the client that got the error.
+  const writes = escalatingRequests(text, ['default', ANY_NAMESPACE].includes(namespace) ? '' : namespace)
+  if (writes.length > 0) return { requests: writes }
   const rejection = rejectionIn(text)
   if (rejection) return rejection
   if (document) return document

@@ -30,6 +30,7 @@ function says(line: string | undefined, request: ApiRequest): boolean {
     line === undefined ||
     request.kind !== undefined ||
     request.actingAs !== undefined ||
+    request.body !== undefined ||
     request.labels !== undefined ||
     request.oldLabels !== undefined
   )

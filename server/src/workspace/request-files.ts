@@ -1,3 +1,4 @@
+import { analyzers } from '../analyzers/index.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
 import { once } from '../base/memoize.ts'
@@ -100,9 +101,11 @@ function decoded(uri: string): string {
 }
 
 /** undefined for objects that the API server rejects, and for embedded texts. */
-function fileObject({ apiVersion, kind, root, path, outerPath }: KubernetesObject): FileObject | undefined {
+function fileObject(object: KubernetesObject): FileObject | undefined {
+  const { apiVersion, kind, root, path, outerPath } = object
   if (apiVersion === undefined || kind === undefined || outerPath.length > 0) return undefined
   const { name, namespace, labels } = readObjectMeta(readerOf(root, path))
   const apiGroup = apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
-  return { apiGroup, kind, name, namespace, labels: Object.fromEntries(labels) }
+  const body = analyzers.find(({ group }) => group === apiGroup)?.bodyOf?.(object)
+  return { apiGroup, kind, name, namespace, labels: Object.fromEntries(labels), body }
 }

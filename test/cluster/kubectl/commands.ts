@@ -1,10 +1,12 @@
 /** Reads the table of command lines, and asks Whichrule which requests they send. */
+import { requestFilesOf } from '../../../server/src/workspace/request-files.ts'
+import { snapshotOf } from '../../../server/src/workspace/snapshot.ts'
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { type ApiRequest, parseRequest } from '../../../server/src/index.ts'
 import type { Minor } from '../../../server/src/kubernetes/version.ts'
-import { findObject, type KubernetesObject, readApiGroup } from './objects.ts'
+import { findObject, type KubernetesObject } from './objects.ts'
 
 export interface Command {
   /** What follows "kubectl". No argument contains a space. "-f pod.yaml" is the object "pod" of objects.yaml. */
@@ -51,10 +53,8 @@ export interface Prediction {
 
 export function predictRequests(command: Command): Prediction {
   const object = findFile(command)?.object
-  const objects = object && [
-    { apiGroup: readApiGroup(object), kind: object.kind, labels: {}, namespace: '', ...object.metadata },
-  ]
-  const files = { objectsAt: () => objects, resource: () => undefined, user: (user: string) => ({ user }) }
+  const written = object && requestFilesOf(snapshotOf([{ uri: 'file:///a.yaml', text: JSON.stringify(object) }]))
+  const files = { objectsAt: () => written?.objectsAt('a.yaml'), resource: () => undefined, user: (user: string) => ({ user }) }
   const parsed = parseRequest(`kubectl ${command.line}`, files, NAMESPACE)
   if ('requests' in parsed) return { ...parsed, requests: parsed.requests.filter(request => 'verb' in request) }
   assert.match(parsed.problem.message, /sends no requests/, `${command.line}: ${parsed.problem.message}`)

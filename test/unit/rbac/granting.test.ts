@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { explain } from '../../../server/src/index.ts'
+import { ESCALATIONS } from '../../cases/escalations.ts'
 
 const bound = (kind: string, role: string) =>
   `{apiVersion: rbac.authorization.k8s.io/v1, kind: ${kind}, metadata: {name: b${kind === 'RoleBinding' ? ', namespace: shop' : ''}}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: ${role}}, subjects: [{kind: User, name: alice}]}`
@@ -24,3 +25,58 @@ for (const [who, text, request, allowed, isLimited] of ROWS) {
     assert.equal(answer.verdict.includes(LIMIT), isLimited, answer.verdict)
   })
 }
+
+function answerTo(request: string, text: string, written = '') {
+  const texts = [
+    { uri: 'file:///a.yaml', text },
+    { uri: 'file:///new.yaml', text: written },
+  ]
+  const answer = explain(texts, request).at(-1)
+  assert(answer?.kind === 'rbac')
+  return answer
+}
+
+for (const { title, user, text, written, allowed } of ESCALATIONS) {
+  test(`escalation prevention for ${title}`, () => {
+    const { outcome, verdict } = answerTo(`kubectl create -f new.yaml --as ${user}`, text, written)
+    assert.equal(outcome.allowed, allowed, verdict)
+  })
+}
+
+const ADMIN = bound('RoleBinding', 'admin')
+const approver = (rule: string) =>
+  `{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: r}, rules: [{apiGroups: ["*"], resources: ["*"], verbs: [get, update, create]}${rule}]}\n---\n${bound('ClusterRoleBinding', 'r')}`
+const SIGNERS = ', {apiGroups: [certificates.k8s.io], resources: [signers], verbs: [approve]'
+
+const COMMANDS: [text: string, line: string, says: RegExp][] = [
+  [ADMIN, 'create role r --verb get,update --resource pods,deploy/status', /^Denied.* update on deployments.apps\/status/],
+  [ADMIN, 'create role r --verb get --resource pods,deploy/scale', /^Allowed[^.]*$/],
+  [ADMIN, 'create role r --verb get,list --resource nodes', /^Denied.* lacks get and list on nodes\. .*escalate on roles/],
+  [ADMIN, 'create rolebinding x --clusterrole edit --user bob', /^Allowed[^.]*$/],
+  [ADMIN, 'create rolebinding x --clusterrole cluster-admin --user bob', /^Denied.* bind on clusterroles\S+ cluster-admin/],
+  [ADMIN, 'create rolebinding x --role other --user bob', /^Depends on the rules of Role shop\/other/],
+  [ADMIN, 'auth can-i create rolebindings', /^Allowed/],
+  [approver(''), 'certificate approve c', /^Denied.* approve on signers/],
+  [approver(`${SIGNERS}}`), 'certificate approve c', /^Allowed/],
+  [approver(`${SIGNERS}, resourceNames: [a.io/b]}`), 'certificate deny c', /^Depends on whether the signerName is a.io\/b/],
+]
+for (const [text, line, says] of COMMANDS) {
+  test(`kubectl ${line}: ${says}`, () => assert.match(answerTo(`kubectl ${line} -n shop --as alice`, text).verdict, says))
+}
+
+test('a binding does not justify itself', () => {
+  const own = bound('RoleBinding', 'cluster-admin')
+  const { verdict } = answerTo('kubectl create -f new.yaml --as alice', approver(''), own)
+  assert.match(verdict, /^Depends on whether RoleBinding shop\/b is already applied/)
+})
+
+const errorAbout = (resource: string) =>
+  `roles.rbac.authorization.k8s.io "x" is forbidden: user "alice" (groups=["system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n{APIGroups:[""], Resources:["${resource}"], Verbs:["get" "list"]}`
+
+test('the error of escalation prevention is answered with the permissions of the files', () => {
+  assert.match(answerTo(errorAbout('nodes'), ADMIN).verdict, /^Denied.* lacks get and list on nodes/)
+  assert.match(answerTo(JSON.stringify({ error: errorAbout('nodes') }), ADMIN).verdict, /lacks get and list on nodes/)
+  assert.match(answerTo(errorAbout('pods'), ADMIN).verdict, /^Depends on whether the object is in the namespace of/)
+  assert.match(answerTo(`Name: "x", Namespace: "shop"\n${errorAbout('pods')}`, ADMIN).verdict, /^Allowed/)
+  assert.match(answerTo(errorAbout('pods'), bound('ClusterRoleBinding', 'view')).verdict, /^Allowed/)
+})

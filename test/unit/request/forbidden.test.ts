@@ -58,16 +58,18 @@ for (const [title, text, requests] of rows) {
 
 const rejections: [error: string, says: RegExp][] = [
   ['pods "web" is forbidden: violates PodSecurity "restricted:latest": runAsNonRoot != true', /Pod Security admission/],
-  [
-    'roles.rbac.authorization.k8s.io "x" is forbidden: user "alice" (groups=["dev"]) is attempting to grant RBAC permissions not currently held:\n{APIGroups:[""], Resources:["pods"], Verbs:["get"]}',
-    /verb escalate/,
-  ],
+  ['roles x is forbidden: user alice is attempting to grant RBAC permissions not currently held', /whole error/],
+  ['configmaps "a" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to', /"update".*finalizers/],
+  ['configmaps "a" is forbidden: cannot set an ownerRef on a resource', /"delete"/],
+  ['csr "a" is forbidden: user not permitted to approve requests with signerName "a.io/b"', /"approve" on signers/],
+  ['pods "web" is forbidden: unable to validate against any security context constraint: []', /"use"/],
+  ['pods is forbidden: User alice cannot list resource pods in API group  in the namespace shop', /single quotes/],
   ['pods "web" is forbidden: exceeded quota: compute, requested: cpu=2, used: cpu=3, limited: cpu=4', /ResourceQuota/],
   ['admission webhook "validate.kyverno.svc" denied the request: no latest tag', /webhook/],
   ['pods "web" is forbidden: maximum cpu usage per Container is 1, but limit is 2', /Admission control/],
 ]
 for (const [error, says] of rejections) {
-  test(`"${error.slice(0, 60)}…" is not about RBAC`, () => {
+  test(`"${error.slice(0, 60)}…" names no request, and is explained`, () => {
     assert.match(brief(`Error from server (Forbidden): ${error}`).join(), says)
     assert.match(brief(JSON.stringify({ kind: 'Status', apiVersion: 'v1', message: error })).join(), says)
   })

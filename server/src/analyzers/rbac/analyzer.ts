@@ -9,6 +9,7 @@ import { CLUSTER_SCOPED, RBAC_GROUP, RBAC_KINDS } from './names.ts'
 import { holdersOf } from './permissions/holders.ts'
 import { permissionsOf } from './permissions/permissions.ts'
 import { type RbacContext, rbacContextOf } from './rbac-context.ts'
+import { readBody } from './read.ts'
 import { rbacReferences } from './references.ts'
 import { rbacRisks } from './risks.ts'
 import { annotationsOnWorkload } from './rules/annotation-without-effect.ts'
@@ -48,6 +49,7 @@ export default defineAnalyzer<RbacContext>({
     const isRejected = model.incomplete || findings.some(({ apiServer }) => apiServer?.fatal)
     return schema && !isRejected ? applyRbacDefaults(object, model, schema) : undefined
   },
+  bodyOf: readBody,
   editing,
   references: rbacReferences,
   explain: rbacExplainer,

@@ -45,6 +45,8 @@ export interface GrantedRole {
   isCut?: boolean
 }
 
+type RoleName = Pick<AnyBinding['roleRef'], 'kind' | 'name'>
+
 /** An index of all RBAC objects in the files. */
 export interface RbacIndex {
   /** ClusterRoleBindings before RoleBindings, each in the order of the files. */
@@ -59,6 +61,8 @@ export interface RbacIndex {
   role(namespace: string, name: string): IndexedRole | undefined
   /** The one place that resolves a roleRef, for answers and for rules. */
   roleOf(binding: IndexedBinding): GrantedRole
+  /** The same for a binding in this namespace that is not in the files. */
+  resolve(roleRef: RoleName, namespace: string): GrantedRole
   /** The rules that a binding is known to grant: none if a template can choose any role. */
   grantedRules(binding: IndexedBinding): readonly EffectiveRule[]
   /** The rules after aggregation. */
@@ -106,13 +110,13 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   const subjects = indexSubjects(bindings)
   const byName = new Map(roles.map(role => [role.model.metadata.name, role]))
   const byDocument = groupBy(placed, ({ object }) => object.outer)
-  const byRole = groupBy(bindings, ({ model, namespace }) => roleKey(model, namespace))
-  const roleOf = (binding: IndexedBinding): GrantedRole => {
-    const { model, namespace } = binding
-    const key = roleKey(model, namespace)
-    const found = given(model, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
-    return found.role ? found : { ...found, sameName: byName.get(model.roleRef.name) }
+  const byRole = groupBy(bindings, ({ model, namespace }) => roleKey(model.roleRef, namespace))
+  const resolve = (roleRef: RoleName, namespace: string): GrantedRole => {
+    const key = roleKey(roleRef, namespace)
+    const found = given(roleRef, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
+    return found.role ? found : { ...found, sameName: byName.get(roleRef.name) }
   }
+  const roleOf = ({ model, namespace }: IndexedBinding) => resolve(model.roleRef, namespace)
   return {
     bindings,
     order: new Map(bindings.map((binding, number) => [binding, number])),
@@ -124,6 +128,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     defaults,
     bindingsOf: role => byRole.get(keyOfRole(role)) ?? [],
     roleOf,
+    resolve,
     grantedRules: binding => (hasPlaceholder(binding.model.roleRef.name) ? [] : roleOf(binding).rules),
     ...subjects,
   }
@@ -137,14 +142,14 @@ const isIndexedAccount = (one: LocatedObject): one is LocatedObject<ServiceAccou
 const keyOfRole = ({ model, namespace }: IndexedRole): string => objectKey(model.kind, namespace, model.metadata.name)
 
 /** A Role is in the binding's namespace; a ClusterRoleBinding has none. */
-const roleKey = ({ roleRef }: AnyBinding, namespace: string): string =>
+const roleKey = (roleRef: RoleName, namespace: string): string =>
   objectKey(roleRef.kind, roleRef.kind === 'Role' ? namespace : '', roleRef.name)
 
 /** The title of the role in a patch that only adds subjects, or if a template fills in its kind. */
 export const UNNAMED_ROLE = 'a role'
 
 function given(
-  { roleRef }: AnyBinding,
+  roleRef: RoleName,
   role: IndexedRole | DefaultRole | undefined,
   namespace: string,
   aggregate: (role: AnyRole) => AggregatedRules,

@@ -1,3 +1,4 @@
+import type { RequestBody } from '../../api/request.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readObjectMeta } from '../../objects/object-meta.ts'
 import { readSelector } from '../../objects/selectors.ts'
@@ -43,6 +44,19 @@ export function readRbac(object: KubernetesObject, complete = object.document.pr
         incomplete: isIncomplete() || someIncomplete([...subjects, roleRef]),
       }
     }
+  }
+}
+
+/** What a role or binding grants, for the request that writes it. */
+export function readBody(object: KubernetesObject): RequestBody | undefined {
+  const model = readRbac(object)
+  if (model.kind === 'ServiceAccount') return undefined
+  if ('roleRef' in model) return { roleRef: { kind: model.roleRef.kind, name: model.roleRef.name } }
+  const selectors = model.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
+  return {
+    rules: model.rules.map(({ index: _, path: __, incomplete: ___, ...lists }) => lists),
+    ...(selectors.length > 0 && { isAggregated: true }),
+    ...(model.incomplete && { isIncomplete: true }),
   }
 }
 

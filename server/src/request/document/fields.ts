@@ -1,5 +1,6 @@
 import type { ApiRequest, Connection, Mount, Request } from '../../api/request.ts'
 import { nearest } from '../../kubernetes/nearest.ts'
+import { isBody } from '../body.ts'
 import { CONNECTION_FIELDS } from '../connection.ts'
 import { MOUNT_FIELDS } from '../mount.ts'
 import { defaultUser } from '../user.ts'
@@ -33,6 +34,7 @@ const API_FIELDS: ReadonlyMap<string, FieldType> = new Map([
   ),
   ['labels', TEXT_MAP],
   ['oldLabels', TEXT_MAP],
+  ['body', { what: '{name, rules} or {name, roleRef}', holds: isBody }],
 ])
 
 /** A request given by its fields. They are not changed, but a missing user is the default one. */

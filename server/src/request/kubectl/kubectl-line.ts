@@ -2,6 +2,7 @@ import type { ApiRequest, ParsedRequest } from '../../api/request.ts'
 import { parseFieldSelector } from '../../kubernetes/field-selector.ts'
 import { impliedGroups } from '../../kubernetes/identities.ts'
 import { nearest } from '../../kubernetes/nearest.ts'
+import { withBody } from '../body.ts'
 import { type Arguments, flagSet, flagValue, leadingFlags, readFlags } from '../flags.ts'
 import { httpRequest } from '../http-line.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../problem.ts'
@@ -100,7 +101,10 @@ function send(name: string, line: CommandLine, end: number, files: RequestFiles 
     const about = object && selected(object, line.args)
     const requests = steps.flatMap(byType => requestsOfSteps(stepsFor(byType, about), about, line))
     const write = isDry ? requests.findIndex(({ request }) => WRITES.has(request.verb)) : -1
-    return write < 0 ? requests : requests.slice(0, write)
+    return (write < 0 ? requests : requests.slice(0, write)).map(one => ({
+      ...one,
+      request: withBody(one.request, about, line.args, files?.resource),
+    }))
   })
   return sent.length > 0 ? sent : requestProblem(end, `${nothing} with these flags.`)
 }

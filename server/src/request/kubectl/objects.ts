@@ -1,3 +1,4 @@
+import type { RequestBody } from '../../api/request.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { suggestResources } from '../../kubernetes/resources.ts'
 import type { Arguments } from '../flags.ts'
@@ -15,6 +16,8 @@ export interface FileObject {
   /** "" if the file has none. */
   namespace: string
   labels: Record<string, string>
+  /** For a role or binding. */
+  body?: RequestBody | undefined
 }
 
 /** What a request can refer to in files. */
@@ -36,6 +39,7 @@ export interface LineObject extends NamedTarget {
   namespace?: string
   /** The labels of an object in a known file. */
   labels?: Record<string, string>
+  body?: RequestBody | undefined
 }
 
 const one = (target: NamedTarget, name: string): LineObject => ({ ...target, name, many: false })
@@ -156,9 +160,9 @@ function ofFiles(
   return objects
 }
 
-function ofFile({ apiGroup, kind, name, namespace, labels }: FileObject): LineObject {
+function ofFile({ apiGroup, kind, name, namespace, labels, body }: FileObject): LineObject {
   const target = resourceOfKind(apiGroup, kind)
-  return { ...one(target, name), labels, ...(namespace !== '' && { namespace }) }
+  return { ...one(target, name), labels, body, ...(namespace !== '' && { namespace }) }
 }
 
 function typeInFileName(path: string): string | undefined {

@@ -37,6 +37,12 @@ export function authorize(request: RequestAttributes, index: RbacIndex): RbacDec
   return { allowed, bypass: false, bindings, ...nearMisses(request, index, evaluate, subjects, reachable) }
 }
 
+/** The results of the user's bindings in all namespaces. */
+export function evaluateBindings(request: RequestAttributes, index: RbacIndex): BindingResult[] {
+  const evaluate = createBindingEvaluator(request, index)
+  return Array.from(subjectsOf(request, index), ([binding, subject]) => evaluate(binding, subject))
+}
+
 /**
  * What every cluster grants with its own bindings, to one user or all, and for one request or all. kube-apiserver restores
  * these bindings when it starts, whatever the files contain.

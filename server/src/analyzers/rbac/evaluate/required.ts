@@ -52,17 +52,3 @@ export function furtherOf(
   const reason = `Kubernetes ${formatMinor(further.since)} and later also requires ${further.verb} on ${what}`
   return { asked: { ...request, verb: further.verb }, label: further.verb, reason }
 }
-
-/**
- * What allows a user to write a role or binding that grants more than they have (k8s.io/kubernetes
- * pkg/registry/rbac/escalation_check.go); undefined for other requests.
- */
-export function grantingMore(request: RequestAttributes): RequestAttributes | undefined {
-  const { verb, apiGroup, resource, subresource } = request
-  const isWrite = verb === 'create' || verb === 'update' || verb === 'patch'
-  if (!isWrite || apiGroup !== 'rbac.authorization.k8s.io' || subresource !== '') return undefined
-  if (resource === 'roles' || resource === 'clusterroles') return { ...request, verb: 'escalate' }
-  // The request does not say which role the binding refers to.
-  const isBinding = resource === 'rolebindings' || resource === 'clusterrolebindings'
-  return isBinding ? { ...request, verb: 'bind', resource: 'clusterroles', name: '' } : undefined
-}

@@ -3,23 +3,24 @@ import type { ApiRequest, Request } from '../../../api/request.ts'
 import type { Task } from '../../../base/task.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
+import { isBody } from '../../../request/body.ts'
 import { authorizedRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/user.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import type { CheckContext, ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
-import { quoteIfNeeded } from '../../quoting.ts'
 import { hasConditions } from '../../truth.ts'
 import { mistakeReasons, type UnknownName, withUnknownNames } from '../../unknown-names.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
-import { furtherOf, grantingMore, impersonationOf, type Required } from '../evaluate/required.ts'
+import { furtherOf, impersonationOf, type Required } from '../evaluate/required.ts'
 import { type BindingResult, numberOf, type RbacDecision } from '../evaluate/results.ts'
 import { indexRbac, type RbacIndex } from '../rbac-index.ts'
 import { createBucketEvaluator, type EvaluateBucket } from '../sdewan/explain/evaluate.ts'
 import { bucketInWords, withBucket } from '../sdewan/explain/outcome.ts'
 import type { BucketResult } from '../sdewan/explain/results.ts'
 import { isGuarded } from '../sdewan/guarded-object.ts'
-import { unknownInWords } from './trace/binding-step.ts'
+import { checkBody } from './body-checks.ts'
+import { reasonOf } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
 import { verdictOf } from './trace/verdict.ts'
 import { unknownAccount } from './unknown-account.ts'
@@ -91,12 +92,15 @@ function explanationOf(
   const note = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
   const listing = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
   const bucket = evaluateBucket({ ...request, ...identityOf(attributes) }, decision.allowed)
-  const more = decision.allowed ? grantingMore(attributes) : undefined
-  const user = quoteIfNeeded(attributes.user ?? '')
-  const limits =
-    more && !authorize(more, index).allowed ? [`${user} also needs the permissions that the role grants`] : []
+  const body = isBody(request.body) ? request.body : undefined
+  const isAuthorized = body?.isAuthorized || outcomeOf(decision).allowed !== false
+  const limits = isAuthorized ? checkBody(attributes, body, index, object) : []
+  // A check that rejects the request decides even if its authorization is open.
+  const isRejected = !Array.isArray(limits) && limits.kind === 'rbac' && limits.outcome.allowed === false
+  if (!Array.isArray(limits) && (isRejected || decision.allowed || body?.isAuthorized)) return limits
+  const added = decision.allowed && Array.isArray(limits) ? limits : []
   const verdict = (condition?: string) =>
-    [...listing, ...verdictInWords(verdictOf(decision, attributes, condition), bucket), ...limits, ...note].join('. ')
+    [...listing, ...verdictInWords(verdictOf(decision, attributes, condition), bucket), ...added, ...note].join('. ')
   return {
     kind: 'rbac',
     object,
@@ -163,14 +167,6 @@ function outcomeOf({ allowed, bypass, byDefault, bindings }: RbacDecision): Rbac
   if (open.length > 0) return { allowed: 'depends', dependsOn: open.map(reasonOf) }
   const [first, ...others] = bindings.filter(({ answer }) => answer === true).map(grantOf)
   return { allowed, dependsOn: [], ...first, ...(others.length > 0 && { alsoBy: others }) }
-}
-
-/** Either the rules of the role are unknown, or who has them. */
-function reasonOf({ given, rule, binding }: BindingResult): string {
-  if (rule) return `what a template fills in for ${binding.title}`
-  if (given.isCut) return `the rules of ${given.title}, ${unknownInWords(given)}`
-  if (given.role) return `what a template fills in for ${given.title}`
-  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : 'which are not in these files'}`
 }
 
 function grantOf(evaluation: BindingResult): { by: string; via: string } {

@@ -119,3 +119,11 @@ export function elsewhereInWords({ binding, subject, given }: BindingResult, req
   const where = `${start} applies only in ${binding.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(binding.namespace)}`}`
   return `${where} (${request.namespace === '' ? 'the request has no namespace' : `requested: ${quoteIfNeeded(request.namespace)}`})`
 }
+
+/** Either the rules of the role are unknown, or who has them. */
+export function reasonOf({ given, rule, binding }: BindingResult): string {
+  if (rule) return `what a template fills in for ${binding.title}`
+  if (given.isCut) return `the rules of ${given.title}, ${unknownInWords(given)}`
+  if (given.role) return `what a template fills in for ${given.title}`
+  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : 'which are not in these files'}`
+}

@@ -1,0 +1,156 @@
+/**
+ * Escalation prevention: a user can only write a role or binding that grants what the user has, unless the user has the verb
+ * escalate or bind (k8s.io/kubernetes 1.34, pkg/registry/rbac/escalation_check.go and the policybased storage of each kind).
+ */
+import type { GrantedRule, RequestBody } from '../../../api/request.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
+import { checkedBody } from '../../../request/body.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { FILLED_IN } from '../../truth.ts'
+import { reasonOf } from '../explain/trace/binding-step.ts'
+import type { LocatedObject } from '../model.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { defaultGrants, evaluateBindings, MASTERS } from './decide.ts'
+import type { BindingResult } from './results.ts'
+
+/** Why a write is not certain to pass. */
+export interface Escalation {
+  /** The permissions that the object grants and that the user lacks, or may lack. */
+  missing: RequestAttributes[]
+  /** Empty if the write is rejected for certain. */
+  dependsOn: string[]
+  /** The permission that allows the write without them. */
+  bypass: RequestAttributes
+}
+
+type RoleRef = NonNullable<RequestBody['roleRef']>
+/** Whether the user has a permission, or what that depends on. */
+type Held = boolean | string[]
+
+/** The permission to grant more than one has. Without a roleRef, it is that for all ClusterRoles. */
+export function bypassOf(request: RequestAttributes, roleRef?: RoleRef): RequestAttributes {
+  if (checkedBody(request) === 'role') return { ...request, verb: 'escalate' }
+  const resource = roleRef?.kind === 'Role' ? 'roles' : 'clusterroles'
+  return { ...request, verb: 'bind', resource, name: roleRef?.name ?? '' }
+}
+
+/** 'unknown' if neither the request nor the files say what the object grants. */
+export function checkEscalation(
+  request: RequestAttributes,
+  body: RequestBody,
+  index: RbacIndex,
+): Escalation | 'passes' | 'unknown' {
+  // Only an error leaves the namespace of a Role or RoleBinding open.
+  const isAnywhere = request.namespace === '' && !request.resource.startsWith('cluster')
+  const isWritten = ({ model, namespace }: LocatedObject) =>
+    `${model.kind.toLowerCase()}s` === request.resource &&
+    model.metadata.name === body.name &&
+    namespace === request.namespace
+  const roleRef = body.roleRef ?? index.bindings.find(isWritten)?.model.roleRef
+  const holds = (permission: RequestAttributes) => holdsPermission(permission, index, isWritten, isAnywhere)
+  const bypass = bypassOf(request, roleRef)
+  const bypasses = request.groups.includes(MASTERS) || holds(bypass)
+  if (bypasses === true) return 'passes'
+  const granted = grantedBy(body, roleRef, request.namespace, index)
+  if (!granted) return 'unknown'
+  if (granted.rules.reduce((sum, rule) => sum + sizeOf(rule), 0) > INPUT_LIMITS.listedPermissions)
+    return { missing: [], bypass, dependsOn: [TOO_MANY] }
+  const results = granted.rules
+    .flatMap(rule => breakDown(rule, request))
+    .map(permission => ({ permission, held: holds({ ...permission, name: permission.name || EVERY_NAME }) }))
+    .map(one => (one.held === false && isTemplated(one.permission) ? { ...one, held: [FILLED_IN.on] } : one))
+    .filter(({ held }) => held !== true)
+  if (results.length === 0 && granted.gaps.length === 0) return 'passes'
+  const lacking = results.filter(({ held }) => held === false)
+  const open = lacking.length > 0 ? [] : [...granted.gaps, ...results.flatMap(({ held }) => reasonsOf(held))]
+  const mayBind = bypass.verb === 'bind' && !roleRef && bindsSomeRole(bypass, index)
+  return {
+    missing: (lacking.length > 0 ? lacking : results).map(({ permission }) => permission),
+    dependsOn: [...new Set([...open, ...reasonsOf(bypasses), ...(mayBind ? [UNNAMED] : [])])],
+    bypass,
+  }
+}
+
+const TOO_MANY = `permissions that are not compared, because the role grants more than ${INPUT_LIMITS.listedPermissions}`
+const UNNAMED = 'the role of the binding, which the error does not name'
+
+/** No list has this name. A rule for the name "" allows requests without a name, but does not cover a rule for all names. */
+const EVERY_NAME = '\0'
+
+const reasonsOf = (held: Held): string[] => (Array.isArray(held) ? held : [])
+
+const isTemplated = ({ verb, apiGroup, resource, subresource, name, path }: RequestAttributes): boolean =>
+  [verb, apiGroup, resource, subresource, name, path].some(hasPlaceholder)
+
+const bindsSomeRole = (bypass: RequestAttributes, index: RbacIndex): boolean =>
+  evaluateBindings(bypass, index).some(({ given }) => given.rules.some(({ rule }) => rule.verbs.includes('bind')))
+
+/** An aggregated ClusterRole can collect any rule. */
+const EVERYTHING: readonly GrantedRule[] = [
+  { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
+  { verbs: ['*'], nonResourceURLs: ['*'] },
+]
+
+function grantedBy(
+  { rules, isAggregated, isIncomplete }: RequestBody,
+  roleRef: RoleRef | undefined,
+  namespace: string,
+  index: RbacIndex,
+): { rules: readonly GrantedRule[]; gaps: string[] } | undefined {
+  if (rules) return { rules: isAggregated ? EVERYTHING : rules, gaps: isIncomplete ? [FILLED_IN.on] : [] }
+  if (!roleRef) return undefined
+  const role = index.resolve(roleRef, namespace)
+  const gap = role.role || role.isDefault ? 'which are not all known' : 'which are not in these files'
+  return {
+    rules: role.rules.map(({ rule }) => rule),
+    gaps: role.complete ? [] : [`the rules of ${role.title}, ${gap}`],
+  }
+}
+
+const sizeOf = ({
+  verbs = [],
+  apiGroups = [],
+  resources = [],
+  resourceNames = [],
+  nonResourceURLs = [],
+}: GrantedRule) =>
+  verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
+
+/** BreakdownRule of k8s.io/component-helpers auth/rbac/validation. A wildcard is only covered by a wildcard. */
+function breakDown(rule: GrantedRule, request: RequestAttributes): RequestAttributes[] {
+  const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
+  if (verbs.length === 0) return []
+  const none = { ...request, apiGroup: '', apiVersion: '', resource: '', subresource: '', name: '', path: '' }
+  const targets = apiGroups.flatMap(apiGroup =>
+    resources.flatMap(text => {
+      const [resource = '', ...rest] = text.split('/')
+      const names = resourceNames.length > 0 ? resourceNames : ['']
+      return names.map(name => ({ ...none, apiGroup, resource, subresource: rest.join('/'), name }))
+    }),
+  )
+  const urls = nonResourceURLs.map(path => ({ ...none, resourceRequest: false, path }))
+  return [...targets, ...urls].flatMap(target => verbs.map(verb => ({ ...target, verb })))
+}
+
+/** What the written object itself grants to the user only counts if the cluster already has it. */
+function holdsPermission(
+  permission: RequestAttributes,
+  index: RbacIndex,
+  isWritten: (object: LocatedObject) => boolean,
+  isAnywhere: boolean,
+): Held {
+  const doubtOf = (result: BindingResult): string | undefined => {
+    const { binding, given, scope, answer } = result
+    if (scope === false) return `whether the object is in the namespace of ${binding.title}`
+    if (answer !== true) return reasonOf(result)
+    const own = [binding, given.role].find(one => one && isWritten(one))
+    return own && `whether ${own.title} is already applied`
+  }
+  const doubts = evaluateBindings(permission, index)
+    .filter(({ scope, answer }) => answer !== false && (scope !== false || isAnywhere))
+    .map(doubtOf)
+  if (doubts.includes(undefined) || defaultGrants(index, { who: permission, request: permission }).length > 0)
+    return true
+  return doubts.length > 0 && doubts.filter(doubt => doubt !== undefined)
+}

@@ -1,0 +1,129 @@
+/** The answers of the checks that follow authorization, and that depend on the body of a request. */
+import type { RequestBody } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { DISPLAY_LIMITS } from '../../../base/limits.ts'
+import { listAnd } from '../../../base/wording.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { checkedBody } from '../../../request/body.ts'
+import { formatResource } from '../../../request/format-request.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { atEntry } from '../../../yaml/path.ts'
+import type { ExplanationDraft, StepDraft } from '../../explanation.ts'
+import { joined, quoteIfNeeded } from '../../quoting.ts'
+import { authorize, evaluateBindings } from '../evaluate/decide.ts'
+import { bypassOf, checkEscalation, type Escalation } from '../evaluate/escalation.ts'
+import { ruleAllows } from '../evaluate/match.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { reasonOf } from './trace/binding-step.ts'
+import { traceOf } from './trace/trace.ts'
+import { verdictOf } from './trace/verdict.ts'
+
+/** An answer that replaces that of RBAC, or else sentences to add to it. */
+export function checkBody(
+  request: RequestAttributes,
+  body: RequestBody | undefined,
+  index: RbacIndex,
+  object: KubernetesObject,
+): ExplanationDraft | string[] {
+  const checked = checkedBody(request)
+  if (!checked) return []
+  if (checked === 'approval') return body ? checkSigner(request, index, object) : []
+  const user = quoteIfNeeded(request.user ?? '')
+  const result = body ? checkEscalation(request, body, index) : 'unknown'
+  if (typeof result !== 'string') return explainEscalation(result, index, object)
+  if (result === 'passes' && body?.isAuthorized) {
+    const verdict = (condition?: string) => `Allowed${when(condition)}: ${user} can grant the permissions in the error`
+    return { kind: 'rbac', object, verdict, outcome: { allowed: true, dependsOn: [] }, trace: () => [] }
+  }
+  const isOpen = result === 'unknown' && !authorize(bypassOf(request), index).allowed
+  return isOpen ? [`${user} also needs the permissions that the role grants`] : []
+}
+
+const when = (condition: string | undefined): string => (condition === undefined ? '' : ` if ${condition}`)
+
+function explainEscalation(
+  { missing, dependsOn, bypass }: Escalation,
+  index: RbacIndex,
+  object: KubernetesObject,
+): ExplanationDraft {
+  const user = quoteIfNeeded(bypass.user ?? '')
+  const byTarget = [...groupBy(missing, targetInWords).values()]
+  const shown = byTarget.slice(0, DISPLAY_LIMITS.names)
+  const more = byTarget.length > shown.length ? [`and ${byTarget.length - shown.length} more`] : []
+  const lacks = [...shown.map(permissionsInWords), ...more].join('; ')
+  const limit = `${user} can only grant permissions that they have`
+  const instead = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : permissionsInWords([bypass])
+  const denial = `${limit}, and lacks ${lacks}. Grant these, or ${instead}`
+  const [first] = missing
+  const why = (asked: RequestAttributes) => verdictOf(authorize(asked, index), asked).replace(/^Denied: /, '')
+  return answerOf(object, dependsOn, index, {
+    limit,
+    denial: () => (first ? `${denial}. For ${permissionsInWords([first])}: ${why(first)}` : denial),
+    label: 'escalation prevention',
+    needed: shown,
+  })
+}
+
+/**
+ * The admission plugin CertificateApproval, which is on by default, requires approve on the signer of the request
+ * (k8s.io/kubernetes 1.34, plugin/pkg/admission/certificates/approval).
+ */
+function checkSigner(request: RequestAttributes, index: RbacIndex, object: KubernetesObject): ExplanationDraft | [] {
+  const asked = { ...request, verb: 'approve', resource: 'signers', subresource: '', name: '' }
+  if (authorize(asked, index).allowed) return []
+  const bindings = evaluateBindings(asked, index).filter(({ scope }) => scope !== false)
+  const signers = bindings
+    .flatMap(({ given }) => given.rules)
+    .flatMap(({ rule }) => (ruleAllows({ ...rule, resourceNames: [] }, asked) === true ? rule.resourceNames : []))
+  const dependsOn = [
+    ...(signers.length > 0 ? [`whether the signerName is ${joined([...new Set(signers)], 'or')}`] : []),
+    ...bindings.filter(({ answer }) => answer !== false).map(reasonOf),
+  ]
+  const limit = `${quoteIfNeeded(request.user ?? '')} also needs ${permissionsInWords([asked])} for the signerName of the request`
+  return answerOf(object, dependsOn, index, { limit, denial: () => limit, label: 'signer', needed: [[asked]] })
+}
+
+interface Wording {
+  limit: string
+  denial(): string
+  label: string
+  /** Each has the verbs for one target. */
+  needed: readonly (readonly RequestAttributes[])[]
+}
+
+function answerOf(
+  object: KubernetesObject,
+  dependsOn: string[],
+  index: RbacIndex,
+  { limit, denial, label, needed }: Wording,
+): ExplanationDraft {
+  const isOpen = dependsOn.length > 0
+  const stepOf = (permissions: readonly RequestAttributes[]): StepDraft => ({
+    label,
+    result: isOpen ? 'depends' : 'no-match',
+    reason: `needs ${permissionsInWords(permissions)}`,
+    at: atEntry(object.path),
+    object,
+    steps: permissions.slice(0, 1).flatMap(asked => traceOf(authorize(asked, index), asked, object)),
+  })
+  return {
+    kind: 'rbac',
+    object,
+    verdict: condition =>
+      isOpen ? `Depends on ${listAnd(dependsOn)}: ${limit}` : `Denied${when(condition)}: ${denial()}`,
+    outcome: { allowed: isOpen && 'depends', dependsOn },
+    trace: () => needed.map(stepOf),
+  }
+}
+
+const targetInWords = (request: RequestAttributes): string =>
+  (request.resourceRequest ? [formatResource(request), request.name] : [request.path])
+    .filter(Boolean)
+    .map(quoteIfNeeded)
+    .join(' ')
+
+/** "create and update on leases.coordination.k8s.io" */
+function permissionsInWords(permissions: readonly RequestAttributes[]): string {
+  const verbs = [...new Set(permissions.map(({ verb }) => verb))]
+  return `${joined(verbs, 'and')} on ${permissions.slice(0, 1).map(targetInWords).join()}`
+}
