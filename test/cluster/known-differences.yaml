@@ -141,18 +141,6 @@ objects:
 # RBAC
 
 access reviews:
-  - &name-is-dropped
-    cases: [create name=..., deletecollection name=...]
-    whichrule: denied
-    real: allowed by ... because of the name
-    reason: >-
-      Whichrule drops the name of a create or deletecollection request without a subresource. The authorizer compares
-      it with resourceNames, and a SubjectAccessReview or server-side apply sends it.
-  - &empty-name-matches
-    cases: [create name=..., deletecollection name=...]
-    whichrule: allowed
-    real: denied because of the name
-    reason: Whichrule drops the name of such a request, so it matches "" in resourceNames.
   - &statefulset-controller
     cases:
       - list resource=persistentvolumeclaims user=statefulset-controller
@@ -164,27 +152,7 @@ access reviews:
     reason: Whichrule's table of default roles has these permissions in 1.29 and later, but 1.29.4 and 1.30.3 lack them.
 
 access reviews with aggregated roles:
-  - *name-is-dropped
-  - *empty-name-matches
   - *statefulset-controller
-  - cases: ['...']
-    whichrule: denied
-    real: allowed by ClusterRole "selects-nothing"...
-    reason: >-
-      Whichrule always replaces the rules of an aggregated ClusterRole. The controller leaves them as they are if the
-      role selects nothing.
-  - cases: [get resource=secrets user=user-of-own-view]
-    whichrule: allowed
-    real: denied
-    reason: >-
-      Whichrule uses the rules of a ClusterRole named "view" in the files. kubectl apply merges it into the default
-      role, which keeps its aggregationRule, so the controller overwrites these rules.
-  - cases: [get resource=pods user=user-of-own-view]
-    whichrule: denied
-    real: allowed by ClusterRole "view"
-    reason: >-
-      Whichrule replaces the default role "view" with the one in the files. After kubectl apply, the controller
-      restores the default rules.
 
 # Audit policies and flags
 

@@ -62,19 +62,23 @@ export function toApiRequest({ user, groups, verb, resourceRequest, ...parts }: 
  * Whether such a request has no object name, even if one was given: a create request has it in its body, and
  * deletecollection is for many objects. With a path, the name is what the URL contains.
  */
-const isNameless = ({ verb, subresource, path }: Pick<RequestAttributes, 'verb' | 'subresource' | 'path'>): boolean =>
+export const isNameless = ({ verb, subresource, path }: Pick<RequestAttributes, 'verb' | 'subresource' | 'path'>): boolean =>
   (verb === 'create' || verb === 'deletecollection') && subresource === '' && path === ''
 
 /** Why resourceNames does not match a request without a name. */
 export const namelessInWords = (request: RequestAttributes): string =>
   isNameless(request) ? `${request.verb} requests have no object name in their URL` : 'the request has no object name'
 
-/** The same for authorization: with the impersonated user. */
+/**
+ * The same for authorization: with the impersonated user, and with the name of a create request, which an access review and
+ * a server-side apply pass to the authorizer.
+ */
 export function authorizedRequest(given: ApiRequest): RequestAttributes {
   const { name, groups } = given?.actingAs ?? {}
-  return normalizeRequest(
+  const attributes = normalizeRequest(
     name === undefined ? given : { ...given, user: { name, groups: groups ?? impliedGroups(name) } },
   )
+  return attributes.resourceRequest ? { ...attributes, name: stringOrEmpty(given.name) } : attributes
 }
 
 function identityOf({ user, groups }: Partial<ApiRequest>): Pick<RequestAttributes, 'user' | 'groups'> {

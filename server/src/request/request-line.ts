@@ -2,7 +2,7 @@ import type { ApiRequest } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
 import { resourceIn } from '../kubernetes/resources.ts'
 import { formatResource } from './format-request.ts'
-import { normalizeRequest, type RequestAttributes } from './normalize.ts'
+import { authorizedRequest, normalizeRequest, type RequestAttributes } from './normalize.ts'
 import { parseRequest } from './parse-request.ts'
 import { quoteWord } from './words.ts'
 
@@ -38,7 +38,7 @@ function says(line: string | undefined, request: ApiRequest): boolean {
   const parsed = parseRequest(line)
   const [read, ...more] = 'requests' in parsed ? parsed.requests : []
   if (!read || !('verb' in read) || more.length > 0) return false
-  return JSON.stringify(normalizeRequest(read)) === JSON.stringify(normalizeRequest(request))
+  return JSON.stringify(authorizedRequest(read)) === JSON.stringify(authorizedRequest(request))
 }
 
 function verbLine(attributes: RequestAttributes): string {

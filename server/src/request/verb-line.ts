@@ -3,6 +3,7 @@ import { parseLabelSelector } from '../kubernetes/label-selector.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
 import { type Arguments, flagSet, flagTable, flagValue, readFlags } from './flags.ts'
+import { isNameless, normalizeRequest } from './normalize.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import {
   type FindResource,
@@ -44,7 +45,15 @@ export function parseVerbLine(
   if ('problem' in args) return args
   const user = who.length > 0 ? readUserWords(who, line.length) : userOf(args, defaultUser())
   if (place && !place.namespace) return requestProblem(line.length, 'A namespace is missing after "in".')
-  return requestFor(verb.text, args, user, place?.namespace?.text ?? flagValue(args, '--namespace') ?? current, find)
+  const namespace = place?.namespace?.text ?? flagValue(args, '--namespace') ?? current
+  return asSent(requestFor(verb.text, args, user, namespace, find))
+}
+
+/** "create configmaps web" is a POST, whose name is only in the body. */
+function asSent(parsed: ParsedRequest): ParsedRequest {
+  const [request] = 'requests' in parsed ? parsed.requests : []
+  const isPost = request && 'verb' in request && isNameless(normalizeRequest(request))
+  return isPost ? { requests: [{ ...request, name: '' }] } : parsed
 }
 
 /** The request that "kubectl auth can-i VERB RESOURCE" asks about; also "VERB URL". */

@@ -1,6 +1,8 @@
 /** Reads the table of command lines, and asks Whichrule which requests they send. */
 import { requestFilesOf } from '../../../server/src/workspace/request-files.ts'
-import { snapshotOf } from '../../../server/src/workspace/snapshot.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
+import { fileOfStream } from '../../../server/src/workspace/source-file.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
@@ -53,7 +55,7 @@ export interface Prediction {
 
 export function predictRequests(command: Command): Prediction {
   const object = findFile(command)?.object
-  const written = object && requestFilesOf(snapshotOf([{ uri: 'file:///a.yaml', text: JSON.stringify(object) }]))
+  const written = object && requestFilesOf(createSnapshot([fileOfStream('file:///a.yaml', parseStream(JSON.stringify(object)))]))
   const files = { objectsAt: () => written?.objectsAt('a.yaml'), resource: () => undefined, user: (user: string) => ({ user }) }
   const parsed = parseRequest(`kubectl ${command.line}`, files, NAMESPACE)
   if ('requests' in parsed) return { ...parsed, requests: parsed.requests.filter(request => 'verb' in request) }

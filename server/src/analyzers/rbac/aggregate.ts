@@ -1,7 +1,7 @@
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { type LabelSelector, selects } from '../../objects/selectors.ts'
-import type { AnyRole, ClusterRole, IndexedRole, PolicyRule } from './model.ts'
+import type { AggregationRule, AnyRole, IndexedRole, PolicyRule } from './model.ts'
 
 /** A rule of a role as the authorizer sees it. */
 export interface EffectiveRule {
@@ -22,24 +22,28 @@ export interface AggregatedRules {
 /**
  * The rules that the aggregation controller writes (pkg/controller/clusterroleaggregation): for one selector after
  * the other, the rules of the ClusterRoles that it selects, in the order of their names, each rule once. A role's own rules
- * are overwritten. Each role is computed once, on demand; roles that select each other get the rules in the file.
+ * are overwritten, unless nothing is collected: the controller's server-side apply then has no rules. Each role is computed once, on demand; roles that select each other get the rules in the file.
  */
 export function createAggregation(
   roles: readonly IndexedRole[],
   defaults: () => readonly AnyRole[],
+  defaultOf: (role: AnyRole) => AnyRole | undefined,
 ): (role: AnyRole) => AggregatedRules {
   const keyOf = memoize(serializeRoleRule)
   const known = new Map<AnyRole, AggregatedRules>()
   const clusterRoles = once(() =>
     byName([...roles.map(role => ({ model: role.model, role })), ...defaults().map(model => ({ model }))]),
   )
+  // kubectl apply merges a role into the default one with its name, which keeps its labels and its aggregationRule.
+  const mergedInto = (role: AnyRole) => (role.metadata.uid === '' ? defaultOf(role) : undefined)
+  const labelsOf = memoize((role: AnyRole) => new Map([...(mergedInto(role)?.metadata.labels ?? []), ...role.metadata.labels]))
   let left: number = INPUT_LIMITS.aggregation.rules
-  const gather = (role: ClusterRole, selectors: readonly LabelSelector[], depth: number): AggregatedRules => {
+  const gather = (role: AnyRole, selectors: readonly LabelSelector[], depth: number): AggregatedRules => {
     const rules = new Map<string, EffectiveRule>()
     let isCut = depth === INPUT_LIMITS.aggregation.depth
     for (const selector of isCut ? [] : selectors) {
       for (const from of clusterRoles()) {
-        if (from.model === role || !selects(selector, from.model.metadata.labels)) continue
+        if (from.model === role || !selects(selector, labelsOf(from.model))) continue
         if (left <= 0) return { rules: [...rules.values()], isCut: true }
         const source = aggregate(from.model, depth + 1)
         isCut ||= source.isCut
@@ -55,13 +59,18 @@ export function createAggregation(
     if (found) return found
     const own = { rules: role.rules.map((rule, index) => ({ rule, index, from: undefined })), isCut: false }
     known.set(role, own)
-    if (role.kind === 'Role' || !role.aggregationRule) return own
-    const gathered = gather(role, role.aggregationRule.clusterRoleSelectors, depth)
-    known.set(role, gathered)
-    return gathered
+    const aggregation = aggregationOf(role) ?? aggregationOf(mergedInto(role))
+    if (!aggregation) return own
+    const gathered = gather(role, aggregation.clusterRoleSelectors, depth)
+    const stored = gathered.rules.length === 0 && !gathered.isCut ? own : gathered
+    known.set(role, stored)
+    return stored
   }
   return role => aggregate(role, 0)
 }
+
+const aggregationOf = (role: AnyRole | undefined): AggregationRule | undefined =>
+  role?.kind === 'ClusterRole' ? role.aggregationRule : undefined
 
 /** A ClusterRole whose rules others get; `role` if it is in the files. */
 interface AggregatedRole {

@@ -105,6 +105,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   const defaults = defaultRolesAt(version)
   const aggregate = createAggregation(roles, () =>
     [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
+    role => defaults.get(objectKey(role.kind, namespaceOf(role), role.metadata.name))?.model,
   )
   const serviceAccounts = placed.filter(isIndexedAccount)
   const subjects = indexSubjects(bindings)

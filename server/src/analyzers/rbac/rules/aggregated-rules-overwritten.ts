@@ -14,14 +14,14 @@ export default defineRule<RbacContext>()({
   severity: 'warning',
   docs: {
     finds: 'A ClusterRole with both "rules" and an aggregationRule.',
-    why: 'A controller replaces the rules of such a role with those of the selected ClusterRoles, so its own rules disappear within seconds.',
+    why: 'A controller replaces the rules of such a role with those of the selected ClusterRoles, so its own rules only apply until a ClusterRole with rules is selected.',
     ignores: 'Objects that were read from a cluster (with a uid), which show the rules that the controller wrote.',
     bad: `${roleExample([ruleExample('[""]', '[pods]', '[get]')])}${SELECTOR}`,
     good: `${roleExample([]).replace('rules:\n', 'rules: []\n')}${SELECTOR}`,
   },
   messages: {
     found:
-      'Kubernetes overwrites these rules with those of the ClusterRoles that aggregationRule selects. Move them to a ClusterRole with the selected label.',
+      'Kubernetes overwrites these rules as soon as aggregationRule selects a ClusterRole with rules. Move them to a ClusterRole with the selected label.',
   },
   check({ model, object }, { report }) {
     if (model.kind !== 'ClusterRole' || !model.aggregationRule || model.rules.length === 0) return
