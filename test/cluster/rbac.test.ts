@@ -95,7 +95,11 @@ async function compareScenarios(
 }
 
 function predictAnswer(text: string, request: AccessRequest): string {
-  const explanations = explain([{ uri: 'file:///rbac.yaml', text }], request, { kubernetesVersion })
+  const explanations = explain(
+    [{ uri: 'file:///rbac.yaml', text }],
+    { ...request, isNameAuthorized: true },
+    { kubernetesVersion },
+  )
   const outcome = explanations.find(explanation => explanation.kind === 'rbac')?.outcome
   if (!outcome) return 'no answer'
   if (outcome.allowed !== 'depends') return outcome.allowed ? 'allowed' : 'denied'

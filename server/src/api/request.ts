@@ -18,6 +18,8 @@ export interface ApiRequest {
   subresource?: string
   namespace?: string
   name?: string
+  /** The authorizer gets the name even for create and deletecollection, as in an access review or a server-side apply. */
+  isNameAuthorized?: boolean
   path?: string
   kind?: string
   /** The labels of the object that is sent (create, update, patch) or stored (delete). */

@@ -9,7 +9,9 @@ const RBAC = 'rbac.authorization.k8s.io'
 const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch'])
 
 /** Which check applies to the body of a request. */
-export function checkedBody(request: Pick<ApiRequest, 'verb' | 'apiGroup' | 'resource' | 'subresource'>): 'role' | 'binding' | 'approval' | undefined {
+export function checkedBody(
+  request: Pick<ApiRequest, 'verb' | 'apiGroup' | 'resource' | 'subresource'>,
+): 'role' | 'binding' | 'approval' | undefined {
   const { verb, apiGroup, resource, subresource } = request
   if (!WRITES.has(verb)) return undefined
   if (apiGroup === 'certificates.k8s.io' && subresource === 'approval') return 'approval'

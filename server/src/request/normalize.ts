@@ -62,7 +62,7 @@ export function toApiRequest({ user, groups, verb, resourceRequest, ...parts }: 
  * Whether such a request has no object name, even if one was given: a create request has it in its body, and
  * deletecollection is for many objects. With a path, the name is what the URL contains.
  */
-export const isNameless = ({ verb, subresource, path }: Pick<RequestAttributes, 'verb' | 'subresource' | 'path'>): boolean =>
+const isNameless = ({ verb, subresource, path }: Pick<RequestAttributes, 'verb' | 'subresource' | 'path'>): boolean =>
   (verb === 'create' || verb === 'deletecollection') && subresource === '' && path === ''
 
 /** Why resourceNames does not match a request without a name. */
@@ -78,8 +78,14 @@ export function authorizedRequest(given: ApiRequest): RequestAttributes {
   const attributes = normalizeRequest(
     name === undefined ? given : { ...given, user: { name, groups: groups ?? impliedGroups(name) } },
   )
-  return attributes.resourceRequest ? { ...attributes, name: stringOrEmpty(given.name) } : attributes
+  return attributes.resourceRequest && given.isNameAuthorized
+    ? { ...attributes, name: stringOrEmpty(given.name) }
+    : attributes
 }
+
+/** The request as an access review asks about it. */
+export const asReviewed = (request: ApiRequest): ApiRequest =>
+  request.name && normalizeRequest(request).name === '' ? { ...request, isNameAuthorized: true } : request
 
 function identityOf({ user, groups }: Partial<ApiRequest>): Pick<RequestAttributes, 'user' | 'groups'> {
   if (user === null) return { user: undefined, groups: [] }

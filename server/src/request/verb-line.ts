@@ -3,7 +3,7 @@ import { parseLabelSelector } from '../kubernetes/label-selector.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
 import { type Arguments, flagSet, flagTable, flagValue, readFlags } from './flags.ts'
-import { isNameless, normalizeRequest } from './normalize.ts'
+import { asReviewed } from './normalize.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import {
   type FindResource,
@@ -45,15 +45,7 @@ export function parseVerbLine(
   if ('problem' in args) return args
   const user = who.length > 0 ? readUserWords(who, line.length) : userOf(args, defaultUser())
   if (place && !place.namespace) return requestProblem(line.length, 'A namespace is missing after "in".')
-  const namespace = place?.namespace?.text ?? flagValue(args, '--namespace') ?? current
-  return asSent(requestFor(verb.text, args, user, namespace, find))
-}
-
-/** "create configmaps web" is a POST, whose name is only in the body. */
-function asSent(parsed: ParsedRequest): ParsedRequest {
-  const [request] = 'requests' in parsed ? parsed.requests : []
-  const isPost = request && 'verb' in request && isNameless(normalizeRequest(request))
-  return isPost ? { requests: [{ ...request, name: '' }] } : parsed
+  return requestFor(verb.text, args, user, place?.namespace?.text ?? flagValue(args, '--namespace') ?? current, find)
 }
 
 /** The request that "kubectl auth can-i VERB RESOURCE" asks about; also "VERB URL". */
@@ -75,7 +67,16 @@ export function parseCanI(
   }
   if (!LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
   const place = flagValue(args, '--namespace') ?? current
-  return requestFor(verb.text, { ...args, positional: withoutSubresource(resource, objects, find) }, user, place, find)
+  const parsed = requestFor(
+    verb.text,
+    { ...args, positional: withoutSubresource(resource, objects, find) },
+    user,
+    place,
+    find,
+  )
+  return 'problem' in parsed
+    ? parsed
+    : { requests: parsed.requests.map(one => ('verb' in one ? asReviewed(one) : one)) }
 }
 
 /** kubectl reads "pods/log" as a pod named log, and has --subresource (pkg/cmd/auth/cani.go). */

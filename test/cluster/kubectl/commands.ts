@@ -1,13 +1,14 @@
 /** Reads the table of command lines, and asks Whichrule which requests they send. */
-import { requestFilesOf } from '../../../server/src/workspace/request-files.ts'
-import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
-import { fileOfStream } from '../../../server/src/workspace/source-file.ts'
-import { parseStream } from '../../../server/src/yaml/stream.ts'
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { type ApiRequest, parseRequest } from '../../../server/src/index.ts'
 import type { Minor } from '../../../server/src/kubernetes/version.ts'
+import { requestFilesOf } from '../../../server/src/workspace/request-files.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
+import { fileOfStream } from '../../../server/src/workspace/source-file.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
 import { findObject, type KubernetesObject } from './objects.ts'
 
 export interface Command {
@@ -55,8 +56,13 @@ export interface Prediction {
 
 export function predictRequests(command: Command): Prediction {
   const object = findFile(command)?.object
-  const written = object && requestFilesOf(createSnapshot([fileOfStream('file:///a.yaml', parseStream(JSON.stringify(object)))]))
-  const files = { objectsAt: () => written?.objectsAt('a.yaml'), resource: () => undefined, user: (user: string) => ({ user }) }
+  const written =
+    object && requestFilesOf(createSnapshot([fileOfStream('file:///a.yaml', parseStream(JSON.stringify(object)))]))
+  const files = {
+    objectsAt: () => written?.objectsAt('a.yaml'),
+    resource: () => undefined,
+    user: (user: string) => ({ user }),
+  }
   const parsed = parseRequest(`kubectl ${command.line}`, files, NAMESPACE)
   if ('requests' in parsed) return { ...parsed, requests: parsed.requests.filter(request => 'verb' in request) }
   assert.match(parsed.problem.message, /sends no requests/, `${command.line}: ${parsed.problem.message}`)

@@ -18,8 +18,6 @@ const OBJECTS: Readonly<Record<string, KubernetesObject>> = parse(
 
 export const findObject = (key: string): KubernetesObject => OBJECTS[key] ?? assert.fail(`objects.yaml has no ${key}.`)
 
-export const readApiGroup = ({ apiVersion }: KubernetesObject): string => /^(.*)\//.exec(apiVersion)?.[1] ?? ''
-
 const PLURALS: Readonly<Record<string, string>> = { Ingress: 'ingresses', NodeMetrics: 'nodes', PodMetrics: 'pods' }
 const CLUSTER_SCOPED = /^(Cluster|Node|Namespace|CertificateSigningRequest|CustomResourceDefinition)/
 

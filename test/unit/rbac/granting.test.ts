@@ -49,19 +49,36 @@ const approver = (rule: string) =>
 const SIGNERS = ', {apiGroups: [certificates.k8s.io], resources: [signers], verbs: [approve]'
 
 const COMMANDS: [text: string, line: string, says: RegExp][] = [
-  [ADMIN, 'create role r --verb get,update --resource pods,deploy/status', /^Denied.* update on deployments.apps\/status/],
+  [
+    ADMIN,
+    'create role r --verb get,update --resource pods,deploy/status',
+    /^Denied.* update on deployments.apps\/status/,
+  ],
   [ADMIN, 'create role r --verb get --resource pods,deploy/scale', /^Allowed[^.]*$/],
-  [ADMIN, 'create role r --verb get,list --resource nodes', /^Denied.* lacks get and list on nodes\. .*escalate on roles/],
+  [
+    ADMIN,
+    'create role r --verb get,list --resource nodes',
+    /^Denied.* lacks get and list on nodes\. .*escalate on roles/,
+  ],
   [ADMIN, 'create rolebinding x --clusterrole edit --user bob', /^Allowed[^.]*$/],
-  [ADMIN, 'create rolebinding x --clusterrole cluster-admin --user bob', /^Denied.* bind on clusterroles\S+ cluster-admin/],
+  [
+    ADMIN,
+    'create rolebinding x --clusterrole cluster-admin --user bob',
+    /^Denied.* bind on clusterroles\S+ cluster-admin/,
+  ],
   [ADMIN, 'create rolebinding x --role other --user bob', /^Depends on the rules of Role shop\/other/],
   [ADMIN, 'auth can-i create rolebindings', /^Allowed/],
   [approver(''), 'certificate approve c', /^Denied.* approve on signers/],
   [approver(`${SIGNERS}}`), 'certificate approve c', /^Allowed/],
-  [approver(`${SIGNERS}, resourceNames: [a.io/b]}`), 'certificate deny c', /^Depends on whether the signerName is a.io\/b/],
+  [
+    approver(`${SIGNERS}, resourceNames: [a.io/b]}`),
+    'certificate deny c',
+    /^Depends on whether the signerName is a.io\/b/,
+  ],
 ]
 for (const [text, line, says] of COMMANDS) {
-  test(`kubectl ${line}: ${says}`, () => assert.match(answerTo(`kubectl ${line} -n shop --as alice`, text).verdict, says))
+  test(`kubectl ${line}: ${says}`, () =>
+    assert.match(answerTo(`kubectl ${line} -n shop --as alice`, text).verdict, says))
 }
 
 test('a binding does not justify itself', () => {

@@ -9,13 +9,21 @@ const granted = (name: string, fields: string) =>
 const SECRETS = 'rules: [{apiGroups: [""], resources: [secrets], verbs: [get]}]'
 const selecting = (label: string) =>
   granted('r', `${SECRETS}, aggregationRule: {clusterRoleSelectors: [{matchLabels: {${label}: "true"}}]}`)
-const BY_NAME = granted('r', 'rules: [{apiGroups: [""], resources: [configmaps], verbs: [create], resourceNames: [web]}]')
+const BY_NAME = granted(
+  'r',
+  'rules: [{apiGroups: [""], resources: [configmaps], verbs: [create], resourceNames: [web]}]',
+)
 const REVIEW =
   '{apiVersion: authorization.k8s.io/v1, kind: SubjectAccessReview, spec: {user: ann, resourceAttributes: {verb: create, resource: configmaps, name: web}}}'
 
 const ROWS: [title: string, text: string, request: string, allowed: boolean][] = [
   ['a role that selects nothing', selecting('none'), 'get secrets --as ann', true],
-  ['a role that selects rules', selecting('rbac.authorization.k8s.io/aggregate-to-view'), 'get secrets --as ann', false],
+  [
+    'a role that selects rules',
+    selecting('rbac.authorization.k8s.io/aggregate-to-view'),
+    'get secrets --as ann',
+    false,
+  ],
   ['a role named view', granted('view', SECRETS), 'get secrets --as ann', false],
   ['a role named view', granted('view', SECRETS), 'get pods --as ann', true],
   ['create with resourceNames', BY_NAME, REVIEW, true],

@@ -36,7 +36,9 @@ export function createAggregation(
   )
   // kubectl apply merges a role into the default one with its name, which keeps its labels and its aggregationRule.
   const mergedInto = (role: AnyRole) => (role.metadata.uid === '' ? defaultOf(role) : undefined)
-  const labelsOf = memoize((role: AnyRole) => new Map([...(mergedInto(role)?.metadata.labels ?? []), ...role.metadata.labels]))
+  const labelsOf = memoize(
+    (role: AnyRole) => new Map([...(mergedInto(role)?.metadata.labels ?? []), ...role.metadata.labels]),
+  )
   let left: number = INPUT_LIMITS.aggregation.rules
   const gather = (role: AnyRole, selectors: readonly LabelSelector[], depth: number): AggregatedRules => {
     const rules = new Map<string, EffectiveRule>()

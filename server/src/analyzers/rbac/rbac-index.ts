@@ -103,8 +103,9 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   // If several have the same name, the last one counts, as with kubectl apply.
   const byKey = new Map(roles.map(role => [keyOfRole(role), role]))
   const defaults = defaultRolesAt(version)
-  const aggregate = createAggregation(roles, () =>
-    [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
+  const aggregate = createAggregation(
+    roles,
+    () => [...defaults].flatMap(([key, { model }]) => (byKey.has(key) ? [] : model)),
     role => defaults.get(objectKey(role.kind, namespaceOf(role), role.metadata.name))?.model,
   )
   const serviceAccounts = placed.filter(isIndexedAccount)

@@ -67,8 +67,7 @@ function readEventObject(ref: JsonObject, verb: string, uri: string): EventObjec
     info.subresource === written.subresource &&
     info.apiGroup === written.apiGroup
   const { namespace, name } = agrees ? info : { namespace: textIn(ref, 'namespace'), name: textIn(ref, 'name') }
-  const isInBody = verb === 'create' && written.subresource === '' && uri === ''
-  return { isResourceRequest: true, ...written, namespace, name: isInBody ? '' : name }
+  return { isResourceRequest: true, ...written, namespace, name }
 }
 
 const METHODS: ReadonlyMap<string, string> = new Map([

@@ -32,6 +32,7 @@ const API_FIELDS: ReadonlyMap<string, FieldType> = new Map([
   ...['verb', 'apiGroup', 'apiVersion', 'resource', 'subresource', 'namespace', 'name', 'path', 'kind'].map(
     (name): [string, FieldType] => [name, TEXT],
   ),
+  ['isNameAuthorized', { what: 'true or false', holds: (value: unknown) => typeof value === 'boolean' }],
   ['labels', TEXT_MAP],
   ['oldLabels', TEXT_MAP],
   ['body', { what: '{name, rules} or {name, roleRef}', holds: isBody }],

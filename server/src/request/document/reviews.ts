@@ -1,4 +1,5 @@
 import type { ApiRequest } from '../../api/request.ts'
+import { asReviewed } from '../normalize.ts'
 import { defaultUser, type User } from '../user.ts'
 import {
   fieldsIn,
@@ -22,7 +23,7 @@ export function reviewedRequest(review: JsonObject): ApiRequest | Misread {
     textIn(review, 'kind') === 'SelfSubjectAccessReview'
       ? defaultUser()
       : { user: textIn(spec, 'user'), groups: textsIn(spec, 'groups') }
-  if (isFields(spec.resourceAttributes)) return attributesOf(user, spec.resourceAttributes)
+  if (isFields(spec.resourceAttributes)) return asReviewed(attributesOf(user, spec.resourceAttributes))
   if (!isFields(spec.nonResourceAttributes)) {
     return misreadKey(['spec'], 'The review has no request: set spec.resourceAttributes or spec.nonResourceAttributes.')
   }

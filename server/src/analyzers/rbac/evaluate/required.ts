@@ -1,4 +1,5 @@
 import type { ApiRequest } from '../../../api/request.ts'
+import { isEnabled } from '../../../kubernetes/feature-gates.ts'
 import { furtherVerb } from '../../../kubernetes/further-verbs.ts'
 import { impliedGroups, serviceAccountOf } from '../../../kubernetes/identities.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
@@ -6,6 +7,8 @@ import { normalizeRequest, type RequestAttributes } from '../../../request/norma
 import { isDefaultUser } from '../../../request/user.ts'
 import type { CheckContext } from '../../context.ts'
 import { quoteIfNeeded } from '../../quoting.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { authorize, MASTERS } from './decide.ts'
 import { combined } from './match.ts'
 
 /** A permission that is required in addition to that for the request itself. */
@@ -13,31 +16,79 @@ export interface Required {
   asked: RequestAttributes
   label: string
   reason: string
+  /** What it also depends on, if the user has it. */
+  dependsOn?: string
 }
 
 /**
- * The permissions required to impersonate another user (k8s.io/apiserver, filters/impersonation.go): the verb
- * impersonate on the user or service account, and on each group that its name does not imply. [] without
- * impersonation, or if the user is unknown.
+ * The permissions required to impersonate another user; [] without impersonation, or if the user is unknown. One mode has to
+ * allow it (k8s.io/apiserver 1.36, filters/impersonation/mode.go). If none does, these are the permissions of a mode that
+ * the user has in part, or else those with the verb impersonate.
  */
-export function impersonationOf(request: ApiRequest): Required[] {
+export function impersonationOf(
+  request: ApiRequest,
+  index: RbacIndex,
+  { version, gates }: Pick<CheckContext, 'version' | 'gates'>,
+): Required[] {
   const { actingAs } = request
   if (!actingAs || isDefaultUser(request)) return []
-  const { name, groups = [] } = actingAs
+  const { name } = actingAs
   const implied = impliedGroups(name)
-  const attributes = normalizeRequest(request)
-  const asking = (resource: string, wanted: string, namespace = ''): Required => ({
-    asked: {
-      ...attributes,
-      ...{ verb: 'impersonate', resourceRequest: true, apiGroup: '', apiVersion: '', path: '' },
-      ...{ resource, subresource: '', namespace, name: wanted },
-    },
-    label: 'impersonation',
-    reason: `${quoteIfNeeded(attributes.user ?? '')} needs impersonate on ${resource} ${quoteIfNeeded(wanted)}`,
-  })
+  const groups = (actingAs.groups ?? []).filter(group => !implied.includes(group))
+  const sent = normalizeRequest(request)
   const account = serviceAccountOf(name)
-  const who = account ? asking('serviceaccounts', account.name, account.namespace) : asking('users', name)
-  return [who, ...groups.filter(group => !implied.includes(group)).map(group => asking('groups', group))]
+  const target: Identity = account ? { resource: 'serviceaccounts', ...account } : { resource: 'users', name }
+  const legacy = [target, ...groups.map(groupNamed)].map(one => requireIdentity(sent, 'impersonate', '', one))
+  if (!isEnabled('ConstrainedImpersonation', version, gates)) return legacy
+  const modes = [legacy, ...constrainedModes(sent, target, groups)]
+  const isHeld = ({ asked }: Required) => authorize(asked, index).allowed
+  return modes.find(mode => mode.every(isHeld)) ?? modes.find(mode => mode.some(isHeld)) ?? legacy
+}
+
+interface Identity {
+  resource: string
+  name: string
+  namespace?: string
+}
+
+const groupNamed = (name: string): Identity => ({ resource: 'groups', name })
+
+function requireIdentity(sent: RequestAttributes, verb: string, apiGroup: string, identity: Identity): Required {
+  const empty = { resourceRequest: true, apiVersion: '', path: '', subresource: '', namespace: '' }
+  return {
+    asked: { ...sent, ...empty, verb, apiGroup, ...identity },
+    label: 'impersonation',
+    reason: `${quoteIfNeeded(sent.user ?? '')} needs ${verb} on ${identity.resource} ${quoteIfNeeded(identity.name)}`,
+  }
+}
+
+const NODE = 'system:node:'
+
+/** Each mode needs a permission for the identity, and one for the request. Only a plain user can be given groups. */
+function constrainedModes(sent: RequestAttributes, target: Identity, groups: readonly string[]): Required[][] {
+  const mode = (name: string, identities: readonly Identity[], dependsOn?: string): Required[] => {
+    const verb = `impersonate-on:${name}:${sent.verb}`
+    const reason = `${quoteIfNeeded(sent.user ?? '')} needs ${verb} for this request`
+    return [
+      ...identities.map(one => requireIdentity(sent, `impersonate:${name}`, 'authentication.k8s.io', one)),
+      { asked: { ...sent, verb }, label: 'impersonation', reason, ...(dependsOn && { dependsOn }) },
+    ]
+  }
+  const node = target.resource === 'users' && target.name.startsWith(NODE) ? target.name.slice(NODE.length) : ''
+  if (target.resource === 'users' && node === '') {
+    if (groups.includes(MASTERS) || groups.includes('')) return []
+    const lists = [groups, ...(groups.length >= 4 ? [['*']] : [])]
+    return lists.map(list => mode('user-info', [target, ...list.map(groupNamed)]))
+  }
+  if (groups.length > 0) return []
+  if (node === '') return [mode('serviceaccount', [target])]
+  const ownNode = `whether the token is that of a pod on node ${quoteIfNeeded(node)}`
+  return [
+    mode('arbitrary-node', [{ resource: 'nodes', name: node }]),
+    ...(serviceAccountOf(sent.user ?? '')
+      ? [mode('associated-node', [{ resource: 'nodes', name: '*' }], ownNode)]
+      : []),
+  ]
 }
 
 /** The permission for the verb that some requests require in addition to their own. */

@@ -85,10 +85,16 @@ function explanationOf(
   const attributes = authorizedRequest(request)
   const decision = authorize(attributes, index)
   const further = decision.allowed ? furtherOf(attributes, context) : undefined
-  const required = [...impersonationOf(request), ...(further ? [further] : [])]
+  const required = [...impersonationOf(request, index, context), ...(further ? [further] : [])]
   const rejected = rejectedFor(required, index, fallback)
   if (rejected) return rejected
   const object = answering(decision) ?? fallback
+  const dependsOn = decision.allowed ? required.flatMap(one => one.dependsOn ?? []) : []
+  if (dependsOn.length > 0) {
+    const verdict = () => `Depends on ${dependsOn.join(' and ')}`
+    const trace = () => traceOf(decision, attributes, object)
+    return { kind: 'rbac', object, verdict, outcome: { allowed: 'depends', dependsOn }, trace }
+  }
   const note = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
   const listing = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
   const bucket = evaluateBucket({ ...request, ...identityOf(attributes) }, decision.allowed)
