@@ -5,6 +5,7 @@ import { explain } from '../../../server/src/index.ts'
 import { kubernetesVersion } from '../control-plane/programs.ts'
 import type { Difference } from '../differences.ts'
 import { type Command, findFile, formatCommand, formatRequest, NAMESPACE, predictRequests } from './commands.ts'
+import { findObject } from './objects.ts'
 import { buildRoles, listPermissions } from './roles.ts'
 import type { Outcome, Run } from './run-command.ts'
 
@@ -32,7 +33,9 @@ const VERDICTS = { true: 'Allowed', false: 'Denied', depends: 'Depends' }
 
 /** The beginning of Whichrule's answer: "Allowed", "Allowed, except", "Denied" or "Depends". */
 function explainCommand({ command, permissions = [] }: Run): string {
-  const objects = [...buildRoles(permissions, USER), findFile(command)?.object].filter(Boolean)
+  // Whether a user can bind a role depends on its rules.
+  const roles = (command.objects ?? []).map(name => findObject(name)).filter(({ kind }) => kind === 'Role')
+  const objects = [...buildRoles(permissions, USER), ...roles, findFile(command)?.object].filter(Boolean)
   const texts = [{ uri: 'file:///objects.yaml', text: objects.map(object => stringify(object)).join('---\n') }]
   const { requests, main } = predictRequests(command)
   const answers = requests
