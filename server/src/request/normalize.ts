@@ -69,13 +69,23 @@ const isNameless = ({ verb, subresource, path }: Pick<RequestAttributes, 'verb' 
 export const namelessInWords = (request: RequestAttributes): string =>
   isNameless(request) ? `${request.verb} requests have no object name in their URL` : 'the request has no object name'
 
-/** The same for authorization: with the impersonated user. */
+/**
+ * The same for authorization: with the impersonated user, and with the name of a create request, which an access review and
+ * a server-side apply pass to the authorizer.
+ */
 export function authorizedRequest(given: ApiRequest): RequestAttributes {
   const { name, groups } = given?.actingAs ?? {}
-  return normalizeRequest(
+  const attributes = normalizeRequest(
     name === undefined ? given : { ...given, user: { name, groups: groups ?? impliedGroups(name) } },
   )
+  return attributes.resourceRequest && given.isNameAuthorized
+    ? { ...attributes, name: stringOrEmpty(given.name) }
+    : attributes
 }
+
+/** The request as an access review asks about it. */
+export const asReviewed = (request: ApiRequest): ApiRequest =>
+  request.name && normalizeRequest(request).name === '' ? { ...request, isNameAuthorized: true } : request
 
 function identityOf({ user, groups }: Partial<ApiRequest>): Pick<RequestAttributes, 'user' | 'groups'> {
   if (user === null) return { user: undefined, groups: [] }

@@ -3,6 +3,7 @@ import { parseLabelSelector } from '../kubernetes/label-selector.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
 import { type Arguments, flagSet, flagTable, flagValue, readFlags } from './flags.ts'
+import { asReviewed } from './normalize.ts'
 import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
 import {
   type FindResource,
@@ -66,7 +67,16 @@ export function parseCanI(
   }
   if (!LINE_VERBS.has(verb.text)) return unknownVerb(line, verb, resource)
   const place = flagValue(args, '--namespace') ?? current
-  return requestFor(verb.text, { ...args, positional: withoutSubresource(resource, objects, find) }, user, place, find)
+  const parsed = requestFor(
+    verb.text,
+    { ...args, positional: withoutSubresource(resource, objects, find) },
+    user,
+    place,
+    find,
+  )
+  return 'problem' in parsed
+    ? parsed
+    : { requests: parsed.requests.map(one => ('verb' in one ? asReviewed(one) : one)) }
 }
 
 /** kubectl reads "pods/log" as a pod named log, and has --subresource (pkg/cmd/auth/cani.go). */

@@ -1,5 +1,6 @@
 import type { ApiRequest, Connection, Mount, Request } from '../../api/request.ts'
 import { nearest } from '../../kubernetes/nearest.ts'
+import { isBody } from '../body.ts'
 import { CONNECTION_FIELDS } from '../connection.ts'
 import { MOUNT_FIELDS } from '../mount.ts'
 import { defaultUser } from '../user.ts'
@@ -31,8 +32,10 @@ const API_FIELDS: ReadonlyMap<string, FieldType> = new Map([
   ...['verb', 'apiGroup', 'apiVersion', 'resource', 'subresource', 'namespace', 'name', 'path', 'kind'].map(
     (name): [string, FieldType] => [name, TEXT],
   ),
+  ['isNameAuthorized', { what: 'true or false', holds: (value: unknown) => typeof value === 'boolean' }],
   ['labels', TEXT_MAP],
   ['oldLabels', TEXT_MAP],
+  ['body', { what: '{name, rules} or {name, roleRef}', holds: isBody }],
 ])
 
 /** A request given by its fields. They are not changed, but a missing user is the default one. */
