@@ -44,16 +44,6 @@ objects:
     whichrule: accepted
     real: 'rejected: ... metadata.generation: Invalid value: ...'
     reason: Whichrule does not check generation. kube-apiserver does not reset it for a Role, and rejects a negative one.
-  - cases: [update CSIDriver spec...]
-    whichrule: '...'
-    real: 'rejected: ...spec.podInfoOnMount: Invalid value: false: field is immutable...'
-    versions: 1.29
-    reason: &mutable-later Whichrule lets this field change in Kubernetes 1.29, but it is immutable before 1.30.
-  - cases: [update CSIDriver spec...]
-    whichrule: '...'
-    real: 'rejected: ...spec.fsGroupPolicy: Invalid value: "...": field is immutable...'
-    versions: 1.29
-    reason: *mutable-later
   - cases: [the same owner twice]
     whichrule: rejected at metadata.ownerReferences
     real: accepted
@@ -138,6 +128,17 @@ objects:
     versions: 1.24
     reason: kubectl 1.24 rejects null in lists and maps, which kube-apiserver reads as an empty value.
 
+# Tables
+
+the table of resources:
+  - cases: [v1 pods/resize ...]
+    whichrule: 'yes'
+    real: 'no'
+    versions: 1.32
+    reason: The table also has alpha features. This version only serves the subresource with the gate InPlacePodVerticalScaling.
+
+the table of default roles: []
+
 # RBAC
 
 access reviews:
@@ -153,20 +154,10 @@ access reviews:
     whichrule: allowed
     real: denied because of the name
     reason: Whichrule drops the name of such a request, so it matches "" in resourceNames.
-  - &statefulset-controller
-    cases:
-      - list resource=persistentvolumeclaims user=statefulset-controller
-      - watch resource=persistentvolumeclaims user=statefulset-controller
-      - update subresource=finalizers resource=pods user=statefulset-controller
-    whichrule: allowed
-    real: denied
-    versions: 1.29-1.30
-    reason: Whichrule's table of default roles has these permissions in 1.29 and later, but 1.29.4 and 1.30.3 lack them.
 
 access reviews with aggregated roles:
   - *name-is-dropped
   - *empty-name-matches
-  - *statefulset-controller
   - cases: ['...']
     whichrule: denied
     real: allowed by ClusterRole "selects-nothing"...

@@ -45,11 +45,11 @@ const cases: Case[] = [
     says: 'volumeLifecycleModes is immutable (it was [Persistent, Ephemeral])',
   },
   {
-    it: 'pod info could not be changed before 1.29',
+    it: 'pod info could not be changed before 1.30',
     before: `podInfoOnMount: true\n${COMMON}`,
     after: `podInfoOnMount: false\n${COMMON}`,
-    version: '1.28',
-    says: 'podInfoOnMount (it was true) is immutable before Kubernetes 1.29',
+    version: '1.29',
+    says: 'podInfoOnMount (it was true) is immutable before Kubernetes 1.30',
   },
 ]
 

@@ -97,15 +97,15 @@ describe('the hover of a CSIDriver', () => {
       ],
     },
     {
-      it: 'shows that pod info is immutable before 1.29',
+      it: 'shows that pod info is immutable before 1.30',
       at: ['podInfoOnMount', 'pod|InfoOnMount'],
-      version: '1.28',
-      says: [/Mutable in Kubernetes 1\.29 and later/, /To change it, delete and recreate the object/],
+      version: '1.29',
+      says: [/Mutable in Kubernetes 1\.30 and later/, /To change it, delete and recreate the object/],
     },
     {
       it: 'shows only that pod info is mutable in later versions',
       at: ['podInfoOnMount', 'pod|InfoOnMount'],
-      says: [/Mutable in Kubernetes 1\.29 and later/, /^(?!.*delete and recreate)/s],
+      says: [/Mutable in Kubernetes 1\.30 and later/, /^(?!.*delete and recreate)/s],
     },
     {
       it: 'shows the audience of a token, and how it is passed',

@@ -11,7 +11,7 @@ const ATTACH =
   'Whether PVC-backed volumes must be attached to the node first, by the external-attacher. Inline volumes are never attached. Default: true. Immutable. A Helm upgrade that changes it fails.'
 
 const POD_INFO =
-  "Whether NodePublishVolume gets pod info in volume_context: the pod's name, namespace, UID and service account, and whether the volume is inline. Drivers with tokens or with both volume modes usually need it. Default: false. Mutable in Kubernetes 1.29 and later."
+  "Whether NodePublishVolume gets pod info in volume_context: the pod's name, namespace, UID and service account, and whether the volume is inline. Drivers with tokens or with both volume modes usually need it. Default: false. Mutable in Kubernetes 1.30 and later."
 
 const MODES =
   'Supported volume modes. Pods with a volume of another mode do not start. Default: [Persistent]. Immutable, including the order. A Helm upgrade that changes it fails.'
@@ -20,7 +20,7 @@ const CAPACITY =
   'Whether the scheduler considers CSIStorageCapacity objects for volumes with late binding. Default: false. Mutable.'
 
 const FS_GROUP =
-  "Whether the kubelet applies the pod's fsGroup to the files of a volume. Drivers with VOLUME_MOUNT_GROUP do this themselves. Default: ReadWriteOnceWithFSType, which skips most network file systems; use File or None for them. Mutable in Kubernetes 1.29 and later."
+  "Whether the kubelet applies the pod's fsGroup to the files of a volume. Drivers with VOLUME_MOUNT_GROUP do this themselves. Default: ReadWriteOnceWithFSType, which skips most network file systems; use File or None for them. Mutable in Kubernetes 1.30 and later."
 
 const TOKENS =
   'Pod tokens that the kubelet requests and passes to NodePublishVolume, under the key csi.storage.k8s.io/serviceAccount.tokens. Not for raw block volumes. Mutable.'

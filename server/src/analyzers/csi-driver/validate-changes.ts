@@ -4,8 +4,8 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { ErrorOf, ImmutableField } from './faults.ts'
 import { type CsiDriver, fieldPath, specPath } from './model.ts'
 
-/** In this version and later, podInfoOnMount and fsGroupPolicy can be changed. */
-const MUTABLE_SINCE: Minor = 29
+/** In this version and later, podInfoOnMount and fsGroupPolicy can be changed. Upstream's API reference says 1.29, but 1.29.4 rejects it. */
+export const MUTABLE_SINCE: Minor = 30
 
 interface Immutable {
   field: ImmutableField

@@ -5,6 +5,7 @@ import { rejectionOf } from '../../validation/rejection.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import type { ImmutableField } from '../faults.ts'
 import { type CsiDriver, fieldPath, specPath } from '../model.ts'
+import { MUTABLE_SINCE } from '../validate-changes.ts'
 
 /** The file after the change. */
 const AFTER = `apiVersion: storage.k8s.io/v1
@@ -22,7 +23,7 @@ export default defineRule<DriverRuleContext>()({
   severity: 'error',
   docs: {
     finds: 'A change to an immutable field of an existing object.',
-    why: 'attachRequired and volumeLifecycleModes are immutable; before Kubernetes 1.29, so are podInfoOnMount and fsGroupPolicy. kubectl apply and helm upgrade fail, and the other changes are not applied either. Removing a field changes it to its default, and a different order of the modes is also a change.',
+    why: 'attachRequired and volumeLifecycleModes are immutable; before Kubernetes 1.30, so are podInfoOnMount and fsGroupPolicy. kubectl apply and helm upgrade fail, and the other changes are not applied either. Removing a field changes it to its default, and a different order of the modes is also a change.',
     fixes: 'Restores the previous value.',
     ignores: 'Files without a baseline to compare with.',
     before: AFTER.replace(', Ephemeral', ''),
@@ -48,8 +49,8 @@ export default defineRule<DriverRuleContext>()({
 })
 
 const SINCE: Partial<Record<ImmutableField, string>> = {
-  podInfoOnMount: formatMinor(29),
-  fsGroupPolicy: formatMinor(29),
+  podInfoOnMount: formatMinor(MUTABLE_SINCE),
+  fsGroupPolicy: formatMinor(MUTABLE_SINCE),
 }
 
 /** A field that was unset before is removed again. */
