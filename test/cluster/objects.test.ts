@@ -9,7 +9,7 @@ import { kubernetesVersion } from './control-plane/programs.ts'
 import type { Difference } from './differences.ts'
 import { type ApplyResult, applyDryRun } from './objects/apply.ts'
 import { type Case, generateCases, listWrittenChanges, listWrittenFiles, storedObjects } from './objects/cases.ts'
-import { hasSameFields } from './objects/rejection.ts'
+import { findMisquoted, hasSameFields } from './objects/rejection.ts'
 import { compareStored } from './objects/stored.ts'
 import { seed } from './settings.ts'
 
@@ -72,12 +72,14 @@ async function tryCases(cases: readonly Case[]): Promise<Outcome[]> {
 function compareResult({ text, baseline }: Case, result: ApplyResult): Pick<Difference, 'whichrule' | 'real'>[] {
   const uri = 'file:///object.yaml'
   const options = { kubernetesVersion, baseline: baseline === undefined ? [] : [{ uri, text: baseline }] }
-  const paths = check([{ uri, text }], options).flatMap(({ apiServer }) => (apiServer?.fatal ? apiServer.path : []))
+  const verdicts = check([{ uri, text }], options).flatMap(({ apiServer }) => (apiServer?.fatal ? apiServer : []))
+  const paths = verdicts.map(({ path }) => path)
   const [served] = asServed(text, options)
   const whichrule = paths.length > 0 ? `rejected at ${[...new Set(paths)].join(', ')}` : served ? 'accepted' : 'skipped'
   if ('error' in result) {
     const isSame = paths.length > 0 && hasSameFields(result.error, paths)
-    return isSame ? [] : [{ whichrule, real: `rejected: ${result.error}` }]
+    const answers = isSame ? findMisquoted(result.error, verdicts).map(message => `quotes ${message}`) : [whichrule]
+    return answers.map(answer => ({ whichrule: answer, real: `rejected: ${result.error}` }))
   }
   if (paths.length > 0 || !served) return [{ whichrule, real: 'accepted' }]
   return compareStored(served.object, result.stored).map(({ path, predicted, stored }) => ({

@@ -31,7 +31,8 @@ compare('the table of resources', async () => {
     const list = await get<{ resources: Discovered[] }>(version === 'v1' ? '/api/v1' : `/apis/${version}`)
     real.push(...list.resources.flatMap(resource => describeResource(version, resource)))
   }
-  const isServed = ({ introduced, removed = Number.POSITIVE_INFINITY }: Served) => introduced <= minor && minor < removed
+  const isServed = ({ introduced, removed = Number.POSITIVE_INFINITY }: Served) =>
+    introduced <= minor && minor < removed
   const builtIn = resourceTable(resources, 'kube-apiserver').all.filter(({ origin }) => origin !== 'metrics-server')
   const listed = builtIn.filter(isServed).flatMap(row =>
     row.versions.filter(isServed).flatMap(({ version }) => {

@@ -123,8 +123,10 @@ export interface ConnectionOutcome {
    * Assumptions where network plugins differ. A pod with a known status.podIP matches an ipBlock by that address,
    * others match none ('ipBlock-pod-ip'). Traffic from the destination's node ('node-local') and from a pod to itself
    * ('loopback') is allowed by definition. An ipBlock on a Service address is answered literally ('service-ip').
+   * kube-apiserver connects from another node ('apiserver-node'). TCP between pods with the label of Istio's ambient mode
+   * uses port 15008, and other TCP does not ('ambient-mesh').
    */
-  assumes: ('ipBlock-pod-ip' | 'node-local' | 'loopback' | 'service-ip')[]
+  assumes: ('ipBlock-pod-ip' | 'node-local' | 'loopback' | 'service-ip' | 'apiserver-node' | 'ambient-mesh')[]
 }
 
 export interface RbacOutcome {

@@ -26,8 +26,8 @@ export interface Reach extends AboutDeployments {
   verdicts: ReachVerdict[]
   policies: ReachPolicy[]
   rules: ReachRule[]
-  /** Assumptions on which an answer depends, because network plugins differ. */
-  assumes: 'ipBlock-pod-ip'[]
+  /** Assumptions on which an answer depends, because network plugins differ. 'no-mesh': Istio's ambient mode is ignored. */
+  assumes: ('ipBlock-pod-ip' | 'no-mesh')[]
   /**
    * What can change the answer as a whole, such as "whether overlays/prod is applied"; empty if nothing can. What only concerns
    * some connections is in their verdicts.

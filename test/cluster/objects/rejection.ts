@@ -1,5 +1,6 @@
 /** Compares the fields in an error of kubectl or kube-apiserver with those that Whichrule reports. */
 import { isDeepStrictEqual } from 'node:util'
+import type { ApiServerVerdict } from '../../../server/src/api/problem.ts'
 
 const FIELD_ERROR =
   /(?:is invalid: \[?|, )([a-z][\w.[\]/-]*): (?:Required value|Invalid value|Unsupported value|Forbidden|Duplicate value|Too long|Too many)/g
@@ -19,6 +20,14 @@ export function hasSameFields(error: string, paths: readonly string[]): boolean 
   // These stages stop early, so Whichrule can report more. The decoder omits indexes and the keys of maps.
   return EARLY_ERRORS.flatMap(form => findFields(error, form)).every(field =>
     paths.some(path => removeIndexes(path).startsWith(removeIndexes(field))),
+  )
+}
+
+/** The messages that Whichrule quotes for the fields of a validation error, and that the error does not contain. */
+export function findMisquoted(error: string, verdicts: readonly ApiServerVerdict[]): string[] {
+  const invalid = findFields(error, FIELD_ERROR)
+  return verdicts.flatMap(({ path, message }) =>
+    message !== undefined && invalid.includes(path) && !error.includes(message) ? [message] : [],
   )
 }
 

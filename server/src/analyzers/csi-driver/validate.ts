@@ -34,7 +34,7 @@ function modeErrors(driver: CsiDriver): ErrorOf<'mode-unknown'>[] {
           {
             fault: 'mode-unknown',
             mode,
-            ...notSupported('spec.volumeLifecycleModes', atValue([...at, i]), mode, [...LIFECYCLE_MODES].sort()),
+            ...notSupported('spec.volumeLifecycleModes', atValue([...at, i]), mode, LIFECYCLE_MODES),
           },
         ],
   )

@@ -19,8 +19,8 @@ export interface CallerContext {
   port: CalledPort
   /** The port of the Service. */
   servicePort?: number
-  /** Whether to assume that the caller's pods are in the pod's namespace. */
-  inOwnNamespace: boolean
+  /** Whether to assume that the caller's pods are in the pod's namespace, or that kube-apiserver connects through a pod. */
+  isInside: boolean
   lookup: PodLookup
 }
 
@@ -42,14 +42,27 @@ function opensTo(rule: NetworkPolicyRule, { pod, port: { protocol, number }, ser
   )
 }
 
-function mayMeanCaller(peer: Peer, { caller, pod, inOwnNamespace, lookup }: CallerContext): boolean {
+function mayMeanCaller(peer: Peer, context: CallerContext): boolean {
+  const { caller, pod, isInside } = context
   const { ipBlock, namespaceSelector, podSelector, incomplete } = peer
   if (incomplete || ipBlock) return true
-  if (caller === 'outside') return namespaceSelector !== undefined && selectsOpenShiftNodes(namespaceSelector)
-  if (inOwnNamespace || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace))) return true
-  if (!podSelector || selectsAll(podSelector)) return false
-  // Any pod can be a controller or Prometheus. Some control planes run in pods, which are then not among the workloads.
-  return caller !== 'apiServer' || lookup.workloads(pod.namespace, podSelector).length === 0
+  if (namespaceSelector && selectsOpenShiftNodes(namespaceSelector)) return true
+  if (caller === 'outside') return false
+  if (caller === 'apiServer') return mayMeanApiServer(peer, context)
+  if (isInside || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace))) return true
+  // Any pod can be a controller or Prometheus.
+  return podSelector !== undefined && !selectsAll(podSelector)
+}
+
+/** kube-apiserver connects from a node, unless its traffic goes through the agents of Konnectivity, usually in kube-system. */
+function mayMeanApiServer({ namespaceSelector, podSelector }: Peer, { pod, isInside, lookup }: CallerContext): boolean {
+  if ([...(podSelector?.matchLabels.values() ?? [])].includes('konnectivity-agent')) return true
+  if (pod.namespace === 'kube-system' || (namespaceSelector && !isOnly(namespaceSelector, pod.namespace)))
+    return isInside
+  // Some control planes run in pods, which are then not among the workloads.
+  return (
+    podSelector !== undefined && !selectsAll(podSelector) && lookup.workloads(pod.namespace, podSelector).length === 0
+  )
 }
 
 const isOnly = ({ matchLabels }: LabelSelector, namespace: string): boolean =>
@@ -71,7 +84,7 @@ export const prometheusNamespaces = ({ routes }: ManifestCluster): ReadonlySet<s
 
 /** Whether the files place the caller in this namespace. Files without a namespace may be applied to that of Prometheus. */
 export function isCallerInNamespace({ caller, gateways }: Route, namespace: string, cluster: ManifestCluster): boolean {
-  if (caller === 'apiServer') return namespace === 'kube-system'
+  if (caller === 'apiServer') return false
   if (caller !== 'prometheus') return gateways?.includes(namespace) ?? false
   return namespace === 'default' || cluster.memo(prometheusNamespaces).has(namespace)
 }

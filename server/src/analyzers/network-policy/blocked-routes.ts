@@ -16,7 +16,7 @@ export interface BlockedRoute extends RouteTarget {
   ports: RouteTarget['port'][]
   /** Other ports or pods of the route are open. */
   isPartlyOpen: boolean
-  /** The port is open to the pods' own namespace, where the caller may run although no file shows it. */
+  /** The port is open to the pods' own namespace, where the caller may run although no file shows it; for kube-apiserver, to pods that may relay it. */
   isOpenInside: boolean
 }
 
@@ -40,7 +40,7 @@ export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRout
 /** Routes that need the same rule in the same policy are one finding. */
 function blockedIn(namespace: string, clusterContext: ClusterContext, areTogether: AreTogether): BlockedRoute[] {
   const policiesOf = memoize((pod: Workload) => policiesOfWorkload(pod, 'Ingress', clusterContext) ?? [])
-  const isInside = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
+  const isInNamespace = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
   const open = new Set<Route>()
   const seen = new Set<string>()
   const blocked = targetsIn(namespace, clusterContext).flatMap(target => {
@@ -49,13 +49,13 @@ function blockedIn(namespace: string, clusterContext: ClusterContext, areTogethe
     const own = all.filter(one => one.namespace === namespace && isWrittenFor(one, pod, areTogether))
     const by = own.find(({ policy }) => policy.ingress.length > 0) ?? own[0]
     const context = { ...target, caller: route.caller, lookup: clusterContext.lookup }
-    const admits = (inOwnNamespace: boolean) =>
-      all.some(({ policy }) => policy.ingress.some(rule => admitsCaller(rule, { ...context, inOwnNamespace })))
-    if (!by || admits(isInside(route))) {
+    const admits = (isInside: boolean) =>
+      all.some(({ policy }) => policy.ingress.some(rule => admitsCaller(rule, { ...context, isInside })))
+    if (!by || admits(isInNamespace(route))) {
       open.add(route)
       return []
     }
-    const isOpenInside = route.caller !== 'apiServer' && admits(true)
+    const isOpenInside = admits(true)
     const key = [by.number, isOpenInside, route.caller, port.protocol, port.number].join()
     if (seen.has(key)) return []
     seen.add(key)

@@ -81,11 +81,12 @@ function endPortErrors(port: PolicyPort, path: string): NetworkPolicyError[] {
     reason: 'no-port' | 'named-port' | 'below-port' | 'range',
     place: Place,
     detail: string,
+    value = endPort,
   ): NetworkPolicyError => ({
     fault: 'end-port',
     port,
     reason,
-    ...invalidValue(`${path}.endPort`, place, endPort, detail),
+    ...invalidValue(`${path}.endPort`, place, value, detail),
   })
   if (port.port === undefined) {
     return port.incomplete ? [] : [error('no-port', atKey(at), 'may not be specified when `port` is not specified')]
@@ -95,5 +96,7 @@ function endPortErrors(port: PolicyPort, path: string): NetworkPolicyError[] {
     return [error('named-port', atKey(at), 'may not be specified when `port` is non-numeric')]
   }
   if (!isPortNumber(endPort)) return [error('range', atValue(at), IN_RANGE)]
-  return endPort >= port.port ? [] : [error('below-port', atValue(at), 'must be greater than or equal to `port`')]
+  if (endPort >= port.port) return []
+  // The server's message has the value of port, not of endPort.
+  return [error('below-port', atValue(at), 'must be greater than or equal to `port`', port.port)]
 }

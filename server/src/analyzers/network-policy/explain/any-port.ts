@@ -2,6 +2,7 @@
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { joinPorts, portsInWords } from '../../port-ranges.ts'
+import { applyTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import {
   differenceOf,
@@ -87,8 +88,10 @@ function decideEach(ports: Ports, at: (port: PortRange<unknown>) => EvaluatedCon
 
 function decideAll(asked: Connection, ports: Ports, evaluator: Evaluator, cluster: ManifestCluster): Decided {
   const { from, to } = endpointsOf({ ...asked, protocol: 'TCP', port: 0 }, cluster)
-  const decision = evaluator.connection(from, to)
-  const sides = [decision.egress, decision.ingress].map(({ mayAllow }) => intersectionOf(ports, mayAllow))
+  const direct = evaluator.connection(from, to)
+  const asSent = <Reason>(set: PortSet<Reason>) => (isTunneled(from, to) ? applyTunnel(set) : set)
+  const decision = { mayAllow: asSent(direct.mayAllow), mayDeny: asSent(direct.mayDeny) }
+  const sides = [direct.egress, direct.ingress].map(({ mayAllow }) => intersectionOf(ports, asSent(mayAllow)))
   const allowed = intersectionOf(ports, differenceOf(decision.mayAllow, decision.mayDeny))
   const rulesOf = ({ reasons }: (typeof decision.mayAllow)[number]) => reasons.map(({ rule }) => rule)
   const [first = [], ...others] = decision.mayAllow.map(rulesOf)

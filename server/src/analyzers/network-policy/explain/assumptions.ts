@@ -2,7 +2,8 @@ import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
-import { isSameAddress } from '../evaluate/endpoint.ts'
+import { isAmbient, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
+import { API_SERVER, isSameAddress } from '../evaluate/endpoint.ts'
 import type { NetworkPolicyRuleResult, SideResult } from './results.ts'
 
 export type Assumption = ConnectionOutcome['assumes'][number]
@@ -18,8 +19,20 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
     ...(restsOnNode(side) ? (['node-local'] as const) : []),
     ...(side.why === 'loopback' ? (['loopback'] as const) : []),
     ...(restsOnServiceIp(side, cluster) ? (['service-ip'] as const) : []),
+    ...(restsOnApiServer(side) ? (['apiserver-node'] as const) : []),
+    ...(restsOnMesh(side) ? (['ambient-mesh'] as const) : []),
   ]
 }
+
+/** Only a rule for every source allows kube-apiserver wherever it connects from. */
+const restsOnApiServer = ({ side, other, verdict }: SideResult): boolean =>
+  side === 'ingress' && other === API_SERVER && verdict !== 'allowed'
+
+/** A source without the label can also use the tunnel, if it is a gateway or has a sidecar. */
+const restsOnMesh = ({ side, subject, other, protocol, why }: SideResult): boolean =>
+  why === 'policies' &&
+  protocol === TUNNEL.protocol &&
+  (side === 'ingress' ? isAmbient(subject) && other.type === 'pod' : isTunneled(subject, other))
 
 /** Whether the answer would change if ipBlocks matched pods differently. */
 function restsOnPodIp(side: SideResult): boolean {

@@ -9,15 +9,18 @@ import { FILES_NAMESPACE, titleIn } from '../../../objects/applied-to.ts'
 import { canDiffer } from '../../../objects/object.ts'
 import { type Labels, selects } from '../../../objects/selectors.ts'
 import { DNS_POD } from '../dns-pod.ts'
-import { type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
+import { API_SERVER, type Endpoint, isSameAddress, type PodEndpoint } from '../evaluate/endpoint.ts'
 
-/** The ends, and the connection with the port of the pods if the request names that of their Service. */
+/** The ends, and the connection with the port of the pods if the request names that of their Service, or with that of a mesh. */
 export function endpointsOf(
   connection: Required<Connection>,
   cluster: ManifestCluster,
 ): { connection: Required<Connection>; from: Endpoint; to: Endpoint } {
   const { protocol, port } = connection
   const [from, to] = [endpointOf(connection.from, cluster), destinationOf(connection, cluster)]
+  if (protocol === TUNNEL.protocol && isTunneled(from.end, to.end))
+    return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
   const target = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
   if (typeof target === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: target } }
@@ -73,6 +76,7 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
   if (!found && !given) {
     const isService = cluster.servicesIn(namespace).some(one => one.name === name) || isDns(namespace, name)
     if (isService) return serviceEndpoint(namespace, name, cluster)
+    if (namespace === 'kube-system' && name === API_SERVER.title) return { end: API_SERVER }
   }
   const title = titleIn(namespace, name)
   const podName = found?.isWholeWorkload ? undefined : name

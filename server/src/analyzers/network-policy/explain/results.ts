@@ -95,6 +95,7 @@ export interface SideResult {
   side: TrafficSide
   subject: Endpoint
   other: Endpoint
+  protocol: string
   verdict: Verdict
   why: SideDecision['why'] | 'other-engine'
   /** If it depends: what has to be true for `likely`. */

@@ -43,7 +43,17 @@ export function describeSide(
     return isolating.filter(indexed => !selecting.has(indexed))
   }
   const verdict = verdictAt(decision, asking.connection)
-  return { side, subject, other, policies, others, verdict, ...findCause(decision, asking.connection, policies) }
+  const { protocol } = asking.connection
+  return {
+    side,
+    subject,
+    other,
+    protocol,
+    policies,
+    others,
+    verdict,
+    ...findCause(decision, asking.connection, policies),
+  }
 }
 
 type Cause = Pick<SideResult, 'why' | 'conditions' | 'likely' | 'by'>

@@ -6,6 +6,7 @@ import { workloadAt } from '../../../cluster/find-workload.ts'
 import type { Workload } from '../../../cluster/workload.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import { namespaceName } from '../../quoting.ts'
+import { API_SERVER } from '../evaluate/endpoint.ts'
 
 /** A connection that a request can mean. */
 export interface SuggestedConnection {
@@ -80,7 +81,7 @@ function knownHomes(end: End, cluster: ManifestCluster): readonly string[] | und
   const lists = [cluster.workloads, cluster.services].map(all => all.filter(one => one.name === name))
   const named = lists.find(({ length }) => length > 0) ?? cluster.workloads.filter(one => isPodOf(end, one))
   const homes = new Set(named.map(({ namespace }) => namespace))
-  if (homes.size === 0) return undefined
+  if (homes.size === 0) return name === API_SERVER.title ? ['kube-system'] : undefined
   return homes.has(cluster.namespace) ? [cluster.namespace] : [...homes]
 }
 

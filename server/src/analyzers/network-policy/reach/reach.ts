@@ -9,6 +9,7 @@ import { displayText } from '../../../yaml/placeholder.ts'
 import type { EndpointDraft, ReachDraft, ReachScope } from '../../reach.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
+import { isAmbient } from '../evaluate/ambient-mesh.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { SIDES } from '../evaluate/selection.ts'
@@ -53,8 +54,11 @@ export function* reachIn(cluster: ManifestCluster, evaluator: Evaluator, scope: 
     verdicts: verdicts.all,
     policies: sides.policies,
     rules: sides.rules,
-    // An ipBlock matches no pod whose address is unknown.
-    assumes: sides.hasBlocks() && ends.pods.some(({ podIPs }) => podIPs.length === 0) ? ['ipBlock-pod-ip'] : [],
+    assumes: [
+      // An ipBlock matches no pod whose address is unknown.
+      ...(sides.hasBlocks() && ends.pods.some(({ podIPs }) => podIPs.length === 0) ? ['ipBlock-pod-ip' as const] : []),
+      ...(sides.policies.length > 0 && ends.pods.some(isAmbient) ? ['no-mesh' as const] : []),
+    ],
     leftOut: found.inScope - inScope,
   }
 }

@@ -76,6 +76,9 @@ function factsAbout(reach: Reach): string[] {
     ...(assumes.includes('ipBlock-pod-ip')
       ? ['Pods with unknown addresses are assumed to match no ipBlock. Some network plugins differ.']
       : []),
+    ...(assumes.includes('no-mesh')
+      ? ["These ports apply without a mesh. TCP between pods in Istio's ambient mode is only allowed if port 15008 is."]
+      : []),
     ...(open.some(verdict => dependsOn(verdict).length === 0)
       ? ['For pods with hostNetwork, the effect of policies depends on the network plugin.']
       : []),

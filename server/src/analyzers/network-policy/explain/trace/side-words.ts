@@ -1,4 +1,5 @@
 import { formatShortList, identity, joined } from '../../../quoting.ts'
+import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import type { Assumption } from '../assumptions.ts'
 import type { PolicyResult, SideResult } from '../results.ts'
 
@@ -71,5 +72,11 @@ export function assumptionInWords(assumption: Assumption, { verdict, why, subjec
       return 'connections through its Service depend on the network plugin'
     case 'service-ip':
       return `the address ${other.title} belongs to a Service; most network plugins compare ipBlocks with the pod's address instead`
+    case 'apiserver-node':
+      return "the source is assumed to be another node; with Konnectivity, kube-apiserver connects through an agent's pod"
+    case 'ambient-mesh':
+      return isTunneled(subject, other)
+        ? `both pods are in Istio's ambient mode, so the traffic arrives on port ${TUNNEL.port}, assuming no waypoint`
+        : `in Istio's ambient mode, traffic from the mesh arrives on port ${TUNNEL.port}; ${other.title} is assumed to be outside the mesh`
   }
 }

@@ -13,6 +13,8 @@ export default defineCheck<PolicyContext>()({
     apiServer: '{kind} "{name}" fails: no rule allows kube-apiserver to reach "{pod}" on {ports}.',
     controller:
       '{kind} "{name}" fails for Service "{service}": no rule allows the ingress controller to reach these pods on {ports}.',
+    relayed:
+      '{kind} "{name}" fails unless kube-apiserver connects through a pod: selectors do not match its node. Allow its addresses on {ports}.',
     inside: '{kind} "{name}" only works if {caller} runs in this namespace: no rule allows other sources on {ports}.',
   },
   check(target, { report }) {
@@ -32,7 +34,8 @@ export default defineCheck<PolicyContext>()({
       const mayWork = isOpenInside
         ? caller !== 'controller' || hasEntrance(target.cluster, pod.namespace)
         : caller === 'outside' && isPartlyOpen
-      report(isOpenInside ? 'inside' : caller, ingressPlace(target), data, {
+      const inside = caller === 'apiServer' ? 'relayed' : 'inside'
+      report(isOpenInside ? inside : caller, ingressPlace(target), data, {
         ...(mayWork && { severity: 'information' }),
         related: [{ object, at: atEntry(backend.path), message }],
         fixes: allowCaller(blocked, target),
