@@ -14,6 +14,15 @@ const ROWS: [object: string, message: string][] = [
   ],
 ]
 
+test('before 1.34, the message names the empty field of an owner', () => {
+  const owner = '{apiVersion: v1, kind: Pod, name: a}'
+  const text = `{apiVersion: v1, kind: ServiceAccount, metadata: {name: a, ownerReferences: [${owner}]}}`
+  const quote = (kubernetesVersion: string) =>
+    check([{ uri: 'a.yaml', text }], { kubernetesVersion }).flatMap(({ apiServer }) => apiServer?.message ?? [])
+  assert.deepEqual(quote('1.33'), ['Invalid value: "": uid must not be empty'])
+  assert.deepEqual(quote('1.34'), ['Invalid value: "": must not be empty'])
+})
+
 for (const [object, message] of ROWS) {
   test(message, () => {
     const problems = check([{ uri: 'a.yaml', text: `{${object}, metadata: {name: a}}` }])

@@ -18,6 +18,9 @@ const FIELDS = ['apiVersion', 'kind', 'name', 'uid'] as const
 /** In this version and later, a missing field is Required, and the path has the number of the owner. */
 const WITH_INDEX: Minor = 37
 
+/** In this version and later, the message does not repeat the name of the field. */
+const WITHOUT_FIELD: Minor = 34
+
 /** ValidateOwnerReferences of apimachinery, pkg/api/validation/objectmeta.go. */
 export function ownerErrors({ ownerReferences }: ObjectMeta, version: Minor): OwnerError[] {
   const controllers = ownerReferences.filter(({ controller }) => controller)
@@ -41,12 +44,7 @@ function fieldErrors(owner: OwnerReference, version: Minor): OwnerError[] {
     const error =
       version >= WITH_INDEX
         ? required(`${prefix}.${field}`, at)
-        : invalidValue(
-            `${prefix}.${field}`,
-            at,
-            '',
-            field === 'apiVersion' ? 'version must not be empty' : 'must not be empty',
-          )
+        : invalidValue(`${prefix}.${field}`, at, '', describeEmpty(field, version))
     return { fault: 'owner-field-missing', field, ...error }
   })
   const { apiVersion } = owner
@@ -54,6 +52,11 @@ function fieldErrors(owner: OwnerReference, version: Minor): OwnerError[] {
   const at = atValue([...owner.path, 'apiVersion'])
   const error = invalidValue(`${prefix}.apiVersion`, at, apiVersion, 'version must not be empty')
   return [...missing, { fault: 'owner-version-invalid', apiVersion, ...error }]
+}
+
+function describeEmpty(field: string, version: Minor): string {
+  if (field === 'apiVersion') return 'version must not be empty'
+  return version < WITHOUT_FIELD ? `${field} must not be empty` : 'must not be empty'
 }
 
 /** ParseGroupVersion of apimachinery, for a non-empty version. */

@@ -40,6 +40,8 @@ const rows: [role: string, request: ApiRequest, allowed: boolean | 'depends', ve
   ['admin', on('create', 'rolebindings', 'rbac.authorization.k8s.io'), true],
   ['admin', on('get', 'secrets'), true],
   ['admin', on('update', 'resourcequotas'), false],
+  ['system:controller:statefulset-controller', on('list', 'persistentvolumeclaims'), false, '1.30'],
+  ['system:controller:statefulset-controller', on('list', 'persistentvolumeclaims'), true, '1.31'],
   ['system:kube-dns', on('list', 'services'), true],
 ]
 
