@@ -294,11 +294,7 @@ the audit log has the events that explain names:
     real: not logged
     reason: Whichrule assumes that each client sends DeleteOptions, as kubectl does.
 
-the audit policy sees the groups that explain assumes:
-  - cases: [GET /version as alice groups dev, GET /version --as alice --as-group dev]
-    whichrule: Metadata
-    real: None
-    reason: If a request names groups, Whichrule uses only those. kube-apiserver adds system:authenticated.
+the audit policy sees the groups that explain assumes: []
 
 an operation that coverage shows as logged leaves an event:
   - cases:
@@ -313,21 +309,13 @@ an operation that coverage shows as logged leaves an event:
 
 kubectl sends the requests that Whichrule names:
   - cases:
-      - apply -f configmap.yaml (missing) > create configmaps in shop
-      - diff -f configmap.yaml (missing) > create configmaps in shop
-      - auth reconcile -f empty-role.yaml (missing) > create roles.rbac.authorization.k8s.io in shop
-    whichrule: not named
-    real: sent
-    reason: &assumes-existing Whichrule assumes that the object of a file exists. kubectl creates one that is missing.
-  - cases:
-      - apply -f configmap.yaml (missing) > patch configmaps settings in shop
-      - diff -f configmap.yaml (missing) > patch configmaps settings in shop
-      - auth reconcile -f empty-role.yaml (missing) > update roles.rbac.authorization.k8s.io empty in shop
-    whichrule: named
-    real: not sent
-    reason: *assumes-existing
-  - cases:
-      - "... (missing) > get namespaces shop in shop"
+      - get ... (missing) > get namespaces shop in shop
+      - describe ... (missing) > get namespaces shop in shop
+      - wait ... (missing) > get namespaces shop in shop
+      - logs ... (missing) > get namespaces shop in shop
+      - replace ... (missing) > get namespaces shop in shop
+      - label ... (missing) > get namespaces shop in shop
+      - delete ... (missing) > get namespaces shop in shop
       - replace -f configmap.yaml --force > get namespaces shop in shop
     whichrule: not named
     real: sent
@@ -336,21 +324,6 @@ kubectl sends the requests that Whichrule names:
     whichrule: not named
     real: sent
     reason: After a 404, kubectl describe looks for names with that prefix. Whichrule does not know this request.
-  - cases:
-      - wait configmap/settings --for=jsonpath={.data.color}=green > list configmaps settings in shop
-      - wait pod/web-0 --for=condition=Ready > list pods web-0 in shop
-      - rollout status deploy/web > list deployments.apps web in shop
-      - run once --image web --attach ... > list pods once in shop
-      - debug web-0 --image tools -c tools --stdin > list pods web-0 in shop
-      - delete configmap settings (finalizer) > list configmaps settings in shop
-    whichrule: not named
-    real: sent
-    reason: &lists-first kubectl lists an object before it watches it. Whichrule describes kubectl 1.35 for every version, and names only the watch.
-  - cases: [wait pod/web-0 --for=create > watch pods web-0 in shop]
-    whichrule: named
-    real: not sent
-    versions: 1.31-1.34
-    reason: &polls With --for=create, kubectl repeats the get request. Whichrule names a watch for every kubectl wait.
   - cases:
       - drain shop-node --force > create pods/eviction
       - drain shop-node ... > get pods
@@ -367,96 +340,13 @@ kubectl sends the requests that Whichrule names:
     whichrule: not named
     real: sent
     reason: *drain
-  - cases: [auth can-i get secrets > get secrets in shop]
-    whichrule: named
-    real: not sent
-    reason: &can-i Whichrule names the request that kubectl auth can-i asks about, also for an audit policy. kubectl only sends a review.
-  - cases: [auth can-i get secrets > create selfsubjectaccessreviews.authorization.k8s.io]
-    whichrule: not named
-    real: sent
-    reason: *can-i
-  - cases: [cluster-info -n shop > list services in kube-system]
-    whichrule: named
-    real: not sent
-    reason: &cluster-info Whichrule ignores the flag -n of kubectl cluster-info.
-  - cases: [cluster-info -n shop > list services in shop]
-    whichrule: not named
-    real: sent
-    reason: *cluster-info
-  - cases: [set env deploy/web --list --resolve > get secrets in shop]
-    whichrule: not named
-    real: sent
-    reason: &resolve With --resolve, kubectl reads the Secrets that the variables refer to. Whichrule ignores this flag.
-  - cases:
-      - exec web-0 -- date > get pods/exec web-0 in shop
-      - attach web-0 > get pods/attach web-0 in shop
-      - cp web-0:/data data > get pods/exec web-0 in shop
-      - run once --image web --attach ... > get pods/attach once in shop
-      - debug web-0 --image tools -c tools --stdin > get pods/attach web-0 in shop
-    whichrule: named
-    real: not sent
-    versions: 1.24-1.29
-    reason: &spdy These versions of kubectl connect with POST (SPDY). Whichrule names the GET (WebSocket) of later ones for every version.
-  - cases:
-      - exec web-0 -- date > create pods/exec web-0 in shop
-      - attach web-0 > create pods/attach web-0 in shop
-      - cp web-0:/data data > create pods/exec web-0 in shop
-      - run once --image web --attach ... > create pods/attach once in shop
-      - debug web-0 --image tools -c tools --stdin > create pods/attach web-0 in shop
-    whichrule: not named
-    real: sent
-    versions: 1.24-1.29
-    reason: *spdy
-  - cases: [port-forward service/front ... > get pods/portforward in shop]
+  - cases: [describe ingress entry > get services in shop]
     whichrule: named
     real: not sent
     versions: 1.24-1.30
-    reason: *spdy
-  - cases: [port-forward service/front ... > create pods/portforward in shop]
-    whichrule: not named
-    real: sent
-    versions: 1.24-1.30
-    reason: *spdy
-  - cases:
-      - describe service front > list endpointslices.discovery.k8s.io in shop
-      - describe ingress entry > list endpointslices.discovery.k8s.io in shop
-      - describe ingress entry > get services in shop
-    whichrule: named
-    real: not sent
-    versions: 1.24-1.30
-    reason: &endpoints These versions of kubectl read Endpoints. Whichrule names the requests of later ones for every version.
-  - cases:
-      - describe service front > get endpoints front in shop
-      - describe ingress entry > get endpoints in shop
-    whichrule: not named
-    real: sent
-    versions: 1.24-1.30
-    reason: *endpoints
-  - cases:
-      - delete configmap settings > get configmaps settings in shop
-      - delete configmap settings (finalizer) > get configmaps settings in shop
-    whichrule: named
-    real: not sent
-    versions: 1.24
-    reason: &delete-lists This version of kubectl checks with a list whether the object is gone. Whichrule names the get of later ones for every version.
-  - cases: [delete configmap settings > list configmaps settings in shop]
-    whichrule: not named
-    real: sent
-    versions: 1.24
-    reason: *delete-lists
+    reason: These versions of kubectl only read a Service that has Endpoints, which only the cluster knows.
 
 kubectl works with the permissions that Whichrule names:
-  - cases:
-      - apply -f configmap.yaml (missing)
-      - diff -f configmap.yaml (missing)
-      - auth reconcile -f empty-role.yaml (missing)
-    whichrule: Allowed
-    real: "fails: cannot create ..."
-    reason: *assumes-existing
-  - cases: [apply -f configmap.yaml --server-side (missing)]
-    whichrule: Allowed
-    real: "fails: ... configmaps..."
-    reason: &server-side If a server-side apply creates the object, kube-apiserver also requires "create". Whichrule only checks "patch".
   - cases:
       - create role reader --verb get --resource secrets
       - create -f role.yaml
@@ -469,72 +359,11 @@ kubectl works with the permissions that Whichrule names:
     whichrule: Allowed
     real: "fails: ... user not permitted to approve requests with signerName ..."
     reason: An admission plugin also requires "approve" on the signer. Whichrule does not evaluate it.
-  - cases:
-      - wait configmap/settings --for=jsonpath={.data.color}=green
-      - wait pod/web-0 --for=condition=Ready
-      - rollout status deploy/web
-      - run once --image web --attach ...
-      - debug web-0 --image tools -c tools --stdin...
-    whichrule: Allowed...
-    real: "fails: cannot list ..."
-    reason: *lists-first
-  - cases: [delete configmap settings (finalizer)...]
-    whichrule: Allowed...
+  - cases: [delete configmap settings (finalizer) > without list configmaps settings in shop]
+    whichrule: Allowed
     real: "fails: cannot list configmaps"
     versions: 1.25-1.34
-    reason: *lists-first
-  - cases:
-      - exec web-0 -- date > without create pods/exec web-0 in shop
-      - attach web-0 > without create pods/attach web-0 in shop
-      - cp web-0:/data data > without create pods/exec web-0 in shop
-    whichrule: Allowed
-    real: "fails: cannot create pods/..."
-    versions: 1.24-1.29
-    reason: *spdy
-  - cases: [port-forward service/front ... > without create pods/portforward in shop]
-    whichrule: Allowed
-    real: "fails: cannot create pods/portforward"
-    versions: 1.24-1.30
-    reason: *spdy
-  - cases: [wait pod/web-0 --for=create > without watch pods web-0 in shop]
-    whichrule: Denied
-    real: works
-    versions: 1.31-1.34
-    reason: *polls
-  - cases: [replace -f configmap.yaml > without get configmaps settings in shop]
-    whichrule: Denied
-    real: works
-    reason: kubectl replace only reads the object for its resourceVersion, and continues if that fails. Whichrule requires every request before the main one.
-  - cases:
-      - get configmaps --watch -o yaml > without watch configmaps in shop
-      - get configmap settings --watch-only -o yaml > without watch configmaps settings in shop
-      - describe configmap settings > without list events in shop
-      - describe secrets > without get secrets in shop
-      - describe daemonset agent > without list pods in shop
-      - describe namespace shop > without list resourcequotas in shop
-      - describe namespace shop > without list limitranges in shop
-      - top node shop-node > without get nodes shop-node
-      - run once --image web --expose --port 80 > without create services in shop
-      - debug web-0 --image tools --copy-to copy --replace > without delete pods web-0 in shop
-      - set env deploy/web --from configmap/settings > without get configmaps settings in shop
-      - rollout history deploy/web > without list replicasets.apps in shop
-      - drain shop-node --force --disable-eviction --ignore-daemonsets > without get daemonsets.apps
-    whichrule: Allowed, except
-    real: "fails: ..."
-    reason: &after-main Whichrule treats every request after the main one as optional. These commands fail without it.
-  - cases: [drain shop-node ... > without get pods]
-    whichrule: Allowed, except
-    real: "fails: cannot get pods"
-    versions: 1.30-1.34
-    reason: *after-main
-  - cases: [set env deploy/web --list --resolve]
-    whichrule: Allowed
-    real: "fails: cannot get secrets"
-    reason: *resolve
-  - cases: [cluster-info -n shop]
-    whichrule: Allowed
-    real: "fails: cannot list services"
-    reason: *cluster-info
+    reason: The object is deleted. Only if it stays for a while, which only the cluster knows, kubectl repeats the list request until its timeout.
 
 # Examples of the rule pages
 

@@ -5,11 +5,19 @@ export interface ApiRequest {
   user: string | { name: string; groups?: string[] } | null
   /** Used if user is a string. */
   groups?: string[]
+  /** The user can have further groups, as in the text of an error, which lists none. */
+  hasUnknownGroups?: boolean
   /** The impersonated user: authorization evaluates this one, the audit policy sees `user`. */
   actingAs?: { name: string; groups?: string[] }
   verb: string
   /** What the client tries if this verb is denied: kubectl exec, attach, cp and port-forward send get, then create. */
   fallbackVerb?: string
+  /** The kubectl command also works if this request is denied. */
+  isOptional?: boolean
+  /** The state of the cluster in which the kubectl command needs this request, such as "the object exists". */
+  onlyIf?: string
+  /** What is sent if this request is only authorized, such as the review of kubectl auth can-i. The audit policy sees that one. */
+  sentAs?: ApiRequest
   /** Default: true if `resource` is set. false: resource fields are ignored. */
   isResourceRequest?: boolean
   apiGroup?: string

@@ -134,8 +134,8 @@ const requestSource = (
     ? (request ?? []).map(text => readRequest(text, context))
     : requestLines(requests, terminal, context)
 
-function readRequest(text: string, { files, namespace }: RequestContext): RequestLine {
-  const parsed = parseRequest(text, files, namespace)
+function readRequest(text: string, { files, namespace, kubernetesVersion }: RequestContext): RequestLine {
+  const parsed = parseRequest(text, files, namespace, kubernetesVersion)
   if ('problem' in parsed) {
     throw new CommandError(parsed.problem.message, requestExcerpt(text, parsed.problem))
   }
@@ -169,5 +169,6 @@ async function createAnswers(
     chosen,
     files: requestFilesOf(snapshot),
     namespace: chosen[0]?.options.namespace,
+    kubernetesVersion: chosen[0]?.options.kubernetesVersion,
   }
 }

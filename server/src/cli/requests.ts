@@ -23,6 +23,7 @@ export interface RequestContext {
   files: RequestFiles
   /** That of requests without one. */
   namespace: string | undefined
+  kubernetesVersion?: string | undefined
 }
 
 /** Takes the request from the first argument. Every request has a space, an arrow or a brace, and is not the name of a file. */
@@ -35,7 +36,7 @@ export function splitRequest(words: readonly string[], cwd: string): { request?:
 export async function* requestLines(
   source: string,
   terminal: Pick<Terminal, 'cwd' | 'stdin'>,
-  { files, namespace }: RequestContext,
+  { files, namespace, kubernetesVersion }: RequestContext,
 ): AsyncGenerator<RequestLine> {
   let number = 0
   try {
@@ -44,7 +45,7 @@ export async function* requestLines(
       number++
       const text = line.trim()
       if (text === '' || text.startsWith('#')) continue
-      const parsed = parseRequest(unquoted(text), files, namespace)
+      const parsed = parseRequest(unquoted(text), files, namespace, kubernetesVersion)
       yield 'problem' in parsed
         ? { number, requests: [], main: undefined, problem: parsed.problem }
         : { number, main: undefined, ...parsed, problem: undefined }

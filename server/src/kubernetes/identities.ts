@@ -2,6 +2,7 @@ import { isDns1123Label, isDns1123Subdomain } from './names.ts'
 
 export const ANONYMOUS = 'system:anonymous'
 export const AUTHENTICATED = 'system:authenticated'
+const UNAUTHENTICATED = 'system:unauthenticated'
 const SERVICE_ACCOUNT = 'system:serviceaccount:'
 const NODE = 'system:node:'
 const BOOTSTRAP = 'system:bootstrap:'
@@ -17,12 +18,29 @@ export const userOfAccount = (namespace: string, name: string): string => `${SER
 
 /** The groups that a user has because of its name. */
 export function impliedGroups(user: string): string[] {
-  if (user === ANONYMOUS) return ['system:unauthenticated']
+  if (user === ANONYMOUS) return [UNAUTHENTICATED]
   const account = serviceAccountOf(user)
   if (account) return ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`, AUTHENTICATED]
   if (isNamed(user, NODE)) return ['system:nodes', AUTHENTICATED]
   if (isNamed(user, BOOTSTRAP)) return ['system:bootstrappers', AUTHENTICATED]
   return [AUTHENTICATED]
 }
+
+/**
+ * The groups of a user, given those that a request names. kube-apiserver adds one, both after authentication and for impersonation
+ * (k8s.io/apiserver 1.34, authenticated_group_adder.go and filters/impersonation.go).
+ */
+export function groupsOfUser(user: string, named: readonly string[] | undefined): string[] {
+  if (!named) return impliedGroups(user)
+  const added = user === ANONYMOUS ? UNAUTHENTICATED : AUTHENTICATED
+  return named.includes(added) || named.includes(UNAUTHENTICATED) ? [...named] : [...named, added]
+}
+
+/** Whether the name decides all groups of the user. Those of other users come from a certificate or a token. */
+export const hasFixedGroups = (user: string): boolean => user === ANONYMOUS || serviceAccountOf(user) !== undefined
+
+/** Whether the members of this group are known from their names. */
+export const isImpliedGroup = (group: string): boolean =>
+  /^system:(?:(?:un)?authenticated|nodes|bootstrappers|serviceaccounts(?::.*)?)$/.test(group)
 
 const isNamed = (user: string, prefix: string): boolean => user.startsWith(prefix) && user.length > prefix.length

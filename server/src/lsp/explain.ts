@@ -35,7 +35,7 @@ function* explainFrom(
 ): Task<ExplainResult> {
   const shown = session.documents.get(uri)?.stream() ?? stream
   const text = textParam(params, 'request')
-  const parsed = parseRequest(text, requestFilesIn(snapshot, options), options.namespace)
+  const parsed = parseRequest(text, requestFilesIn(snapshot, options), options.namespace, options.kubernetesVersion)
   if ('problem' in parsed) return parsed
   const settings = {
     ...options,

@@ -1,4 +1,5 @@
 import type { ApiRequest } from '../api/request.ts'
+import { hasFixedGroups } from '../kubernetes/identities.ts'
 import { type Rejected, requestProblem } from './problem.ts'
 import { userNamed } from './user.ts'
 
@@ -56,7 +57,7 @@ function requestOf([
   apiGroup,
   namespace = '',
 ]: string[]): ApiRequest {
-  const sender = userNamed(user.replace(/\\+/g, '\\'))
+  const sender = { ...userNamed(user.replace(/\\+/g, '\\')), ...(!hasFixedGroups(user) && { hasUnknownGroups: true }) }
   if (path !== undefined) return { ...sender, isResourceRequest: false, verb, path }
   const [resource = '', subresource = ''] = what.split('/')
   return { ...sender, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name }

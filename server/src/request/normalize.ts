@@ -47,7 +47,10 @@ export function normalizeRequest(given: ApiRequest): RequestAttributes {
     resource: resourceRequest ? stringOrEmpty(request.resource) : '',
     subresource,
     namespace: resourceRequest ? stringOrEmpty(request.namespace) : '',
-    name: resourceRequest && !isNameless({ verb, subresource, path }) ? stringOrEmpty(request.name) : '',
+    name:
+      resourceRequest && (request.sentAs || !isNameless({ verb, subresource, path }))
+        ? stringOrEmpty(request.name)
+        : '',
     path,
   }
 }

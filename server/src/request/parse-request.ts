@@ -1,5 +1,6 @@
 import type { ApiRequest, ParsedRequest } from '../api/request.ts'
 import { impliedGroups } from '../kubernetes/identities.ts'
+import { type Minor, NEWEST, parseVersionRange } from '../kubernetes/version.ts'
 import { connectionWords, isConnectionLine, parseConnectionLine } from './connection.ts'
 import { isDocument, parseRequestDocuments } from './document/parse.ts'
 import { forbiddenRequests, rejectionIn } from './forbidden.ts'
@@ -16,9 +17,14 @@ import { type Word, wordsOf } from './words.ts'
 /**
  * Parses a request in any form: an HTTP line, verb and resource, a kubectl command, the text of a 403 error, a connection,
  * a mount, a document or fields. `files` have the objects that a kubectl command can name with -f, and custom resources, `namespace` is that of
- * commands without one.
+ * commands without one. kubectl has the version `kubernetesVersion`, by default the newest.
  */
-export function parseRequest(text: string, files?: RequestFiles, namespace = 'default'): ParsedRequest {
+export function parseRequest(
+  text: string,
+  files?: RequestFiles,
+  namespace = 'default',
+  kubernetesVersion = '',
+): ParsedRequest {
   const document = isDocument(text) ? parseRequestDocuments(text) : undefined
   if (document && 'requests' in document) return document
   const requests = forbiddenRequests(text)
@@ -26,7 +32,7 @@ export function parseRequest(text: string, files?: RequestFiles, namespace = 'de
   const rejection = rejectionIn(text)
   if (rejection) return rejection
   if (document) return document
-  const parsed = parseLine(text, files, namespace)
+  const parsed = parseLine(text, files, namespace, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
   return ('problem' in parsed && laterLine(text, parsed.problem.offset)) || parsed
 }
 
@@ -44,12 +50,12 @@ function laterLine(text: string, odd: number): ParsedRequest | undefined {
   return requestProblem(end + next, 'A request must be on one line. Enter each request separately.')
 }
 
-function parseLine(text: string, files: RequestFiles | undefined, namespace: string): ParsedRequest {
+function parseLine(text: string, files: RequestFiles | undefined, namespace: string, version: Minor): ParsedRequest {
   if (isHttpLine(text)) return withAccount(text, parseHttpLine(text), files, namespace)
   const words = wordsOf(text)
   return 'problem' in words
     ? words
-    : parseWords(text, words[0]?.text === '$' ? words.slice(1) : words, files, namespace)
+    : parseWords(text, words[0]?.text === '$' ? words.slice(1) : words, files, namespace, version)
 }
 
 function parseWords(
@@ -57,10 +63,11 @@ function parseWords(
   words: readonly Word[],
   files: RequestFiles | undefined,
   namespace: string,
+  version: Minor,
 ): ParsedRequest {
   const [first] = words
   if (!first) return requestProblem(0, `Enter a request, for example "${EXAMPLES.verb}" or "${EXAMPLES.http}".`)
-  if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, namespace)
+  if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, namespace, version)
   const ends = connectionWords(words)
   if (isConnectionLine(ends)) return parseConnectionLine(ends)
   if (first.text === 'mount') return parseMountLine(line, words)

@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../api/request.ts'
-import { impliedGroups } from '../kubernetes/identities.ts'
+import { groupsOfUser, impliedGroups } from '../kubernetes/identities.ts'
 import { resourceIn } from '../kubernetes/resources.ts'
 import { formatResource } from './format-request.ts'
 import { normalizeRequest, type RequestAttributes } from './normalize.ts'
@@ -41,13 +41,15 @@ function says(line: string | undefined, request: ApiRequest): boolean {
 }
 
 function verbLine(attributes: RequestAttributes): string {
-  const { verb, name, namespace, apiGroup, resource, user, groups } = attributes
+  const { verb, name, namespace, apiGroup, resource, user } = attributes
   const known = resourceIn(apiGroup, resource)
   const itself = apiGroup === '' && resource === 'namespaces'
   const everywhere = known?.namespaced === false ? [] : ['-A']
   const place = itself ? [] : namespace === '' ? everywhere : ['-n', quoteWord(namespace)]
   const who = user === undefined ? ['nobody'] : [quoteWord(user)]
-  const ownGroups = hasImpliedGroups(attributes) ? [] : groups.flatMap(group => ['--as-group', quoteWord(group)])
+  const ownGroups = hasImpliedGroups(attributes)
+    ? []
+    : namedGroups(attributes).flatMap(group => ['--as-group', quoteWord(group)])
   const named = name === '' ? [] : [quoteWord(name)]
   return [verb, quoteWord(formatResource(attributes)), ...named, ...place, '--as', ...who, ...ownGroups].join(' ')
 }
@@ -64,7 +66,7 @@ const METHODS: ReadonlyMap<string, string> = new Map([
 ])
 
 function httpLine(attributes: RequestAttributes): string | undefined {
-  const { verb, path, resourceRequest, name, user, groups } = attributes
+  const { verb, path, resourceRequest, name, user } = attributes
   const method = resourceRequest ? METHODS.get(verb) : verb.toUpperCase()
   const url = encoded(path)?.replaceAll('?', '%3F')
   const nameAsked = encoded(name)?.replaceAll(/[&=+,;\\#]/g, encodeURIComponent)
@@ -77,7 +79,7 @@ function httpLine(attributes: RequestAttributes): string | undefined {
   ]
   const query = options.length > 0 ? `?${options.join('&')}` : ''
   const who = user === undefined ? 'nobody' : quoteWord(user)
-  return [method, url + query, 'as', who, ...(user === undefined ? [] : groupWords(attributes, groups))].join(' ')
+  return [method, url + query, 'as', who, ...(user === undefined ? [] : groupWords(attributes))].join(' ')
 }
 
 /** undefined for half a surrogate pair, which URLs cannot contain. */
@@ -89,11 +91,18 @@ function encoded(text: string): string | undefined {
   }
 }
 
-function groupWords(attributes: RequestAttributes, groups: readonly string[]): string[] {
+function groupWords(attributes: RequestAttributes): string[] {
   if (hasImpliedGroups(attributes)) return []
+  const groups = namedGroups(attributes)
   const plain = groups.every(group => group !== '' && !group.includes(','))
   if (plain) return ['groups', quoteWord(groups.join(','))]
   return groups.flatMap(group => ['group', quoteWord(group)])
+}
+
+/** Without the last group if kube-apiserver adds it to the others. */
+function namedGroups({ user = '', groups }: RequestAttributes): readonly string[] {
+  const others = groups.slice(0, -1)
+  return others.length > 0 && groupsOfUser(user, others)[others.length] === groups.at(-1) ? others : groups
 }
 
 /** Whether the groups can be omitted. */

@@ -1,5 +1,5 @@
 import type { ApiRequest } from '../api/request.ts'
-import { AUTHENTICATED, impliedGroups } from '../kubernetes/identities.ts'
+import { AUTHENTICATED, groupsOfUser } from '../kubernetes/identities.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { type Rejected, requestProblem } from './problem.ts'
 import type { Word } from './words.ts'
@@ -18,10 +18,10 @@ export const DEFAULT_USER = 'someone'
 /** Failed authentication: no user. */
 export const NO_USER: User = { user: null }
 
-/** The given groups, or else those that the name implies (system:authenticated, a service account's …). */
+/** The given groups with system:authenticated, or else those that the name implies (system:authenticated, a service account's …). */
 export const userNamed = (name: string, groups?: string[]): User => ({
   user: name,
-  groups: groups ?? impliedGroups(name),
+  groups: groupsOfUser(name, groups),
 })
 
 export const defaultUser = (): User => userNamed(DEFAULT_USER)

@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { type ApiRequest, parseRequest } from '../../../server/src/index.ts'
 import type { Minor } from '../../../server/src/kubernetes/version.ts'
+import { EXISTS, IS_NEW } from '../../../server/src/request/kubectl/commands.ts'
+import { kubernetesVersion } from '../control-plane/programs.ts'
 import { findObject, type KubernetesObject, readApiGroup } from './objects.ts'
 
 export interface Command {
@@ -11,6 +13,8 @@ export interface Command {
   readonly line: string
   /** Tells rows with the same line apart. */
   readonly when?: string
+  /** The condition of Whichrule's requests that is true here. By default, whether the object exists. */
+  readonly state?: string
   /** The first version of kubectl that accepts the line. */
   readonly since?: Minor
   /** The objects of objects.yaml that exist before. */
@@ -21,8 +25,8 @@ export interface Command {
   readonly until?: string
   /** It fails for every user, because its object is missing. */
   readonly isNotFound?: boolean
-  /** The verb of a request that kubectl leaves out here, because the one before it gets a 404. */
-  readonly skips?: string
+  /** The verbs of requests that kubectl leaves out here, because the one before them gets a 404. */
+  readonly skips?: readonly string[]
   /** It sends too many requests to run it without each permission. */
   readonly isLong?: boolean
 }
@@ -55,8 +59,14 @@ export function predictRequests(command: Command): Prediction {
     { apiGroup: readApiGroup(object), kind: object.kind, labels: {}, namespace: '', ...object.metadata },
   ]
   const files = { objectsAt: () => objects, resource: () => undefined, user: (user: string) => ({ user }) }
-  const parsed = parseRequest(`kubectl ${command.line}`, files, NAMESPACE)
-  if ('requests' in parsed) return { ...parsed, requests: parsed.requests.filter(request => 'verb' in request) }
+  const parsed = parseRequest(`kubectl ${command.line}`, files, NAMESPACE, kubernetesVersion)
+  if ('requests' in parsed) {
+    const { state = command.when === 'missing' ? IS_NEW : EXISTS } = command
+    const requests = parsed.requests
+      .filter(request => 'verb' in request)
+      .filter(({ onlyIf = state }) => onlyIf === state)
+    return { ...parsed, requests: requests.map(({ onlyIf: _, ...request }) => request) }
+  }
   assert.match(parsed.problem.message, /sends no requests/, `${command.line}: ${parsed.problem.message}`)
   return { requests: [] }
 }

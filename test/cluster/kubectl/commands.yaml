@@ -92,7 +92,7 @@
 - {line: label configmap settings --list, objects: [configmap]}
 - {line: annotate configmaps --all owner=ada, objects: [configmap]}
 - {line: set env deploy/web --from configmap/settings, objects: [deployment, configmap]}
-- {line: set env deploy/web --list --resolve, objects: [configured-deployment, secret]}
+- {line: set env deploy/web --list --resolve, state: a variable refers to a Secret, objects: [configured-deployment, secret]}
 - {line: set image deploy/web main=new, objects: [deployment]}
 - {line: set resources deploy/web --limits cpu=1, objects: [deployment]}
 - {line: set selector service front app=new, objects: [service]}
@@ -107,7 +107,7 @@
 - {line: rollout undo daemonset/agent --to-revision 1, objects: [daemonset, controllerrevision]}
 
 # Deleting
-- {line: delete configmap settings, objects: [configmap], skips: watch}
+- {line: delete configmap settings, objects: [configmap], skips: [list, watch]}
 - {line: delete configmap settings, when: missing, isNotFound: true}
 - {line: delete configmap settings, when: finalizer, objects: [finalized-configmap], change: {path: /api/v1/namespaces/shop/configmaps/settings, patch: {metadata: {finalizers: null}}}}
 - {line: delete configmaps -l app=web --wait=false, objects: [configmap]}

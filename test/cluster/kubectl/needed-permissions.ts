@@ -17,7 +17,7 @@ export function planRuns(command: Command): Run[] {
   return [{ command, permissions }, ...fewer]
 }
 
-/** "Allowed, except" counts as allowed, as it does for an expectation in a comment. "Depends" is always a difference. */
+/** "Depends" is always a difference. */
 export function compareAnswer(outcome: Outcome): Difference[] {
   const { hasWorked, stderr } = outcome
   const whichrule = explainCommand(outcome)
@@ -30,7 +30,7 @@ export function compareAnswer(outcome: Outcome): Difference[] {
 const USER = 'alice'
 const VERDICTS = { true: 'Allowed', false: 'Denied', depends: 'Depends' }
 
-/** The beginning of Whichrule's answer: "Allowed", "Allowed, except", "Denied" or "Depends". */
+/** The beginning of Whichrule's answer: "Allowed", "Denied" or "Depends". */
 function explainCommand({ command, permissions = [] }: Run): string {
   const objects = [...buildRoles(permissions, USER), findFile(command)?.object].filter(Boolean)
   const texts = [{ uri: 'file:///objects.yaml', text: objects.map(object => stringify(object)).join('---\n') }]
@@ -39,7 +39,7 @@ function explainCommand({ command, permissions = [] }: Run): string {
     .map(request => ({ ...request, user: USER }))
     .map(request => ({ request, explanations: explain(texts, request, { kubernetesVersion, namespace: NAMESPACE }) }))
   const { text, deciding } = overall(answers, main)
-  if (text) return /^\w+(, except)?/.exec(text)?.[0] ?? text
+  if (text) return /^\w+/.exec(text)?.[0] ?? text
   const answer = answers[deciding]?.explanations.find(explanation => explanation.kind === 'rbac')
   return answer ? VERDICTS[`${answer.outcome.allowed}`] : 'no answer'
 }

@@ -6,10 +6,12 @@ import type { Outcome } from './run-command.ts'
 
 /** One difference for each request that only one side has. Order and repetition do not count. */
 export function compareRequests({ command, events }: Outcome): Difference[] {
-  const named = predictRequests(command).requests.map(formatRequest)
+  const named = predictRequests(command).requests.map(request => formatRequest(request.sentAs ?? request))
   const sent = [...new Set(events.map(event => formatEvent(event, command)))]
   // kubectl stops at a 404, so it only has to send the first request.
-  const expected = command.isNotFound ? named.slice(0, 1) : named.filter(one => one.split(' ')[0] !== command.skips)
+  const expected = command.isNotFound
+    ? named.slice(0, 1)
+    : named.filter(one => !command.skips?.some(verb => one.startsWith(`${verb} `)))
   const input = `Whichrule names: ${named.join(', ')}\nkubectl sends: ${sent.join(', ')}`
   const describe = (whichrule: string, real: string) => (request: string) => ({
     case: `${formatCommand(command)} > ${request}`,

@@ -43,7 +43,7 @@ const cases: { it: string; text: string; options?: FeatureOptions; hints: string
     it: 'a command that sends several requests is answered for each of them',
     text: ask('kubectl apply -f web.yaml deployment/web'),
     hints: [
-      '# explain: kubectl apply -f web.yaml deployment/web → get: None · rule 1 of 3, patch: Metadata · rule 3 of 3',
+      '# explain: kubectl apply -f web.yaml deployment/web → get: None · rule 1 of 3, patch: Metadata · rule 3 of 3, create: not logged · no rule matches',
     ],
   },
   {

@@ -22,25 +22,81 @@ const COMMAND = 'kubectl scale deploy/web --replicas=3 -n shop --user alice'
 
 const DELETE = 'resources: [deployments], verbs: [get, delete]'
 
-const rows: [title: string, text: string, deciding: number, answer: string | undefined, command?: string][] = [
+const allowing = (verbs: string) => role(`resources: [deployments], verbs: [${verbs}]`)
+const APPLY = 'kubectl apply -f web.yaml deploy/web -n shop --user alice'
+const STATUS = 'kubectl rollout status deploy/web -n shop --user alice'
+const WEB = 'deployments.apps web in shop · alice'
+
+const rows: [
+  title: string,
+  text: string,
+  deciding: number,
+  answer: string | undefined,
+  command?: string,
+  version?: string,
+][] = [
   ['is allowed if every request is', role(GET, SCALE), 1, 'Allowed: all 2 requests'],
   ['is denied if its main request is', role(GET), 1, 'Denied: patch deployments.apps/scale web in shop · alice'],
   ['is denied if an earlier request is', role(SCALE), 0, 'Denied: get deployments.apps web in shop · alice'],
   [
-    'is allowed if only a later request is denied',
+    'is allowed if only an optional request is denied',
     role(DELETE),
-    2,
-    'Allowed, except watch deployments.apps web in shop · alice',
+    0,
+    'Allowed: the command also works without watch deployments.apps web in shop · alice',
     'kubectl delete deploy/web -n shop --user alice',
+  ],
+  [
+    'is denied if a later request that it needs is',
+    allowing('get'),
+    1,
+    'Denied: list replicasets.apps in shop · alice',
+    'kubectl rollout history deploy/web -n shop --user alice',
+  ],
+  [
+    'is allowed if it can create and change its object',
+    allowing('get, patch, create'),
+    1,
+    'Allowed: the command also works without get namespaces shop · alice',
+    APPLY,
+  ],
+  [
+    'depends if it cannot create its object',
+    allowing('get, patch'),
+    3,
+    'Depends on whether the object is new. If so, denied: create deployments.apps in shop · alice',
+    APPLY,
+  ],
+  [
+    'depends if it cannot change its object',
+    allowing('get, create'),
+    1,
+    `Depends on whether the object exists. If so, denied: patch ${WEB}`,
+    APPLY,
+  ],
+  ['is denied if it can do neither', allowing('get'), 1, `Denied: patch ${WEB}`, APPLY],
+  ['needs list to wait in 1.34', allowing('get, watch'), 1, `Denied: list ${WEB}`, STATUS, '1.34'],
+  [
+    'needs no watch to wait in 1.34',
+    allowing('get, list'),
+    2,
+    `Allowed: the command also works without watch ${WEB}`,
+    STATUS,
+    '1.34',
   ],
   ['has no answer without RBAC', AUDIT, 1, undefined],
 ]
-for (const [title, text, deciding, answer, command = COMMAND] of rows) {
+for (const [title, text, deciding, answer, command = COMMAND, version] of rows) {
   test(`a command with several requests ${title}`, () => {
-    const parsed = parseRequest(command)
+    const parsed = parseRequest(command, undefined, undefined, version)
     assert('requests' in parsed)
     const explain = openWorkspace([{ uri: 'a.yaml', text }]).explain
     const answers = parsed.requests.map(request => ({ request, explanations: explain(request) }))
     assert.deepEqual(overall(answers, parsed.main), { deciding, ...(answer !== undefined && { text: answer }) })
   })
 }
+
+test('an audit policy sees the review of kubectl auth can-i, and not what it asks about', () => {
+  const text = AUDIT.replace('[{', '[{level: None, resources: [{resources: [secrets]}]}, {')
+  const [answer] = openWorkspace([{ uri: 'a.yaml', text }]).explain('kubectl auth can-i get secrets')
+  assert.match(answer?.verdict ?? '', /^Metadata.*create selfsubjectaccessreviews/)
+})

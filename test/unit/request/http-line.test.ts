@@ -35,10 +35,12 @@ for (const { line, error, isResourceRequest, path, verb, ...resource } of cases)
 
 const users: [line: string, user: User][] = [
   ['as alice', { user: 'alice', groups: ['system:authenticated'] }],
-  ['as alice groups dev,ops', { user: 'alice', groups: ['dev', 'ops'] }],
-  ['as alice group dev group "a,b"', { user: 'alice', groups: ['dev', 'a,b'] }],
-  ['as alice groups ""', { user: 'alice', groups: [] }],
-  ['--as alice --as-group=dev', { user: 'alice', groups: ['dev'] }],
+  ['as alice groups dev,ops', { user: 'alice', groups: ['dev', 'ops', 'system:authenticated'] }],
+  ['as alice group dev group "a,b"', { user: 'alice', groups: ['dev', 'a,b', 'system:authenticated'] }],
+  ['as alice groups ""', { user: 'alice', groups: ['system:authenticated'] }],
+  ['--as alice --as-group=dev', { user: 'alice', groups: ['dev', 'system:authenticated'] }],
+  ['as alice group system:unauthenticated', { user: 'alice', groups: ['system:unauthenticated'] }],
+  ['as system:anonymous group dev', { user: 'system:anonymous', groups: ['dev', 'system:unauthenticated'] }],
   ['as nobody', { user: null }],
   ['as "nobody"', { user: 'nobody', groups: ['system:authenticated'] }],
   ["as 'Alice Smith'", { user: 'Alice Smith', groups: ['system:authenticated'] }],

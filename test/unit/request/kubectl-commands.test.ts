@@ -29,7 +29,7 @@ interface Row {
 }
 
 const files: Record<string, { objects: FileObject[] }> = table.files
-const rows = (table.rows as Row[]).filter(({ version }) => version === table.version)
+const rows = table.rows as Row[]
 
 const FIELDS: readonly Field[] = ['apiGroup', 'resource', 'subresource', 'namespace', 'name']
 
@@ -45,18 +45,21 @@ const isSameSet = (sent: readonly Sent[], requests: readonly Request[]): boolean
   sent.every(one => requests.some(request => isSame(one, request))) &&
   requests.every(request => sent.some(one => isSame(one, request)))
 
-for (const { command, requests, also = [], asks } of rows) {
-  test(`${command} sends what the real kubectl sends`, () => {
-    const parsed = parseRequest(command, {
-      objectsAt: path => files[path]?.objects,
+const asSent = (request: Request): Request => ('verb' in request && request.sentAs) || request
+
+for (const { command, version, requests, also = [], asks } of rows) {
+  test(`${command} sends what the real kubectl ${version} sends`, () => {
+    const known = {
+      objectsAt: (path: string) => files[path]?.objects,
       resource: () => undefined,
       user: (user: string) => ({ user }),
-    })
+    }
+    const parsed = parseRequest(command, known, 'default', version)
     if ('problem' in parsed) return assert.deepEqual(requests, [], parsed.problem.message)
     const right = asks ? [[asks]] : [requests, ...also.map(other => other.requests)]
     // An answer can also contain what is sent in different states of the cluster.
     assert(
-      [...right, right.flat()].some(set => isSameSet(set, parsed.requests)),
+      [...right, right.flat()].some(set => isSameSet(set, asks ? parsed.requests : parsed.requests.map(asSent))),
       JSON.stringify(parsed),
     )
     const main = asks ?? requests.find(one => one.main)
@@ -73,7 +76,7 @@ for (const [words, command] of Object.entries(COMMANDS)) {
 
   test(`every step of kubectl ${words} is a request that the API has`, () => {
     for (const step of all.flatMap(steps)) {
-      const [word = '', what = ''] = step.replace(/^\*/, '').split(' ')
+      const [word = '', what = ''] = step.replace(/^[*?!]+/, '').split(' ')
       const verb = word === 'read' || word === 'find' ? 'list' : word
       assert(resourceVerbs.has(verb), step)
       if (what.startsWith('.') || what.startsWith('--')) continue

@@ -33,8 +33,19 @@ const rows: [line: string, requests: string[]][] = [
   ],
   ['top node n1', ['get nodes.metrics.k8s.io n1', 'get nodes n1']],
   ['exec -it web-0 -n shop -- sh -c "ls -> x"', ['get pods web-0 in shop', '*get pods/exec web-0 in shop']],
-  ['apply -f web-deployment.yaml', ['get deployments.apps in default', '*patch deployments.apps in default']],
-  ['apply -f x.yaml deployment/web', [`get ${DEPLOYMENT}`, `*patch ${DEPLOYMENT}`]],
+  [
+    'apply -f web-deployment.yaml',
+    [
+      'get deployments.apps in default',
+      '*patch deployments.apps in default',
+      'get namespaces default',
+      'create deployments.apps in default',
+    ],
+  ],
+  [
+    'apply -f x.yaml deployment/web',
+    [`get ${DEPLOYMENT}`, `*patch ${DEPLOYMENT}`, 'get namespaces default', 'create deployments.apps in default'],
+  ],
   ['apply -f pod.yaml --dry-run=client', ['get pods in default']],
   ['delete ns shop --wait=false', ['delete namespaces shop']],
   ['delete pod web-0 --dry-run=server', ['delete pods web-0 in default']],
@@ -95,7 +106,7 @@ test('--as is impersonation: the audit policy sees the sender, authorization the
   const parsed = parseRequest('kubectl get pods --as alice --as-group dev')
   assert('requests' in parsed && parsed.requests[0] && 'verb' in parsed.requests[0])
   const { user, actingAs } = parsed.requests[0]
-  assert.deepEqual([user, actingAs], ['someone', { name: 'alice', groups: ['dev'] }])
+  assert.deepEqual([user, actingAs], ['someone', { name: 'alice', groups: ['dev', 'system:authenticated'] }])
 })
 
 /** What the line asks about, not the review that kubectl sends. */

@@ -7,7 +7,7 @@ import { normalizeRequest } from '../../../server/src/request/normalize.ts'
 import { parseRequest } from '../../../server/src/request/parse-request.ts'
 import { requestLine } from '../../../server/src/request/request-line.ts'
 
-const dev = { user: 'alice', groups: ['dev'] }
+const dev = { user: 'alice', groups: ['dev', 'system:authenticated'] }
 const rows: [request: ApiRequest, line: string][] = [
   [
     { ...dev, verb: 'get', resource: 'pods', subresource: 'log', name: 'web-0', namespace: 'shop' },
@@ -37,10 +37,13 @@ const rows: [request: ApiRequest, line: string][] = [
     },
     'GET /api/v1/namespaces/shop/pods?watch=true&fieldSelector=metadata.name%3Dx as alice groups dev',
   ],
-  [{ user: 'nobody', groups: ['a,b', ''], verb: 'get', path: '/x' }, 'GET /x as "nobody" group a,b group ""'],
+  [
+    { user: 'nobody', groups: ['a,b', '', 'system:authenticated'], verb: 'get', path: '/x' },
+    'GET /x as "nobody" group a,b group ""',
+  ],
   [
     { ...dev, verb: 'create', resource: 'pods', namespace: 'shop', labels: { app: 'web' } },
-    '{"user":"alice","groups":["dev"],"verb":"create","resource":"pods","namespace":"shop","labels":{"app":"web"},"subresource":""}',
+    '{"user":"alice","groups":["dev","system:authenticated"],"verb":"create","resource":"pods","namespace":"shop","labels":{"app":"web"},"subresource":""}',
   ],
 ]
 for (const [request, line] of rows) {

@@ -48,7 +48,7 @@ export function* explainRequest(
 /** A text, or an object from a caller who may have no types. */
 export const readInput = (input: Request | string, snapshot: Snapshot, options: ExplainOptions): ParsedRequest =>
   typeof input === 'string'
-    ? parseRequest(input, requestFilesOf(snapshotFor(snapshot, options)), options.namespace)
+    ? parseRequest(input, requestFilesOf(snapshotFor(snapshot, options)), options.namespace, options.kubernetesVersion)
     : isRequest(input)
       ? { requests: [input] }
       : requestProblem(

@@ -7,7 +7,7 @@ import type { Holders, HoldersResult, Permissions, Who } from '../../api/permiss
 import type { ApiRequest } from '../../api/request.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { runSync, type Task } from '../../base/task.ts'
-import { impliedGroups } from '../../kubernetes/identities.ts'
+import { groupsOfUser } from '../../kubernetes/identities.ts'
 import { FILES_NAMESPACE_REASON } from '../../objects/applied-to.ts'
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
@@ -31,7 +31,7 @@ type Settings = ExplainOptions & { locate?: Locate }
 /** What a user can do, with the lines that allow it. */
 export function* listPermissions(who: Who, snapshot: Snapshot, settings: Settings): Task<Permissions> {
   const { user, doubt } = meantUser(who.user, snapshotFor(snapshot, settings), settings.namespace)
-  const { groups = impliedGroups(user) } = who
+  const groups = groupsOfUser(user, who.groups)
   if (doubt)
     return {
       user,

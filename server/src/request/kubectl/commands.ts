@@ -11,6 +11,11 @@
  *   `get leases.coordination.k8s.io . in kube-node-lease`   … with the object's name, in this namespace
  *   `watch pods --copy-to`                                  … with the name in this flag, or else the object's
  *   `get --from`        the object that this flag names: TYPE/NAME
+ *   `get ..`            the object's Namespace, if it has one
+ *   `?list events`      the command also works if this request is denied
+ *   `!create .`         not sent, but kube-apiserver authorizes it for the request before it
+ *   `list . (before 1.35)`, `(since 1.31)`   only in these versions of kubectl
+ *   `create . (if the object is new)`        only in this state of the cluster
  */
 export type RequestSteps = string
 
@@ -34,6 +39,22 @@ export interface KubectlCommand {
   also?: Readonly<Record<string, StepsByType>>
 }
 
+/** Each object is in one of these two states. */
+export const EXISTS = 'the object exists'
+export const IS_NEW = 'the object is new'
+
+const createOr = (verb: string): RequestSteps =>
+  `get ., *${verb} . (if ${EXISTS}), ?get .. (if ${IS_NEW}), create . (if ${IS_NEW})`
+
+/**
+ * Before 1.35, kubectl lists the object first, and repeats that if the watch is denied. Later versions get the current state
+ * from the watch (WatchListClient of client-go).
+ */
+const waitFor = (target: string, mark = ''): RequestSteps =>
+  `list ${target} (before 1.35), ${mark}?watch ${target} (before 1.35), ${mark}watch ${target} (since 1.35)`
+
+const WAIT = `read ., ${waitFor('.', '*')}`
+
 const CHANGE = { sends: 'read ., *patch .', selects: 'by flag' } as const
 const CHANGE_OR_LIST = { ...CHANGE, instead: { '--list': 'read .' } } as const
 const ROLLOUT = { ...CHANGE, selects: 'always' } as const
@@ -41,14 +62,17 @@ const NODE = { ...CHANGE, of: 'nodes' } as const
 const DELETE = 'find ., *delete .'
 const SCALE_IF = 'read ., get ./scale, *update ./scale'
 const APPROVAL = { of: 'certificatesigningrequests.certificates.k8s.io', sends: 'get ., *update ./approval' } as const
-const ATTACH_RUN = 'watch ., get ./attach'
+const ATTACH_RUN = `${waitFor('.')}, get ./attach`
 const ATTACH_DEBUG = {
-  pods: 'watch pods --copy-to, get pods/attach --copy-to',
-  '': 'watch pods -n, get pods/attach -n',
+  pods: `${waitFor('pods --copy-to')}, get pods/attach --copy-to`,
+  '': `${waitFor('pods -n')}, get pods/attach -n`,
 }
 
 const DESCRIBE = '*find ., get .'
-const DESCRIBE_WITH_EVENTS = `${DESCRIBE}, list events`
+const DESCRIBE_WITH_EVENTS = `${DESCRIBE}, ?list events`
+const SLICES = '?list endpointslices.discovery.k8s.io (since 1.31)'
+const UNTIL_GONE = '?get . (since 1.25), ?list . (before 1.35), ?watch .'
+const UNTIL_DRAINED = '?get pods -A (before 1.30), get pods -A (since 1.30)'
 
 /** The default types of --prune. */
 const PRUNED =
@@ -71,8 +95,7 @@ const toPod = (subresource: string, between = ''): KubectlCommand => ({
 })
 
 /**
- * Mirrors k8s.io/kubectl pkg/cmd of 1.35. In 1.31 and later, connections are opened by GET (WebSocket), before by POST.
- * `apply` and `diff` patch existing objects and create others; the patch is shown.
+ * Mirrors k8s.io/kubectl pkg/cmd of 1.24 to 1.35. kubectl is assumed to have the version of the cluster.
  */
 export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
   get: { sends: 'read .', selects: 'always', also: { '--watch': 'watch .', '--watch-only': 'watch .' } },
@@ -83,20 +106,26 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
       'roles.rbac.authorization.k8s.io clusterroles.rbac.authorization.k8s.io': DESCRIBE,
       'rolebindings.rbac.authorization.k8s.io clusterrolebindings.rbac.authorization.k8s.io': DESCRIBE,
       namespaces: `${DESCRIBE}, list resourcequotas, list limitranges`,
-      nodes: `${DESCRIBE_WITH_EVENTS}, list pods, get leases.coordination.k8s.io . in kube-node-lease`,
-      'deployments.apps': `${DESCRIBE_WITH_EVENTS}, list replicasets.apps`,
-      'replicasets.apps statefulsets.apps daemonsets.apps': `${DESCRIBE_WITH_EVENTS}, list pods`,
+      configmaps: `${DESCRIBE}, list events`,
+      nodes: `${DESCRIBE_WITH_EVENTS}, ?list pods, ?get leases.coordination.k8s.io . in kube-node-lease`,
+      'deployments.apps': `${DESCRIBE_WITH_EVENTS}, ?list replicasets.apps`,
+      'replicasets.apps': `${DESCRIBE_WITH_EVENTS}, ?list pods`,
+      'statefulsets.apps daemonsets.apps': `${DESCRIBE_WITH_EVENTS}, list pods`,
       'replicationcontrollers persistentvolumeclaims': `${DESCRIBE_WITH_EVENTS}, list pods`,
-      services: `${DESCRIBE_WITH_EVENTS}, list endpointslices.discovery.k8s.io`,
-      'ingresses.networking.k8s.io': `${DESCRIBE_WITH_EVENTS}, get services, list endpointslices.discovery.k8s.io`,
+      services: `${DESCRIBE_WITH_EVENTS}, ?get endpoints . (before 1.31), ${SLICES}`,
+      'ingresses.networking.k8s.io': `${DESCRIBE_WITH_EVENTS}, ?get endpoints (before 1.31), ?get services, ${SLICES}`,
       '': DESCRIBE_WITH_EVENTS,
     },
   },
   events: { names: 'nothing', sends: 'list events', instead: { '--watch': 'watch events' } },
-  wait: { sends: 'read ., *watch .', selects: 'by flag' },
+  wait: { sends: WAIT, selects: 'by flag', instead: { '--for=create': 'read .' } },
   'top pod': { of: 'pods.metrics.k8s.io', sends: 'read .', selects: 'always' },
   'top node': { of: 'nodes.metrics.k8s.io', sends: 'read ., read nodes .', selects: 'always' },
-  'cluster-info': { names: 'nothing', sends: 'list services in kube-system' },
+  'cluster-info': {
+    names: 'nothing',
+    sends: 'list services in kube-system',
+    instead: { '--namespace': 'list services' },
+  },
   'cluster-info dump': {
     names: 'nothing',
     sends: `list nodes, ${listOf(DUMPED)}, get pods/log, ${listOf(DUMPED, ' in kube-system')}, get pods/log in kube-system`,
@@ -114,7 +143,7 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
     also: {
       '--stdin': ATTACH_RUN,
       '--attach': ATTACH_RUN,
-      '--rm': 'get ., delete .',
+      '--rm': '?get ., ?delete .',
       '--expose': 'create services',
     },
   },
@@ -137,14 +166,14 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
   'create token': { of: 'serviceaccounts', named: 1, sends: 'create ./token' },
   apply: {
     names: 'files',
-    sends: 'get ., *patch .',
-    instead: { '--server-side': 'patch .' },
+    sends: createOr('patch'),
+    instead: { '--server-side': `patch ., !create . (if ${IS_NEW})` },
     also: { '--prune': listOf(PRUNED) },
   },
-  diff: { names: 'files', sends: 'get ., *patch .' },
-  replace: { names: 'files', sends: 'get ., *update .', instead: { '--force': 'delete ., get ., *create .' } },
+  diff: { names: 'files', sends: createOr('patch') },
+  replace: { names: 'files', sends: '?get ., *update .', instead: { '--force': 'delete ., get ., *create .' } },
   delete: {
-    sends: `${DELETE}, get ., watch .`,
+    sends: `${DELETE}, ${UNTIL_GONE}`,
     selects: 'by flag',
     instead: { '--wait=false': DELETE, '--dry-run': DELETE },
   },
@@ -153,7 +182,14 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
   label: CHANGE_OR_LIST,
   annotate: CHANGE_OR_LIST,
   taint: CHANGE,
-  'set env': { ...CHANGE_OR_LIST, also: { '--from': 'get --from' } },
+  'set env': {
+    ...CHANGE_OR_LIST,
+    also: {
+      '--from': 'get --from',
+      '--resolve':
+        'get secrets (if a variable refers to a Secret), get configmaps (if a variable refers to a ConfigMap)',
+    },
+  },
   'set image': CHANGE,
   'set resources': CHANGE,
   'set selector': CHANGE,
@@ -166,7 +202,7 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
     selects: 'by flag',
     instead: { '--current-replicas': SCALE_IF, '--resource-version': SCALE_IF },
   },
-  'rollout status': { sends: 'read ., *watch .', selects: 'always' },
+  'rollout status': { sends: WAIT, selects: 'always' },
   'rollout pause': ROLLOUT,
   'rollout resume': ROLLOUT,
   'rollout restart': ROLLOUT,
@@ -186,14 +222,14 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
   uncordon: NODE,
   drain: {
     ...NODE,
-    sends: 'read ., patch ., list pods -A, *create pods/eviction -A, get pods -A',
-    instead: { '--disable-eviction': 'read ., patch ., list pods -A, *delete pods -A, get pods -A' },
+    sends: `read ., patch ., list pods -A, *create pods/eviction -A, ${UNTIL_DRAINED}`,
+    instead: { '--disable-eviction': `read ., patch ., list pods -A, *delete pods -A, ${UNTIL_DRAINED}` },
     also: { '--ignore-daemonsets': 'get daemonsets.apps -A' },
   },
   'certificate approve': APPROVAL,
   'certificate deny': APPROVAL,
   'auth whoami': { names: 'nothing', sends: 'create selfsubjectreviews.authentication.k8s.io' },
-  'auth reconcile': { names: 'files', sends: 'get ., *update .' },
+  'auth reconcile': { names: 'files', sends: createOr('update') },
   // With --list. Otherwise, the line asks about another request.
   'auth can-i': { names: 'nothing', sends: 'create selfsubjectrulesreviews.authorization.k8s.io' },
 }

@@ -1,7 +1,8 @@
 import type { ApiRequest, ParsedRequest } from '../../api/request.ts'
 import { parseFieldSelector } from '../../kubernetes/field-selector.ts'
-import { impliedGroups } from '../../kubernetes/identities.ts'
+import { groupsOfUser } from '../../kubernetes/identities.ts'
 import { nearest } from '../../kubernetes/nearest.ts'
+import type { Minor } from '../../kubernetes/version.ts'
 import { type Arguments, flagSet, flagValue, leadingFlags, readFlags } from '../flags.ts'
 import { httpRequest } from '../http-line.ts'
 import { EXAMPLES, type Rejected, requestProblem } from '../problem.ts'
@@ -21,8 +22,9 @@ import { type CommandLine, requestsOfSteps, type SentRequest, WRITES } from './s
 export function parseKubectlLine(
   line: string,
   words: readonly Word[],
-  files?: RequestFiles,
-  current = 'default',
+  files: RequestFiles | undefined,
+  current: string,
+  version: Minor,
 ): ParsedRequest {
   const own = untilPipe(words)
   const end = own.length < words.length ? (words[own.length]?.offset ?? line.length) : line.length
@@ -35,13 +37,21 @@ export function parseKubectlLine(
   if ('problem' in args) return args
   const user = flagValue(args, '--user')
   const sender = user === undefined ? defaultUser() : userNamed(user)
-  if (name === 'auth can-i' && !flagSet(args, '--list'))
-    return parseCanI(line, args, end, sender, current, files?.resource)
   const namespace = flagSet(args, '--all-namespaces') ? '' : (flagValue(args, '--namespace') ?? current)
-  const sending = { user: sender, namespace, args }
+  const sending = { user: sender, namespace, args, version }
+  if (name === 'auth can-i' && !flagSet(args, '--list')) {
+    const asked = parseCanI(line, args, end, sender, current, files?.resource)
+    const [review] = requestsOfSteps(ACCESS_REVIEW, undefined, sending)
+    if ('problem' in asked || !review) return asked
+    return { requests: asked.requests.map(one => ({ ...one, sentAs: impersonating(review.request, args) })) }
+  }
   const sent = rawRequest(name, sending, end) ?? send(name, sending, end, files)
-  return 'problem' in sent ? sent : withoutRepetition(sent.map(one => impersonating(one, args)))
+  return 'problem' in sent
+    ? sent
+    : withoutRepetition(sent.map(one => ({ ...one, request: impersonating(one.request, args) })))
 }
+
+const ACCESS_REVIEW = 'create selfsubjectaccessreviews.authorization.k8s.io'
 
 /** kubectl does not get pipes and redirections. */
 function untilPipe(words: readonly Word[]): Word[] {
@@ -135,16 +145,26 @@ function selected(object: LineObject, args: Arguments): LineObject {
 }
 
 /** --as: authorization evaluates this user, the audit policy the sender. */
-function impersonating({ request, isMain }: SentRequest, args: Arguments): SentRequest {
+function impersonating(request: ApiRequest, args: Arguments): ApiRequest {
   const name = flagValue(args, '--as')
+  if (name === undefined) return request
   const groups = args.flags.get('--as-group')?.map(({ text }) => text)
-  if (name === undefined) return { request, isMain }
-  return { request: { ...request, actingAs: { name, groups: groups ?? impliedGroups(name) } }, isMain }
+  const { sentAs } = request
+  return {
+    ...request,
+    actingAs: { name, groups: groupsOfUser(name, groups) },
+    ...(sentAs && { sentAs: impersonating(sentAs, args) }),
+  }
 }
 
+/** A request is only optional if it is optional each time. */
 function withoutRepetition(sent: readonly SentRequest[]): { requests: ApiRequest[]; main?: number } {
-  const requests = new Map(sent.map(({ request }) => [JSON.stringify(request), request]))
+  const keyOf = (request: ApiRequest) => JSON.stringify({ ...request, isOptional: undefined })
+  const requests = new Map<string, ApiRequest>()
+  for (const { request } of sent) {
+    if (!request.isOptional || !requests.has(keyOf(request))) requests.set(keyOf(request), request)
+  }
   const main = sent.find(({ isMain }) => isMain)?.request
-  const at = main ? [...requests.keys()].indexOf(JSON.stringify(main)) : 0
+  const at = main ? [...requests.keys()].indexOf(keyOf(main)) : 0
   return { requests: [...requests.values()], ...(at > 0 && { main: at }) }
 }

@@ -1,4 +1,5 @@
 import type { ApiRequest } from '../../api/request.ts'
+import type { Minor } from '../../kubernetes/version.ts'
 import { type Arguments, flagValue } from '../flags.ts'
 import { type NamedTarget, resourceNamed } from '../resource-words.ts'
 import type { User } from '../user.ts'
@@ -11,6 +12,8 @@ export interface CommandLine {
   /** The value of -n, or "default"; "" with -A. */
   namespace: string
   args: Arguments
+  /** The version of kubectl. */
+  version: Minor
 }
 
 export interface SentRequest {
@@ -21,31 +24,58 @@ export interface SentRequest {
 
 /** The requests of `steps`, in their order; `about` is undefined for a command without objects. */
 export function requestsOfSteps(steps: RequestSteps, about: LineObject | undefined, line: CommandLine): SentRequest[] {
-  return steps.split(', ').flatMap(step => {
-    const isMain = step.startsWith('*')
-    const request = requestOf((isMain ? step.slice(1) : step).split(' '), about, line)
-    return request ? [{ request, isMain }] : []
-  })
+  const sent: SentRequest[] = []
+  for (const step of steps.split(', ')) {
+    const [, marks = '', words = '', bound, minor, onlyIf] = STEP.exec(step) ?? []
+    if (bound && line.version < Number(minor) !== (bound === 'before')) continue
+    const request = requestOf(words.split(' '), about, line, !marks.includes('!'))
+    if (!request) continue
+    const sentAs = marks.includes('!') && sent.at(-1)?.request
+    const details = {
+      ...(marks.includes('?') && { isOptional: true }),
+      ...(onlyIf && { onlyIf }),
+      ...(sentAs && { sentAs }),
+    }
+    sent.push({ request: { ...request, ...details }, isMain: marks.includes('*') })
+  }
+  return sent
 }
 
-function requestOf(step: string[], about: LineObject | undefined, line: CommandLine): ApiRequest | undefined {
+const STEP = /^([*?!]*)(.*?)(?: \((?:(before|since) 1\.(\d+)|if (.*))\))?$/
+
+function requestOf(
+  step: string[],
+  about: LineObject | undefined,
+  line: CommandLine,
+  isSent: boolean,
+): ApiRequest | undefined {
   const [word = '', what = '', ...how] = step
-  const verb = verbFor(word, about)
-  if (verb === undefined) return undefined
-  const target = commandTarget(what, how, about, line)
+  const usual = verbFor(word, about)
+  if (usual === undefined) return undefined
+  const place = requestNamespace(how, about, line)
+  if (what === '..' && !about?.namespaced) return undefined
+  const target =
+    what === '..' ? { ...parseObject(`namespaces/${place}`), subresource: '' } : commandTarget(what, how, about, line)
   const { apiGroup, resource, subresource, labels } = target
+  const webSocketSince = WEB_SOCKET_SINCE.get(subresource)
+  const verb = usual === 'get' && webSocketSince && line.version < webSocketSince ? 'create' : usual
   // The name of a new object is only in the body.
-  const name = verb === 'create' && subresource === '' ? '' : target.name
-  const namespace = namespaceFor(target, verb, name, requestNamespace(how, about, line))
+  const name = isSent && verb === 'create' && subresource === '' ? '' : target.name
+  const namespace = namespaceFor(target, verb, name, place)
   return {
     ...{ ...line.user, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name },
     ...(labels && WRITES.has(verb) && { labels }),
     // A denied WebSocket is an UpgradeFailureError, after which kubectl opens a SPDY connection with POST.
-    ...(verb === 'get' && CONNECTIONS.has(subresource) && { fallbackVerb: 'create' }),
+    ...(verb === 'get' && webSocketSince && { fallbackVerb: 'create' }),
   }
 }
 
-const CONNECTIONS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
+/** The first version that opens these connections with GET (WebSocket) instead of POST (SPDY). */
+const WEB_SOCKET_SINCE: ReadonlyMap<string, Minor> = new Map([
+  ['exec', 30],
+  ['attach', 30],
+  ['portforward', 31],
+])
 
 /** These send or delete an object with its labels. */
 export const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete'])

@@ -23,6 +23,7 @@ import { unknownInWords } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
 import { verdictOf } from './trace/verdict.ts'
 import { unknownAccount } from './unknown-account.ts'
+import { withUnknownGroups } from './unknown-groups.ts'
 
 /**
  * Answers API requests, one at a time: RBAC first, then the label-permission webhook if it is called. A cluster without
@@ -48,7 +49,7 @@ export function rbacExplainer(
     const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
     const explain = (asked: ApiRequest) =>
       withUnknownAccount(explanationOf(asked, index, evaluateBucket, fallback, context), unknown)
-    const answer = explain(request)
+    const answer = withUnknownGroups(request, index, explain)
     yield
     const { fallbackVerb } = request
     if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]

@@ -12,7 +12,7 @@ import { createSnapshot } from '../../../workspace/snapshot.ts'
 import { fileOfStream } from '../../../workspace/source-file.ts'
 import type { SupportedObject } from '../../../workspace/supported-objects.ts'
 import { answersTo } from '../answers.ts'
-import { decidingRequest } from '../overall.ts'
+import { decideCommand } from '../overall.ts'
 import { answerWord } from './answer-words.ts'
 
 export interface RequestAnswers {
@@ -37,7 +37,12 @@ export function createAnswers(
   // The comments of a template are about its chart, with the template switched on.
   const openFile = snapshot.project().charts.isOfChart(pathOf(uri)) ? uri : undefined
   return function* (text) {
-    const parsed = parseRequest(text, requestFilesIn(snapshot, { ...options, openFile }), options.namespace)
+    const parsed = parseRequest(
+      text,
+      requestFilesIn(snapshot, { ...options, openFile }),
+      options.namespace,
+      options.kubernetesVersion,
+    )
     if ('problem' in parsed) return parsed
     const answers = yield* mapTask(parsed.requests, function* (request) {
       return {
@@ -64,9 +69,10 @@ export const summarizeAnswers = ({ answers, main }: Extract<CommentAnswer, { mai
       request,
       explanations: explanations.filter(({ kind }) => kind === id),
     }))
-    const { request, explanations = [] } = own[decidingRequest(own, main)] ?? {}
+    const { deciding, condition } = decideCommand(own, main)
+    const { request, explanations = [] } = own[deciding] ?? {}
     return explanations.flatMap(one =>
-      request ? [{ kind: id, word: answerWord(one), explanation: one, request }] : [],
+      request ? [{ kind: id, word: condition ? 'depends' : answerWord(one), explanation: one, request }] : [],
     )
   })
 

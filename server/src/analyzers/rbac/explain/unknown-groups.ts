@@ -1,0 +1,38 @@
+import type { ApiRequest } from '../../../api/request.ts'
+import { isImpliedGroup } from '../../../kubernetes/identities.ts'
+import { normalizeRequest } from '../../../request/normalize.ts'
+import type { ExplanationDraft } from '../../explanation.ts'
+import { formatShortList, quoteIfNeeded } from '../../quoting.ts'
+import { authorize, MASTERS } from '../evaluate/decide.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+
+/** The answer for a user who can have further groups: it depends on them if a binding for a group allows the request. */
+export function withUnknownGroups(
+  request: ApiRequest,
+  index: RbacIndex,
+  explain: (request: ApiRequest) => ExplanationDraft,
+): ExplanationDraft {
+  const answer = explain(request)
+  if (!request.hasUnknownGroups || answer.kind !== 'rbac' || answer.outcome.allowed === true) return answer
+  const attributes = normalizeRequest(request)
+  const subjects = authorize(attributes, index).elsewhere.flatMap(({ binding, scope }) =>
+    scope === false ? [] : binding.model.subjects,
+  )
+  // A member of system:masters never gets such an error.
+  const names = subjects.flatMap(({ kind, name }) =>
+    kind === 'Group' && name !== MASTERS && !isImpliedGroup(name) ? [name] : [],
+  )
+  const groups = [...new Set(names)]
+  const [first] = groups
+  if (first === undefined) return answer
+  const { user = '' } = attributes
+  const member = explain({ ...request, user, groups: [...attributes.groups, first] })
+  if (member.kind !== 'rbac' || member.outcome.allowed === false) return answer
+  const reason = `whether ${quoteIfNeeded(user)} is in ${groups.length === 1 ? 'the group' : 'one of the groups'} ${formatShortList(groups)}`
+  return {
+    ...answer,
+    verdict: condition =>
+      `Depends on ${reason}, which the error does not say. In ${quoteIfNeeded(first)}: ${member.verdict(condition)}`,
+    outcome: { ...answer.outcome, allowed: 'depends', dependsOn: [reason, ...answer.outcome.dependsOn] },
+  }
+}
