@@ -324,22 +324,6 @@ kubectl sends the requests that Whichrule names:
     whichrule: not named
     real: sent
     reason: After a 404, kubectl describe looks for names with that prefix. Whichrule does not know this request.
-  - cases:
-      - drain shop-node --force > create pods/eviction
-      - drain shop-node ... > get pods
-      - drain shop-node --force --disable-eviction --ignore-daemonsets > delete pods
-      - drain shop-node --force --disable-eviction --ignore-daemonsets > get daemonsets.apps
-    whichrule: named
-    real: not sent
-    reason: &drain kubectl drain sends these requests in the namespace of each pod. Whichrule names them without a namespace.
-  - cases:
-      - drain shop-node --force > create pods/eviction in shop
-      - drain shop-node ... > get pods in shop
-      - drain shop-node --force --disable-eviction --ignore-daemonsets > delete pods in shop
-      - drain shop-node --force --disable-eviction --ignore-daemonsets > get daemonsets.apps in shop
-    whichrule: not named
-    real: sent
-    reason: *drain
   - cases: [describe ingress entry > get services in shop]
     whichrule: named
     real: not sent

@@ -25,6 +25,8 @@ export interface ApiRequest {
   resource?: string
   subresource?: string
   namespace?: string
+  /** The request is sent in namespaces that only the cluster knows, such as those of the pods on a node. */
+  hasUnknownNamespace?: boolean
   name?: string
   path?: string
   kind?: string

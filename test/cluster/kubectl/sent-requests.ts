@@ -6,7 +6,9 @@ import type { Outcome } from './run-command.ts'
 
 /** One difference for each request that only one side has. Order and repetition do not count. */
 export function compareRequests({ command, events }: Outcome): Difference[] {
-  const named = predictRequests(command).requests.map(request => formatRequest(request.sentAs ?? request))
+  const named = predictRequests(command).requests.map(request =>
+    formatRequest(request.hasUnknownNamespace ? { ...request, namespace: NAMESPACE } : (request.sentAs ?? request)),
+  )
   const sent = [...new Set(events.map(event => formatEvent(event, command)))]
   // kubectl stops at a 404, so it only has to send the first request.
   const expected = command.isNotFound

@@ -100,3 +100,16 @@ test('an audit policy sees the review of kubectl auth can-i, and not what it ask
   const [answer] = openWorkspace([{ uri: 'a.yaml', text }]).explain('kubectl auth can-i get secrets')
   assert.match(answer?.verdict ?? '', /^Metadata.*create selfsubjectaccessreviews/)
 })
+
+test('the level of an eviction by kubectl drain depends on rules for some namespaces', () => {
+  const verdicts = (text: string) =>
+    openWorkspace([{ uri: 'a.yaml', text }])
+      .explain('kubectl drain n1')
+      .map(one => one.verdict)
+      .join('\n')
+  assert.match(
+    verdicts(AUDIT.replace('[{', '[{level: None, namespaces: [db]}, {')),
+    /^Depends on the namespace of the pod. Except in db: Metadata/m,
+  )
+  assert.doesNotMatch(verdicts(AUDIT), /Depends/)
+})

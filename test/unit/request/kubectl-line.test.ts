@@ -38,13 +38,13 @@ const rows: [line: string, requests: string[]][] = [
     [
       'get deployments.apps in default',
       '*patch deployments.apps in default',
-      'get namespaces default',
+
       'create deployments.apps in default',
     ],
   ],
   [
     'apply -f x.yaml deployment/web',
-    [`get ${DEPLOYMENT}`, `*patch ${DEPLOYMENT}`, 'get namespaces default', 'create deployments.apps in default'],
+    [`get ${DEPLOYMENT}`, `*patch ${DEPLOYMENT}`, 'create deployments.apps in default'],
   ],
   ['apply -f pod.yaml --dry-run=client', ['get pods in default']],
   ['delete ns shop --wait=false', ['delete namespaces shop']],

@@ -16,6 +16,7 @@ import { validateFile } from './loading/validate-file.ts'
 import type { AuditPolicy } from './model.ts'
 import { policyRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
+import { withUnknownNamespace } from './unknown-namespace.ts'
 
 /** The file that --audit-policy-file names: which requests are logged, and in how much detail. */
 export default defineAnalyzer<AuditPolicy>({
@@ -42,7 +43,7 @@ export default defineAnalyzer<AuditPolicy>({
     return function* (request) {
       if (!('verb' in request)) return []
       return yield* flatMapTask(policies, ({ object, policy, rejection }) => [
-        explainPolicy(policy, object, request, version, rejection),
+        withUnknownNamespace(policy, request, one => explainPolicy(policy, object, one, version, rejection)),
       ])
     }
   },

@@ -11,7 +11,7 @@
  *   `get leases.coordination.k8s.io . in kube-node-lease`   … with the object's name, in this namespace
  *   `watch pods --copy-to`                                  … with the name in this flag, or else the object's
  *   `get --from`        the object that this flag names: TYPE/NAME
- *   `get ..`            the object's Namespace, if it has one
+ *   `get ..`            the object's Namespace, unless it is "default"
  *   `?list events`      the command also works if this request is denied
  *   `!create .`         not sent, but kube-apiserver authorizes it for the request before it
  *   `list . (before 1.35)`, `(since 1.31)`   only in these versions of kubectl

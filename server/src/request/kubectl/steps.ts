@@ -53,7 +53,8 @@ function requestOf(
   const usual = verbFor(word, about)
   if (usual === undefined) return undefined
   const place = requestNamespace(how, about, line)
-  if (what === '..' && !about?.namespaced) return undefined
+  // After a 404, kubectl checks whether the namespace exists (Info.Get of k8s.io/cli-runtime).
+  if (what === '..' && (place === '' || place === 'default')) return undefined
   const target =
     what === '..' ? { ...parseObject(`namespaces/${place}`), subresource: '' } : commandTarget(what, how, about, line)
   const { apiGroup, resource, subresource, labels } = target
@@ -64,6 +65,7 @@ function requestOf(
   const namespace = namespaceFor(target, verb, name, place)
   return {
     ...{ ...line.user, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name },
+    ...(how.includes('-A') && verb !== 'list' && { hasUnknownNamespace: true }),
     ...(labels && WRITES.has(verb) && { labels }),
     // A denied WebSocket is an UpgradeFailureError, after which kubectl opens a SPDY connection with POST.
     ...(verb === 'get' && webSocketSince && { fallbackVerb: 'create' }),

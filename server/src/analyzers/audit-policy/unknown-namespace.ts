@@ -1,0 +1,29 @@
+import type { ApiRequest } from '../../api/request.ts'
+import type { ExplanationDraft } from '../explanation.ts'
+import { formatShortList } from '../quoting.ts'
+import type { AuditPolicy } from './model.ts'
+
+/** It is not a valid name, so it stands for the namespaces that no rule lists. */
+const OTHER = '(another namespace)'
+
+/** The answer for a request whose namespace only the cluster knows: it depends on it if a rule for some namespaces has another level. */
+export function withUnknownNamespace(
+  policy: AuditPolicy,
+  request: ApiRequest,
+  explain: (request: ApiRequest) => ExplanationDraft,
+): ExplanationDraft {
+  if (!request.hasUnknownNamespace) return explain(request)
+  const explainIn = (namespace: string) => explain({ ...request, namespace })
+  const answer = explainIn(OTHER)
+  if (answer.kind !== 'audit-policy') return answer
+  const differing = [...new Set(policy.rules.flatMap(rule => rule.namespaces))].filter(namespace => {
+    const other = namespace === '' ? answer : explainIn(namespace)
+    return other.kind === 'audit-policy' && other.outcome.level !== answer.outcome.level
+  })
+  if (differing.length === 0) return answer
+  return {
+    ...answer,
+    verdict: () => `Depends on the namespace of the pod. Except in ${formatShortList(differing)}: ${answer.verdict()}`,
+    outcome: { ...answer.outcome, dependsOn: ['the namespace of the pod', ...answer.outcome.dependsOn] },
+  }
+}
