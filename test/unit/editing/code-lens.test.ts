@@ -71,7 +71,7 @@ describe('request examples', () => {
     )
     assert.deepEqual(examplesOf(text).slice(0, 2), [
       'GET /healthz as alice',
-      'get secrets db -n shop --as alice --as-group dev --as-group system:authenticated',
+      'get secrets db -n shop --as alice --as-group dev',
     ])
   })
 

@@ -3,7 +3,7 @@ import type { ExplanationDraft } from '../explanation.ts'
 import { formatShortList } from '../quoting.ts'
 import type { AuditPolicy } from './model.ts'
 
-/** It is not a valid name, so it stands for the namespaces that no rule lists. */
+/** It is not a valid name, so no rule lists it. */
 const OTHER = '(another namespace)'
 
 /** The answer for a request whose namespace only the cluster knows: it depends on it if a rule for some namespaces has another level. */
