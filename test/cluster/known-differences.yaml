@@ -315,7 +315,6 @@ kubectl sends the requests that Whichrule names:
       - logs ... (missing) > get namespaces shop in shop
       - replace ... (missing) > get namespaces shop in shop
       - label ... (missing) > get namespaces shop in shop
-      - delete ... (missing) > get namespaces shop in shop
       - replace -f configmap.yaml --force > get namespaces shop in shop
     whichrule: not named
     real: sent
