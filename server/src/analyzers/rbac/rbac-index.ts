@@ -124,10 +124,18 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     const key = roleKey(roleRef, namespace)
     const found = given(roleRef, byKey.get(key) ?? defaults.get(key), namespace, aggregate)
     if (found.role) return found
-    return { ...found, sameName: byName.get(roleRef.name), complete: found.complete || (isKnown && !hasPlaceholder(key)) }
+    return {
+      ...found,
+      sameName: byName.get(roleRef.name),
+      complete: found.complete || (isKnown && !hasPlaceholder(key)),
+    }
   }
   const roleOf = ({ model, namespace, object }: IndexedBinding) =>
-    resolve(model.roleRef, namespace, isComplete ? !model.incomplete : object.isStored === true && model.roleRef.kind === 'Role')
+    resolve(
+      model.roleRef,
+      namespace,
+      isComplete ? !model.incomplete : object.isStored === true && model.roleRef.kind === 'Role',
+    )
   return {
     bindings,
     order: new Map(bindings.map((binding, number) => [binding, number])),
