@@ -66,6 +66,8 @@ function requestOf(
   return {
     ...{ ...line.user, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name },
     ...(how.includes('-A') && verb !== 'list' && { hasUnknownNamespace: true }),
+    // Server-side apply has the name in its URL, so the check for "create" sees it.
+    ...(verb === 'create' && subresource === '' && name !== '' && { isNameAuthorized: true }),
     ...(labels && WRITES.has(verb) && { labels }),
     // A denied WebSocket is an UpgradeFailureError, after which kubectl opens a SPDY connection with POST.
     ...(verb === 'get' && webSocketSince && { fallbackVerb: 'create' }),
