@@ -83,6 +83,14 @@ const rows: [
     STATUS,
     '1.34',
   ],
+  [
+    'needs watch for kubectl wait in 1.24',
+    allowing('get, list'),
+    2,
+    `Denied: watch ${WEB}`,
+    STATUS.replace('rollout status', 'wait'),
+    '1.24',
+  ],
   ['has no answer without RBAC', AUDIT, 1, undefined],
 ]
 for (const [title, text, deciding, answer, command = COMMAND, version] of rows) {

@@ -118,7 +118,7 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
     },
   },
   events: { names: 'nothing', sends: 'list events', instead: { '--watch': 'watch events' } },
-  wait: { sends: WAIT, selects: 'by flag', instead: { '--for=create': 'read .' } },
+  wait: { sends: `${WAIT}, watch . (before 1.25)`, selects: 'by flag', instead: { '--for=create': 'read .' } },
   'top pod': { of: 'pods.metrics.k8s.io', sends: 'read .', selects: 'always' },
   'top node': { of: 'nodes.metrics.k8s.io', sends: 'read ., read nodes .', selects: 'always' },
   'cluster-info': {
