@@ -127,6 +127,11 @@ objects:
     real: 'rejected: error validating data: ...unknown object type "nil" in ...'
     versions: 1.24
     reason: kubectl 1.24 rejects null in lists and maps, which kube-apiserver reads as an empty value.
+  - cases: ['...']
+    whichrule: 'quotes ... must contain at least one letter (a-z)'
+    real: 'rejected: ... must contain at least one letter or number (a-z, 0-9)...'
+    versions: 1.24
+    reason: Whichrule quotes the later, corrected text for a port name without a letter. The names that are rejected are the same.
 
 # Tables
 
