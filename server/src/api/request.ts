@@ -49,6 +49,8 @@ export interface RequestBody {
   /** A template can add rules. */
   isIncomplete?: boolean
   roleRef?: { kind: string; name: string }
+  /** The request changes an existing object, and either keeps what it grants (a new label) or may write anything (a patch). */
+  change?: 'same-grants' | 'unknown'
   /** An error shows that the request itself was authorized, so only its body is checked. */
   isAuthorized?: boolean
 }

@@ -2,6 +2,7 @@
 import type { ApiRequest, GrantedRule, RequestBody } from '../api/request.ts'
 import { isFields, isText } from './document/value.ts'
 import { type Arguments, flagValue } from './flags.ts'
+import type { KubectlCommand } from './kubectl/commands.ts'
 import type { LineObject } from './kubectl/objects.ts'
 import { type FindResource, resourceNamed } from './resource-words.ts'
 
@@ -23,12 +24,14 @@ export function checkedBody(
 /** A request of kubectl with the body that the object's file or the flags of "kubectl create" describe. */
 export function withBody(
   request: ApiRequest,
+  { change }: KubectlCommand,
   about: LineObject | undefined,
   args: Arguments,
   find: FindResource | undefined,
 ): ApiRequest {
   const checked = checkedBody(request)
   if (!checked || !about) return request
+  if (change) return { ...request, body: { name: about.name, change } }
   const inFlags = checked === 'role' ? rulesInFlags(args, find) : roleInFlags(args)
   return { ...request, body: { name: about.name, ...(about.body ?? inFlags) } }
 }

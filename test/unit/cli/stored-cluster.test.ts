@@ -70,6 +70,19 @@ test.each([
   ['delete nodes a --as frank', /^Denied: no binding applies/],
 ])('%s', (request, verdict) => assert.match(verdictOf(request), verdict))
 
+test('Only a user with bind can bind a role that does not exist', () => {
+  const verdictWith = (...more: object[]) => {
+    const rules = [rule('rolebindings', 'create', apiGroup), ...more]
+    const own = [object('ClusterRole', { name: 'ops' }, { rules }), bind('ClusterRole', 'ops', 'ops')]
+    return verdictOf(
+      'kubectl create rolebinding z --clusterrole=veiw --user=z --as ops -n shop',
+      open([...ALL, ...own]),
+    )
+  }
+  assert.match(verdictWith(), /^Denied: ClusterRole veiw does not exist/)
+  assert.match(verdictWith(rule('clusterroles', 'bind', apiGroup)), /^Allowed/)
+})
+
 test('What the user cannot list only matters to questions outside of the namespace', () => {
   const gap = { reason: 'the objects elsewhere', kinds: ['RoleBinding'], outside: 'shop', isClusterWide: true }
   const opened = open([...DEFAULTS, ...IN_SHOP], [gap])

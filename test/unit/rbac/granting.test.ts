@@ -83,9 +83,45 @@ for (const [text, line, says] of COMMANDS) {
 
 test('a binding does not justify itself', () => {
   const own = bound('RoleBinding', 'cluster-admin')
-  const { verdict } = answerTo('kubectl create -f new.yaml --as alice', approver(''), own)
-  assert.match(verdict, /^Depends on whether RoleBinding shop\/b is already applied/)
+  const verdictOf = (command: string, text: string) =>
+    answerTo(`kubectl ${command} -f new.yaml --as alice`, text, own).verdict
+  assert.match(verdictOf('replace', approver('')), /^Depends on whether RoleBinding shop\/b is already applied/)
+  assert.match(verdictOf('create', approver('')), /^Denied: alice can only grant (?!.*Allowed)/)
+  const onlyBinds = `${BINDER.replace('create, ', '')}\n---\n${bound('ClusterRoleBinding', 'binder')}`
+  assert.match(verdictOf('create', onlyBinds), /^Denied/)
 })
+
+const role = (name: string, resource: string) =>
+  `{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: ${name}, namespace: shop}, rules: [{apiGroups: [""], resources: [${resource}], verbs: [get]}]}`
+const OTHERS = [
+  role('pods', 'pods'),
+  role('nodes', 'nodes'),
+  bound('RoleBinding', 'cluster-admin').replace('name: b', 'name: root').replace('alice', 'bob'),
+].join('\n---\n')
+const ROOT = bound('ClusterRoleBinding', 'cluster-admin')
+const PATCHER = approver(', {apiGroups: ["*"], resources: ["*"], verbs: [patch]}')
+
+test.each([
+  ['label role nodes a=b', ADMIN, /^Denied.* lacks get on nodes/],
+  ['annotate role pods a=b', ADMIN, /^Allowed[^.]*$/],
+  ['label role other a=b', ADMIN, /^Depends on the rules of Role shop\/other/],
+  ['label roles --all a=b', ADMIN, /^Depends on the rules of the selected roles/],
+  ['label clusterrole view a=b', PATCHER, /^Denied.* lacks every verb on every resource/],
+  ['patch role pods -p {}', ADMIN, /^Depends on what is written/],
+  ['edit role nodes', ADMIN, /^Depends on what is written/],
+  ['edit role nodes', ROOT, /^Allowed[^.]*$/],
+  ['label rolebinding b a=b', ADMIN, /^Allowed[^.]*$/],
+  ['label rolebinding root a=b', ADMIN, /^Denied/],
+  ['edit rolebinding root', ADMIN, /^Depends on whether only ownerReferences or finalizers change/],
+  ['edit rolebinding other', ADMIN, /^Depends on the role of the binding/],
+  [
+    'create rolebinding x --clusterrole cluster-admin',
+    PATCHER,
+    /lacks every verb on every resource of every group; every verb on every non-resource URL\./,
+  ],
+])('kubectl %s is checked for escalation (%#)', (line, text, says) =>
+  assert.match(answerTo(`kubectl ${line} -n shop --as alice`, text, OTHERS).verdict, says),
+)
 
 const errorAbout = (resource: string) =>
   `roles.rbac.authorization.k8s.io "x" is forbidden: user "alice" (groups=["system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n{APIGroups:[""], Resources:["${resource}"], Verbs:["get" "list"]}`

@@ -18,7 +18,12 @@ function verbsInWords({ verbs }: PolicyRule): string {
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
 }
 
-export function targetInWords({ resources, apiGroups, resourceNames, nonResourceURLs }: PolicyRule): string {
+export function targetInWords({
+  resources,
+  apiGroups,
+  resourceNames,
+  nonResourceURLs,
+}: Pick<PolicyRule, 'resources' | 'apiGroups' | 'resourceNames' | 'nonResourceURLs'>): string {
   if (nonResourceURLs.length > 0) return urlsInWords(nonResourceURLs)
   const names = resourceNames.length > 0 ? ` named ${joined(resourceNames, 'or', nameInWords)}` : ''
   if (!resources.includes('*')) return `${resourcesInWords(resources)} (${groupsInWords(apiGroups)})${names}`

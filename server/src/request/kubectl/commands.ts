@@ -1,3 +1,5 @@
+import type { RequestBody } from '../../api/request.ts'
+
 /**
  * The requests of a kubectl command: steps joined by ", ", each with a verb and its target.
  *
@@ -33,6 +35,8 @@ export interface KubectlCommand {
   named?: 1 | -1
   /** Whether a line without names selects objects: always, or only with a selector or --all. */
   selects?: 'always' | 'by flag'
+  /** What it does to a role or binding, if no file or flag describes the result. */
+  change?: RequestBody['change']
   /** What is sent instead if a flag is set ("--watch") or has a value ("--wait=false"); the first match counts. */
   instead?: Readonly<Record<string, StepsByType>>
   /** What each of these flags adds. */
@@ -55,7 +59,7 @@ const waitFor = (target: string, mark = ''): RequestSteps =>
 
 const WAIT = `read ., ${waitFor('.', '*')}`
 
-const CHANGE = { sends: 'read ., *patch .', selects: 'by flag' } as const
+const CHANGE = { sends: 'read ., *patch .', selects: 'by flag', change: 'same-grants' } as const
 const CHANGE_OR_LIST = { ...CHANGE, instead: { '--list': 'read .' } } as const
 const ROLLOUT = { ...CHANGE, selects: 'always' } as const
 const NODE = { ...CHANGE, of: 'nodes' } as const
@@ -177,8 +181,8 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
     selects: 'by flag',
     instead: { '--wait=false': DELETE, '--dry-run': DELETE },
   },
-  edit: CHANGE,
-  patch: CHANGE,
+  edit: { ...CHANGE, change: 'unknown' },
+  patch: { ...CHANGE, change: 'unknown' },
   label: CHANGE_OR_LIST,
   annotate: CHANGE_OR_LIST,
   taint: CHANGE,

@@ -113,7 +113,7 @@ function send(name: string, line: CommandLine, end: number, files: RequestFiles 
     const write = isDry ? requests.findIndex(({ request }) => WRITES.has(request.verb)) : -1
     return (write < 0 ? requests : requests.slice(0, write)).map(one => ({
       ...one,
-      request: withBody(one.request, about, line.args, files?.resource),
+      request: withBody(one.request, command, about, line.args, files?.resource),
     }))
   })
   return sent.length > 0 ? sent : requestProblem(end, `${nothing} with these flags.`)

@@ -12,6 +12,7 @@ import { reasonOf } from '../explain/trace/binding-step.ts'
 import type { LocatedObject } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { defaultGrants, evaluateBindings, MASTERS } from './decide.ts'
+import { grantedBy, type RoleRef } from './granted.ts'
 import type { BindingResult } from './results.ts'
 
 /** Why a write is not certain to pass. */
@@ -22,9 +23,10 @@ export interface Escalation {
   dependsOn: string[]
   /** The permission that allows the write without them. */
   bypass: RequestAttributes
+  /** The title of the binding's role, if it is known not to exist. */
+  absentRole?: string | undefined
 }
 
-type RoleRef = NonNullable<RequestBody['roleRef']>
 /** Whether the user has a permission, or what that depends on. */
 type Held = boolean | string[]
 
@@ -35,6 +37,13 @@ export function bypassOf(request: RequestAttributes, roleRef?: RoleRef): Request
   return { ...request, verb: 'bind', resource, name: roleRef?.name ?? '' }
 }
 
+export const writtenBy =
+  (request: RequestAttributes, { name }: RequestBody) =>
+  ({ model, namespace }: LocatedObject): boolean =>
+    `${model.kind.toLowerCase()}s` === request.resource &&
+    model.metadata.name === name &&
+    namespace === request.namespace
+
 /** 'unknown' if neither the request nor the files say what the object grants. */
 export function checkEscalation(
   request: RequestAttributes,
@@ -43,17 +52,20 @@ export function checkEscalation(
 ): Escalation | 'passes' | 'unknown' {
   // Only an error leaves the namespace of a Role or RoleBinding open.
   const isAnywhere = request.namespace === '' && !request.resource.startsWith('cluster')
-  const isWritten = ({ model, namespace }: LocatedObject) =>
-    `${model.kind.toLowerCase()}s` === request.resource &&
-    model.metadata.name === body.name &&
-    namespace === request.namespace
+  const isWritten = writtenBy(request, body)
+  // What is changed exists, and what is created is only in the index if it is stored.
+  const mayBeNew = (one: LocatedObject) => !body.change && !one.object.isStored && isWritten(one)
   const roleRef = body.roleRef ?? index.bindings.find(isWritten)?.model.roleRef
-  const holds = (permission: RequestAttributes) => holdsPermission(permission, index, isWritten, isAnywhere)
+  const holds = (permission: RequestAttributes) => holdsPermission(permission, index, mayBeNew, isAnywhere)
   const bypass = bypassOf(request, roleRef)
   const bypasses = request.groups.includes(MASTERS) || holds(bypass)
   if (bypasses === true) return 'passes'
-  const granted = grantedBy(body, roleRef, request.namespace, index)
+  const granted = grantedBy(request, body, roleRef, index)
   if (!granted) return 'unknown'
+  const { absentRole, atMost } = granted
+  // An update that only changes these fields is not checked (IsOnlyMutatingGCFields).
+  const exempt = body.change === 'unknown' && !atMost ? ['whether only ownerReferences or finalizers change'] : []
+  if (absentRole) return { missing: [], bypass, absentRole, dependsOn: [...exempt, ...reasonsOf(bypasses)] }
   if (granted.rules.reduce((sum, rule) => sum + sizeOf(rule), 0) > INPUT_LIMITS.listedPermissions)
     return { missing: [], bypass, dependsOn: [TOO_MANY] }
   const results = granted.rules
@@ -62,8 +74,9 @@ export function checkEscalation(
     .map(one => (one.held === false && isTemplated(one.permission) ? { ...one, held: [FILLED_IN.on] } : one))
     .filter(({ held }) => held !== true)
   if (results.length === 0 && granted.gaps.length === 0) return 'passes'
+  if (atMost) return { missing: [], bypass, dependsOn: [atMost, ...reasonsOf(bypasses)] }
   const lacking = results.filter(({ held }) => held === false)
-  const open = lacking.length > 0 ? [] : [...granted.gaps, ...results.flatMap(({ held }) => reasonsOf(held))]
+  const open = lacking.length > 0 ? exempt : [...granted.gaps, ...results.flatMap(({ held }) => reasonsOf(held))]
   const mayBind = bypass.verb === 'bind' && !roleRef && bindsSomeRole(bypass, index)
   return {
     missing: (lacking.length > 0 ? lacking : results).map(({ permission }) => permission),
@@ -85,28 +98,6 @@ const isTemplated = ({ verb, apiGroup, resource, subresource, name, path }: Requ
 
 const bindsSomeRole = (bypass: RequestAttributes, index: RbacIndex): boolean =>
   evaluateBindings(bypass, index).some(({ given }) => given.rules.some(({ rule }) => rule.verbs.includes('bind')))
-
-/** An aggregated ClusterRole can collect any rule. */
-const EVERYTHING: readonly GrantedRule[] = [
-  { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
-  { verbs: ['*'], nonResourceURLs: ['*'] },
-]
-
-function grantedBy(
-  { rules, isAggregated, isIncomplete }: RequestBody,
-  roleRef: RoleRef | undefined,
-  namespace: string,
-  index: RbacIndex,
-): { rules: readonly GrantedRule[]; gaps: string[] } | undefined {
-  if (rules) return { rules: isAggregated ? EVERYTHING : rules, gaps: isIncomplete ? [FILLED_IN.on] : [] }
-  if (!roleRef) return undefined
-  const role = index.resolve(roleRef, namespace)
-  const gap = role.role || role.isDefault ? 'which are not all known' : 'which are not in these files'
-  return {
-    rules: role.rules.map(({ rule }) => rule),
-    gaps: role.complete ? [] : [`the rules of ${role.title}, ${gap}`],
-  }
-}
 
 const sizeOf = ({
   verbs = [],
@@ -137,14 +128,14 @@ function breakDown(rule: GrantedRule, request: RequestAttributes): RequestAttrib
 function holdsPermission(
   permission: RequestAttributes,
   index: RbacIndex,
-  isWritten: (object: LocatedObject) => boolean,
+  mayBeNew: (object: LocatedObject) => boolean,
   isAnywhere: boolean,
 ): Held {
   const doubtOf = (result: BindingResult): string | undefined => {
     const { binding, given, scope, answer } = result
     if (scope === false) return `whether the object is in the namespace of ${binding.title}`
     if (answer !== true) return reasonOf(result)
-    const own = [binding, given.role].find(one => one && isWritten(one))
+    const own = [binding, given.role].find(one => one && mayBeNew(one))
     return own && `whether ${own.title} is already applied`
   }
   const doubts = evaluateBindings(permission, index)

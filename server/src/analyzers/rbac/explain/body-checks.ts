@@ -12,8 +12,9 @@ import type { ExplanationDraft, StepDraft } from '../../explanation.ts'
 import { joined, quoteIfNeeded } from '../../quoting.ts'
 import { authorize, evaluateBindings } from '../evaluate/decide.ts'
 import { bypassOf, checkEscalation, type Escalation } from '../evaluate/escalation.ts'
-import { ruleAllows } from '../evaluate/match.ts'
+import { combined, ruleAllows } from '../evaluate/match.ts'
 import type { RbacIndex } from '../rbac-index.ts'
+import { targetInWords as ruleTargetInWords } from '../words.ts'
 import { reasonOf } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
 import { verdictOf } from './trace/verdict.ts'
@@ -42,7 +43,7 @@ export function checkBody(
 const when = (condition: string | undefined): string => (condition === undefined ? '' : ` if ${condition}`)
 
 function explainEscalation(
-  { missing, dependsOn, bypass }: Escalation,
+  { missing, dependsOn, bypass, absentRole }: Escalation,
   index: RbacIndex,
   object: KubernetesObject,
 ): ExplanationDraft {
@@ -53,7 +54,10 @@ function explainEscalation(
   const lacks = [...shown.map(permissionsInWords), ...more].join('; ')
   const limit = `${user} can only grant permissions that they have`
   const instead = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : permissionsInWords([bypass])
-  const denial = `${limit}, and lacks ${lacks}. Grant these, or ${instead}`
+  const create = bypass.verb === 'bind' ? `Create it first, or grant ${instead}` : 'Create it first'
+  const denial = absentRole
+    ? `${absentRole} does not exist. ${create}`
+    : `${limit}, and lacks ${lacks}. Grant these, or ${instead}`
   const [first] = missing
   const why = (asked: RequestAttributes) => verdictOf(authorize(asked, index), asked).replace(/^Denied: /, '')
   return answerOf(object, dependsOn, index, {
@@ -116,14 +120,22 @@ function answerOf(
   }
 }
 
-const targetInWords = (request: RequestAttributes): string =>
-  (request.resourceRequest ? [formatResource(request), request.name] : [request.path])
-    .filter(Boolean)
-    .map(quoteIfNeeded)
-    .join(' ')
+/** Wildcards have the same words as in lists of permissions. */
+function targetInWords(request: RequestAttributes): string {
+  const { resourceRequest, apiGroup, resource, subresource, name, path } = request
+  if (resourceRequest ? apiGroup === '*' || resource === '*' : path.endsWith('*')) {
+    return ruleTargetInWords({
+      apiGroups: [apiGroup],
+      resources: [combined(resource, subresource)],
+      resourceNames: name === '' ? [] : [name],
+      nonResourceURLs: resourceRequest ? [] : [path],
+    })
+  }
+  return (resourceRequest ? [formatResource(request), name] : [path]).filter(Boolean).map(quoteIfNeeded).join(' ')
+}
 
 /** "create and update on leases.coordination.k8s.io" */
 function permissionsInWords(permissions: readonly RequestAttributes[]): string {
   const verbs = [...new Set(permissions.map(({ verb }) => verb))]
-  return `${joined(verbs, 'and')} on ${permissions.slice(0, 1).map(targetInWords).join()}`
+  return `${verbs.includes('*') ? 'every verb' : joined(verbs, 'and')} on ${permissions.slice(0, 1).map(targetInWords).join()}`
 }

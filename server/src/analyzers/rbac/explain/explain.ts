@@ -19,6 +19,7 @@ import { createBucketEvaluator, type EvaluateBucket } from '../sdewan/explain/ev
 import { bucketInWords, withBucket } from '../sdewan/explain/outcome.ts'
 import type { BucketResult } from '../sdewan/explain/results.ts'
 import { isGuarded } from '../sdewan/guarded-object.ts'
+import { notYetInEffect } from './before-creation.ts'
 import { checkBody } from './body-checks.ts'
 import { reasonOf } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
@@ -45,11 +46,17 @@ export function rbacExplainer(
     objects[0] ??
     firstObject(context.cluster) ??
     context.anyPolicy
+  const indexFor = (request: ApiRequest): RbacIndex => {
+    const absent = notYetInEffect(request, index)
+    if (absent.size === 0) return index
+    const existing = own.filter(object => !absent.has(index.placeOf(object)?.object ?? object))
+    return indexRbac(existing, context.version)
+  }
   return function* (request) {
     if (!fallback || !('verb' in request)) return []
     const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
     const explain = (asked: ApiRequest) =>
-      withUnknownAccount(explanationOf(asked, index, evaluateBucket, fallback, context), unknown)
+      withUnknownAccount(explanationOf(asked, indexFor(asked), evaluateBucket, fallback, context), unknown)
     const answer = withUnknownGroups(request, index, explain)
     yield
     const { fallbackVerb } = request

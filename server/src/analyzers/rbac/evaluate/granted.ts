@@ -1,0 +1,53 @@
+/** What the role or binding that a request writes grants afterwards. */
+import type { GrantedRule, RequestBody } from '../../../api/request.ts'
+import { checkedBody } from '../../../request/body.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { FILLED_IN } from '../../truth.ts'
+import type { GrantedRole, RbacIndex } from '../rbac-index.ts'
+
+export type RoleRef = NonNullable<RequestBody['roleRef']>
+
+interface Granted {
+  rules: readonly GrantedRule[]
+  /** Why there may be more rules. */
+  gaps: string[]
+  /** The rules are only an upper bound, and this decides which of them are granted. */
+  atMost?: string
+  /** The title of the role, if it is known not to exist. */
+  absentRole?: string
+}
+
+/** An aggregated ClusterRole can collect any rule. */
+const EVERYTHING: readonly GrantedRule[] = [
+  { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
+  { verbs: ['*'], nonResourceURLs: ['*'] },
+]
+
+const anything = (atMost: string): Granted => ({ rules: EVERYTHING, gaps: [], atMost })
+
+/** The roleRef of a binding is immutable, so it also holds after an unknown change. */
+export function grantedBy(
+  request: RequestAttributes,
+  { name = '', rules, isAggregated, isIncomplete, change }: RequestBody,
+  roleRef: RoleRef | undefined,
+  index: RbacIndex,
+): Granted | undefined {
+  if (rules) return { rules: isAggregated ? EVERYTHING : rules, gaps: isIncomplete ? [FILLED_IN.on] : [] }
+  if (roleRef) return rulesOf(index.resolve(roleRef, request.namespace))
+  if (!change) return undefined
+  if (checkedBody(request) === 'binding') return anything('the role of the binding')
+  if (change === 'unknown') return anything('what is written')
+  if (name === '') return anything('the rules of the selected roles')
+  const role = index.resolve({ kind: request.resource === 'roles' ? 'Role' : 'ClusterRole', name }, request.namespace)
+  const model = (role.role ?? index.defaults.get(role.title))?.model
+  if (!model && !role.complete) return anything(`the rules of ${role.title}, which are not in these files`)
+  const selectors = model?.kind === 'ClusterRole' ? (model.aggregationRule?.clusterRoleSelectors ?? []) : []
+  return selectors.length > 0 ? { rules: EVERYTHING, gaps: [] } : rulesOf(role)
+}
+
+function rulesOf({ role, isDefault, complete, title, rules }: GrantedRole): Granted {
+  const isFound = role !== undefined || isDefault
+  if (complete && !isFound) return { rules: [], gaps: [], absentRole: title }
+  const gap = isFound ? 'which are not all known' : 'which are not in these files'
+  return { rules: rules.map(({ rule }) => rule), gaps: complete ? [] : [`the rules of ${title}, ${gap}`] }
+}
