@@ -121,3 +121,21 @@ test('the level of an eviction by kubectl drain depends on rules for some namesp
   )
   assert.doesNotMatch(verdicts(AUDIT), /Depends/)
 })
+
+test('kubectl drain depends on the namespaces of the pods if only a RoleBinding allows the eviction', () => {
+  const eviction = (text: string, user: string) => {
+    const parsed = parseRequest(`kubectl drain n1 --user ${user}`)
+    assert('requests' in parsed)
+    const request = parsed.requests[parsed.main ?? 0]
+    assert(request)
+    return openWorkspace([{ uri: 'a.yaml', text }]).explain(request)[0]?.verdict ?? ''
+  }
+  const evicting = role('resources: [pods/eviction], verbs: [create]').replace('[apps]', '[""]')
+  assert.match(
+    eviction(evicting, 'alice'),
+    /^Depends on the namespaces of the pods: denied outside shop. In shop: Allowed/,
+  )
+  assert.match(eviction(evicting, 'bob'), /^Denied/)
+  assert.match(eviction(role(GET), 'alice'), /^Denied/)
+  assert.match(eviction(evicting.replaceAll('kind: Role', 'kind: ClusterRole'), 'alice'), /^Allowed/)
+})

@@ -25,6 +25,7 @@ import { traceOf } from './trace/trace.ts'
 import { verdictOf } from './trace/verdict.ts'
 import { unknownAccount } from './unknown-account.ts'
 import { withUnknownGroups } from './unknown-groups.ts'
+import { withUnknownNamespace } from './unknown-namespace.ts'
 
 /**
  * Answers API requests, one at a time: RBAC first, then the label-permission webhook if it is called. A cluster without
@@ -50,7 +51,7 @@ export function rbacExplainer(
     const unknown = unknownAccount(authorizedRequest(request).user, index, context.cluster)
     const explain = (asked: ApiRequest) =>
       withUnknownAccount(explanationOf(asked, index, evaluateBucket, fallback, context), unknown)
-    const answer = withUnknownGroups(request, index, explain)
+    const answer = withUnknownNamespace(request, index, asked => withUnknownGroups(asked, index, explain))
     yield
     const { fallbackVerb } = request
     if (fallbackVerb === undefined || !('allowed' in answer.outcome) || answer.outcome.allowed === true) return [answer]

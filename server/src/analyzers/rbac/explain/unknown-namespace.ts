@@ -1,0 +1,32 @@
+import type { ApiRequest } from '../../../api/request.ts'
+import { authorizedRequest } from '../../../request/normalize.ts'
+import type { ExplanationDraft } from '../../explanation.ts'
+import { namespaceName } from '../../quoting.ts'
+import { evaluateBindings } from '../evaluate/decide.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+
+const REASON = 'the namespaces of the pods'
+
+/** The answer for a request whose namespace only the cluster knows: it depends on it if only RoleBindings allow the request. */
+export function withUnknownNamespace(
+  request: ApiRequest,
+  index: RbacIndex,
+  explain: (request: ApiRequest) => ExplanationDraft,
+): ExplanationDraft {
+  const answer = explain(request)
+  if (!request.hasUnknownNamespace || answer.kind !== 'rbac' || answer.outcome.allowed !== false) return answer
+  const bound = new Set(evaluateBindings(authorizedRequest(request), index).map(({ binding }) => binding.namespace))
+  const [first, ...others] = [...bound].flatMap(namespace => {
+    const inside = explain({ ...request, namespace })
+    return inside.kind === 'rbac' && inside.outcome.allowed !== false ? [{ namespace, inside }] : []
+  })
+  if (!first) return answer
+  const { namespace, inside } = first
+  const further = others.length > 0 ? ` and ${others.length} more` : ''
+  return {
+    ...inside,
+    verdict: condition =>
+      `Depends on ${REASON}: denied outside ${namespaceName(namespace)}${further}. In ${namespaceName(namespace)}: ${inside.verdict(condition)}`,
+    outcome: { allowed: 'depends', dependsOn: [REASON, ...inside.outcome.dependsOn] },
+  }
+}
