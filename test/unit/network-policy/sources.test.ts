@@ -8,6 +8,7 @@ const object = (apiVersion: string, kind: string, name: string, spec: string, la
 const pod = (name: string, labels = '') => object('v1', 'Pod', name, '', `app: ${name}, ${labels}`)
 const policy = (spec: string) => object('networking.k8s.io/v1', 'NetworkPolicy', 'p', `podSelector: {}, ${spec}`)
 const ingress = (rule: string) => policy(`ingress: [{${rule}}]`)
+const from = (block: string) => ingress(`from: [{ipBlock: {${block}}}]`)
 const filesOf = (...objects: string[]) => [{ uri: 'a.yaml', text: objects.join('\n---\n') }]
 
 const SYSTEM = 'namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}'
@@ -22,6 +23,9 @@ const ROWS: [request: string, objects: string[], verdict: RegExp, assumes: strin
   ['kube-apiserver -> shop/db 80', [DB, ingress(`from: [{${SYSTEM}}]`)], /^Denied at ingress/, ['apiserver-node']],
   ['kube-system/kube-apiserver -> db 80', [DB, ingress(`from: [{${SYSTEM}}]`)], /^Denied at/, ['apiserver-node']],
   ['kube-apiserver -> db 80', [DB, ingress(`from: [{${BLOCK}}]`)], /^Allowed if 10.0.0.0\/24 cont/, ['apiserver-node']],
+  ['kube-apiserver -> db 80', [DB, from('cidr: 0.0.0.0/0')], /^Allowed by rule 1/, ['apiserver-node']],
+  ['kube-apiserver -> db 80', [DB, from('cidr: "::/0"')], /^Allowed if ::/, ['apiserver-node']],
+  ['kube-apiserver -> db 80', [DB, from('cidr: 0.0.0.0/0, except: [10.0.0.0/8]')], /not excluded/, ['apiserver-node']],
   ['kube-apiserver -> db 80', [DB, OWN_PORT], /^Allowed by rule 1/, []],
   ['web -> db 80', [MESH, WEB, DB, OWN_PORT], /^Denied at ingress.*arrives on port 15008/, ['ambient-mesh']],
   ['web -> db 80', [MESH, WEB, DB, EGRESS], /^Denied at egress.*arrives on port 15008/, ['ambient-mesh']],
@@ -42,6 +46,13 @@ for (const [request, objects, verdict, assumes] of ROWS) {
     assert.deepEqual(answer.outcome.assumes, assumes)
   })
 }
+
+test('the steps say that the address of kube-apiserver is unknown', () => {
+  const files = filesOf(DB, ingress(`from: [{${BLOCK}}, {${SYSTEM}}]`))
+  const steps = JSON.stringify(explain(files, 'kube-apiserver -> db 80'))
+  assert.match(steps, /the address of kube-apiserver is unknown/)
+  assert.doesNotMatch(steps, /is (not )?an address/)
+})
 
 test('reach says that it ignores the mesh', () => {
   assert.deepEqual(reach(filesOf(MESH, WEB, DB, OWN_PORT)).assumes, ['no-mesh'])

@@ -41,11 +41,17 @@ export function matchPeer(peer: Peer, end: Endpoint, { namespace, isTemplate = f
 function matchBlock(block: IPBlock, end: Endpoint, isIncomplete: boolean): Truth {
   if (!parseBlock(block).cidr) return isIncomplete && [FILLED_IN]
   if (end.type === 'address' && end.unknown) {
+    if (hasAllIpv4(block)) return !isIncomplete || filledIn(true)
     const on = `the address of ${end.title}`
-    return [{ on, holds: () => `${block.cidr} contains ${on}` }]
+    return [
+      { on, holds: () => `${block.cidr} contains ${on}${block.except.length > 0 ? ' and it is not excluded' : ''}` },
+    ]
   }
   return addressesOf(end).some(ip => isInBlock(block, ip)) && (!isIncomplete || filledIn(true))
 }
+
+/** An unknown address is taken to be IPv4, which all but IPv6-only clusters have, so "::/0" stays a condition. */
+export const hasAllIpv4 = ({ cidr, except }: IPBlock): boolean => cidr === '0.0.0.0/0' && except.length === 0
 
 export function isInBlock(block: IPBlock, ip: IpAddress): boolean {
   const { cidr, except } = parseBlock(block)

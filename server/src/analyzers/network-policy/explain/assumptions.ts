@@ -25,8 +25,15 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
 }
 
 /** Only a rule for every source allows kube-apiserver wherever it connects from. */
-const restsOnApiServer = ({ side, other, verdict }: SideResult): boolean =>
-  side === 'ingress' && other === API_SERVER && verdict !== 'allowed'
+const restsOnApiServer = ({ side, other, verdict, policies }: SideResult): boolean =>
+  side === 'ingress' &&
+  other === API_SERVER &&
+  (verdict !== 'allowed' || isOnlyByPeers(policies.flatMap(({ rules }) => rules)))
+
+function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
+  const fitting = rules.filter(({ portMatches }) => portMatches !== false)
+  return fitting.length > 0 && fitting.every(({ peers }) => peers.length > 0)
+}
 
 /** A source without the label can also use the tunnel, if it is a gateway or has a sidecar. */
 const restsOnMesh = ({ side, subject, other, protocol, why }: SideResult): boolean =>

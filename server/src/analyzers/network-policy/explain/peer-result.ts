@@ -3,7 +3,7 @@ import { formatIp } from '../../../kubernetes/ip.ts'
 import { type LabelSelector, type Labels, meets, type SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
 import { addressesOf, type Endpoint } from '../evaluate/endpoint.ts'
-import { isInBlock, matchPeer, type PeerContext, parseBlock } from '../evaluate/peer.ts'
+import { hasAllIpv4, isInBlock, matchPeer, type PeerContext, parseBlock } from '../evaluate/peer.ts'
 import type { IPBlock, Peer } from '../model.ts'
 import type { FailedRequirement, PeerResult } from './results.ts'
 
@@ -37,6 +37,10 @@ function blockCause(block: IPBlock, end: Endpoint): Cause {
   const { cidr, except } = parseBlock(block)
   const at = [...block.path, 'cidr']
   if (!cidr) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
+  if (end.type === 'address' && end.unknown) {
+    const all = { type: 'in-block', cidr: block.cidr, address: 'every IPv4 address' } as const
+    return { at, cause: hasAllIpv4(block) ? all : { type: 'unknown-address', cidr: block.cidr } }
+  }
   if (end.type === 'address' && !end.ip) return { at, cause: { type: 'not-an-address', address: end.title } }
   const addresses = addressesOf(end)
   if (addresses.length === 0) return { at, cause: { type: 'no-pod-ip', cidr: block.cidr } }

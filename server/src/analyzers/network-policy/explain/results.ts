@@ -34,6 +34,8 @@ export type PeerCause =
   | { type: 'excepted'; except: string; address: string }
   /** The address of a pod is unknown until it runs. */
   | { type: 'no-pod-ip'; cidr: string }
+  /** No file shows the address of kube-apiserver. */
+  | { type: 'unknown-address'; cidr: string }
   | { type: 'not-a-cidr'; cidr: string }
   | { type: 'not-an-address'; address: string }
   | { type: 'empty' }

@@ -15,7 +15,7 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
     case 'in-block':
       return `${cause.address} is in ${quoteIfNeeded(cause.cidr)}`
     case 'not-a-pod':
-      return `selects pods, but ${end.title} is an address`
+      return `selects pods, but ${end.title} ${end.unknown ? 'is outside the pod network' : 'is an address'}`
     case 'other-namespace':
       return asksAndFits(peer.podSelector, 'pod', end)
         ? `the labels match, but the peer selects only pods in ${policyNamespace(cause.wanted)}; this pod is in ${namespaceName(cause.had)}`
@@ -30,6 +30,8 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
       return `${cause.address} is in ${quoteIfNeeded(cause.except)}, which is excluded`
     case 'no-pod-ip':
       return `the pod's address is unknown, so ${quoteIfNeeded(cause.cidr)} does not match`
+    case 'unknown-address':
+      return `the address of ${end.title} is unknown and may be in ${quoteIfNeeded(cause.cidr)}`
     case 'not-a-cidr':
       return `${quoteIfNeeded(cause.cidr)} is not a CIDR range`
     case 'not-an-address':
