@@ -40,6 +40,7 @@ it.each<[string, RegExp?]>([
   ['--audit-log-maxage 30'],
   ['--bind-address 0.0.0.0 --profiling=false $(MORE)'],
   ['--audit-log-compress true', /"true" is not a flag/],
+  ['--profiling false', /"false" is not a flag/],
   ['audit-log-maxage=30', /is not a flag/],
   ['–audit-log-maxage=30', /is not a flag/],
   ['--audit-policy-file="/etc/audit/policy.yaml"', /quotes/],
@@ -72,9 +73,26 @@ it.each<[string, RegExp?]>([
   ['', /it is empty/],
   ['# Log everything.\n', /it is empty/],
   [WRAPPED, /not a Policy/],
+  ['{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}', /not a Policy/],
+  ['rules: []', /not a Policy/],
   [`---\n---\n${POLICY}`, /first document is empty/],
   ['{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}', /not valid JSON/],
 ])('The policy file %j', (text, error) => assertStart({ 'policy.yaml': text }, error))
+
+it('A projected volume of a static pod cannot read from the API', () => {
+  const found = (source: object) => problemsIn({ 'pod.yaml': podWith([], { projected: { sources: [source] } }) })
+  assert.match(found({ secret: { name: 'audit' } })[0]?.message ?? '', /static pod cannot mount/)
+  assert.deepEqual(found({ downwardAPI: {} }), [])
+})
+
+it('RKE2 names the policy with a key of its own', () => {
+  const config = 'audit-policy-file: /etc/rancher/rke2/policy.yaml\nkube-apiserver-arg: audit-log-maxage=1\n'
+  assertStart({ 'pod.yaml': config, 'policy.yaml': 'rules: []' }, /not a Policy/)
+  assert.deepEqual(
+    problemsIn({ 'pod.yaml': config, 'policy.yaml': POLICY }).filter(({ uri }) => uri === 'pod.yaml'),
+    [],
+  )
+})
 
 it('A file that only has the name of the policy is not read as one', () => {
   assertStart({ 'other/policy.yaml': WRAPPED })

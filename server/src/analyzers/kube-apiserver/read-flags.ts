@@ -76,7 +76,8 @@ function isStray(words: readonly Pick<Argument, 'text'>[], i: number): boolean {
   const [word, before] = [words[i]?.text ?? '', words[i - 1]?.text ?? '']
   if (word === '' || word.startsWith('-') || hasPlaceholder(withPlaceholders(word))) return false
   if (!before.startsWith('-')) return /^\W*audit-[\w-]+=/.test(word)
-  return before.includes('=') || definitionOf(before.slice(2)) !== undefined
+  // Only Boolean flags take these values, and pflag reads theirs only after "=".
+  return word === 'true' || word === 'false' || before.includes('=') || definitionOf(before.slice(2)) !== undefined
 }
 
 const invalidArgument = (name: string, text: string, error: string): string =>

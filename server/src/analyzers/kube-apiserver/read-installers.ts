@@ -31,7 +31,16 @@ export function readK3s(root: MappingNode, path: Path): ApiServer | undefined {
       : readK3sArgument(config.text(key), [...path, key]),
   )
   const isRepeated = root.entries.filter(({ key }) => key.type === 'scalar' && key.text === K3S_KEYS[0]).length > 1
-  return { ...onNode(words, [...path, keys[0]], true), repeated: isRepeated ? [[...path, keys[0]]] : [] }
+  const server = onNode([...rke2Policy(config), ...words], [...path, keys[0]], true)
+  return { ...server, repeated: isRepeated ? [[...path, keys[0]]] : [] }
+}
+
+/** RKE2 has its own key for this flag, and mounts the file. */
+function rke2Policy(config: StructReader): Argument[] {
+  const key = 'audit-policy-file'
+  const path = [...config.path, key]
+  const withValue: Argument['withValue'] = value => ({ op: 'set', path, value })
+  return config.text(key) === '' ? [] : [{ text: `--${key}=${config.text(key)}`, path, withValue }]
 }
 
 /** The dashes are optional, and an argument without a value is true. "name+=" and "name-=" extend a default. */

@@ -59,7 +59,9 @@ const FROM_API = ['configMap', 'secret', 'persistentVolumeClaim']
 function volumeOf(volume: StructReader, isStatic: boolean): [string, Volume] {
   const host = volume.struct('hostPath')
   const source = host ? sourceOfHostPath(host.text('type')) : volume.given('emptyDir') ? 'pod' : 'any'
-  const needsApi = isStatic && FROM_API.some(key => volume.given(key))
+  const projected = volume.struct('projected')
+  const parts = projected ? structsOf(projected, 'sources') : [volume]
+  const needsApi = isStatic && parts.some(part => FROM_API.some(key => part.given(key)))
   return [volume.text('name'), { source, needsApi, hostPath: host?.text('path'), path: volume.path }]
 }
 

@@ -1,10 +1,10 @@
 /** The file that --audit-policy-file names has to be a policy, even if it would be a valid manifest of another kind. */
 import type { Finding } from '../../analyzers/finding.ts'
-import { isNothing } from '../../objects/struct-reader.ts'
+import { isNothing, readerOf } from '../../objects/struct-reader.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../yaml/document.ts'
-import { deref } from '../../yaml/fields.ts'
+import { deref, fieldOf } from '../../yaml/fields.ts'
 import { parseFile } from '../../yaml/open-file.ts'
 
 const isWholePolicy = ({ analyzer, object }: SupportedObject): boolean =>
@@ -46,6 +46,15 @@ export function namedPolicyFindings(
   ]
 }
 
+/** Rules without a header and a ConfigMap without data are of no use as manifests, so they are meant as the policy. */
+function isUseless({ document }: StreamDocument): boolean {
+  const root = deref(document.root)
+  if (root?.type !== 'mapping') return false
+  const object = readerOf(root, [])
+  if (!object.given('kind')) return root.entries.length === 1 && fieldOf(root, 'rules') !== undefined
+  return object.text('kind') === 'ConfigMap' && !object.given('data') && !object.given('binaryData')
+}
+
 /** A manifest without any policy only has the same name. Syntax errors are reported anyway. */
 function faultOf(documents: readonly StreamDocument[], isPolicy: boolean): string | undefined {
   const [first] = documents
@@ -56,6 +65,7 @@ function faultOf(documents: readonly StreamDocument[], isPolicy: boolean): strin
     return isBrokenJson ? 'it is not valid JSON, although it starts with "{"' : undefined
   }
   if (documents.every(isEmpty)) return 'it is empty'
+  if (documents.length === 1 && isUseless(first)) return 'it is not a Policy'
   if (!documents.some(({ document }) => document.text.includes('audit.k8s.io/'))) return undefined
   return isEmpty(first) ? 'its first document is empty' : 'its first document is not a Policy'
 }
