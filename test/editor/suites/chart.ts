@@ -17,6 +17,7 @@ describe('a template that is opened', () => {
     const edit = new WorkspaceEdit()
     edit.replace(values.uri, rangeOf(values, '5432'), '543200')
     await workspace.applyEdit(edit)
-    await eventually(() => assert.deepEqual(problems(template), ['error apiserver/invalid {{ .Values.db.port }}']))
+    // The values switch the template off, so it is a warning.
+    await eventually(() => assert.deepEqual(problems(template), ['warning apiserver/invalid {{ .Values.db.port }}']))
   })
 })
