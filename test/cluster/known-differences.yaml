@@ -216,6 +216,10 @@ kubectl sends the requests that Whichrule names:
     reason: These versions of kubectl only read a Service that has Endpoints, which only the cluster knows.
 
 kubectl works with the permissions that Whichrule names:
+  - cases: [set subject rolebinding nothing --user ada]
+    whichrule: Depends
+    real: works
+    reason: The user has to hold the permissions of the binding's role. The binding is in no file, so only the cluster knows that role.
   - cases: [delete configmap settings (finalizer) > without list configmaps settings in shop]
     whichrule: Allowed
     real: "fails: cannot list configmaps"
