@@ -33,8 +33,15 @@ test('a person asks from a workload what it reaches, and is offered the names', 
     await code.screenshot('workload-questions')
     await code.input.pick('Can web reach...')
     await eventually(async () => assert.equal((await code.input.read()).value, 'shop/web -> '))
+    // Under the pointer, the hover of the first row would cover the second.
+    await code.page.mouse.move(0, 400)
     await code.page.keyboard.type('post')
-    await eventually(async () => assert.equal((await code.input.read()).rows.length, 1))
+    // A connection needs no port, so the typed text is a request too.
+    await eventually(async () => {
+      const [typed, name, ...others] = (await code.input.read()).rows
+      assert.match(`${typed}\n${name}`, /^shop\/web -> post\b.*\nshop\/web -> db\/postgres TCP 5432/s)
+      assert.deepEqual(others, [])
+    })
     await code.screenshot('workload-names')
     await code.input.pick('shop/web -> db/postgres TCP 5432')
     await eventually(async () => assert.match((await rows(code))[1] ?? '', /Denied/))
