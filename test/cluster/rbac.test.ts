@@ -54,7 +54,10 @@ compare('access reviews with aggregated roles', async () => {
 test('escalation prevention gives the recorded answers', async () => {
   const controller = await startAggregationController(cluster)
   onTestFinished(controller.stop)
-  await cluster.kubectl(['create', '--filename=-'], { input: ESCALATIONS.map(({ text }) => text).join('\n---\n') })
+  // Older versions of kubectl read a stream that starts with a brace as JSON.
+  const input = ESCALATIONS.map(({ text }) => `---\n${text}\n`).join('')
+  const created = await cluster.kubectl(['create', '--filename=-'], { input })
+  assert.equal(created.status, 0, created.stderr)
   await controller.waitForRules()
   await waitForAuthorizer(cluster)
   for (const { title, user, written, allowed } of ESCALATIONS) {
