@@ -41,6 +41,6 @@ export const hasFixedGroups = (user: string): boolean => user === ANONYMOUS || s
 
 /** Whether the members of this group are known from their names. */
 export const isImpliedGroup = (group: string): boolean =>
-  /^system:(?:(?:un)?authenticated|nodes|bootstrappers|serviceaccounts(?::.*)?)$/.test(group)
+  /^system:(?:(?:un)?authenticated|nodes|bootstrappers|serviceaccounts(?::.+)?)$/.test(group)
 
 const isNamed = (user: string, prefix: string): boolean => user.startsWith(prefix) && user.length > prefix.length

@@ -1,4 +1,4 @@
-import { ANONYMOUS, AUTHENTICATED, impliedGroups } from '../../../kubernetes/identities.ts'
+import { ANONYMOUS, AUTHENTICATED, impliedGroups, isImpliedGroup } from '../../../kubernetes/identities.ts'
 import { longRunning } from '../../../kubernetes/long-running.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { urlPrefix } from '../../access-lists/url-patterns.ts'
@@ -121,9 +121,6 @@ function usersWithGroups(boxes: readonly MatchBox[]): string[] {
   ]
 }
 
-/** Groups that a user has because of its name. Other users are only assumed to be in them if a rule names both. */
-const IMPLIED = /^system:(?:authenticated|unauthenticated|serviceaccounts(?::.+)?|nodes|bootstrappers)$/
-
 /**
  * The user with further groups. One for the deciding rule of each policy is enough: without the others, no earlier rule
  * starts to match. Service accounts and nodes have no further groups, unless a rule names them.
@@ -134,7 +131,11 @@ function* withGroups({ request, alive, wanted }: SearchState): Generator<Request
   if (!isPerson && !alive.flat().some(({ user }) => user)) return
   const groupsIn = (boxes: readonly MatchBox[]) => {
     const withUser = boxes.filter(({ user }) => user)
-    const groups = [...listedIn(boxes, 'groups').filter(group => !IMPLIED.test(group)), ...listedIn(withUser, 'groups')]
+    // A group that follows from a name only gets other users if a rule names both.
+    const groups = [
+      ...listedIn(boxes, 'groups').filter(group => !isImpliedGroup(group)),
+      ...listedIn(withUser, 'groups'),
+    ]
     return [...new Set(groups)].filter(group => !request.groups.includes(group))
   }
   const all = groupsIn(alive.flat())
