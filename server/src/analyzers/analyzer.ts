@@ -13,6 +13,7 @@ import type { MappingNode } from '../yaml/tree.ts'
 import type { CheckContext, ExplainContext } from './context.ts'
 import { beyondCorrection } from './corrections.ts'
 import type { DeployedObjects } from './deployed-objects.ts'
+import type { Compared, DiffDraft } from './diff.ts'
 import { type Editing, SCHEMA_ONLY } from './editing.ts'
 import type { AnalyzerId, ExplanationDraft, StepDraft } from './explanation.ts'
 import type { Finding } from './finding.ts'
@@ -80,6 +81,8 @@ export interface Analyzer {
   references?(object: KubernetesObject, own: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
   /** The connections that its objects allow between workloads. Only for kinds that control connections. */
   reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Task<ReachDraft>
+  /** What differs between two versions of a cluster. */
+  diff?(compared: Compared): Task<DiffDraft>
   /** The permissions of a user. */
   permissions?(objects: readonly KubernetesObject[], context: ExplainContext, who: Required<Who>): PermissionsDraft
   /** Everyone who can send a request, regardless of its user. */

@@ -1,9 +1,11 @@
 import type { DeploymentDefinition, DeploymentSummary } from './deployment.ts'
+import type { Diff, DiffOptions } from './diff.ts'
 import type { ExplainOptions, Explanations } from './explanation.ts'
 import type { HoldersResult, Permissions, Who } from './permissions.ts'
 import type { CheckOptions, Problem } from './problem.ts'
 import type { Reach, ReachOptions } from './reach.ts'
 import type { ApiRequest, Request } from './request.ts'
+import type { SourceText } from './text.ts'
 
 export interface WorkspaceOptions extends CheckOptions {
   /**
@@ -82,4 +84,12 @@ export interface Workspace {
    * workspace.reach({ workload: 'shop/*' }).ends
    */
   reach(options?: QuestionOptions<ReachOptions>): Reach
+
+  /**
+   * What these files open and close, compared with an earlier version of all of them. A file that `baseline` lacks is new.
+   *
+   * @example
+   * workspace.diff([{ uri: 'role.yaml', text: committed }]).permissions.filter(({ danger }) => danger)
+   */
+  diff(baseline: readonly SourceText[], options?: QuestionOptions<DiffOptions>): Diff
 }

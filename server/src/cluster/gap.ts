@@ -24,6 +24,8 @@ export interface Gap {
   values?: string | undefined
   /** The text of the template that fails. */
   template?: string | undefined
+  /** The paths of the files that say what it contains. */
+  sources?: readonly string[]
   /** Without a namespace, in an entry point: those of its application. It is not a gap of other applications. */
   near?: readonly string[] | undefined
   /** It also concerns what other deployments and applications contain. */

@@ -1,5 +1,6 @@
 /** The functions of the library that are about several files. */
 
+import type { Diff, DiffOptions } from '../api/diff.ts'
 import type { ExplainOptions, Explanations } from '../api/explanation.ts'
 import type { HoldersResult, Permissions, Who } from '../api/permissions.ts'
 import type { CheckOptions, Problem } from '../api/problem.ts'
@@ -8,9 +9,10 @@ import type { ApiRequest, Request } from '../api/request.ts'
 import type { SourceText } from '../api/text.ts'
 import type { Workspace, WorkspaceOptions } from '../api/workspace.ts'
 import { runSync } from '../base/task.ts'
-import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
+import { createSnapshot, type Snapshot, withAllFiles } from '../workspace/snapshot.ts'
 import { fileOfText } from '../workspace/source-file.ts'
 import { checkSnapshot } from './check/diagnostics.ts'
+import { diffSnapshots } from './diff/diff.ts'
 import { listDeployments } from './query/deployments.ts'
 import { explainInput } from './query/explain.ts'
 import { listHoldersOfInput, listPermissions } from './query/permissions.ts'
@@ -47,6 +49,13 @@ function workspaceOf(snapshot: Snapshot, defaults: WorkspaceOptions): Workspace 
     permissions: (who, options) => runSync(listPermissions(who, snapshot, { ...defaults, ...options })),
     whoMay: (request, options) => listHoldersOfInput(request, snapshot, { ...defaults, ...options }),
     reach: options => runSync(listConnections(snapshot, { ...defaults, ...options })),
+    diff(baseline, options) {
+      const before = withAllFiles(
+        snapshot,
+        baseline.map(file => fileOfText(file, defaults)),
+      )
+      return runSync(diffSnapshots({ before, after: snapshot }, { ...defaults, ...options }))
+    },
   }
 }
 
@@ -101,3 +110,12 @@ export const whoMay = (
  */
 export const reach = (files: readonly SourceText[], options: ReachOptions = {}): Reach =>
   openWorkspace(files, options).reach()
+
+/**
+ * A shortcut for {@link Workspace.diff}: what `files` open and close, compared with `baseline`.
+ *
+ * @example
+ * diff(edited, committed).permissions[0] // { change: 'gained', subject: { kind: 'User', name: 'alice' }, rule: { … }, … }
+ */
+export const diff = (files: readonly SourceText[], baseline: readonly SourceText[], options: DiffOptions = {}): Diff =>
+  openWorkspace(files, options).diff(baseline)

@@ -12,7 +12,7 @@ import { findKustomizeUses, withKustomizeUse } from './kustomize/find-uses.ts'
 import type { FindKustomizeUse } from './kustomize/kustomize-use.ts'
 import { type Project, readProject } from './kustomize/project.ts'
 import { createRevisionFinder, firstRevisions, type Revisions, revise } from './revisions.ts'
-import type { SourceFile } from './source-file.ts'
+import { isSameFile, type SourceFile } from './source-file.ts'
 
 /** The files at one moment. It is immutable, and the only way to get the objects of several files. */
 export interface Snapshot {
@@ -141,4 +141,15 @@ function withFiles(snapshot: Snapshot, changed: Parameters<Snapshot['withFiles']
   // The order of the files decides between equal objects, and must not depend on the order of the changes.
   const isAdded = [...files.keys()].some(uri => !snapshot.files.has(uri))
   return snapshotOf(isAdded ? new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1))) : files, revisions, lineage)
+}
+
+/** The snapshot with exactly these files. Where it has the same already, it keeps them with all that was read from them. */
+export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): Snapshot {
+  const wanted = new Map(files.map(file => [file.uri, file]))
+  const uris = [...new Set([...snapshot.files.keys(), ...wanted.keys()])]
+  return snapshot.withFiles(
+    uris.flatMap(uri =>
+      isSameFile(snapshot.files.get(uri), wanted.get(uri)) ? [] : [[uri, wanted.get(uri)] as const],
+    ),
+  )
 }

@@ -116,3 +116,10 @@ export const objectsIn = memoizeByObject(({ uri, document }: SourceDocument): re
     ? objectsOf(uri, document)
     : [],
 )
+
+/** Whether both have the same content, or both are missing. */
+export function isSameFile(a: SourceFile | undefined, b: SourceFile | undefined): boolean {
+  if (a === b || !a || !b) return a === b
+  const [own = [], other = []] = [a.bytes, b.bytes]
+  return a.text() === b.text() && own.length === other.length && own.every((byte, i) => byte === other[i])
+}

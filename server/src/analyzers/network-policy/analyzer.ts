@@ -6,14 +6,14 @@ import type { Finding } from '../finding.ts'
 import { schemaOf } from '../schemas.ts'
 import { labelsWithoutValue } from '../validation/label-without-value.ts'
 import { analyze } from './analyze.ts'
+import { connectionChanges } from './diff/connection-changes.ts'
 import { editing } from './editor/editing.ts'
-import { createEvaluator } from './evaluate/evaluator.ts'
-import { indexPolicies, namespaceIn, neighborKey, policiesByNamespace } from './evaluate/policies.ts'
+import { namespaceIn, neighborKey } from './evaluate/policies.ts'
 import { connectionExplainer } from './explain/explain.ts'
 import type { NetworkPolicy } from './model.ts'
 import { allRules } from './parts.ts'
 import { clusterContextOf, type PolicyContext, policyContextOf } from './policy-context.ts'
-import { policyOf } from './policy-of.ts'
+import { evaluatorFor, policyOf } from './policy-of.ts'
 import { reachIn } from './reach/reach.ts'
 import { selectorReferences } from './references.ts'
 import { networkRisks } from './risks.ts'
@@ -47,10 +47,8 @@ export default defineAnalyzer<PolicyContext>({
   references: selectorReferences,
   partitionKey: object => neighborKey(namespaceIn(object)),
   explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
-  reach: (objects, context, scope) => {
-    const index = indexPolicies(policiesByNamespace(objects), object => policyOf(object, context), context.cluster)
-    return reachIn(context.cluster, createEvaluator(index), scope)
-  },
+  reach: (objects, context, scope) => reachIn(context.cluster, evaluatorFor(objects, context), scope),
+  diff: connectionChanges,
 })
 
 const nullLabels = (object: KubernetesObject, policy: NetworkPolicy): Finding[] => [

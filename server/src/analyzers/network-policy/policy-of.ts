@@ -1,6 +1,8 @@
 import { isEnabled } from '../../kubernetes/feature-gates.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import type { CheckContext } from '../context.ts'
+import type { CheckContext, ExplainContext } from '../context.ts'
+import { createEvaluator, type Evaluator } from './evaluate/evaluator.ts'
+import { indexPolicies, policiesByNamespace } from './evaluate/policies.ts'
 import type { NetworkPolicy } from './model.ts'
 import { readPolicy } from './read.ts'
 
@@ -14,3 +16,6 @@ export const policyOf = (
     complete: document.problems.length === 0,
     endPort: isEnabled('NetworkPolicyEndPort', version, gates),
   })
+
+export const evaluatorFor = (objects: readonly KubernetesObject[], context: ExplainContext): Evaluator =>
+  createEvaluator(indexPolicies(policiesByNamespace(objects), object => policyOf(object, context), context.cluster))

@@ -87,5 +87,10 @@ const byName = (sources: readonly AggregatedRole[]): AggregatedRole[] =>
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-const serializeRoleRule = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: PolicyRule): string =>
-  JSON.stringify([verbs, apiGroups, resources, resourceNames, nonResourceURLs])
+export const serializeRoleRule = ({
+  verbs,
+  apiGroups,
+  resources,
+  resourceNames,
+  nonResourceURLs,
+}: PolicyRule): string => JSON.stringify([verbs, apiGroups, resources, resourceNames, nonResourceURLs])

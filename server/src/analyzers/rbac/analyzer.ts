@@ -3,6 +3,7 @@ import { schemaOf } from '../schemas.ts'
 import { analyze } from './analyze.ts'
 import { isDefaultObject } from './default-roles.ts'
 import { indexUnguarded } from './deployed-index.ts'
+import { permissionChanges } from './diff/permission-changes.ts'
 import { editing } from './editor/editing.ts'
 import { rbacExplainer } from './explain/explain.ts'
 import { looksLikeRbac, rbacKindOf } from './kind-of.ts'
@@ -57,5 +58,6 @@ export default defineAnalyzer<RbacContext>({
   explain: rbacExplainer,
   permissions: (objects, context, { user, groups }) =>
     permissionsOf(user, groups, indexUnguarded(objects, context), context),
+  diff: permissionChanges,
   holders: (objects, context, request) => holdersOf(request, context, indexUnguarded(objects, context)),
 })

@@ -1,3 +1,4 @@
+import type { GrantedRule } from '../../api/request.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { ObjectMeta } from '../../objects/object-meta.ts'
 import type { LabelSelector } from '../../objects/selectors.ts'
@@ -45,6 +46,20 @@ export interface PolicyRule {
   nonResourceURLs: string[]
   /** A template may add to it, or a part could not be read: what it allows is unknown. */
   incomplete: boolean
+}
+
+/** A rule that is in no file. */
+export const toPolicyRule = (rule: GrantedRule): PolicyRule => {
+  const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
+  const lists = { verbs: [...verbs], apiGroups: [...apiGroups], resources: [...resources] }
+  return {
+    index: 0,
+    path: [],
+    ...lists,
+    resourceNames: [...resourceNames],
+    nonResourceURLs: [...nonResourceURLs],
+    incomplete: false,
+  }
 }
 
 /** The string lists of a rule. The path of item `i` in `verbs` is [...rule.path, 'verbs', i]. */

@@ -4,7 +4,7 @@ import { mapTask, type Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { choiceOf } from '../../workspace/charts/chart-deployment.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
-import { titleOf } from '../../workspace/kustomize/kustomization.ts'
+import { pathOf, titleOf } from '../../workspace/kustomize/kustomization.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
@@ -18,11 +18,16 @@ export function* allDeployments(snapshot: Snapshot, options: ExplainOptions): Ta
 }
 
 /** Each gap once, and the changes to policies that only kustomize itself can make. */
-export function allGapsOf({ gaps, resources }: Deployment, { reader }: Snapshot): Gap[] {
+export function allGapsOf({ gaps, resources }: Deployment, { reader, project }: Snapshot): Gap[] {
+  const sourcesIn = (folder: string) =>
+    [project().kustomizationAt(folder)?.object.uri ?? []].flat().map(uri => pathOf(uri))
   const values = new Set(gaps.map(gap => gap.values))
   const changes = resources.flatMap(({ object, optional }) =>
     object.changedBy !== undefined && !values.has(object.changedBy) && optional === undefined && reader.policyOf(object)
-      ? { reason: `the changes that ${titleOf(object.changedBy)} makes to ${object.kind} ${nameOf(object).name}` }
+      ? {
+          reason: `the changes that ${titleOf(object.changedBy)} makes to ${object.kind} ${nameOf(object).name}`,
+          sources: sourcesIn(object.changedBy),
+        }
       : [],
   )
   return [...new Map([...gaps, ...changes].map(gap => [gap.reason, gap])).values()]

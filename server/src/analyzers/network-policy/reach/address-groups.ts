@@ -1,4 +1,5 @@
 import { type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
+import type { AddressEndpoint } from '../evaluate/endpoint.ts'
 import { parseBlock } from '../evaluate/peer.ts'
 import { directionOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
 import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
@@ -9,6 +10,8 @@ export interface AddressGroup {
   ranges: [IpRange, ...IpRange[]]
   /** Whether there is such a rule. */
   isMatched: boolean
+  /** All of them have the same result as this one. */
+  example: AddressEndpoint
 }
 
 const FAMILIES = [4, 6] as const
@@ -28,10 +31,24 @@ export function addressGroups(policies: readonly SelectedPolicy[], side: Traffic
     for (const { rules, ...range } of swept(family, parts)) {
       const group = groups.get(rules.join())
       if (group) appendRange(group.ranges, range)
-      else groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0 })
+      else groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0, example: exampleOf(range) })
     }
   }
   return [...groups.values()].sort((a, b) => Number(b.isMatched) - Number(a.isMatched))
+}
+
+const exampleOf = ({ family, first: value }: IpRange): AddressEndpoint => ({
+  type: 'address',
+  title: '',
+  ip: { family, value },
+})
+
+/** Sorts ranges that do not overlap, and joins adjacent ones. */
+export function joinRanges(ranges: readonly IpRange[]): IpRange[] {
+  const joined: IpRange[] = []
+  for (const range of ranges.toSorted((a, b) => a.family - b.family || (a.first < b.first ? -1 : 1)))
+    appendRange(joined, range)
+  return joined
 }
 
 function rangesIn({ peers }: NetworkPolicyRule): readonly IpRange[] {

@@ -39,7 +39,14 @@ export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex)
       // A condition names its pod.
       const title = (workload?.mayUseHostNetwork || openKeys.some(key => values.has(key))) && pod.title
       const flags = [portsKnown, hostNetwork, incomplete]
-      return JSON.stringify([namespace, labelsOf(pod), named, podIPs.map(formatIp), title, flags])
+      return JSON.stringify([
+        namespace || [...pod.namespaceLabels],
+        labelsOf(pod),
+        named,
+        podIPs.map(formatIp),
+        title,
+        flags,
+      ])
     },
     openKeys(pod) {
       const related = selectPolicies(pod, index)

@@ -13,7 +13,7 @@ export interface ReachEndpoints {
   inScope: number
 }
 
-export function endsOf(cluster: ManifestCluster, { isIn }: ReachScope): ReachEndpoints {
+export function endsOf(cluster: ManifestCluster, { isIn }: Pick<ReachScope, 'isIn'>): ReachEndpoints {
   const all = [...cluster.workloads].sort(byName)
   const own = all.filter(isIn)
   const workloads = [...own, ...all.filter(workload => !isIn(workload))]

@@ -71,12 +71,12 @@ interface Addresses extends Omit<ReachAddresses, 'verdict'> {
 /** All addresses, grouped by the rules for a pod. Pods with the same policies share the groups. */
 function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClass['pod']) => Addresses[] {
   const examples = new Map<string, Endpoint>()
-  const describe = ({ ranges, isMatched }: AddressGroup, i: number): Addresses => {
+  const describe = ({ ranges, isMatched, example }: AddressGroup, i: number): Addresses => {
     const [{ family, first: value }] = ranges
     return {
       title: !isMatched && i > 0 ? 'any other address' : addressesInWords(ranges),
       ranges: ranges.map(formatRange),
-      example: getOrAdd(examples, `${family} ${value}`, { type: 'address', title: '', ip: { family, value } }),
+      example: getOrAdd(examples, `${family} ${value}`, example),
     }
   }
   const groupsFor = (side: TrafficSide) =>

@@ -101,7 +101,7 @@ function whyOf({ why }: SideDecision, isSelected: boolean): ReachSide['why'] {
 }
 
 /** `why` already says that the result depends on hostNetwork. */
-function dependencyOf(decision: SideDecision): string | undefined {
+export function dependencyOf(decision: SideDecision): string | undefined {
   const { engine, why, gaps } = decision
   if (engine || why !== 'policies') return engine?.title
   const uncertain = uncertainPorts(decision)

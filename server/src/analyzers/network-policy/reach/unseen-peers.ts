@@ -32,7 +32,10 @@ export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex):
 }
 
 /** "pods with app=web in shop", "every pod in namespaces with team=ops". undefined for addresses, and for unknown labels. */
-function podFor({ podSelector, namespaceSelector, ipBlock, incomplete }: Peer, own: string): PodEndpoint | undefined {
+export function podFor(
+  { podSelector, namespaceSelector, ipBlock, incomplete }: Peer,
+  own: string,
+): PodEndpoint | undefined {
   if (incomplete || ipBlock || (!podSelector && !namespaceSelector)) return undefined
   const namespaceLabels = namespaceSelector ? labelsFor(namespaceSelector) : new Map([[NAMESPACE_NAME_LABEL, own]])
   const labels = podSelector ? labelsFor(podSelector) : new Map<string, string>()

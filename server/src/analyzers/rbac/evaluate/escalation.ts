@@ -66,7 +66,7 @@ export function checkEscalation(
   // An update that only changes these fields is not checked (IsOnlyMutatingGCFields).
   const exempt = body.change === 'unknown' && !atMost ? ['whether only ownerReferences or finalizers change'] : []
   if (absentRole) return { missing: [], bypass, absentRole, dependsOn: [...exempt, ...reasonsOf(bypasses)] }
-  if (granted.rules.reduce((sum, rule) => sum + sizeOf(rule), 0) > INPUT_LIMITS.listedPermissions)
+  if (granted.rules.reduce((sum, rule) => sum + countPermissions(rule), 0) > INPUT_LIMITS.listedPermissions)
     return { missing: [], bypass, dependsOn: [TOO_MANY] }
   const results = granted.rules
     .flatMap(rule => breakDown(rule, request))
@@ -89,7 +89,7 @@ const TOO_MANY = `permissions that are not compared, because the role grants mor
 const UNNAMED = 'the role of the binding, which the error does not name'
 
 /** No list has this name. A rule for the name "" allows requests without a name, but does not cover a rule for all names. */
-const EVERY_NAME = '\0'
+export const EVERY_NAME = '\0'
 
 const reasonsOf = (held: Held): string[] => (Array.isArray(held) ? held : [])
 
@@ -99,7 +99,7 @@ const isTemplated = ({ verb, apiGroup, resource, subresource, name, path }: Requ
 const bindsSomeRole = (bypass: RequestAttributes, index: RbacIndex): boolean =>
   evaluateBindings(bypass, index).some(({ given }) => given.rules.some(({ rule }) => rule.verbs.includes('bind')))
 
-const sizeOf = ({
+export const countPermissions = ({
   verbs = [],
   apiGroups = [],
   resources = [],
@@ -109,7 +109,7 @@ const sizeOf = ({
   verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
 
 /** BreakdownRule of k8s.io/component-helpers auth/rbac/validation. A wildcard is only covered by a wildcard. */
-function breakDown(rule: GrantedRule, request: RequestAttributes): RequestAttributes[] {
+export function breakDown(rule: GrantedRule, request: RequestAttributes): RequestAttributes[] {
   const { verbs = [], apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule
   if (verbs.length === 0) return []
   const none = { ...request, apiGroup: '', apiVersion: '', resource: '', subresource: '', name: '', path: '' }

@@ -1,0 +1,24 @@
+import type { AuditChange, ConnectionChange, DriverChange, PermissionChange } from '../api/diff.ts'
+import type { Cause, ObjectChanges, Versions } from '../objects/changes.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import type { ExplainContext } from './context.ts'
+
+/** Two versions of a cluster, as one analyzer sees them. */
+export interface Compared extends Versions<{ objects: readonly KubernetesObject[]; context: ExplainContext }> {
+  changes: ObjectChanges
+}
+
+/** An entry of a diff before it has ranges. */
+export type EntryDraft<Entry> = Omit<Entry, 'deployment' | 'location' | 'relatedLocations'> & {
+  causes: readonly [Cause, ...Cause[]]
+  /** The entry belongs to the deployment of this object. Default: that of its first cause. */
+  owner?: KubernetesObject | undefined
+}
+
+export interface DiffDraft {
+  permissions?: EntryDraft<PermissionChange>[]
+  connections?: EntryDraft<ConnectionChange>[]
+  audit?: EntryDraft<AuditChange>[]
+  drivers?: EntryDraft<DriverChange>[]
+  notCompared?: { reason: string; cause: Cause }[]
+}

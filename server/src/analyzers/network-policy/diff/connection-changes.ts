@@ -1,0 +1,169 @@
+/** The connections that open and close. Pairs of ends with the same change and the same cause are one entry. */
+
+import type { ConnectionChange, ConnectionEnd } from '../../../api/diff.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
+import { mayProvide } from '../../../cluster/gap.ts'
+import type { IpRange } from '../../../kubernetes/ip-ranges.ts'
+import { type Cause, forVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
+import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
+import type { Endpoint } from '../evaluate/endpoint.ts'
+import { namespaceIn } from '../evaluate/policies.ts'
+import { getOrAdd } from '../evaluate/policy-set.ts'
+import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
+import { evaluatorFor } from '../policy-of.ts'
+import { addressGroups, joinRanges } from '../reach/address-groups.ts'
+import { addressEnd, createPodNamer, INTERNET, isInternet } from './end-names.ts'
+import { type EndClass, endClasses, type NetworkVersion } from './ends.ts'
+import { type PortChange, portChange } from './port-changes.ts'
+import { createWorkloadEntries } from './workload-changes.ts'
+
+type Entry = EntryDraft<ConnectionChange>
+
+interface Comparison extends Versions<NetworkVersion> {
+  changes: ObjectChanges
+}
+
+/** One change between pods and their peers. `own` is the end whose side causes it. */
+interface Row {
+  own: EndClass
+  change: PortChange
+  pods: EndClass[]
+  addresses: IpRange[]
+}
+
+export function* connectionChanges(compared: Compared): Task<DiffDraft> {
+  const comparison = { ...forVersions(version => networkVersion(compared[version])), changes: compared.changes }
+  const all = endClasses(comparison)
+  const kept = all.filter(({ onlyIn }) => !onlyIn)
+  const touched = kept.filter(one => one.suspects.length > 0 || hasChangedPolicy(one, comparison))
+  const rows = [
+    ...(yield* betweenPods(kept, new Set(touched), comparison)),
+    ...(yield* flatMapTask(touched, own => SIDES.flatMap(side => withAddresses(own, side, comparison)))),
+  ]
+  const workloads = yield* flatMapTask(all, createWorkloadEntries(all, comparison))
+  return { connections: [...entriesOf(rows, kept, comparison), ...workloads], notCompared: otherEngines(comparison) }
+}
+
+const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion => ({
+  cluster: context.cluster,
+  evaluator: evaluatorFor(objects, context),
+  namespaces: [...new Set(objects.map(namespaceIn))],
+})
+
+/** The changed policies of other engines. */
+const otherEngines = ({ changes, ...versions }: Comparison): DiffDraft['notCompared'] =>
+  VERSIONS.flatMap(version =>
+    versions[version].cluster.otherPolicies
+      .filter(({ object }) =>
+        version === 'after' ? changes.isChanged(version, object) : !changes.counterpart(version, object),
+      )
+      .map(({ title, object }) => ({
+        reason: title,
+        cause: changes.causes([{ version, object, path: object.path }])[0],
+      })),
+  )
+
+const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
+  VERSIONS.some(version =>
+    SIDES.flatMap(side => comparison[version].evaluator.policies(side, end[version])).some(({ indexed }) =>
+      comparison.changes.isChanged(version, indexed.object),
+    ),
+  )
+
+const decide = (
+  side: TrafficSide,
+  from: Versions<Endpoint>,
+  to: Versions<Endpoint>,
+  { before, after }: Comparison,
+) => ({
+  before: before.evaluator.side(side, from.before, to.before),
+  after: after.evaluator.side(side, from.after, to.after),
+})
+
+const changeBetween = (from: Versions<Endpoint>, to: Versions<Endpoint>, comparison: Comparison) =>
+  portChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
+
+/** Nothing can change between two ends if neither they nor their policies have. */
+function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, comparison: Comparison): Task<Row[]> {
+  const rows: Row[] = []
+  const rowsOf = memoize((own: EndClass) =>
+    memoize((change: PortChange) => {
+      const row: Row = { own, change, pods: [], addresses: [] }
+      rows.push(row)
+      return row
+    }),
+  )
+  for (const from of all) {
+    for (const to of touched.has(from) ? all : touched) {
+      const change = changeBetween(from, to, comparison)
+      if (!change) continue
+      const [own, other] = change.side === 'egress' ? [from, to] : [to, from]
+      // Pods that have changed themselves are a cause of their own.
+      if (other.suspects.length > 0) rows.push({ own, change, pods: [other], addresses: [] })
+      else rowsOf(own)(change).pods.push(other)
+    }
+    yield
+  }
+  return rows
+}
+
+function withAddresses(own: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
+  const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, own[version]))
+  return addressGroups(policies, side).flatMap(({ ranges: addresses, example }) => {
+    const other = forVersions(() => example)
+    const change = side === 'egress' ? changeBetween(own, other, comparison) : changeBetween(other, own, comparison)
+    return change ? { own, change, pods: [], addresses } : []
+  })
+}
+
+/** First joins the peers of each end, and then the ends that have the same peers. */
+function entriesOf(rows: readonly Row[], all: readonly EndClass[], comparison: Comparison): Entry[] {
+  const numbers = new Map<Cause | EndClass, number>(all.map((one, i) => [one, i]))
+  const numberOf = (one: Cause | EndClass) => getOrAdd(numbers, one, numbers.size)
+  const described = rows.flatMap(row => {
+    const [suspect, ...more] = [...row.change.suspects, ...row.own.suspects, ...(row.pods[0]?.suspects ?? [])]
+    if (!suspect) return []
+    const causes = comparison.changes.causes([suspect, ...more])
+    const dependsOn = [...row.change.dependsOn, ...gapsOf(row, comparison)]
+    const key = JSON.stringify([portsKey(row.change), numberOf(causes[0]), dependsOn, row.pods.length > 0])
+    return { ...row, causes, dependsOn, key }
+  })
+  const joined = Array.from(groupBy(described, ({ key, own }) => `${key} ${numberOf(own)}`).values(), same => {
+    const pods = same.flatMap(one => one.pods).sort((a, b) => numberOf(a) - numberOf(b))
+    const addresses = joinRanges(same.flatMap(one => one.addresses))
+    const peers = [...pods.map(numberOf), ...addresses.map(({ family, first, last }) => `${family} ${first} ${last}`)]
+    return { ...(same[0] as (typeof same)[number]), pods, addresses, peers: peers.join() }
+  })
+  const namePods = createPodNamer(all.flatMap(({ members }) => members))
+  return [...groupBy(joined, ({ key, peers }) => `${key} ${peers}`).values()].flatMap(same => {
+    const [{ change, causes, dependsOn, pods, addresses, own: first }] = same as [(typeof same)[number]]
+    const [members, peers] = [same.flatMap(({ own }) => own.members), pods.flatMap(one => one.members)]
+    // A pod always reaches itself.
+    if (members.length * peers.length === 1 && members[0] === peers[0] && members[0]?.pod.podName !== undefined)
+      return []
+    const ends: [ConnectionEnd, ConnectionEnd] = [
+      namePods(members),
+      pods.length > 0 ? namePods(peers) : addressEnd(addresses),
+    ]
+    const [from, to] = change.side === 'egress' ? ends : [ends[1], ends[0]]
+    const isDangerous = change.after.length > 0 && isInternet(addresses)
+    return {
+      ...{ from, to, before: change.before, after: change.after, causes, owner: first.after.workload?.object },
+      ...(dependsOn.length > 0 && { dependsOn }),
+      ...(isDangerous && { danger: INTERNET[change.side] }),
+    }
+  })
+}
+
+const portsKey = memoizeByObject(({ side, before, after }: PortChange) => JSON.stringify([side, before, after]))
+
+/** The gaps that can have policies for one of the ends. A missing dependency of a chart only has them for its own pods. */
+function gapsOf({ own, pods, change }: Row, { after: { cluster } }: Comparison): string[] {
+  const gaps = cluster.gaps.filter(({ dependency }) => dependency === undefined)
+  const ends = gaps.length === 0 ? [] : change.openSides.flatMap(side => (side === change.side ? [own] : pods))
+  const namespaces = [...new Set(ends.map(({ after }) => after.namespace))].filter(namespace => namespace !== '')
+  const found = gaps.filter(gap => namespaces.some(one => mayProvide({ gaps: [gap] }, ['NetworkPolicy'], one)))
+  return [...new Set(found.map(({ reason }) => reason))]
+}

@@ -1,0 +1,52 @@
+import type { ConnectionEnd } from '../../../api/diff.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { formatIp } from '../../../kubernetes/ip.ts'
+import { countAddresses, type IpRange } from '../../../kubernetes/ip-ranges.ts'
+import { identity, joined, namespaceName } from '../../quoting.ts'
+import { addressesInWords } from '../reach/address-words.ts'
+import { OTHER_POD } from '../reach/endpoints.ts'
+import type { Member } from './ends.ts'
+
+/** Names some of these pods in few words: "every pod in shop but shop/db". */
+export function createPodNamer(all: readonly Member[]): (members: readonly Member[]) => ConnectionEnd {
+  const byNamespace = groupBy(all, ({ pod }) => pod.namespace)
+  const partsOf = (members: readonly Member[], canExclude: boolean): string[] =>
+    [...groupBy(members, ({ pod }) => pod.namespace)].flatMap(([namespace, own]) => {
+      const isIn = new Set(own)
+      const missing = (byNamespace.get(namespace) ?? []).filter(one => !isIn.has(one))
+      const isWhole =
+        namespace !== '' && own.some(isWithoutLabels) && missing.length <= (canExclude ? own.length - 1 : 0)
+      if (!isWhole) return titlesOf(own)
+      return `${canExclude ? 'every pod' : 'those'} in ${namespaceName(namespace)}${but(titlesOf(missing))}`
+    })
+  return members => {
+    const isIn = new Set(members)
+    const isAnywhere = members.some(({ title }) => title === OTHER_POD.title) && members.length * 2 > all.length
+    const missing = () =>
+      partsOf(
+        all.filter(one => !isIn.has(one)),
+        false,
+      )
+    const name = isAnywhere ? `every pod${but(missing())}` : joined(partsOf(members, true), 'and', identity)
+    const workloads = members.flatMap(({ title, pod }) => (pod.workload ? title : []))
+    return { name, ...(workloads.length > 0 && { workloads }) }
+  }
+}
+
+const isWithoutLabels = ({ pod }: Member): boolean => !pod.workload && pod.labels.size === 0
+
+const titlesOf = (members: readonly Member[]): string[] => members.map(({ title }) => title)
+
+const but = (names: readonly string[]): string => (names.length > 0 ? ` but ${joined(names, 'and', identity)}` : '')
+
+export const addressEnd = (ranges: readonly IpRange[]): ConnectionEnd => ({
+  name: addressesInWords(ranges),
+  ranges: ranges.map(({ family, first, last }) => [first, last].map(value => formatIp({ family, value })).join('-')),
+})
+
+/** Half of IPv4, since two halves are a common way around checks for 0.0.0.0/0, or as much as the global part of IPv6. */
+export const isInternet = (ranges: readonly IpRange[]): boolean =>
+  countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n
+
+/** What a pod can do if the internet is opened on a side. */
+export const INTERNET = { egress: 'reach the internet', ingress: 'be reached from the internet' }

@@ -1,0 +1,125 @@
+/** The pods of two versions, paired by name and grouped by what policies can tell apart. */
+import { groupBy } from '../../../base/group-by.ts'
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { Workload } from '../../../cluster/workload.ts'
+import { forVersions, type Suspect, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
+import { isEqual } from '../../compare-lists.ts'
+import { isDnsWorkload } from '../dns.ts'
+import { DNS_POD } from '../dns-pod.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { distinctionsOf } from '../reach/distinctions.ts'
+import { endsOf, OTHER_POD, titlesOf } from '../reach/endpoints.ts'
+import { classesOf } from '../reach/pod-classes.ts'
+import { unseenPods } from './unseen-pods.ts'
+
+export interface NetworkVersion {
+  cluster: ManifestCluster
+  evaluator: Evaluator
+  /** Those that have policies. */
+  namespaces: readonly string[]
+}
+
+/** A workload, or pods that no file shows. */
+export interface Member {
+  title: string
+  /** In the new version, if that has it. */
+  pod: PodEndpoint
+  /** Set if the other version lacks it. */
+  onlyIn?: Version
+}
+
+/** Pods that the policies of both versions treat alike. */
+export interface EndClass extends Versions<PodEndpoint> {
+  members: Member[]
+  onlyIn: Version | undefined
+  /** What has changed about the pods themselves, as far as a policy can see it. */
+  suspects: Suspect[]
+}
+
+export function endClasses(versions: Versions<NetworkVersion>): EndClass[] {
+  const workloads = forVersions(version => podsByTitle(versions[version].cluster))
+  const paired = [...new Set([...workloads.after.keys(), ...workloads.before.keys()])].map(title => {
+    const [before, after] = [workloads.before.get(title), workloads.after.get(title)]
+    const pod = (after ?? before) as PodEndpoint
+    const member: Member = { title, pod, ...(!(before && after) && { onlyIn: after ? 'after' : 'before' }) }
+    return { member, before: before ?? pod, after: pod }
+  })
+  const unseen = unseenIn(versions, [...workloads.before.values(), ...workloads.after.values()]).map(pod => ({
+    member: { title: pod.title, pod } as Member,
+    ...forVersions(version => inCluster(pod, versions[version].cluster)),
+  }))
+  const all = [...paired, ...unseen]
+  const pods = forVersions(version => all.map(one => one[version]))
+  const distinctions = forVersions(version => distinctionsOf(pods[version], versions[version].evaluator.index))
+  const classes = forVersions(version => classesOf(pods[version], distinctions[version]))
+  const ends = all.map(({ member, before, after }, i) => {
+    const isChanged =
+      before !== after && VERSIONS.some(one => distinctions[one].key(before) !== distinctions[one].key(after))
+    const numbers = VERSIONS.map(version => classes[version][i]?.number)
+    return {
+      i,
+      member,
+      isChanged,
+      key: `${numbers} ${member.onlyIn} ${isChanged || member.onlyIn ? member.title : ''}`,
+    }
+  })
+  return Array.from(groupBy(ends, ({ key }) => key).values(), same => {
+    const [{ i, member, isChanged }] = same as [(typeof same)[number]]
+    const own = forVersions(version => classes[version][i]?.pod as PodEndpoint)
+    const suspects = [...(isChanged ? podSuspects(own) : []), ...namespaceSuspects(own, versions)]
+    return { ...own, members: same.map(one => one.member), onlyIn: member.onlyIn, suspects }
+  })
+}
+
+function podsByTitle(cluster: ManifestCluster): Map<string, PodEndpoint> {
+  const { workloads, pods } = endsOf(cluster, { isIn: () => true })
+  return new Map(titlesOf(workloads).map((title, i) => [title, pods[i] as PodEndpoint]))
+}
+
+function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEndpoint[]): PodEndpoint[] {
+  const both = VERSIONS.map(version => versions[version])
+  const known = [
+    ...workloads,
+    ...(workloads.some(({ workload }) => isDnsWorkload(workload as Workload)) ? [] : [DNS_POD]),
+  ]
+  const namespaces = [
+    ...workloads.map(({ namespace }) => namespace),
+    ...both.flatMap(({ namespaces, cluster }) => [...namespaces, ...cluster.namespaces.keys()]),
+  ]
+  const policies = both.flatMap(({ namespaces, evaluator }) => namespaces.flatMap(evaluator.index.inNamespace))
+  return [
+    ...known.slice(workloads.length),
+    ...unseenPods(known, namespaces, policies),
+    { ...OTHER_POD, portsKnown: true },
+  ]
+}
+
+/** It has exactly the labels that are known. Otherwise nearly every entry would depend on them. */
+const inCluster = (pod: PodEndpoint, cluster: ManifestCluster): PodEndpoint => ({
+  ...pod,
+  unknown: false,
+  namespaceLabels: new Map([...pod.namespaceLabels, ...(cluster.namespaces.get(pod.namespace)?.labels ?? [])]),
+})
+
+function podSuspects({ before, after: { workload, labels, ports } }: Versions<PodEndpoint>): Suspect[] {
+  if (!workload) return []
+  const { object, podPath } = workload
+  const spec = [...podPath.slice(0, -1), 'spec']
+  const port = ports.find(one => !before.ports.some(old => isEqual({ ...old, path: [] }, { ...one, path: [] })))
+  const paths = [
+    ...(workload.hostNetwork === before.hostNetwork ? [] : [[...spec, 'hostNetwork']]),
+    ...(port ? [port.path] : []),
+    ...(isEqual([...labels], [...before.labels]) ? [] : [[...podPath, 'labels']]),
+    spec,
+  ]
+  return paths.map(path => ({ version: 'after', object, path }))
+}
+
+function namespaceSuspects({ before, after }: Versions<PodEndpoint>, versions: Versions<NetworkVersion>): Suspect[] {
+  if (isEqual([...before.namespaceLabels], [...after.namespaceLabels])) return []
+  return VERSIONS.toReversed().flatMap(version => {
+    const object = versions[version].cluster.namespaces.get(after.namespace)?.object
+    return object ? { version, object, path: [...object.path, 'metadata', 'labels'] } : []
+  })
+}

@@ -1,0 +1,92 @@
+/** Compares what the evaluators of two versions decide about one connection. */
+import type { PortRange } from '../../../api/explanation.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { otherVersion, type Suspect, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
+import { joinPorts } from '../../port-ranges.ts'
+import type { SideDecision } from '../evaluate/evaluator.ts'
+import { differenceOf, EVERY_PORT, intersectionOf, type PortSet } from '../evaluate/port-set.ts'
+import type { TrafficSide } from '../evaluate/selection.ts'
+import type { Reason } from '../evaluate/tiers.ts'
+import { dependencyOf } from '../reach/sides.ts'
+
+export type Decisions = Record<TrafficSide, Versions<SideDecision>>
+
+/** The ports that only one version allows. Equal decisions give the same object. */
+export interface PortChange extends Versions<PortRange[]> {
+  /** The side that causes it; ingress if both do. */
+  side: TrafficSide
+  suspects: Suspect[]
+  dependsOn: string[]
+  /** The sides on which a further policy could undo it: it can isolate a pod that none selects, or allow what is denied. */
+  openSides: TrafficSide[]
+}
+
+/** Most plugins apply no policies to a pod with hostNetwork. */
+export const portsAsWritten = ({ why, byPolicies }: SideDecision): PortSet<Reason> =>
+  why === 'host-network' ? EVERY_PORT : byPolicies.asWritten()
+
+const possiblePorts = ({ mayAllow }: SideDecision): PortSet<Reason> => mayAllow
+
+const changeFor = memoizeByObject((a: SideDecision) =>
+  memoizeByObject((b: SideDecision) =>
+    memoizeByObject((c: SideDecision) =>
+      memoizeByObject((d: SideDecision) => {
+        const decisions = { egress: { before: a, after: b }, ingress: { before: c, after: d } }
+        return compare(decisions, portsAsWritten) ?? compare(decisions, possiblePorts)
+      }),
+    ),
+  ),
+)
+
+/** undefined if the same ports are allowed. */
+export const portChange = (egress: Versions<SideDecision>, ingress: Versions<SideDecision>): PortChange | undefined =>
+  changeFor(egress.before)(egress.after)(ingress.before)(ingress.after)
+
+const SIDES = ['ingress', 'egress'] as const
+
+function compare(decisions: Decisions, portsOf: typeof portsAsWritten): PortChange | undefined {
+  const allowed = (version: Version) =>
+    intersectionOf(portsOf(decisions.egress[version]), portsOf(decisions.ingress[version]))
+  const only = {
+    before: differenceOf(allowed('before'), allowed('after')),
+    after: differenceOf(allowed('after'), allowed('before')),
+  }
+  const differing = VERSIONS.toReversed().flatMap(version =>
+    SIDES.flatMap(side => {
+      const [open, shut] = [decisions[side][version], decisions[side][otherVersion(version)]]
+      const ports = differenceOf(portsOf(open), differenceOf(EVERY_PORT, differenceOf(only[version], portsOf(shut))))
+      return ports.length > 0 ? { version, side, ports, shut } : []
+    }),
+  )
+  const [first] = differing
+  if (!first) return undefined
+  const all = SIDES.flatMap(side => VERSIONS.map(version => decisions[side][version]))
+  return {
+    before: joinPorts(only.before),
+    after: joinPorts(only.after),
+    side: first.side,
+    suspects: differing.flatMap(({ version, ports, shut }) => suspectsOf(version, ports, shut)),
+    dependsOn: [...new Set(all.flatMap(one => dependencyOf(one) ?? one.gaps.map(({ on }) => on)))],
+    openSides: SIDES.filter(
+      side =>
+        (only.after.length > 0 && decisions[side].after.why === 'unselected') ||
+        differing.some(one => one.version === 'before' && one.side === side),
+    ),
+  }
+}
+
+/** The rules that allow the ports in one version. Without any, the policies that isolate the pod in the other one. */
+function suspectsOf(version: Version, ports: PortSet<Reason>, shut: SideDecision): Suspect[] {
+  const rules = [...new Set(ports.flatMap(({ reasons }) => reasons))]
+  const policies = rules.length > 0 ? rules : shut.byPolicies.policies
+  return [
+    ...rules.flatMap(({ indexed: { object }, rule }) => (rule ? { version, object, path: rule.path } : [])),
+    ...policies.flatMap(({ indexed: { object, policy } }) =>
+      [['podSelector'], ['policyTypes'], ...(rules.length > 0 ? [] : [[]])].map(field => ({
+        version: rules.length > 0 ? version : otherVersion(version),
+        object,
+        path: [...policy.path, 'spec', ...field],
+      })),
+    ),
+  ]
+}

@@ -1,0 +1,63 @@
+/** The pods that no file shows, as far as the files hint at them. */
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import type { LabelSelector } from '../../../objects/selectors.ts'
+import { namespaceName } from '../../quoting.ts'
+import { holdsAsWritten } from '../../truth.ts'
+import { type PodEndpoint, podOf } from '../evaluate/endpoint.ts'
+import { matchPeer } from '../evaluate/peer.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import type { Peer } from '../model.ts'
+import { allRules } from '../parts.ts'
+import { podFor } from '../reach/unseen-peers.ts'
+
+/** One pod for each selector that no known pod matches, and one without labels for each namespace. */
+export function unseenPods(
+  known: readonly PodEndpoint[],
+  namespaces: Iterable<string>,
+  policies: readonly IndexedPolicy[],
+): PodEndpoint[] {
+  const [found, tried, all] = [new Map<string, PodEndpoint>(), new Set<string>(), new Set(namespaces)]
+  for (const { policy, namespace } of policies) {
+    const own = { ...NO_PEER, podSelector: policy.podSelector }
+    for (const peer of [own, ...allRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
+      const pod = podFor(peer, namespace)
+      if (!pod || tried.has(pod.title)) continue
+      tried.add(pod.title)
+      all.add(pod.namespace)
+      const matches = (one: PodEndpoint) => holdsAsWritten(matchPeer(peer, one, { namespace }))
+      if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue
+      // A selector that needs no label of a namespace also matches in those that no file shows.
+      if (matches(pod) && (pod.namespaceLabels.size === 0 || !known.some(matches))) found.set(pod.title, pod)
+    }
+  }
+  all.delete('')
+  return [...found.values(), ...Array.from(all, withoutLabels)]
+}
+
+const NO_PEER: Peer = {
+  ...{ index: 0, path: [], incomplete: false },
+  ...{ podSelector: undefined, namespaceSelector: undefined, ipBlock: undefined },
+}
+
+/** Each value of the operator In can be other pods. */
+const withOneValue = (peer: Peer): Peer[] => [
+  ...variantsOf(peer.podSelector).map(podSelector => ({ ...peer, podSelector })),
+  ...variantsOf(peer.namespaceSelector).map(namespaceSelector => ({ ...peer, namespaceSelector })),
+]
+
+function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
+  if (!selector) return []
+  const { matchExpressions: all } = selector
+  const variants = all.flatMap((one, i) =>
+    one.operator === 'In' && one.values.length > 1
+      ? one.values.map(value => all.with(i, { ...one, values: [value] }))
+      : [],
+  )
+  return variants.length > 0 ? variants.map(matchExpressions => ({ ...selector, matchExpressions })) : [selector]
+}
+
+const withoutLabels = (namespace: string): PodEndpoint => ({
+  ...podOf({ namespace, namespaceLabels: new Map([[NAMESPACE_NAME_LABEL, namespace]]), labels: new Map(), ports: [] }),
+  title: `other pods in ${namespace === FILES_NAMESPACE ? namespace : namespaceName(namespace)}`,
+})

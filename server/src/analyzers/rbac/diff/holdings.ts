@@ -1,0 +1,57 @@
+/** Who has which rules, for comparing two versions. */
+
+import type { PermissionChange } from '../../../api/diff.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { groupsOfUser, impliedGroups } from '../../../kubernetes/identities.ts'
+import { accountOf, namespaceOf } from '../defaults.ts'
+import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
+import { possibleSubjects } from '../templated.ts'
+
+/** A role that a subject has. */
+export interface Holding {
+  /** "User system:serviceaccount:shop:web", "Group dev" */
+  holder: string
+  /** "" for all. */
+  namespace: string
+  given: GrantedRole
+  /** undefined if every cluster has the binding. */
+  bound: MatchedSubject | undefined
+}
+
+/** By holder. */
+export function holdingsIn(index: RbacIndex): ReadonlyMap<string, Holding[]> {
+  const bound = index.bindings.flatMap(binding => {
+    const { namespace, model } = binding
+    const given = index.roleOf(binding)
+    return possibleSubjects(binding).flatMap((subject): Holding[] => {
+      const user = subject.kind === 'ServiceAccount' ? accountOf(subject, model) : subject.name
+      const holder = `${subject.kind === 'Group' ? 'Group' : 'User'} ${user}`
+      return user ? [{ holder, namespace, given, bound: { binding, subject } }] : []
+    })
+  })
+  const byDefault = [...index.defaults.values()].flatMap(({ model, subjects }) => {
+    const namespace = namespaceOf(model)
+    const given = () => index.resolve({ kind: model.kind, name: model.metadata.name }, namespace)
+    return subjects.map(holder => ({ holder, namespace, given: given(), bound: undefined }))
+  })
+  return groupBy([...bound, ...byDefault], ({ holder }) => holder)
+}
+
+const nameOf = (holder: string): string => holder.slice(holder.indexOf(' ') + 1)
+
+export function subjectOf(holder: string): PermissionChange['subject'] {
+  const name = nameOf(holder)
+  if (holder.startsWith('Group ')) return { kind: 'Group', name }
+  // The namespace can be that of the files, or one that a template fills in, so it is not validated.
+  const [, namespace, account] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name) ?? []
+  return namespace && account ? { kind: 'ServiceAccount', name: account, namespace } : { kind: 'User', name }
+}
+
+/** The holder, and the groups that all of its members are in. */
+export function withGroups(holder: string): string[] {
+  const name = nameOf(holder)
+  const groups = holder.startsWith('User ')
+    ? impliedGroups(name)
+    : groupsOfUser('', name.startsWith('system:serviceaccounts:') ? [name, 'system:serviceaccounts'] : [name])
+  return [...new Set([holder, ...groups.map(group => `Group ${group}`)])]
+}

@@ -1,0 +1,142 @@
+/**
+ * The permissions that each subject gains and loses. Rules are broken down and compared as in the escalation check of
+ * kube-apiserver, so a wildcard is only covered by a wildcard.
+ */
+import type { PermissionChange } from '../../../api/diff.ts'
+import type { GrantedRule } from '../../../api/request.ts'
+import { groupBy } from '../../../base/group-by.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { flatMapTask, type Task } from '../../../base/task.ts'
+import { formatCount } from '../../../base/wording.ts'
+import { forVersions, type ObjectChanges, otherVersion, type Suspect, type Version } from '../../../objects/changes.ts'
+import { canDiffer } from '../../../objects/object.ts'
+import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
+import { FILLED_IN } from '../../truth.ts'
+import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
+import { indexUnguarded } from '../deployed-index.ts'
+import { countPermissions } from '../evaluate/escalation.ts'
+import type { PolicyRule } from '../model.ts'
+import { unknownGrantReason } from '../permissions/permissions.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { type Holding, holdingsIn, subjectOf, withGroups } from './holdings.ts'
+import { joinRules } from './join-rules.ts'
+import { dangerOf, uncoveredParts } from './single-permissions.ts'
+
+type Entry = EntryDraft<PermissionChange>
+
+/** What one holder has in one version, with what it has there and in the other version through its groups too. */
+interface Holder {
+  version: Version
+  index: RbacIndex
+  own: readonly Holding[]
+  all: readonly Holding[]
+  inOther: readonly Holding[]
+}
+
+export function* permissionChanges(compared: Compared): Task<DiffDraft> {
+  const indexes = forVersions(version => indexUnguarded(compared[version].objects, compared[version].context))
+  const holdings = forVersions(version => holdingsIn(indexes[version]))
+  const holders = new Set([...holdings.after.keys(), ...holdings.before.keys()])
+  const permissions = yield* flatMapTask(holders, name => {
+    const all = forVersions(version => withGroups(name).flatMap(one => holdings[version].get(one) ?? []))
+    return (['after', 'before'] as const).flatMap(version => {
+      const own = holdings[version].get(name) ?? []
+      const holder = { version, index: indexes[version], own, all: all[version], inOther: all[otherVersion(version)] }
+      return entriesOf(holder, compared.changes)
+    })
+  })
+  return { permissions }
+}
+
+const ruleKey = memoizeByObject(serializeRoleRule)
+
+const ruleKeys = memoizeByObject((rules: readonly EffectiveRule[]) => new Set(rules.map(({ rule }) => ruleKey(rule))))
+
+/** What only this version gives to the holder. */
+function entriesOf(holder: Holder, changes: ObjectChanges): Entry[] {
+  const { version, own, inOther } = holder
+  const othersIn = memoize((namespace: string) => inOther.filter(one => ['', namespace].includes(one.namespace)))
+  const seen = new Set<string>()
+  const found = own.flatMap(holding => {
+    const { given, namespace } = holding
+    const others = othersIn(namespace)
+    const parts = given.rules
+      .filter(({ rule }) => !others.some(one => ruleKeys(one.given.rules).has(ruleKey(rule))))
+      .flatMap(effective => partsOf(effective, holding, others, holder))
+    return [...parts, ...unknownPart(holding, others)].flatMap(({ effective, rule, danger, dependsOn }) => {
+      const key = JSON.stringify([namespace, rule, dependsOn])
+      const [suspect, ...more] = seen.has(key) ? [] : suspectsOf(holding, effective, version)
+      seen.add(key)
+      return suspect ? [{ holding, rule, danger, dependsOn, causes: changes.causes([suspect, ...more]) }] : []
+    })
+  })
+  return [...groupBy(found, ({ causes }) => causes[0]).values()]
+    .flatMap(same => [
+      ...groupBy(same, one => JSON.stringify([one.holding.namespace, one.danger, one.dependsOn])).values(),
+    ])
+    .flatMap(same => {
+      const [{ holding, causes, danger, dependsOn }] = same as [(typeof same)[number]]
+      return joinRules(same.map(({ rule }) => rule)).map(rule => ({
+        change: version === 'after' ? 'gained' : 'lost',
+        subject: subjectOf(holding.holder),
+        namespace: holding.namespace,
+        rule,
+        ...(danger !== undefined && { danger }),
+        ...(dependsOn.length > 0 && { dependsOn }),
+        causes,
+        owner: holding.bound?.binding.object,
+      }))
+    })
+}
+
+interface Part {
+  effective?: EffectiveRule
+  rule: GrantedRule
+  danger?: string | undefined
+  dependsOn: string[]
+}
+
+const TOO_MANY = `permissions that are not compared, because the rule grants more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
+
+function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Holding[], holder: Holder): Part[] {
+  const { given, namespace, bound } = holding
+  if (countPermissions(effective.rule) > INPUT_LIMITS.listedPermissions)
+    return [{ effective, rule: { verbs: [] }, dependsOn: [TOO_MANY] }]
+  const isTemplate = [effective.from ?? given.role, bound?.binding].some(one => one && canDiffer(one.object))
+  // What is granted now is certain, but a role that no file shows may still grant what is lost.
+  const unknown = holder.version === 'before' ? others.flatMap(unknownIn) : []
+  const dependsOn = [...new Set([...(isTemplate ? [FILLED_IN.on] : []), ...unknown])]
+  return uncoveredParts(effective.rule, namespace, rulesIn(others)).map(rule => ({
+    effective,
+    rule,
+    danger: holder.version === 'after' ? dangerOf(rule, namespace, () => rulesIn(holder.all), holder.index) : undefined,
+    dependsOn,
+  }))
+}
+
+const rulesIn = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] =>
+  holdings.flatMap(({ given }) => given.rules.map(({ rule }) => rule)),
+)
+
+const unknownIn = ({ given, bound }: Holding): string[] =>
+  bound && !given.complete ? [unknownGrantReason({ ...bound, given })] : []
+
+/** A role whose rules are unknown, if the other version does not grant it as one. */
+function unknownPart(holding: Holding, others: readonly Holding[]): Part[] {
+  const isInBoth = others.some(({ given }) => !given.complete && given.title === holding.given.title)
+  return isInBoth ? [] : unknownIn(holding).map(reason => ({ rule: { verbs: [] }, dependsOn: [reason] }))
+}
+
+/** A new subject or binding causes all that its role grants. A label can make a role a part of another one. */
+function suspectsOf({ given, bound }: Holding, effective: EffectiveRule | undefined, version: Version): Suspect[] {
+  const role = effective?.from ?? given.role
+  const places = [
+    bound && ([bound.binding, bound.subject.path] as const),
+    bound && ([bound.binding, bound.binding.model.roleRef.path] as const),
+    role && effective && ([role, effective.rule.path] as const),
+    effective?.from && ([effective.from, [...effective.from.model.metadata.path, 'labels']] as const),
+    given.role && ([given.role, [...given.role.model.path, 'aggregationRule']] as const),
+  ]
+  return places.flatMap(place => (place ? { version, object: place[0].object, path: place[1] } : []))
+}

@@ -1,0 +1,56 @@
+/** Rules with one verb, and one resource or URL. */
+import type { GrantedRule } from '../../../api/request.ts'
+import { isBuiltInGroup, resourceIn, resourcesNamed } from '../../../kubernetes/resources.ts'
+import { virtualResource } from '../../../kubernetes/well-known.ts'
+import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
+import { plainName } from '../../access-lists/access-lists.ts'
+import { breakDown, EVERY_NAME } from '../evaluate/escalation.ts'
+import { combined, ruleAllows } from '../evaluate/match.ts'
+import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
+import { canGrant, ESCALATIONS, escalatingIn } from '../lint/escalations.ts'
+import { limitToName } from '../lint/strong-targets.ts'
+import { type PolicyRule, toPolicyRule } from '../model.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+
+/** What a rule grants in a namespace ("" for all), and none of the others does. */
+export const uncoveredParts = (rule: PolicyRule, namespace: string, others: readonly PolicyRule[]): GrantedRule[] =>
+  breakDown(rule, normalizeRequest({ verb: '', user: '' }))
+    .filter(one => {
+      const request = rule.resourceNames.length > 0 ? one : { ...one, name: EVERY_NAME }
+      return !others.some(other => ruleAllows(other, request) === true)
+    })
+    .map(one => ruleFor(one, rule.resourceNames.length > 0))
+    .filter(one => canBeAsked(toPolicyRule(one), namespace))
+
+function ruleFor(request: RequestAttributes, isNamed: boolean): GrantedRule {
+  const { verb, apiGroup, resource, subresource, name, path } = request
+  if (!request.resourceRequest) return { nonResourceURLs: [path], verbs: [verb] }
+  const resources = [combined(resource, subresource)]
+  return { apiGroups: [apiGroup], resources, ...(isNamed && { resourceNames: [name] }), verbs: [verb] }
+}
+
+/** A RoleBinding grants no URLs and no nodes. A rule with several groups also names each resource in groups that lack it. */
+function canBeAsked(rule: PolicyRule, namespace: string): boolean {
+  const [[group = ''], [item], [verb = '']] = [rule.apiGroups, rule.resources, rule.verbs]
+  if (item === undefined) return namespace === ''
+  const isElsewhere =
+    isBuiltInGroup(group) && resourcesNamed(plainName(item)).length > 0 && !resourceIn(group, plainName(item))
+  if (isElsewhere && !virtualResource(group, item)) return false
+  if (namespace === '' || !isClusterScoped(rule, item)) return true
+  const verbs = ownNamespaceVerbs(verb === '*' ? { ...rule, verbs: ['bind'] } : rule, item)
+  return verbs !== undefined && (verb === '*' || verbs.has(verb))
+}
+
+/** What it lets its holder do, if it is in the table of escalations. `held`: all rules of the holder. */
+export function dangerOf(
+  single: GrantedRule,
+  namespace: string,
+  held: () => readonly PolicyRule[],
+  index: RbacIndex,
+): string | undefined {
+  const rule = toPolicyRule(single)
+  const needsOthers = ESCALATIONS.some(({ needs, verbs }) => needs && ['*', ...verbs].includes(rule.verbs[0] ?? ''))
+  return escalatingIn([rule, ...(needsOthers ? held() : [])], limitToName(index)).find(
+    one => one.rule === rule && canGrant(namespace, one.escalation),
+  )?.escalation.what
+}

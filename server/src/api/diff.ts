@@ -1,0 +1,103 @@
+import type { RecordingChange } from './coverage.ts'
+import type { ExplainOptions, PortRange } from './explanation.ts'
+import type { GrantedRule } from './request.ts'
+import type { Range } from './text.ts'
+
+export type DiffOptions = Omit<ExplainOptions, 'openFile'>
+
+/** What a change of files opens and closes. In each list, dangerous entries come first. */
+export interface Diff {
+  permissions: PermissionChange[]
+  connections: ConnectionChange[]
+  audit: AuditChange[]
+  drivers: DriverChange[]
+  /** What has changed, but cannot be evaluated. It may open or close anything. */
+  notCompared: NotCompared[]
+  /** What the entries take for granted: "chart shop with values.yaml, release shop, namespace default". */
+  assumptions: string[]
+  /** What else a reviewer has to know, such as an object that kube-apiserver now rejects. */
+  notes: string[]
+}
+
+export interface DiffEntry {
+  /** As in `DeploymentSummary`. If several deployments have the same change, each has an entry. */
+  deployment: string
+  /** The changed text that causes it. */
+  location: DiffLocation
+  /** Other changed objects that take part in it, such as the new role of a new binding. */
+  relatedLocations: DiffLocation[]
+  /** The gaps that can undo it. Missing if it is definite. */
+  dependsOn?: string[]
+  /** What it allows, after "can": "read Secrets". Only for gains from the table of escalations, and for the internet. */
+  danger?: string
+}
+
+export interface DiffLocation {
+  uri: string
+  range: Range
+  /** "Role shop/reader" */
+  object: string
+  /** The object no longer exists, so the range is in the baseline's version of the file. */
+  isRemoved?: true
+}
+
+/** Permissions that a subject has in one version, and not completely in the other. */
+export interface PermissionChange extends DiffEntry {
+  change: 'gained' | 'lost'
+  subject: { kind: 'User' | 'Group' | 'ServiceAccount'; name: string; namespace?: string }
+  /** "" is everywhere. Objects that name no namespace are in "the namespace of these files". */
+  namespace: string
+  /** As in a Role. It has no verbs if the rules of the role are unknown; `dependsOn` then names the role. */
+  rule: GrantedRule
+  /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. */
+  buckets?: string[]
+}
+
+/** The ports that change between each pod or address of one end and each of the other. */
+export interface ConnectionChange extends DiffEntry {
+  from: ConnectionEnd
+  to: ConnectionEnd
+  /** The ports that close. */
+  before: PortRange[]
+  /** The ports that open. */
+  after: PortRange[]
+  /** For a workload that only one version has. It is `from`, `to` has only a name, and the ports are in the lists here. */
+  workload?: { change: 'added' | 'removed'; reaches: AllowedPeers[]; isReachedBy: AllowedPeers[] }
+}
+
+/** Pods or addresses for which the same changes. */
+export interface ConnectionEnd {
+  /** "shop/web", "every pod in shop but shop/db", "pods with app=backup in ops", "10.0.0.0/8" */
+  name: string
+  /** Those among the pods that are in the files: "shop/web". */
+  workloads?: string[]
+  /** "10.0.0.0-10.255.255.255" */
+  ranges?: string[]
+}
+
+export interface AllowedPeers {
+  /** As in `ConnectionEnd`. */
+  name: string
+  ports: PortRange[]
+}
+
+/** One request for each pair of an old and a new rule that log requests differently. Lost events come first. */
+export interface AuditChange extends DiffEntry, RecordingChange {}
+
+export interface DriverChange extends DiffEntry {
+  /** The name of the CSIDriver. */
+  driver: string
+  /** A field of its spec; "" if the driver is added or removed. */
+  field: string
+  /** What mounts do now, in sentences. */
+  effect: string
+  /** The field is immutable, so the object has to be deleted and created again. */
+  mustRecreate: boolean
+}
+
+export interface NotCompared {
+  deployment: string
+  /** "the objects from https://example.com/app.yaml", "CiliumNetworkPolicy shop/web" */
+  reason: string
+  location?: DiffLocation
+}

@@ -1,0 +1,66 @@
+/** Changes that are not evaluated. Without them, a diff could say "No change" for a new version of a remote chart. */
+
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import type { Task } from '../../base/task.ts'
+import type { Gap } from '../../cluster/gap.ts'
+import {
+  type Cause,
+  forVersions,
+  type ObjectChanges,
+  otherVersion,
+  VERSIONS,
+  type Versions,
+} from '../../objects/changes.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { allGapsOf } from '../query/deployments.ts'
+import { isUnchanged } from './cluster-pairs.ts'
+
+interface ChangedGap {
+  deployment: string
+  reason: string
+  cause: Cause | undefined
+}
+
+/** The gaps that only one version has, or whose source has changed. */
+export function changedGaps(
+  snapshots: Versions<Snapshot>,
+  pair: Versions<readonly Deployment[]>,
+  changes: ObjectChanges,
+): ChangedGap[] {
+  const all = forVersions(version =>
+    pair[version].flatMap(one => allGapsOf(one, snapshots[version]).map(gap => ({ gap, one }))),
+  )
+  const keyOf = ({ reason, template }: Gap) => `${reason} ${template}`
+  const keys = forVersions(version => new Set(all[version].map(({ gap }) => keyOf(gap))))
+  const seen = new Set<unknown>()
+  return VERSIONS.toReversed().flatMap(version =>
+    all[version].flatMap(({ gap, one }) => {
+      const { reason, object, sources = [] } = gap
+      const isChanged = object !== undefined && changes.isChanged(version, object)
+      if (
+        !isChanged &&
+        keys[otherVersion(version)].has(keyOf(gap)) &&
+        sources.every(path => isUnchanged(path, snapshots))
+      )
+        return []
+      const cause = isChanged ? changes.causes([{ version, object, path: [...object.path, 'spec'] }])[0] : undefined
+      // The old and the new version of a chart are one change.
+      if (version === 'before' && (seen.has(reason) || (cause && seen.has(cause.object)))) return []
+      seen.add(reason).add(cause?.object)
+      return { deployment: snapshots.after.nameOf(one.path), reason, cause }
+    }),
+  )
+}
+
+/** If there are entry points, changed policies that they do not reach. */
+export function* notDeployed(snapshots: Versions<Snapshot>): Task<string[]> {
+  const { after } = snapshots
+  const { deployed } = yield* after.deployments()
+  if (!deployed.some(({ source }) => source === 'entry point')) return []
+  const paths = [...after.files.values()]
+    .filter(({ path }) => !deployed.some(({ files }) => files.has(path)) && !isUnchanged(path, snapshots))
+    .filter(file => file.objects().some(object => after.reader.policyOf(object)?.analyzer.applyDefaults))
+    .map(({ path }) => after.nameOf(path))
+  return paths.length > 0 ? [`Changed, but not reached by Flux or Argo CD: ${formatShortList(paths, identity)}.`] : []
+}

@@ -1,0 +1,70 @@
+/** Decides which deployments of two snapshots are compared with each other. */
+
+import type { ExplainOptions } from '../../api/explanation.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { forVersions, objectTitle, otherVersion, type Version, type Versions } from '../../objects/changes.ts'
+import { choiceOf, type InstallableChart } from '../../workspace/charts/chart-deployment.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { chosenBy, selectionsFor } from '../../workspace/scenarios/selections.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { isSameFile } from '../../workspace/source-file.ts'
+
+type Sets = readonly (readonly Deployment[])[]
+
+/** Each pair is one cluster before and after the change. Every deployment that is asked is in at least one pair. */
+export function* clusterPairs(
+  snapshots: Versions<Snapshot>,
+  options: ExplainOptions,
+): Task<Versions<readonly Deployment[]>[]> {
+  const sets = {
+    before: yield* setsIn('before', snapshots, options),
+    after: yield* setsIn('after', snapshots, options),
+  }
+  const byPath = forVersions(version => new Map(sets[version].flat().map(one => [keyOf(one), one])))
+  const counterparts = (version: Version, set: readonly Deployment[]) =>
+    set.flatMap(one => byPath[otherVersion(version)].get(keyOf(one)) ?? [])
+  const isRemoved = (one: Deployment) => !byPath.after.has(keyOf(one))
+  const withRemoved = sets.before.filter(set => set.some(isRemoved))
+  // Objects can move between folders, and a folder can be renamed.
+  const pairs = sets.after.map(after => {
+    const like = withRemoved.length > 0 ? mostSimilar(after, sets.before) : []
+    return { before: [...counterparts('after', after), ...like.filter(isRemoved)], after }
+  })
+  const paired = new Set(pairs.flatMap(({ before }) => before))
+  const left = withRemoved.filter(set => set.some(one => !paired.has(one)))
+  return [...pairs, ...left.map(before => ({ before, after: counterparts('before', before) }))]
+}
+
+const keyOf = ({ source, path }: Deployment): string => `${source === 'chart'} ${path}`
+
+const titlesIn = memoizeByObject(({ resources }: Deployment) => resources.map(({ object }) => object.memo(objectTitle)))
+
+/** The set that has the most deployments and objects in common with this one; none if no set has any. */
+function mostSimilar(set: readonly Deployment[], sets: Sets): readonly Deployment[] {
+  const namesIn = (some: readonly Deployment[]) => some.flatMap(one => [keyOf(one), ...titlesIn(one)])
+  const own = new Set(namesIn(set))
+  const scores = sets.map(one => namesIn(one).filter(name => own.has(name)).length)
+  return sets[scores.indexOf(Math.max(1, ...scores))] ?? []
+}
+
+/** A chart that the user has not named is a cluster of its own, and is only rendered if one of its files has changed. */
+function* setsIn(version: Version, snapshots: Versions<Snapshot>, options: ExplainOptions): Task<Sets> {
+  const snapshot = snapshots[version]
+  const found = yield* snapshot.deployments()
+  if (options.deployment !== undefined && (yield* chosenBy(snapshot, found, [], options)).length === 0) return []
+  if (options.deployment !== undefined || found.charts().some(({ isNamed }) => isNamed))
+    return (yield* selectionsFor(snapshot, [], options)).map(({ deployments }) => deployments)
+  if (found.deployed.some(({ source }) => source === 'entry point')) return found.deployed.map(one => [one])
+  const others = (yield* snapshots[otherVersion(version)].deployments()).charts()
+  const changed = found.charts().filter(chart => !others.some(other => hasSameFiles(chart, other, snapshots)))
+  return [...found.sets, ...(yield* mapTask(changed, chart => chart.deploy(choiceOf(options)))).map(one => [one])]
+}
+
+function hasSameFiles(a: InstallableChart, b: InstallableChart, snapshots: Versions<Snapshot>): boolean {
+  if (a.path !== b.path || a.chart.files.length !== b.chart.files.length) return false
+  return a.chart.files.every(({ path }) => isUnchanged(path, snapshots))
+}
+
+export const isUnchanged = (path: string, { before, after }: Versions<Snapshot>): boolean =>
+  isSameFile(before.project().fileAt(path), after.project().fileAt(path))

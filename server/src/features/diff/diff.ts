@@ -1,0 +1,145 @@
+/** What a change opens and closes: each analyzer compares two versions of each cluster. */
+import type { Analyzer } from '../../analyzers/analyzer.ts'
+import type { DiffDraft, EntryDraft } from '../../analyzers/diff.ts'
+import { analyzers } from '../../analyzers/index.ts'
+import type { Diff, DiffEntry, DiffLocation, DiffOptions } from '../../api/diff.ts'
+import { memoize } from '../../base/memoize.ts'
+import { mapTask, type Task } from '../../base/task.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import {
+  type Cause,
+  createObjectChanges,
+  forVersions,
+  type ObjectChanges,
+  objectTitle,
+  VERSIONS,
+  type Versions,
+} from '../../objects/changes.ts'
+import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
+import { rangeFinder } from '../../objects/ranges.ts'
+import { inNamespace } from '../../workspace/cluster.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { versionsOf } from '../../workspace/options.ts'
+import { sourcesOf } from '../../workspace/scenarios/alternatives.ts'
+import { type Selection, select, snapshotFor } from '../../workspace/scenarios/selections.ts'
+import { latestObjects, storedIn } from '../../workspace/scenarios/stored.ts'
+import { isChart } from '../../workspace/scenarios/switches.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { changedGaps, notDeployed } from './changed-gaps.ts'
+import { clusterPairs } from './cluster-pairs.ts'
+
+export interface DiffSettings extends DiffOptions {
+  /** For the objects of the new version. */
+  locate?: Locate
+}
+
+/** It is fastest if `before` is made from `after`, or the other way around, because they then share all that is unchanged. */
+export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
+  const snapshots = forVersions(version => snapshotFor(given[version], settings))
+  const pairs = (yield* clusterPairs(snapshots, settings)).filter(pair => !isSame(pair))
+  const diffs = yield* mapTask(pairs, pair => diffCluster(snapshots, pair, settings))
+  const joined = <List extends keyof Diff>(list: List) =>
+    distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(one => one[list]))
+  return {
+    permissions: dangerFirst(joined('permissions')),
+    connections: dangerFirst(joined('connections')),
+    audit: joined('audit'),
+    drivers: joined('drivers'),
+    notCompared: joined('notCompared'),
+    assumptions: joined('assumptions'),
+    notes: [...joined('notes'), ...(settings.deployment === undefined ? yield* notDeployed(snapshots) : [])],
+  }
+}
+
+const isSame = ({ before, after }: Versions<readonly Deployment[]>): boolean =>
+  before.length === after.length && before.every(one => after.includes(one))
+
+/** Clusters have deployments in common. */
+const distinct = <T>(all: readonly T[]): T[] => [...new Map(all.map(one => [JSON.stringify(one), one])).values()]
+
+const dangerFirst = <T extends DiffEntry>(all: readonly T[]): T[] =>
+  all.toSorted((a, b) => Number(b.danger !== undefined) - Number(a.danger !== undefined))
+
+function* diffCluster(
+  snapshots: Versions<Snapshot>,
+  pair: Versions<readonly Deployment[]>,
+  settings: DiffSettings,
+): Task<Diff> {
+  const selections = forVersions(version => select(snapshots[version], pair[version], []))
+  const { deployment } = settings
+  const given = settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
+  const namespace = given ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
+  const objects = forVersions(version =>
+    Array.from(selections[version].sources.keys(), one => inNamespace(one, namespace)),
+  )
+  const changes = createObjectChanges(objects)
+  const compared = yield* mapTask(analyzers, analyzer =>
+    compare(analyzer, selections, { ...settings, namespace }, changes),
+  )
+  const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
+  const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, selections, settings)
+  const gaps = changedGaps(snapshots, pair, changes)
+  return {
+    permissions: drafts.flatMap(one => one.permissions ?? []).map(toEntry),
+    connections: drafts.flatMap(one => one.connections ?? []).map(toEntry),
+    audit: drafts.flatMap(one => one.audit ?? []).map(toEntry),
+    drivers: drafts.flatMap(one => one.drivers ?? []).map(toEntry),
+    notCompared: [
+      ...drafts
+        .flatMap(one => one.notCompared ?? [])
+        .map(one => ({ ...one, deployment: deploymentOf(one.cause.object) })),
+      ...gaps,
+    ].map(({ deployment, reason, cause }) => ({ deployment, reason, ...(cause && { location: locationOf(cause) }) })),
+    assumptions: assumptions(),
+    notes: compared
+      .flatMap(({ rejected }) => rejected.filter(one => changes.isChanged('after', inNamespace(one, namespace))))
+      .map(one => `kube-apiserver rejects ${objectTitle(one)}, so it counts as missing. "whichrule check" shows why.`),
+  }
+}
+
+function* compare(
+  analyzer: Analyzer,
+  selections: Versions<Selection>,
+  settings: DiffSettings & { namespace: string },
+  changes: ObjectChanges,
+) {
+  if (!analyzer.diff) return { draft: {}, rejected: [] }
+  const { kubernetesVersion, featureGates: gates = {}, bucketPermission, namespace } = settings
+  const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
+  const stored = forVersions(version => storedIn(selections[version].cluster(), analyzer, server))
+  const versions = forVersions(version => {
+    const cluster = stored[version].accepted.appliedTo(namespace)
+    return { objects: cluster.memo(latestObjects), context: { ...server, cluster: cluster.manifests } }
+  })
+  return { draft: yield* analyzer.diff({ ...versions, changes }), rejected: stored.after.rejected }
+}
+
+/** Gives drafts their deployments and ranges. */
+function createPlacer(
+  snapshots: Versions<Snapshot>,
+  selections: Versions<Selection>,
+  { locate = one => one }: DiffSettings,
+) {
+  const paths = new Set<string>()
+  const deploymentOf = memoize((object: KubernetesObject) => {
+    const [path = selections.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
+      sourcesOf([object], selections[version]),
+    )
+    paths.add(path)
+    return snapshots.after.nameOf(path)
+  })
+  const locationOf = memoize((cause: Cause): DiffLocation => {
+    const { object, at } = sourceOf(cause.object, cause.at)
+    const isRemoved = cause.version === 'before'
+    const range = rangeFinder(isRemoved ? object : locate(object))(at)
+    return { uri: object.uri, range, object: objectTitle(cause.object), ...(isRemoved && { isRemoved }) }
+  })
+  const toEntry = <Entry>({ causes: [cause, ...others], owner, ...entry }: EntryDraft<Entry>) => ({
+    ...entry,
+    deployment: deploymentOf(owner ?? cause.object),
+    location: locationOf(cause),
+    relatedLocations: others.map(locationOf),
+  })
+  const assumptions = () => selections.after.deployments.flatMap(one => (paths.has(one.path) ? one.assumptions : []))
+  return { toEntry, deploymentOf, locationOf, assumptions }
+}

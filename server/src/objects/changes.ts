@@ -1,0 +1,139 @@
+/** Pairs the objects of two versions, and finds the places in which they differ. */
+import { memoize, memoizeByObject, once } from '../base/memoize.ts'
+import { atEntry, type Path, type Place } from '../yaml/path.ts'
+import { toValue } from '../yaml/value.ts'
+import { titleIn } from './applied-to.ts'
+import type { KubernetesObject } from './object.ts'
+import { readerOf } from './struct-reader.ts'
+
+export interface Versions<T> {
+  before: T
+  after: T
+}
+
+export type Version = keyof Versions<unknown>
+
+export const VERSIONS: readonly Version[] = ['before', 'after']
+
+export const otherVersion = (version: Version): Version => (version === 'before' ? 'after' : 'before')
+
+export const forVersions = <T>(make: (version: Version) => T): Versions<T> => ({
+  before: make('before'),
+  after: make('after'),
+})
+
+/** A place that may have caused a change. Its path starts at the root of the document. */
+export interface Suspect {
+  version: Version
+  object: KubernetesObject
+  path: Path
+}
+
+/** A changed place. It is in the new version, unless that lacks the object. Equal places are the same object. */
+export interface Cause {
+  version: Version
+  object: KubernetesObject
+  at: Place
+}
+
+export interface ObjectChanges {
+  /** The object with the same kind and name in the other version. */
+  counterpart(version: Version, object: KubernetesObject): KubernetesObject | undefined
+  isChanged(version: Version, object: KubernetesObject): boolean
+  /** The suspects that differ in the other version, one for each object. If none does, the first one. */
+  causes(suspects: readonly [Suspect, ...Suspect[]]): [Cause, ...Cause[]]
+}
+
+/** "Role shop/reader" */
+export function objectTitle({ kind = 'Object', root }: KubernetesObject): string {
+  const metadata = readerOf(root, []).struct('metadata')
+  const [namespace, name] = [metadata?.text('namespace'), metadata?.text('name') ?? '']
+  return `${kind} ${namespace ? titleIn(namespace, name) : name}`.trimEnd()
+}
+
+/** `identityOf` is equal for the two versions of an object. */
+export function createObjectChanges(
+  objects: Versions<readonly KubernetesObject[]>,
+  identityOf: (object: KubernetesObject) => string = objectTitle,
+): ObjectChanges {
+  const byIdentity = forVersions(version =>
+    once(() => new Map(objects[version].map(one => [one.memo(identityOf), one]))),
+  )
+  const counterpart: ObjectChanges['counterpart'] = (version, object) =>
+    byIdentity[otherVersion(version)]().get(object.memo(identityOf))
+  const causeIn = forVersions(version =>
+    memoizeByObject((object: KubernetesObject) =>
+      memoize((path: string): Cause => ({ version, object, at: atEntry([...object.path, ...JSON.parse(path)]) })),
+    ),
+  )
+  const causeAt = (version: Version, object: KubernetesObject, path: Path) =>
+    causeIn[version](object)(JSON.stringify(path))
+  const find = ({ version, object, path }: Suspect): Cause | undefined => {
+    const [own, other] = [path.slice(object.path.length), counterpart(version, object)]
+    if (!other) return causeAt(version, object, own)
+    const found = other.root === object.root ? undefined : follow(contentOf(object), contentOf(other), own)
+    return found && (version === 'after' ? causeAt(version, object, found.own) : causeAt('after', other, found.other))
+  }
+  return {
+    counterpart,
+    isChanged(version, object) {
+      const other = counterpart(version, object)
+      return !other || (other.root !== object.root && keyOf(contentOf(object)) !== keyOf(contentOf(other)))
+    },
+    causes(suspects) {
+      const found = suspects.flatMap(one => find(one) ?? [])
+      const [first, ...others] = found.filter((one, i) => found.findIndex(({ object }) => object === one.object) === i)
+      const { version, object, path } = suspects[0]
+      return [first ?? causeAt(version, object, path.slice(object.path.length)), ...others]
+    },
+  }
+}
+
+/** In a document that go-yaml rejects, aliases can form a cycle or expand without limit. */
+const contentOf = memoizeByObject(({ root, document }: KubernetesObject): unknown =>
+  document.problems.length > 0 ? document.text : toValue(root),
+)
+
+const isCollection = (value: unknown): value is Record<string | number, unknown> =>
+  typeof value === 'object' && value !== null
+
+const collectionKey = memoizeByObject((value: object) => JSON.stringify(value))
+
+const keyOf = (value: unknown): string | undefined =>
+  isCollection(value) ? collectionKey(value) : JSON.stringify(value)
+
+/**
+ * Follows a path in two values, and goes on as long as only one part is new. Returns how far each has it; undefined if they are
+ * equal there.
+ */
+function follow(own: unknown, other: unknown, path: Path): { own: Path; other: Path } | undefined {
+  const steps: Record<'own' | 'other', Path[number][]> = { own: [], other: [] }
+  for (let [a, b] = [own, other]; keyOf(a) !== keyOf(b); ) {
+    if (!isCollection(a) || !isCollection(b)) return steps
+    const pairs = differingParts(a, b)
+    const step = path[steps.own.length] ?? (pairs.size === 1 ? [...pairs.keys()][0] : undefined)
+    if (step === undefined) return steps
+    if (!pairs.has(step)) return a[step] === undefined && b[step] !== undefined ? steps : undefined
+    const twin = pairs.get(step)
+    steps.own.push(step)
+    if (twin === undefined) return { ...steps, own: path.length > steps.own.length ? path : steps.own }
+    steps.other.push(twin)
+    ;[a, b] = [a[step], b[twin]]
+  }
+  return undefined
+}
+
+/** The keys or items of `a` that `b` does not have like this, each with the one that takes its place. Items can move. */
+function differingParts(a: object, b: object): Map<Path[number], Path[number] | undefined> {
+  if (Array.isArray(a) && Array.isArray(b)) {
+    const onlyIn = (own: unknown[], other: unknown[]) => {
+      const known = new Set(other.map(keyOf))
+      return own.flatMap((item, i) => (known.has(keyOf(item)) ? [] : i))
+    }
+    const twins = onlyIn(b, a)
+    return new Map(onlyIn(a, b).map((index, i) => [index, twins[i]]))
+  }
+  const others = new Map(Object.entries(b))
+  const differing = Object.entries(a).filter(([key, value]) => keyOf(value) !== keyOf(others.get(key)))
+  return new Map(differing.map(([key]) => [key, others.has(key) ? key : undefined]))
+}
