@@ -1,6 +1,8 @@
 /** Pairs the objects of two versions, and finds the places in which they differ. */
+
 import { memoize, memoizeByObject, once } from '../base/memoize.ts'
-import { atEntry, type Path, type Place } from '../yaml/path.ts'
+import { nodeAt } from '../yaml/locate.ts'
+import { atEntry, atValue, type Path, type Place } from '../yaml/path.ts'
 import { toValue } from '../yaml/value.ts'
 import { titleIn } from './applied-to.ts'
 import type { KubernetesObject } from './object.ts'
@@ -63,7 +65,12 @@ export function createObjectChanges(
     byIdentity[otherVersion(version)]().get(object.memo(identityOf))
   const causeIn = forVersions(version =>
     memoizeByObject((object: KubernetesObject) =>
-      memoize((path: string): Cause => ({ version, object, at: atEntry([...object.path, ...JSON.parse(path)]) })),
+      memoize((steps: string): Cause => {
+        const own: Path = JSON.parse(steps)
+        // A single value can come from the values of a chart.
+        const at = nodeAt(object.root, own)?.type === 'scalar' ? atValue : atEntry
+        return { version, object, at: at([...object.path, ...own]) }
+      }),
     ),
   )
   const causeAt = (version: Version, object: KubernetesObject, path: Path) =>

@@ -14,7 +14,7 @@ import type { RbacIndex } from '../rbac-index.ts'
 
 /** What a rule grants in a namespace ("" for all), and none of the others does. */
 export const uncoveredParts = (rule: PolicyRule, namespace: string, others: readonly PolicyRule[]): GrantedRule[] =>
-  breakDown(rule, normalizeRequest({ verb: '', user: '' }))
+  breakDown(rule, normalizeRequest({ verb: '', user: '', resource: '*' }))
     .filter(one => {
       const request = rule.resourceNames.length > 0 ? one : { ...one, name: EVERY_NAME }
       return !others.some(other => ruleAllows(other, request) === true)
