@@ -19,6 +19,20 @@ export function portsInWords(ports: readonly PortRange[]): string {
 }
 
 function rangeInWords({ protocol, first, last }: PortRange): string {
-  if (first === 1 && last === 65535) return `every ${protocol} port`
+  if (first === LOWEST && last === HIGHEST) return `every ${protocol} port`
   return `${protocol} ${first === last ? first : `${first}-${last}`}`
 }
+
+export const LOWEST = 1
+export const HIGHEST = 65535
+
+export const PROTOCOLS: readonly PortRange['protocol'][] = ['TCP', 'UDP', 'SCTP']
+
+/** The ports that sorted ranges lack. */
+export const otherPorts = (ports: readonly PortRange[]): PortRange[] =>
+  PROTOCOLS.flatMap(protocol => {
+    const own = ports.filter(range => range.protocol === protocol)
+    return [LOWEST, ...own.map(({ last }) => last + 1)]
+      .map((first, i) => ({ protocol, first, last: (own[i]?.first ?? HIGHEST + 1) - 1 }))
+      .filter(({ first, last }) => first <= last)
+  })

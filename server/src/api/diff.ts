@@ -57,6 +57,8 @@ export interface PermissionChange extends DiffEntry {
 export interface ConnectionChange extends DiffEntry {
   from: ConnectionEnd
   to: ConnectionEnd
+  /** The side that causes it: egress is that of `from`, and ingress that of `to`. */
+  side: 'egress' | 'ingress'
   /** The ports that close. */
   before: PortRange[]
   /** The ports that open. */

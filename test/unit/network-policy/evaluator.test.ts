@@ -9,11 +9,11 @@ import {
   includesPort,
   intersectionOf,
   type PortSet,
-  PROTOCOLS,
   reasonsAt,
   unionOf,
 } from '../../../server/src/analyzers/network-policy/evaluate/port-set.ts'
 import { decideByTiers, type Tier, verdictAt } from '../../../server/src/analyzers/network-policy/evaluate/tiers.ts'
+import { PROTOCOLS } from '../../../server/src/analyzers/port-ranges.ts'
 
 describe('There is one evaluator of connections', () => {
   const folder = new URL('../../../server/src/analyzers/network-policy/', import.meta.url)

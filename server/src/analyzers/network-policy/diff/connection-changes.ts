@@ -150,7 +150,15 @@ function entriesOf(rows: readonly Row[], all: readonly EndClass[], comparison: C
     const [from, to] = change.side === 'egress' ? ends : [ends[1], ends[0]]
     const isDangerous = change.after.length > 0 && isInternet(addresses)
     return {
-      ...{ from, to, before: change.before, after: change.after, causes, owner: first.after.workload?.object },
+      ...{
+        from,
+        to,
+        side: change.side,
+        before: change.before,
+        after: change.after,
+        causes,
+        owner: first.after.workload?.object,
+      },
       ...(dependsOn.length > 0 && { dependsOn }),
       ...(isDangerous && { danger: INTERNET[change.side] }),
     }

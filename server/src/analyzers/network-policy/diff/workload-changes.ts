@@ -36,7 +36,7 @@ export function createWorkloadEntries(
       {
         from: { name: member.title, workloads: [member.title] },
         to: { name: version === 'after' ? 'the peers of a new workload' : 'the peers of a removed workload' },
-        ...{ before: [], after: [] },
+        ...{ side: 'egress' as const, before: [], after: [] },
         workload: {
           change: version === 'after' ? 'added' : 'removed',
           reaches: egress.peers,

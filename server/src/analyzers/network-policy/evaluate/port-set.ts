@@ -1,4 +1,5 @@
 import type { ReachPorts } from '../../../api/reach.ts'
+import { HIGHEST, LOWEST, otherPorts, PROTOCOLS } from '../../port-ranges.ts'
 
 export type Protocol = ReachPorts['protocol']
 
@@ -17,11 +18,6 @@ export interface Port {
   protocol: string
   port: number
 }
-
-export const LOWEST = 1
-export const HIGHEST = 65535
-
-export const PROTOCOLS: readonly Protocol[] = ['TCP', 'UDP', 'SCTP']
 
 export const everyPort = <Reason = never>(...reasons: Reason[]): PortSet<Reason> =>
   PROTOCOLS.map(protocol => ({ protocol, first: LOWEST, last: HIGHEST, reasons }))
@@ -73,14 +69,8 @@ export function intersectionOf<A, B>(a: PortSet<A>, b: PortSet<B>): PortSet<A | 
 export const differenceOf = <Reason>(a: PortSet<Reason>, b: PortSet<unknown>): PortSet<Reason> =>
   intersectionOf(a, complementOf(b))
 
-function complementOf(set: PortSet<unknown>): PortSet<never> {
-  return PROTOCOLS.flatMap(protocol => {
-    const own = set.filter(range => range.protocol === protocol)
-    return [LOWEST, ...own.map(({ last }) => last + 1)]
-      .map((first, i) => ({ protocol, first, last: (own[i]?.first ?? HIGHEST + 1) - 1, reasons: [] }))
-      .filter(({ first, last }) => first <= last)
-  })
-}
+const complementOf = (set: PortSet<unknown>): PortSet<never> =>
+  otherPorts(set).map(({ protocol, first, last }) => ({ protocol, first, last, reasons: [] }))
 
 /** Whether the set contains all ports of all protocols. */
 export const isEvery = (set: PortSet<unknown>): boolean => complementOf(set).length === 0

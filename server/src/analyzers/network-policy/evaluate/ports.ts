@@ -1,8 +1,9 @@
+import { HIGHEST, LOWEST, PROTOCOLS } from '../../port-ranges.ts'
 import { FILLED_IN, filledIn, type Truth } from '../../truth.ts'
 import { protocolOf } from '../defaults.ts'
 import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
 import type { Endpoint, PodEndpoint } from './endpoint.ts'
-import { everyPort, HIGHEST, includesPort, LOWEST, type PortRange, PROTOCOLS, type Protocol } from './port-set.ts'
+import { everyPort, includesPort, type PortRange, type Protocol } from './port-set.ts'
 
 /** Ranges that may overlap, each with when it is meant. */
 type MeantPorts = readonly PortRange<Truth>[]

@@ -2,11 +2,13 @@
  * Escalation prevention: a user can only write a role or binding that grants what the user has, unless the user has the verb
  * escalate or bind (k8s.io/kubernetes 1.34, pkg/registry/rbac/escalation_check.go and the policybased storage of each kind).
  */
+
 import type { GrantedRule, RequestBody } from '../../../api/request.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { checkedBody } from '../../../request/body.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { countPermissions } from '../../count-permissions.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { reasonOf } from '../explain/trace/binding-step.ts'
 import type { LocatedObject } from '../model.ts'
@@ -98,15 +100,6 @@ const isTemplated = ({ verb, apiGroup, resource, subresource, name, path }: Requ
 
 const bindsSomeRole = (bypass: RequestAttributes, index: RbacIndex): boolean =>
   evaluateBindings(bypass, index).some(({ given }) => given.rules.some(({ rule }) => rule.verbs.includes('bind')))
-
-export const countPermissions = ({
-  verbs = [],
-  apiGroups = [],
-  resources = [],
-  resourceNames = [],
-  nonResourceURLs = [],
-}: GrantedRule) =>
-  verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
 
 /** BreakdownRule of k8s.io/component-helpers auth/rbac/validation. A wildcard is only covered by a wildcard. */
 export function breakDown(rule: GrantedRule, request: RequestAttributes): RequestAttributes[] {

@@ -1,0 +1,105 @@
+/** The entries of a diff in words. */
+import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
+import { formatShortList, quoteIfNeeded } from '../../analyzers/quoting.ts'
+import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
+import type { PortRange } from '../../api/explanation.ts'
+import { listAnd } from '../../base/wording.ts'
+import { FILES_NAMESPACE, titleIn } from '../../objects/applied-to.ts'
+
+/** Opens, closes, changes in another way, or depends on a gap. */
+export type Sign = '+' | '-' | '~' | '?'
+
+export interface Line {
+  sign: Sign
+  text: string
+  /** What it allows: "can read Secrets". */
+  danger?: string
+  /** "depends on the objects from …" */
+  gap?: string
+}
+
+/** An entry in words. `title`: the subject, workload, policy or driver that it is about. */
+export interface Described {
+  entry: DiffEntry
+  title: string
+  lines: Line[]
+}
+
+export const describeEntries = ({ permissions, connections, audit, drivers }: Diff): Described[] => [
+  ...permissions.map(describePermission),
+  ...connections.map(describeConnection),
+  ...audit.map(describeAudit),
+  ...drivers.map(describeDriver),
+]
+
+function lineOf(sign: Sign, text: string, { danger, dependsOn }: Pick<DiffEntry, 'danger' | 'dependsOn'>): Line {
+  const warning = danger !== undefined && sign !== '-' && { danger: `can ${danger}` }
+  if (!dependsOn) return { sign, text, ...warning }
+  const gap = `depends on ${formatShortList(dependsOn, reason => reason)}`
+  return { sign: '?', text: `${MAYBE[sign]}${text}`, ...warning, gap }
+}
+
+const MAYBE: Readonly<Record<Sign, string>> = { '+': 'may gain: ', '-': 'may lose: ', '~': '', '?': '' }
+
+/** "shop/web" */
+export const subjectName = ({ name, namespace }: PermissionChange['subject']): string =>
+  namespace === undefined ? quoteIfNeeded(name) : titleIn(namespace, name)
+
+function describePermission(entry: PermissionChange): Described {
+  const { change, subject, namespace, rule, buckets } = entry
+  const place = namespace === '' ? ', in all namespaces' : namespace === FILES_NAMESPACE ? '' : `, in ${namespace}`
+  const text = `${permissionsInWords(rule)}${buckets ? `, in the buckets ${all(buckets)}` : ''}`
+  const title = `${subject.kind} ${subjectName(subject)}${place}`
+  return { entry, title, lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
+}
+
+/** A reviewer has to see each item, so no list is shortened. */
+const all = (items: readonly string[]): string => listAnd(items.map(quoteIfNeeded))
+
+/** "get and list on deployments and replicasets (apps) named web" */
+export function permissionsInWords(rule: PermissionChange['rule']): string {
+  const { verbs = [], apiGroups: [group = ''] = [], resources = [], resourceNames, nonResourceURLs } = rule
+  if (verbs.length === 0) return 'unknown permissions'
+  const action = verbs.includes('*') ? 'every verb' : all(verbs)
+  if (nonResourceURLs) return `${action} on the URL${nonResourceURLs.length > 1 ? 's' : ''} ${all(nonResourceURLs)}`
+  const isAll = resources.includes('*')
+  const of = group === '*' ? ' (any group)' : group !== '' ? ` (${quoteIfNeeded(group)})` : isAll ? ' (core)' : ''
+  return `${action} on ${isAll ? 'every resource' : all(resources)}${of}${resourceNames ? ` named ${all(resourceNames)}` : ''}`
+}
+
+function describeConnection(entry: ConnectionChange): Described {
+  const { from, to, side, before, after, workload } = entry
+  if (workload?.change === 'removed') return { entry, title: from.name, lines: [lineOf('-', 'the workload', {})] }
+  if (workload) {
+    const peers = [
+      ...workload.isReachedBy.map(({ name, ports }) => `from ${name} (${changedPorts(ports)})`),
+      ...workload.reaches.map(({ name, ports }) => `to ${name} (${changedPorts(ports)})`),
+    ]
+    const text = `new workload, with ${peers.length > 0 ? `connections ${peers.join('; ')}` : 'no connections'}`
+    return { entry, title: from.name, lines: [lineOf('+', text, entry)] }
+  }
+  const peer = side === 'egress' ? `to ${to.name}` : `from ${from.name}`
+  const linesFor = (sign: Sign, ports: readonly PortRange[]) =>
+    ports.length > 0 ? [lineOf(sign, `${peer} on ${changedPorts(ports)}`, entry)] : []
+  return {
+    entry,
+    title: (side === 'egress' ? from : to).name,
+    lines: [...linesFor('+', after), ...linesFor('-', before)],
+  }
+}
+
+/** A new policy closes "every port but TCP 5432". */
+function changedPorts(ports: readonly PortRange[]): string {
+  const rest = otherPorts(ports)
+  return rest.length > 0 && rest.length < ports.length ? `every port but ${portsInWords(rest)}` : portsInWords(ports)
+}
+
+function describeAudit(entry: AuditChange): Described {
+  return { entry, title: 'Audit log', lines: [lineOf('~', `${entry.before.level} to ${entry.after.level}`, entry)] }
+}
+
+function describeDriver(entry: DriverChange): Described {
+  const { driver, field, effect, mustRecreate } = entry
+  const text = `${field && `${field}: `}${effect}${mustRecreate ? ' The CSIDriver has to be deleted and created again.' : ''}`
+  return { entry, title: `CSIDriver ${driver}`, lines: [lineOf('~', text, entry)] }
+}
