@@ -75,7 +75,7 @@ export interface LogCoverage extends LogVolume {
   unused: number[]
   /** About how large the log would be with this policy: without the events, bodies and managed fields that it drops. */
   predictedBytes: number
-  /** Events that the policy would log at a higher level. Their bodies are unknown, so `predictedBytes` lacks them. */
+  /** Events that the policy would log at a higher level, and that can then have further bodies. These are unknown, so `predictedBytes` lacks them. */
   higherLevel: LogVolume
   /** The log has too many different events to keep all of them, so the sizes of sources are lower bounds. */
   areSourcesEstimated?: true

@@ -5,6 +5,7 @@ import { acceptedPolicyOf, policyIn } from '../../../server/src/features/query/c
 import { coverage } from '../../../server/src/index.ts'
 import { countEvents } from '../../../server/src/node/audit-log/count-events.ts'
 import { createTally } from '../../../server/src/node/audit-log/tally.ts'
+import { logInWords } from '../../../server/src/node/audit-log/words.ts'
 import { mainRequest, parseRequest } from '../../../server/src/request/parse-request.ts'
 
 const policyOf = (...rules: object[]) => ({
@@ -45,7 +46,7 @@ it('Events count for the rule that decides, and for what the policy would log of
   ])
   assert.deepEqual(rest, {
     ...{ events: 6, bytes: 280, unread: 0, unused: [3] },
-    predictedBytes: 90,
+    predictedBytes: 82,
     higherLevel: { events: 1, bytes: 20 },
   })
   const pods = { verb: 'get', target: 'pods', user: 'system:nodes' }
@@ -138,15 +139,16 @@ it('A rule with level None is not unused, because its own log cannot contain its
   assert.deepEqual(resultOf(policy, [[1, 'list pods --as alice']]).unused, [1])
 })
 
-/** The event of a ClusterRole that is created with metadata.namespace. Only the level stays as it was. */
+/** The event of a ClusterRole that is created with metadata.namespace. */
 function createdRole(bodies: readonly string[], hasManagedFields: boolean): string {
+  const level = ['Metadata', 'Request', 'RequestResponse'][bodies.length]
   const managedFields = [{ manager: 'kubectl', fieldsV1: { 'f:rules': {} } }]
   const role = { metadata: { name: 'a', ...(hasManagedFields && { managedFields }) }, rules: [{ verbs: ['get'] }] }
   return `${JSON.stringify({
     ...{
       kind: 'Event',
       apiVersion: 'audit.k8s.io/v1',
-      level: 'RequestResponse',
+      level,
       auditID: 'a',
       stage: 'ResponseComplete',
     },
@@ -156,6 +158,23 @@ function createdRole(bodies: readonly string[], hasManagedFields: boolean): stri
     requestReceivedTimestamp: '2026-01-01T00:00:00.000000Z',
   })}\n`
 }
+
+it('A higher level only makes the size uncertain for events that can gain a body', () => {
+  const lines = ['get pods a -n shop', 'create pods -n shop']
+  const higherAt = (level: AuditLevel) =>
+    lines.map(line => resultOf(policyOf({ level }), [[100, line]]).higherLevel.events)
+  assert.deepEqual(higherAt('Request'), [0, 1])
+  assert.deepEqual(higherAt('RequestResponse'), [1, 1])
+})
+
+it.each([
+  ['Request', 'create pods -n shop', 'at least 1.0 kB, which is at most 0.1% less.'],
+  ['RequestResponse', 'create pods -n shop', 'at least 1.0 kB.'],
+  ['Request', 'get pods a -n shop', 'about 1.0 kB, which is 0.1% less.'],
+])('The note says whether the size is a lower bound: %s for %s', (level, line, expected) => {
+  const [note] = logInWords(resultOf(policyOf({ level }), [[1000, line]])).notes
+  assert.equal(note, `With this policy, the log would have ${expected}`)
+})
 
 const BOTH = ['requestObject', 'responseObject']
 

@@ -23,7 +23,7 @@ export function addBodies(sizes: BodySizes, line: string): void {
   addBody(sizes.response, line.slice(response, end))
 }
 
-const MANAGED_FIELDS = ',"managedFields":[{'
+const MANAGED_FIELDS = '"managedFields":[{'
 
 function addBody(size: BodySizes['request'], body: string): void {
   size.all += body.length
@@ -31,7 +31,8 @@ function addBody(size: BodySizes['request'], body: string): void {
     // The entries contain no lists.
     const end = body.indexOf('}]', start)
     if (end < 0) return
-    size.managedFields += end + 2 - start
+    // A comma goes with the field, unless it is the only one.
+    size.managedFields += end + 2 - start + (body[start - 1] === '{' && body[end + 2] === '}' ? 0 : 1)
     start = body.indexOf(MANAGED_FIELDS, end)
   }
 }

@@ -2,6 +2,7 @@ import { compile, type Evaluate, type RuleOutcome } from '../../analyzers/audit-
 import { LEVELS } from '../../analyzers/audit-policy/levels.ts'
 import type { AuditPolicy } from '../../analyzers/audit-policy/model.ts'
 import type { LogCoverage, LogRule, LogVolume } from '../../api/coverage.ts'
+import type { AuditOutcome, AuditStage } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../../base/limits.ts'
 import type { AcceptedPolicy } from '../../features/query/coverage.ts'
@@ -25,6 +26,8 @@ interface Row extends Omit<LogRule, 'sources'> {
 interface Counters {
   volumes: LogVolume[]
   logged?: RuleOutcome
+  /** The bytes that each event gains, because it has the name of its level. */
+  growth?: number
 }
 
 /** Adds up the events of a log by the rules of a policy. The memory that it needs does not depend on the length of the log. */
@@ -37,11 +40,15 @@ export function createTally({ policy, version, ownRequests = [] }: AcceptedPolic
     names: policy.rules.flatMap(({ resources }) => resources.flatMap(({ resourceNames }) => resourceNames)),
     add(counts: EventCounts): void {
       for (const [text, { events, bytes, bodies }] of counts) {
-        const { volumes, logged } = entryOf(known, text, () => {
+        const {
+          volumes,
+          logged,
+          growth = 0,
+        } = entryOf(known, text, (): Counters => {
           const event = parseLoggedEvent(text)
           return event ? countsFor(event, evaluate, totals) : { volumes: [] }
         })
-        if (logged) totals.predictedBytes += bytes - (bodies ? removedBytes(bodies, logged) : 0)
+        if (logged) totals.predictedBytes += bytes + events * growth - (bodies ? removedBytes(bodies, logged) : 0)
         if (volumes.length === 0) totals.unread += events
         for (const volume of volumes) {
           volume.events += events
@@ -77,11 +84,17 @@ function countsFor({ level: before, stage, request }: LoggedEvent, evaluate: Eva
   }))
   const origin = originOf(request)
   const source = entryOf(row.sources, JSON.stringify(origin), () => ({ ...origin, ...nothing() }))
-  const volumes = [totals, row, source]
+  const volumes: LogVolume[] = [totals, row, source]
   if (!isLoggedSource(row)) return { volumes }
-  const isHigher = LEVELS.indexOf(level) > LEVELS.indexOf(before)
-  return { volumes: isHigher ? [...volumes, totals.higherLevel] : volumes, logged: outcome }
+  if (LEVELS.indexOf(level) > LEVELS.indexOf(before) && canHaveBody(outcome, stage)) volumes.push(totals.higherLevel)
+  return { volumes, logged: outcome, growth: level.length - before.length }
 }
+
+/** Any request can fail, and then has a response body. */
+const canHaveBody = ({ level, events = [] }: AuditOutcome, stage: AuditStage): boolean =>
+  level === 'RequestResponse'
+    ? stage !== 'RequestReceived'
+    : events.some(event => event.stage === stage && event.requestObject)
 
 function removedBytes({ request, response }: BodySizes, { level, omitManagedFields }: RuleOutcome): number {
   const removed = ({ all, managedFields }: BodySizes['request'], isLogged: boolean) =>

@@ -72,12 +72,14 @@ function notesOnEvents({ rules, unused, predictedBytes, higherLevel, ...all }: L
     dropped.events += row.events
     dropped.bytes += row.bytes
   }
+  const isLowerBound = higherLevel.events > 0
+  const saved = `${isLowerBound ? 'at most ' : ''}${percent(all.bytes - predictedBytes, all.bytes)}`
   return [
-    predictedBytes < all.bytes
-      ? `With this policy, the log would have ${higherLevel.events > 0 ? 'at least' : 'about'} ${sizeOf(predictedBytes)}, which is ${percent(all.bytes - predictedBytes, all.bytes)} less.`
+    predictedBytes !== all.bytes || dropped.events > 0
+      ? `With this policy, the log would have ${isLowerBound ? 'at least' : 'about'} ${sizeOf(predictedBytes)}${predictedBytes < all.bytes ? `, which is ${saved} less` : ''}.`
       : 'This policy would drop nothing of the log.',
     dropped.events > 0 && `It would drop ${volume(dropped)}.`,
-    higherLevel.events > 0 && `It would log ${volume(higherLevel)} at a higher level, which can need more space.`,
+    isLowerBound && `It would log ${volume(higherLevel)} at a higher level, which can need more space.`,
     unused.length > 0 && `No event matches ${unused.length === 1 ? 'rule' : 'rules'} ${numbersOf(unused)}.`,
     all.areSourcesEstimated === true &&
       'The log has so many different events that the sizes of sources are lower bounds.',
