@@ -51,10 +51,17 @@ beforeAll(async () => {
 
 afterAll(() => cluster?.stop())
 
-function explainLine(policy: string, line: string): AuditOutcome {
+function explainLine(policy: string, line: string) {
   const [explanation] = explain([{ uri: 'policy.yaml', text: policy }], line, { kubernetesVersion })
   assert(explanation?.kind === 'audit-policy', `There is no answer for "${line}" under this policy:\n${policy}`)
-  return explanation.outcome
+  return explanation
+}
+
+/** An answer that calls the request body optional names none for a request without one. */
+function outcomeFor(policy: string, line: string, { body }: SampleRequest): AuditOutcome {
+  const { verdict, outcome } = explainLine(policy, line)
+  if (body !== undefined || !verdict.includes('the request body is optional')) return outcome
+  return { ...outcome, events: (outcome.events ?? []).map(event => ({ ...event, requestObject: false })) }
 }
 
 function chooseSender({ sender }: SampleRequest): Sender | undefined {
@@ -70,7 +77,7 @@ async function compareRequest(policy: string, request: SampleRequest) {
   assert.equal(status, request.status, line)
   // The answer names the bodies "if it succeeds". A failed login never does.
   const namesBodies = status < 300 || sender === undefined
-  const differences = findEventDifferences(request.title, explainLine(policy, line), events, namesBodies)
+  const differences = findEventDifferences(request.title, outcomeFor(policy, line, request), events, namesBodies)
   return { level: events[0]?.level, differences: differences.map(one => ({ ...one, input: `${line}\n${policy}` })) }
 }
 
@@ -98,7 +105,7 @@ compare('the audit policy sees the groups that explain assumes', async () => {
   for (const [words, sender] of USER_WORDS) {
     const line = `GET /version ${words}`
     const { events } = await cluster.send(GROUP_POLICY, sender, { path: '/version' })
-    const [whichrule, real] = [explainLine(GROUP_POLICY, line).level, events[0]?.level ?? 'None']
+    const [whichrule, real] = [explainLine(GROUP_POLICY, line).outcome.level, events[0]?.level ?? 'None']
     if (whichrule !== real) differences.push({ case: line, whichrule, real, input: GROUP_POLICY })
   }
   return { cases: USER_WORDS.length, differences }

@@ -172,7 +172,7 @@ the audit log has the events that explain names:
     whichrule: "..."
     real: "... and ..."
     versions: 1.30
-    reason: This version writes the event twice for a watch.
+    reason: With the feature gate APIServingWithRoutine, which is on in 1.30.3, the event of a watch is written twice.
   - cases: ["delete: requestObject in ResponseComplete"]
     whichrule: logged
     real: not logged
@@ -182,10 +182,6 @@ the audit log has the events that explain names:
     whichrule: Request...
     real: no event
     reason: kube-apiserver cannot encode an event whose request body is YAML that is not also JSON, and drops it. A line does not show the body, so the verdict only warns of this.
-  - cases: ["delete without a body: requestObject in ResponseComplete"]
-    whichrule: logged
-    real: not logged
-    reason: Whichrule assumes that each client sends DeleteOptions, as kubectl does.
 
 the audit policy sees the groups that explain assumes: []
 

@@ -1,6 +1,7 @@
 import type { ExplainOptions, Explanation } from '../api/explanation.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
 import { runSync } from '../base/task.ts'
+import { underSentRequests } from '../features/query/command-answers.ts'
 import { explainRequest } from '../features/query/explain.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { requestFilesOf } from '../workspace/request-files.ts'
@@ -104,8 +105,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   let between = ''
   for await (const { number, requests, main, problem } of source) {
     if (problem) terminal.fail(`${values.requests}:${number}: ${problem.message}`)
-    const answers = requests.map(request => ({ request, explanations: answer(request) }))
-    for (const part of answersAs(format, answers, main, view)) {
+    const all = requests.map(request => ({ request, explanations: answer(request) }))
+    const { answers, main: mainIndex } = underSentRequests(all, main)
+    for (const part of answersAs(format, answers, mainIndex, view)) {
       await terminal.out(between + part, format)
       between = format === 'text' ? '\n' : ''
     }

@@ -1,12 +1,12 @@
 import { analyzers } from '../analyzers/index.ts'
 import type { Explanation } from '../api/explanation.ts'
-import type { Request } from '../api/request.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
-import type { Task } from '../base/task.ts'
+import { mapTask, type Task } from '../base/task.ts'
 import { objectsFrom, policiesAmong } from '../features/editor/deployed-objects.ts'
 import { followUpsOf } from '../features/editor/questions/follow-ups.ts'
 import { requestExamplesTask } from '../features/editor/request-examples.ts'
+import { underSentRequests } from '../features/query/command-answers.ts'
 import { explainRequest as explainInSnapshot, titleOfAnalyzer } from '../features/query/explain.ts'
 import { overall } from '../features/query/overall.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -47,14 +47,16 @@ function* explainFrom(
   const asked = once(
     () => new Set(objectsIn(uri, documentsAsked(shown, params), params).map(({ analyzer }) => analyzer.id)),
   )
-  const answers: ({ request: Request } & Parts)[] = []
-  for (const request of parsed.requests)
-    answers.push({ request, ...partsOf(yield* explainInSnapshot(request, snapshot, settings), asked) })
-  const main = answers[parsed.main ?? 0]
+  const all = yield* mapTask(parsed.requests, function* (request) {
+    return { request, explanations: yield* explainInSnapshot(request, snapshot, settings) }
+  })
+  const command = underSentRequests(all, parsed.main)
+  const answers = command.answers.map(({ request, explanations }) => ({ request, ...partsOf(explanations, asked) }))
+  const main = answers[command.main]
   const followUps = main ? followUpsOf(text, main, snapshot, options) : []
   return {
-    ...overall(answers, parsed.main),
-    request: parsed.requests,
+    ...overall(answers, command.main),
+    request: answers.map(({ request }) => request),
     answers: answers.map(({ request, ...parts }) => ({ title: requestTitle(request), ...parts })),
     ...(followUps.length > 0 && { followUps }),
   }

@@ -36,3 +36,18 @@ it.each([
   const [answer] = explain([policyWith(rule)], 'patch pods web -n shop --as alice')
   assert.equal(answer?.verdict.includes('can leave no event'), expected)
 })
+
+const OMITS = 'omitStages: [RequestReceived]'
+
+it.each([
+  ['blocking-strict', `${OMITS}\nrules: [{ level: Metadata }]`, 1],
+  ['blocking-strict', `rules: [{ level: Request, verbs: [create], ${OMITS} }, { level: Metadata, ${OMITS} }]`, 1],
+  ['blocking-strict', `rules: [{ level: Metadata, verbs: [watch], ${OMITS} }, { level: Metadata }]`, 0],
+  ['blocking', `${OMITS}\nrules: [{ level: Metadata }]`, 0],
+])('mode blocking-strict is reported if no request has RequestReceived: %s, %j', (mode, fields, expected) => {
+  const problems = check([
+    { uri: 'policy.yaml', text: `apiVersion: audit.k8s.io/v1\nkind: Policy\n${fields}\n` },
+    { uri: 'kubeadm.yaml', text: serverExample({ flags: [POLICY_FLAG, LOG_FLAG, `audit-log-mode: ${mode}`] }) },
+  ])
+  assert.equal(problems.filter(({ rule }) => rule === 'audit/blind-spot').length, expected)
+})

@@ -13,7 +13,6 @@ import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { mapTask, type Task, taskOf } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { formatRequest } from '../../request/format-request.ts'
 import { type Cluster, createCluster } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
@@ -134,12 +133,10 @@ function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, opt
   if (!auditPolicies && !snapshot.memo(hasPolicies)(analyzer)) return []
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
-  const note = sentAs ? `. The request that is sent is ${formatRequest(sentAs)}` : ''
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
     const added = once(() => analyzers.flatMap(other => completeAnswer(other, answer, snapshot)))
     return {
       ...answer,
-      verdict: condition => answer.verdict(condition) + note,
       trace: () => [...answer.trace(), ...added()],
       about: () => taskOf(asWritten()),
     }

@@ -21,6 +21,7 @@ import type { FixPlan } from '../../yaml/change.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { toFix } from '../check/problems.ts'
 import { type AnswerOptions, answersTo, type DeployedAnswer } from './answers.ts'
+import { underSentRequests } from './command-answers.ts'
 
 /** The title of the answers of an analyzer: "Audit". */
 export const titleOfAnalyzer = (id: Explanation['kind']): string =>
@@ -60,7 +61,11 @@ export const readInput = (input: Request | string, snapshot: Snapshot, options: 
 export function explainInput(input: Request | string, snapshot: Snapshot, options: ExplainOptions): Explanations {
   const parsed = readInput(input, snapshot, options)
   if ('problem' in parsed) return Object.assign([], { problem: parsed.problem })
-  return parsed.requests.flatMap(request => runSync(explainRequest(request, snapshot, options)))
+  const all = parsed.requests.map(request => ({
+    request,
+    explanations: runSync(explainRequest(request, snapshot, options)),
+  }))
+  return underSentRequests(all).answers.flatMap(({ explanations }) => explanations)
 }
 
 function isRequest(request: unknown): boolean {

@@ -17,7 +17,7 @@ type CommandAnswers = readonly { request: Request; explanations: readonly (Expla
 /** `main` is the index of the request that the command is for. */
 export function overall(answers: CommandAnswers, main = 0): Overall {
   const verdicts = answers.map(verdictsOf)
-  if (answers.length < 2 || verdicts.every(({ length }) => length === 0)) return { deciding: main }
+  if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: main }
   const { deciding, verdict, condition } = decideCommand(answers, main)
   const failed = answers[deciding]?.request
   if (verdict && failed) {

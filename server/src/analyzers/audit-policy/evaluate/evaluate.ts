@@ -67,7 +67,7 @@ const BODIES_OF_VERBS: ReadonlyMap<string, Bodies> = new Map([
   ['create', { request: true, response: true }],
   ['update', { request: true, response: true }],
   ['patch', { request: true, response: true }],
-  // The body is the DeleteOptions; kubectl and client-go always send them.
+  // The body is the DeleteOptions; kubectl and client-go always send them, other clients need not.
   ['delete', { request: true, response: true }],
   ['deletecollection', { request: true, response: true }],
 ])

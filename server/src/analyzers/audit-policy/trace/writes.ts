@@ -11,7 +11,8 @@ export function eventsInWords({ level, events = [] }: AuditOutcome, { user, verb
   const condition = canDiffer && user !== undefined ? ' if it succeeds' : ''
   const canBeLost = hasRequestBody && verb === 'patch' && !stages.includes('RequestReceived')
   const loss = canBeLost ? ' (a patch in YAML can leave no event)' : ''
-  return `${stages.join(', ')}; ${bodiesInWords(events)}${condition}${loss}`
+  const option = hasRequestBody && verb.startsWith('delete') ? ' (the request body is optional)' : ''
+  return `${stages.join(', ')}; ${bodiesInWords(events)}${condition}${loss}${option}`
 }
 
 function bodiesInWords(events: readonly AuditEvent[]): string {

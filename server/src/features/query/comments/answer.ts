@@ -12,16 +12,11 @@ import { createSnapshot } from '../../../workspace/snapshot.ts'
 import { fileOfStream } from '../../../workspace/source-file.ts'
 import type { SupportedObject } from '../../../workspace/supported-objects.ts'
 import { answersTo } from '../answers.ts'
+import { type CommandAnswers, underSentRequests } from '../command-answers.ts'
 import { decideCommand } from '../overall.ts'
 import { answerWord } from './answer-words.ts'
 
-export interface RequestAnswers {
-  request: Request
-  explanations: ExplanationDraft[]
-}
-
-/** `main`: the index of the request that a command is for. */
-export type CommentAnswer = { problem: RequestProblem } | { answers: RequestAnswers[]; main: number }
+export type CommentAnswer = { problem: RequestProblem } | CommandAnswers<ExplanationDraft>
 
 type CommentOptions = FeatureOptions & Pick<ExplainContext, 'isBrief'>
 
@@ -50,7 +45,7 @@ export function createAnswers(
         explanations: yield* answersTo(request, snapshot, { ...options, openFile, asked, auditPolicies }),
       }
     })
-    return { answers, main: parsed.main ?? 0 }
+    return underSentRequests(answers, parsed.main)
   }
 }
 
@@ -63,7 +58,7 @@ export interface AnswerSummary {
 }
 
 /** One for each kind and policy that answers. For a command, that of the request which decides. */
-export const summarizeAnswers = ({ answers, main }: Extract<CommentAnswer, { main: number }>): AnswerSummary[] =>
+export const summarizeAnswers = ({ answers, main }: CommandAnswers<ExplanationDraft>): AnswerSummary[] =>
   analyzers.flatMap(({ id }) => {
     const own = answers.map(({ request, explanations }) => ({
       request,

@@ -7,7 +7,8 @@ import { requestTitle } from '../../../request/format-request.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
-import { type CommentAnswer, createAnswers, labelOfAnswer, type RequestAnswers, summarizeAnswers } from './answer.ts'
+import type { RequestAnswers } from '../command-answers.ts'
+import { type CommentAnswer, createAnswers, labelOfAnswer, summarizeAnswers } from './answer.ts'
 import { hasExpectations, type RequestComment, requestComments } from './read.ts'
 
 /** A comment that contains a request, with its answer. */

@@ -4,6 +4,7 @@ import type { AuditPolicy } from '../../model.ts'
 import { failedLogins } from './failed-logins.ts'
 import { noCatchAll } from './no-catch-all.ts'
 import { operationsNotLogged } from './operations.ts'
+import { strictMode } from './strict-mode.ts'
 import { subresources } from './subresources.ts'
 
 export default defineRule<AuditPolicy>()({
@@ -11,7 +12,7 @@ export default defineRule<AuditPolicy>()({
   severity: 'warning',
   docs: {
     finds: 'Security-relevant requests that are not logged, such as reading Secrets or running commands in pods.',
-    why: 'The first rule that matches a request decides, and a request that no rule matches is not logged. If a rule with level None matches too many requests, an attack leaves no trace in the log. The preset security (--preset security) adds gaps that may be intended, as information: rules that only drop changes by nodes and service accounts in kube-system, or requests of single users, groups and namespaces; a missing last rule without conditions; failed logins, whose only stage is ResponseStarted; and pods/log, pods/eviction or deployments/scale, which "pods" and "deployments" do not include.',
+    why: 'The first rule that matches a request decides, and a request that no rule matches is not logged. If a rule with level None matches too many requests, an attack leaves no trace in the log. In mode blocking-strict, a policy that omits RequestReceived lets requests succeed while no event can be written. The preset security (--preset security) adds gaps that may be intended, as information: rules that only drop changes by nodes and service accounts in kube-system, or requests of single users, groups and namespaces; a missing last rule without conditions; failed logins, whose only stage is ResponseStarted; and pods/log, pods/eviction or deployments/scale, which "pods" and "deployments" do not include.',
     ignores:
       'Requests that many clusters do not log for good reasons, such as reading ConfigMaps. To see them, run whichrule coverage. Policies partly written by a template. A policy for another server, such as metrics-server, looks the same, so disable the rule there with a comment.',
     fixes:
@@ -26,5 +27,5 @@ resources:
       'level: Metadata',
     ),
   },
-  checks: [operationsNotLogged, failedLogins, noCatchAll, subresources],
+  checks: [operationsNotLogged, failedLogins, noCatchAll, strictMode, subresources],
 })

@@ -1,0 +1,36 @@
+import type { AnalyzerId, ExplanationDraft } from '../../analyzers/explanation.ts'
+import type { Request } from '../../api/request.ts'
+import { requestTitle } from '../../request/format-request.ts'
+
+export interface RequestAnswers<E = ExplanationDraft> {
+  request: Request
+  explanations: E[]
+}
+
+/** `main`: the index of the request that a command is for. */
+export interface CommandAnswers<E> {
+  answers: RequestAnswers<E>[]
+  main: number
+}
+
+/**
+ * Moves the audit answers of a request that is only authorized to the request that is sent. If no other answer is left,
+ * the request that is not sent is left out.
+ */
+export function underSentRequests<E extends { kind: AnalyzerId }>(
+  all: readonly RequestAnswers<E>[],
+  main = 0,
+): CommandAnswers<E> {
+  const parts = all.map((answer): RequestAnswers<E>[] => {
+    const { request, explanations } = answer
+    const sent = 'verb' in request ? request.sentAs : undefined
+    const audited = explanations.filter(({ kind }) => kind === 'audit-policy')
+    if (!sent || audited.length === 0) return [answer]
+    const isListed = all.some(one => requestTitle(one.request) === requestTitle(sent))
+    return [
+      { request, explanations: explanations.filter(one => !audited.includes(one)) },
+      { request: sent, explanations: isListed ? [] : audited },
+    ].filter(part => part.explanations.length > 0)
+  })
+  return { answers: parts.flat(), main: parts.slice(0, main).flat().length }
+}
