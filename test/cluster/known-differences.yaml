@@ -126,7 +126,7 @@ objects:
     whichrule: accepted
     real: 'rejected: error validating data: ...unknown object type "nil" in ...'
     versions: 1.24
-    reason: kubectl 1.24 rejects null in lists and maps, which kube-apiserver reads as an empty value.
+    reason: &null-item kubectl 1.24 rejects null in lists and maps, which kube-apiserver reads as an empty value.
   - cases: ['...']
     whichrule: 'quotes ... must contain at least one letter (a-z)'
     real: 'rejected: ... must contain at least one letter or number (a-z, 0-9)...'
@@ -194,21 +194,6 @@ an operation that coverage shows as logged leaves an event: []
 # kubectl commands
 
 kubectl sends the requests that Whichrule names:
-  - cases:
-      - get ... (missing) > get namespaces shop in shop
-      - describe ... (missing) > get namespaces shop in shop
-      - wait ... (missing) > get namespaces shop in shop
-      - logs ... (missing) > get namespaces shop in shop
-      - replace ... (missing) > get namespaces shop in shop
-      - label ... (missing) > get namespaces shop in shop
-      - replace -f configmap.yaml --force > get namespaces shop in shop
-    whichrule: not named
-    real: sent
-    reason: After a 404, kubectl checks whether the namespace exists. Whichrule does not know this request.
-  - cases: [describe configmap settings (missing) > list configmaps in shop]
-    whichrule: not named
-    real: sent
-    reason: After a 404, kubectl describe looks for names with that prefix. Whichrule does not know this request.
   - cases: [describe ingress entry > get services in shop]
     whichrule: named
     real: not sent
@@ -228,7 +213,12 @@ kubectl works with the permissions that Whichrule names:
 
 # Examples of the rule pages
 
-kubectl applies the objects of the rule pages: []
+kubectl applies the objects of the rule pages:
+  - cases: ["Reported: apiserver/label-without-value"]
+    whichrule: accepted
+    real: 'rejected: error validating ...unknown object type "nil" in ...'
+    versions: 1.24
+    reason: *null-item
 
 kube-apiserver starts with the policies and flags of the rule pages:
   - cases: ["Reported: apiserver-flags/log-not-kept"]

@@ -139,6 +139,8 @@ export interface RbacOutcome {
   /** "RoleBinding shop/ada-reads". */
   via?: string
   alsoBy?: { by: string; via: string }[]
+  /** The check after authorization that denies the request, or on which it depends. */
+  check?: 'escalation prevention' | 'the signer check'
   bucketPermission?: {
     allowed: boolean
     by: string

@@ -35,7 +35,7 @@ export interface ApiRequest {
   /** The labels of the object that is sent (create, update, patch) or stored (delete). */
   labels?: Record<string, string>
   oldLabels?: Record<string, string>
-  /** With it, the answer includes the checks after authorization: escalation prevention, and the signer of an approval. */
+  /** With it, the answer includes the checks after authorization: escalation prevention, signers and owner references. */
   body?: RequestBody
 }
 
@@ -49,6 +49,9 @@ export interface RequestBody {
   /** A template can add rules. */
   isIncomplete?: boolean
   roleRef?: { kind: string; name: string }
+  /** That of a CertificateSigningRequest. */
+  signerName?: string
+  ownerReferences?: { apiGroup: string; kind: string; name: string; blockOwnerDeletion?: boolean }[]
   /** The request changes an existing object, and either keeps what it grants (a new label) or may write anything (a patch). */
   change?: 'same-grants' | 'unknown'
   /** An error shows that the request itself was authorized, so only its body is checked. */
@@ -121,8 +124,13 @@ export interface Mount {
   driverCapabilities?: string[]
 }
 
-/** `main`: the index of the request that a kubectl command is for, if it is not the first one. */
-export type ParsedRequest = { requests: Request[]; main?: number } | { problem: RequestProblem }
+/**
+ * `main`: the index of the request that a kubectl command is for, if it is not the first one. `afterNotFound`: what the
+ * command also sends if an object is missing. It needs no permission for these, so answers omit them.
+ */
+export type ParsedRequest =
+  | { requests: Request[]; main?: number; afterNotFound?: ApiRequest[] }
+  | { problem: RequestProblem }
 
 export interface RequestProblem {
   message: string

@@ -36,6 +36,19 @@ export function groupsOfUser(user: string, named: readonly string[] | undefined)
   return named.includes(added) || named.includes(UNAUTHENTICATED) ? [...named] : [...named, added]
 }
 
+/**
+ * The same for an impersonated user. Nodes and bootstrap tokens get their groups from their credentials, which it lacks. Only
+ * constrained impersonation adds that of a node (k8s.io/apiserver 1.36, filters/impersonation/mode.go).
+ */
+export function impersonatedGroups(
+  user: string,
+  named: readonly string[] | undefined,
+  isConstrained: boolean,
+): string[] {
+  const isImplied = hasFixedGroups(user) || (isConstrained && isNamed(user, NODE))
+  return groupsOfUser(user, named ?? (isImplied ? undefined : []))
+}
+
 /** Whether the name decides all groups of the user. Those of other users come from a certificate or a token. */
 export const hasFixedGroups = (user: string): boolean => user === ANONYMOUS || serviceAccountOf(user) !== undefined
 

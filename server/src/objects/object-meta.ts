@@ -28,6 +28,7 @@ export interface OwnerReference {
   name: string
   uid: string
   controller: boolean
+  blockOwnerDeletion: boolean
   incomplete: boolean
 }
 
@@ -59,6 +60,7 @@ function readOwner({ node, path, index }: { node: Parameters<typeof readerOf>[0]
     name: reader.text('name'),
     uid: reader.text('uid'),
     controller: reader.bool('controller') ?? false,
+    blockOwnerDeletion: reader.bool('blockOwnerDeletion') ?? false,
     incomplete: reader.incomplete(),
   }
 }

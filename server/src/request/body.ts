@@ -3,10 +3,11 @@ import type { ApiRequest, GrantedRule, RequestBody } from '../api/request.ts'
 import { isFields, isText } from './document/value.ts'
 import { type Arguments, flagValue } from './flags.ts'
 import type { KubectlCommand } from './kubectl/commands.ts'
-import type { LineObject } from './kubectl/objects.ts'
+import type { LineObject, RequestFiles } from './kubectl/objects.ts'
 import { type FindResource, resourceNamed } from './resource-words.ts'
 
 const RBAC = 'rbac.authorization.k8s.io'
+export const SIGNING_REQUEST = 'CertificateSigningRequest'
 const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch'])
 
 /** Which check applies to the body of a request. */
@@ -24,16 +25,26 @@ export function checkedBody(
 /** A request of kubectl with the body that the object's file or the flags of "kubectl create" describe. */
 export function withBody(
   request: ApiRequest,
-  { change }: KubectlCommand,
+  { change, names }: KubectlCommand,
   about: LineObject | undefined,
   args: Arguments,
-  find: FindResource | undefined,
+  files: RequestFiles | undefined,
 ): ApiRequest {
   const checked = checkedBody(request)
-  if (!checked || !about) return request
-  if (change) return { ...request, body: { name: about.name, change } }
-  const inFlags = checked === 'role' ? rulesInFlags(args, find) : roleInFlags(args)
-  return { ...request, body: { name: about.name, ...(about.body ?? inFlags) } }
+  const setsOwners = names !== undefined && WRITES.has(request.verb) && about?.body?.ownerReferences
+  if (!about || !(checked || setsOwners)) return request
+  const { name } = about
+  if (change) return { ...request, body: { name, change } }
+  if (checked === 'approval') return { ...request, body: { name, ...signerOf(about, files) } }
+  const inFlags = checked === 'role' ? rulesInFlags(args, files?.resource) : roleInFlags(args)
+  return { ...request, body: { name, ...(about.body ?? inFlags) } }
+}
+
+/** It is unknown unless all objects with this name agree. */
+function signerOf(about: LineObject, files: RequestFiles | undefined): Partial<RequestBody> {
+  const found = about.body ? [about] : files?.objectsOfKind?.(SIGNING_REQUEST).filter(({ name }) => name === about.name)
+  const [signerName, ...others] = new Set(found?.map(({ body }) => body?.signerName))
+  return signerName && others.length === 0 ? { signerName } : {}
 }
 
 function roleInFlags(args: Arguments): Partial<RequestBody> {
@@ -60,8 +71,13 @@ function rulesInFlags({ flags }: Arguments, find: FindResource | undefined): Par
 const isRule = (rule: unknown): boolean =>
   isFields(rule) && Object.values(rule).every(list => Array.isArray(list) && list.every(isText))
 
+const isOwner = (owner: unknown): boolean => isFields(owner) && [owner.apiGroup, owner.kind, owner.name].every(isText)
+
 /** Documents and callers without types can pass anything. */
 export const isBody = (body: unknown): body is RequestBody =>
   isFields(body) &&
   (body.rules === undefined || (Array.isArray(body.rules) && body.rules.every(isRule))) &&
+  (body.signerName === undefined || isText(body.signerName)) &&
+  (body.ownerReferences === undefined ||
+    (Array.isArray(body.ownerReferences) && body.ownerReferences.every(isOwner))) &&
   (body.roleRef === undefined || (isFields(body.roleRef) && isText(body.roleRef.kind) && isText(body.roleRef.name)))

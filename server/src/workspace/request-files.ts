@@ -9,6 +9,7 @@ import { isBuiltInGroup, resourceIn } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import { readerOf } from '../objects/struct-reader.ts'
+import { SIGNING_REQUEST } from '../request/body.ts'
 import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
@@ -37,6 +38,10 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const objectsIn = (file: SourceFile) => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))
   return {
     objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
+    objectsOfKind: kind =>
+      [...files.values()]
+        .filter(file => file.text().includes(kind))
+        .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && fileObject(object)) || [])),
     resource: resourceFinder(writtenObjects, () => written().manifests.definitions),
     user: (name, namespace) => meantUser(name, snapshot, namespace),
   }
@@ -104,8 +109,22 @@ function decoded(uri: string): string {
 function fileObject(object: KubernetesObject): FileObject | undefined {
   const { apiVersion, kind, root, path, outerPath } = object
   if (apiVersion === undefined || kind === undefined || outerPath.length > 0) return undefined
-  const { name, namespace, labels } = readObjectMeta(readerOf(root, path))
-  const apiGroup = apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
-  const body = analyzers.find(({ group }) => group === apiGroup)?.bodyOf?.(object)
+  const reader = readerOf(root, path)
+  const { name, namespace, labels, ownerReferences: owners } = readObjectMeta(reader)
+  const apiGroup = groupOf(apiVersion)
+  const signerName = kind === SIGNING_REQUEST ? reader.struct('spec')?.text('signerName') : undefined
+  const ownerReferences = owners.map(({ apiVersion, kind, name, blockOwnerDeletion }) => ({
+    apiGroup: groupOf(apiVersion),
+    kind,
+    name,
+    blockOwnerDeletion,
+  }))
+  const body = {
+    ...analyzers.find(({ group }) => group === apiGroup)?.bodyOf?.(object),
+    ...(signerName && !hasPlaceholder(signerName) && { signerName }),
+    ...(owners.length > 0 && { ownerReferences }),
+  }
   return { apiGroup, kind, name, namespace, labels: Object.fromEntries(labels), body }
 }
+
+const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))

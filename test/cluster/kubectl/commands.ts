@@ -30,6 +30,8 @@ export interface Command {
   readonly until?: string
   /** It fails for every user, because its object is missing. */
   readonly isNotFound?: boolean
+  /** It deletes its object, and then gets it until it is missing. */
+  readonly awaitsNotFound?: boolean
   /** The verbs of requests that kubectl leaves out here, because the one before them gets a 404. */
   readonly skips?: readonly string[]
   /** It sends too many requests to run it without each permission. */
@@ -56,6 +58,7 @@ export interface Prediction {
   readonly requests: readonly ApiRequest[]
   /** The index of the request that the command is for. */
   readonly main?: number
+  readonly afterNotFound?: readonly ApiRequest[]
 }
 
 export function predictRequests(command: Command): Prediction {

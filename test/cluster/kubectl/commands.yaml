@@ -13,6 +13,7 @@
 - {line: get configmap settings --watch-only -o yaml, objects: [configmap], change: *green, until: green}
 - {line: describe configmap settings, objects: [configmap]}
 - {line: describe configmap settings, when: missing, isNotFound: true}
+- {line: describe node shop-node, when: missing, isNotFound: true}
 - {line: describe secrets, objects: [secret]}
 - {line: describe cronjob backup, objects: [cronjob]}
 - {line: describe deploy web, objects: [deployment]}
@@ -46,8 +47,10 @@
 - {line: logs -l app=web, objects: [node, pod]}
 - {line: logs deploy/web, objects: [node, pod, deployment]}
 - {line: exec web-0 -- date, objects: [node, pod]}
+- {line: exec web-0 -- date, when: missing, isNotFound: true}
 - {line: attach web-0, objects: [node, pod]}
 - {line: "cp web-0:/data data", objects: [node, pod]}
+- {line: "cp web-0:/data data", when: missing, isNotFound: true}
 - {line: "port-forward service/front :80 --address 127.0.0.1", objects: [node, pod, service], until: Forwarding from}
 - {line: run once --image web}
 - {line: run once --image web --expose --port 80}
@@ -81,7 +84,7 @@
 - {line: diff -f configmap.yaml, when: missing}
 - {line: replace -f configmap.yaml, objects: [configmap]}
 - {line: replace -f configmap.yaml, when: missing, isNotFound: true}
-- {line: replace -f configmap.yaml --force, objects: [configmap]}
+- {line: replace -f configmap.yaml --force, objects: [configmap], awaitsNotFound: true}
 - {line: replace -f configmap.yaml --force, when: missing}
 
 # Changing
@@ -99,6 +102,7 @@
 - {line: set serviceaccount deploy web robot, objects: [deployment]}
 - {line: scale deploy web --replicas 2, objects: [deployment]}
 - {line: scale deploy web --replicas 2 --current-replicas 1, objects: [deployment]}
+- {line: rollout pause deploy/web, when: missing, isNotFound: true}
 - {line: rollout pause deploy/web, objects: [deployment]}
 - {line: rollout resume deploy/web, objects: [paused-deployment]}
 - {line: rollout restart deploy, objects: [deployment]}

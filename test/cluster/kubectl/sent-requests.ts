@@ -6,13 +6,16 @@ import type { Outcome } from './run-command.ts'
 
 /** One difference for each request that only one side has. Order and repetition do not count. */
 export function compareRequests({ command, events }: Outcome): Difference[] {
-  const named = predictRequests(command).requests.map(request =>
+  const { requests, afterNotFound = [] } = predictRequests(command)
+  const further = command.when === 'missing' || command.awaitsNotFound ? afterNotFound.map(formatRequest) : []
+  const usual = requests.map(request =>
     formatRequest(request.hasUnknownNamespace ? { ...request, namespace: NAMESPACE } : (request.sentAs ?? request)),
   )
+  const named = [...usual, ...further]
   const sent = [...new Set(events.map(event => formatEvent(event, command)))]
-  // kubectl stops at a 404, so it only has to send the first request.
+  // kubectl stops at a 404, so of the usual requests it only has to send the first.
   const expected = command.isNotFound
-    ? named.slice(0, 1)
+    ? [...usual.slice(0, 1), ...further]
     : named.filter(one => !command.skips?.some(verb => one.startsWith(`${verb} `)))
   const input = `Whichrule names: ${named.join(', ')}\nkubectl sends: ${sent.join(', ')}`
   const describe = (whichrule: string, real: string) => (request: string) => ({

@@ -56,13 +56,13 @@ const rows: [
     'is allowed if it can create and change its object',
     allowing('get, patch, create'),
     1,
-    'Allowed: the command also works without get namespaces shop · alice',
+    'Allowed: all 3 requests',
     APPLY,
   ],
   [
     'depends if it cannot create its object',
     allowing('get, patch'),
-    3,
+    2,
     'Depends on whether the object is new. If so, denied: create deployments.apps in shop · alice',
     APPLY,
   ],
@@ -102,6 +102,23 @@ for (const [title, text, deciding, answer, command = COMMAND, version] of rows) 
     assert.deepEqual(overall(answers, parsed.main), { deciding, ...(answer !== undefined && { text: answer }) })
   })
 }
+
+test.each([
+  ['get, patch, create', '', 'Denied by escalation prevention: write'],
+  ['get, create', '', 'Denied by escalation prevention: write'],
+  ['get, patch, create', ' --server-side', 'Denied by escalation prevention: write'],
+  ['get', '', 'Denied: patch'],
+])('the answer for a role that is applied with %s%s names the cause', (verbs, flag, start) => {
+  const text = role(`resources: [roles], verbs: [${verbs}]`).replace('[apps]', '[rbac.authorization.k8s.io]')
+  const body = { rules: [{ apiGroups: [''], resources: ['secrets'], verbs: ['get'] }] }
+  const written = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'new', namespace: '', labels: {}, body }
+  const files = { objectsAt: () => [written], resource: () => undefined, user: (user: string) => ({ user }) }
+  const parsed = parseRequest(`kubectl apply -f role.yaml -n shop --user alice${flag}`, files)
+  assert('requests' in parsed)
+  const { explain } = openWorkspace([{ uri: 'a.yaml', text }])
+  const answers = parsed.requests.map(request => ({ request, explanations: explain(request) }))
+  assert.equal(overall(answers, parsed.main).text, `${start} roles.rbac.authorization.k8s.io new in shop · alice`)
+})
 
 test('an audit policy sees the review of kubectl auth can-i, and not what it asks about', () => {
   const text = AUDIT.replace('[{', '[{level: None, resources: [{resources: [secrets]}]}, {')

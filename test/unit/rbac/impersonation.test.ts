@@ -32,3 +32,15 @@ for (const [mode, line, kubernetesVersion, says] of ROWS) {
     assert.match(answer?.verdict ?? '', says)
   })
 }
+
+test.each([
+  ['kubectl get pods --as system:node:a', '1.34', false],
+  ['kubectl auth can-i list pods --as system:node:a', '1.34', false],
+  ['kubectl get pods --as system:node:a --as-group system:nodes', '1.34', true],
+  ['kubectl get pods --as system:node:a', '1.36', true],
+  ['list pods --as system:node:a', '1.34', true],
+])('%s in %s is in system:nodes: %s', (line, kubernetesVersion, isMember) => {
+  const texts = [{ uri: 'a.yaml', text: binding('view', '{kind: Group, name: "system:nodes"}') }]
+  const [answer] = explain(texts, line, { kubernetesVersion })
+  assert.match(answer?.verdict ?? '', isMember ? /^Allowed/ : /^Denied/)
+})

@@ -73,8 +73,8 @@ const unlabelled = JSON.stringify({
 })
 
 const CASES: [request: string, by: string[]][] = [
-  ['kubectl apply -f objects/web.yaml --user alice', ['not-called', 'Role edge/intents', 'rbac', 'Role edge/intents']],
-  ['kubectl apply -f ./objects/vpn.yaml --user alice', ['not-called', 'webhook-denied', 'rbac', 'webhook-denied']],
+  ['kubectl apply -f objects/web.yaml --user alice', ['not-called', 'Role edge/intents', 'Role edge/intents']],
+  ['kubectl apply -f ./objects/vpn.yaml --user alice', ['not-called', 'webhook-denied', 'webhook-denied']],
   ['kubectl create -f web.yaml --as alice', ['Role edge/intents']],
   ['kubectl delete -f vpn.yaml --wait=false --user alice', ['webhook-denied']],
   ['patch mwan3rules.batch.sdewan.akraino.org web -n edge --as alice', ['Role edge/intents']],

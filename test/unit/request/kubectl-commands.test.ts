@@ -58,8 +58,10 @@ for (const { command, version, requests, also = [], asks } of rows) {
     if ('problem' in parsed) return assert.deepEqual(requests, [], parsed.problem.message)
     const right = asks ? [[asks]] : [requests, ...also.map(other => other.requests)]
     // An answer can also contain what is sent in different states of the cluster.
+    const usual = asks ? parsed.requests : parsed.requests.map(asSent)
+    const named = [usual, [...usual, ...(parsed.afterNotFound ?? [])]]
     assert(
-      [...right, right.flat()].some(set => isSameSet(set, asks ? parsed.requests : parsed.requests.map(asSent))),
+      [...right, right.flat()].some(set => named.some(some => isSameSet(set, some))),
       JSON.stringify(parsed),
     )
     const main = asks ?? requests.find(one => one.main)

@@ -165,3 +165,18 @@ for (const [line, start] of odd) {
     assert(message.length <= 230, message)
   })
 }
+
+test.each([
+  ['get pod web -n shop', ['get namespaces shop']],
+  ['describe pod web -n shop', ['get namespaces shop', 'list pods ']],
+  ['get pod web', undefined],
+  ['get pods -n shop', undefined],
+  ['delete pod web -n shop', undefined],
+])('what kubectl %s sends after a 404 is kept apart', (line, expected) => {
+  const parsed = parseRequest(`kubectl ${line}`)
+  assert('requests' in parsed)
+  assert.deepEqual(
+    parsed.afterNotFound?.map(({ verb, resource, name }) => `${verb} ${resource} ${name}`),
+    expected,
+  )
+})

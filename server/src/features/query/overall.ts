@@ -1,5 +1,5 @@
 import type { ExplanationDraft } from '../../analyzers/explanation.ts'
-import type { Explanation } from '../../api/explanation.ts'
+import type { Explanation, RbacOutcome } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { EXISTS, IS_NEW } from '../../request/kubectl/commands.ts'
@@ -18,12 +18,8 @@ type CommandAnswers = readonly { request: Request; explanations: readonly (Expla
 export function overall(answers: CommandAnswers, main = 0): Overall {
   const verdicts = answers.map(verdictsOf)
   if (answers.length < 2 || verdicts.every(({ length }) => length === 0)) return { deciding: main }
-  const { deciding, verdict, condition } = decideCommand(answers, main)
-  const failed = answers[deciding]?.request
-  if (verdict && failed) {
-    const start = condition ? `Depends on whether ${condition}. If so, ${verdict.toLowerCase()}` : verdict
-    return { deciding, text: `${start}: ${requestTitle(failed)}` }
-  }
+  const { deciding, failure, condition } = decideCommand(answers, main)
+  if (failure) return { deciding, text: failureInWords(failure, condition) }
   const dispensable = verdicts.findIndex(own => own.some(one => one !== 'Allowed'))
   const request = answers[dispensable]?.request
   return request
@@ -31,31 +27,53 @@ export function overall(answers: CommandAnswers, main = 0): Overall {
     : { deciding: main, text: `Allowed: all ${answers.length} requests` }
 }
 
+/** A check after authorization is about the object, whichever verb writes it. */
+function failureInWords({ verdict, check, request }: Failure, condition: string | undefined): string {
+  const cause = check ? `${verdict} ${verdict === 'Denied' ? 'by' : 'on'} ${check}` : verdict
+  const start = condition ? `Depends on whether ${condition}. If so, ${cause.toLowerCase()}` : cause
+  const title = requestTitle(check ? { ...request, verb: 'write', name: request.body?.name ?? '' } : request)
+  return `${start}: ${title}`
+}
+
+interface Failure {
+  index: number
+  request: ApiRequest
+  verdict: string
+  check: RbacOutcome['check']
+}
+
 interface Decision {
   /** The index of the first request that makes the command fail, or else of the main one. */
   deciding: number
-  /** That of a request that fails. */
-  verdict?: string
+  failure?: Failure
   /** The command only fails in this state of the cluster. */
   condition?: string
 }
 
 /** A command fails with any request that is not optional. A certain failure comes before a possible one. */
 export function decideCommand(answers: CommandAnswers, main = 0): Decision {
-  const failing = (verdict: string) =>
-    answers.flatMap((answer, deciding) => {
-      const { request } = answer
-      const fails = 'verb' in request && !request.isOptional && verdictsOf(answer).includes(verdict)
-      return fails ? [{ deciding, verdict, request }] : []
-    })
-  const denied = failing('Denied')
-  const certain = denied.find(
-    ({ request }) => !request.onlyIf || denied.some(one => isOtherState(request, one.request)),
-  )
-  if (certain) return certain
-  const [possible] = [...denied, ...failing('Depends')]
-  return possible ? { ...possible, condition: possible.request.onlyIf } : { deciding: main }
+  const denied = failuresOf(answers, 'Denied')
+  const certain = denied.find(one => !one.request.onlyIf || inOtherState(one, denied))
+  const failures = [...denied, ...failuresOf(answers, 'Depends')]
+  const first = certain ?? failures[0]
+  if (!first) return { deciding: main }
+  const other = inOtherState(first, failures)
+  const isAlways = other?.verdict === first.verdict
+  // Granting the verb that is missing in one state would only lead to the check that fails in the other.
+  const failure = isAlways && other.check && !first.check ? other : first
+  return { deciding: failure.index, failure, ...(!isAlways && { condition: first.request.onlyIf }) }
 }
+
+const failuresOf = (answers: CommandAnswers, verdict: string): Failure[] =>
+  answers.flatMap((answer, index) => {
+    const { request, explanations } = answer
+    if (!('verb' in request) || request.isOptional || !verdictsOf(answer).includes(verdict)) return []
+    const [check] = explanations.flatMap(({ kind, outcome }) => (kind === 'rbac' && outcome.check) || [])
+    return [{ index, request, verdict, check }]
+  })
+
+const inOtherState = ({ request }: Failure, failures: readonly Failure[]): Failure | undefined =>
+  failures.find(one => isOtherState(request, one.request))
 
 /** Whether the second request creates the object that the first one changes. */
 const isOtherState = (change: ApiRequest, create: ApiRequest): boolean =>

@@ -4,6 +4,7 @@ import type { RequestBody } from '../../api/request.ts'
  * The requests of a kubectl command: steps joined by ", ", each with a verb and its target.
  *
  *   `get .`             the object that the line names; `patch ./scale` is a subresource of it
+ *   `list .*`           all objects of its type
  *   `read .`            get for a named object, list if the line selects objects
  *   `find .`            list, only if the line selects objects
  *   `*patch .`          the request that the command is for; by default, the first one
@@ -27,6 +28,8 @@ export type StepsByType = RequestSteps | Readonly<Record<string, RequestSteps>>
 export interface KubectlCommand {
   /** For each object, or once if the line selects objects or has none. */
   sends: StepsByType
+  /** What follows if a `get .` that it needs ends with 404; by default, NAMESPACE_CHECK. */
+  afterNotFound?: RequestSteps
   /** What the arguments are, if not TYPE NAME or TYPE/NAME. */
   names?: 'files' | 'new object' | 'nothing'
   /** The type of names without a type. */
@@ -47,8 +50,10 @@ export interface KubectlCommand {
 export const EXISTS = 'the object exists'
 export const IS_NEW = 'the object is new'
 
-const createOr = (verb: string): RequestSteps =>
-  `get ., *${verb} . (if ${EXISTS}), ?get .. (if ${IS_NEW}), create . (if ${IS_NEW})`
+/** kubectl checks whether the namespace exists, and ignores a denial (Info.Get of k8s.io/cli-runtime). */
+export const NAMESPACE_CHECK: RequestSteps = 'get ..'
+
+const createOr = (verb: string): RequestSteps => `get ., *${verb} . (if ${EXISTS}), create . (if ${IS_NEW})`
 
 /**
  * Before 1.35, kubectl lists the object first, and repeats that if the watch is denied. Later versions get the current state
@@ -105,6 +110,8 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
   get: { sends: 'read .', selects: 'always', also: { '--watch': 'watch .', '--watch-only': 'watch .' } },
   describe: {
     selects: 'always',
+    // It then looks for names with this prefix.
+    afterNotFound: `${NAMESPACE_CHECK}, list .*`,
     sends: {
       'secrets limitranges resourcequotas networkpolicies.networking.k8s.io': DESCRIBE,
       'roles.rbac.authorization.k8s.io clusterroles.rbac.authorization.k8s.io': DESCRIBE,
@@ -138,7 +145,7 @@ export const COMMANDS: Readonly<Record<string, KubectlCommand>> = {
   logs: { ...toPod('log'), selects: 'by flag' },
   exec: toPod('exec'),
   attach: toPod('attach'),
-  cp: toPod('exec'),
+  cp: { ...toPod('exec'), afterNotFound: '' },
   'port-forward': toPod('portforward', 'get pods, '),
   run: {
     of: 'pods',

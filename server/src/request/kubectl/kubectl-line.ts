@@ -1,6 +1,7 @@
 import type { ApiRequest, ParsedRequest } from '../../api/request.ts'
+import { isEnabled } from '../../kubernetes/feature-gates.ts'
 import { parseFieldSelector } from '../../kubernetes/field-selector.ts'
-import { groupsOfUser } from '../../kubernetes/identities.ts'
+import { impersonatedGroups } from '../../kubernetes/identities.ts'
 import { nearest } from '../../kubernetes/nearest.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import { withBody } from '../body.ts'
@@ -14,7 +15,7 @@ import type { Word } from '../words.ts'
 import { ALIASES, COMMANDS, type KubectlCommand, SILENT, type StepsByType } from './commands.ts'
 import { flagsOf, GLOBAL_FLAGS } from './flags.ts'
 import { type LineObject, objectsInLine, type RequestFiles } from './objects.ts'
-import { type CommandLine, requestsOfSteps, type SentRequest, WRITES } from './steps.ts'
+import { type CommandLine, requestsAfterNotFound, requestsOfSteps, type SentRequest, WRITES } from './steps.ts'
 
 /**
  * The requests that a kubectl command sends, without discovery, or the one that "kubectl auth can-i" asks about. `words`
@@ -44,12 +45,18 @@ export function parseKubectlLine(
     const asked = parseCanI(line, args, end, sender, current, files?.resource)
     const [review] = requestsOfSteps(ACCESS_REVIEW, undefined, sending)
     if ('problem' in asked || !review) return asked
-    return { requests: asked.requests.map(one => ({ ...one, sentAs: impersonating(review.request, args) })) }
+    const sentAs = impersonating(review.request, sending)
+    const groups = sentAs.actingAs?.groups
+    return { requests: asked.requests.map(one => ({ ...one, ...('groups' in one && groups && { groups }), sentAs })) }
   }
   const sent = rawRequest(name, sending, end) ?? send(name, sending, end, files)
-  return 'problem' in sent
-    ? sent
-    : withoutRepetition(sent.map(one => ({ ...one, request: impersonating(one.request, args) })))
+  if ('problem' in sent) return sent
+  const all = sent.map(one => ({ ...one, request: impersonating(one.request, sending) }))
+  const afterNotFound = withoutRepetition(all.filter(one => one.isAfterNotFound)).requests
+  return {
+    ...withoutRepetition(all.filter(one => !one.isAfterNotFound)),
+    ...(afterNotFound.length > 0 && { afterNotFound }),
+  }
 }
 
 const ACCESS_REVIEW = 'create selfsubjectaccessreviews.authorization.k8s.io'
@@ -111,10 +118,11 @@ function send(name: string, line: CommandLine, end: number, files: RequestFiles 
     const about = object && selected(object, line.args)
     const requests = steps.flatMap(byType => requestsOfSteps(stepsFor(byType, about), about, line))
     const write = isDry ? requests.findIndex(({ request }) => WRITES.has(request.verb)) : -1
-    return (write < 0 ? requests : requests.slice(0, write)).map(one => ({
+    const own = (write < 0 ? requests : requests.slice(0, write)).map(one => ({
       ...one,
-      request: withBody(one.request, command, about, line.args, files?.resource),
+      request: withBody(one.request, command, about, line.args, files),
     }))
+    return [...own, ...requestsAfterNotFound(command, own, about, line)]
   })
   return sent.length > 0 ? sent : requestProblem(end, `${nothing} with these flags.`)
 }
@@ -149,15 +157,16 @@ function selected(object: LineObject, args: Arguments): LineObject {
 }
 
 /** --as: authorization evaluates this user, the audit policy the sender. */
-function impersonating(request: ApiRequest, args: Arguments): ApiRequest {
+function impersonating(request: ApiRequest, line: CommandLine): ApiRequest {
+  const { args, version } = line
   const name = flagValue(args, '--as')
   if (name === undefined) return request
   const groups = args.flags.get('--as-group')?.map(({ text }) => text)
   const { sentAs } = request
   return {
     ...request,
-    actingAs: { name, groups: groupsOfUser(name, groups) },
-    ...(sentAs && { sentAs: impersonating(sentAs, args) }),
+    actingAs: { name, groups: impersonatedGroups(name, groups, isEnabled('ConstrainedImpersonation', version, {})) },
+    ...(sentAs && { sentAs: impersonating(sentAs, line) }),
   }
 }
 

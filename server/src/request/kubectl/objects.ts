@@ -16,7 +16,6 @@ export interface FileObject {
   /** "" if the file has none. */
   namespace: string
   labels: Record<string, string>
-  /** For a role or binding. */
   body?: RequestBody | undefined
 }
 
@@ -24,6 +23,8 @@ export interface FileObject {
 export interface RequestFiles {
   /** The objects in a file or folder, by its path as written; undefined if it is unknown. */
   objectsAt(path: string): readonly FileObject[] | undefined
+  /** The objects of a kind in all files. */
+  objectsOfKind?(kind: string): readonly FileObject[]
   resource: FindResource
   /** Resolves the short name of a service account. `namespace` is that of the request. */
   user(name: string, namespace: string | undefined): MeantUser

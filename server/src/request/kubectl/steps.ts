@@ -3,7 +3,7 @@ import type { Minor } from '../../kubernetes/version.ts'
 import { type Arguments, flagValue } from '../flags.ts'
 import { type NamedTarget, resourceNamed } from '../resource-words.ts'
 import type { User } from '../user.ts'
-import type { RequestSteps } from './commands.ts'
+import { type KubectlCommand, NAMESPACE_CHECK, type RequestSteps } from './commands.ts'
 import { type LineObject, parseObject } from './objects.ts'
 
 /** What a step needs from the line in addition to its object. */
@@ -20,6 +20,7 @@ export interface SentRequest {
   request: ApiRequest
   /** Whether the command is for this request. */
   isMain: boolean
+  isAfterNotFound?: boolean
 }
 
 /** The requests of `steps`, in their order; `about` is undefined for a command without objects. */
@@ -41,6 +42,21 @@ export function requestsOfSteps(steps: RequestSteps, about: LineObject | undefin
   return sent
 }
 
+/** What the command also sends if it gets the object and does not find it. */
+export function requestsAfterNotFound(
+  { afterNotFound = NAMESPACE_CHECK }: KubectlCommand,
+  sent: readonly SentRequest[],
+  about: LineObject | undefined,
+  line: CommandLine,
+): SentRequest[] {
+  const getsObject = sent.some(
+    ({ request }) =>
+      request.verb === 'get' && request.resource === about?.resource && !request.subresource && !request.isOptional,
+  )
+  if (!getsObject || about?.many || afterNotFound === '') return []
+  return requestsOfSteps(afterNotFound, about, line).map(one => ({ ...one, isAfterNotFound: true }))
+}
+
 const STEP = /^([*?!]*)(.*?)(?: \((?:(before|since) 1\.(\d+)|if (.*))\))?$/
 
 function requestOf(
@@ -53,7 +69,6 @@ function requestOf(
   const usual = verbFor(word, about)
   if (usual === undefined) return undefined
   const place = requestNamespace(how, about, line)
-  // After a 404, kubectl checks whether the namespace exists (Info.Get of k8s.io/cli-runtime).
   if (what === '..' && (place === '' || place === 'default')) return undefined
   const target =
     what === '..' ? { ...parseObject(`namespaces/${place}`), subresource: '' } : commandTarget(what, how, about, line)
@@ -99,6 +114,7 @@ function commandTarget(
 ): CommandTarget {
   if (what.startsWith('--')) return { ...parseObject(flagValue(args, what) ?? ''), subresource: '' }
   const [plural = '', subresource = ''] = what.split('/')
+  if (plural === '.*' && about) return { ...about, name: '', subresource: '' }
   if (plural === '.' && about) {
     return { ...about, subresource: subresource || (flagValue(args, '--subresource') ?? '') }
   }

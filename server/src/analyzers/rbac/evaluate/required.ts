@@ -1,7 +1,7 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import { isEnabled } from '../../../kubernetes/feature-gates.ts'
 import { furtherVerb } from '../../../kubernetes/further-verbs.ts'
-import { impliedGroups, serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { impersonatedGroups, serviceAccountOf } from '../../../kubernetes/identities.ts'
 import { formatMinor } from '../../../kubernetes/version.ts'
 import { normalizeRequest, type RequestAttributes } from '../../../request/normalize.ts'
 import { isDefaultUser } from '../../../request/user.ts'
@@ -33,13 +33,14 @@ export function impersonationOf(
   const { actingAs } = request
   if (!actingAs || isDefaultUser(request)) return []
   const { name } = actingAs
-  const implied = impliedGroups(name)
+  const isConstrained = isEnabled('ConstrainedImpersonation', version, gates)
+  const implied = impersonatedGroups(name, undefined, isConstrained)
   const groups = (actingAs.groups ?? []).filter(group => !implied.includes(group))
   const sent = normalizeRequest(request)
   const account = serviceAccountOf(name)
   const target: Identity = account ? { resource: 'serviceaccounts', ...account } : { resource: 'users', name }
   const legacy = [target, ...groups.map(groupNamed)].map(one => requireIdentity(sent, 'impersonate', '', one))
-  if (!isEnabled('ConstrainedImpersonation', version, gates)) return legacy
+  if (!isConstrained) return legacy
   const modes = [legacy, ...constrainedModes(sent, target, groups)]
   const isHeld = ({ asked }: Required) => authorize(asked, index).allowed
   return modes.find(mode => mode.every(isHeld)) ?? modes.find(mode => mode.some(isHeld)) ?? legacy

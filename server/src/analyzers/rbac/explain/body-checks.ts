@@ -1,4 +1,5 @@
 /** The answers of the checks that follow authorization, and that depend on the body of a request. */
+import type { RbacOutcome } from '../../../api/explanation.ts'
 import type { RequestBody } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
@@ -10,6 +11,7 @@ import type { RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import type { ExplanationDraft, StepDraft } from '../../explanation.ts'
 import { joined, quoteIfNeeded } from '../../quoting.ts'
+import { ownerPermissions, signerPermissions } from '../evaluate/admission.ts'
 import { authorize, evaluateBindings } from '../evaluate/decide.ts'
 import { bypassOf, checkEscalation, type Escalation } from '../evaluate/escalation.ts'
 import { combined, ruleAllows } from '../evaluate/match.ts'
@@ -27,8 +29,17 @@ export function checkBody(
   object: KubernetesObject,
 ): ExplanationDraft | string[] {
   const checked = checkedBody(request)
-  if (!checked) return []
-  if (checked === 'approval') return body ? checkSigner(request, index, object) : []
+  if (checked === 'approval') return body ? checkSigner(request, body, index, object) : []
+  const result = checked ? checkGrants(request, body, index, object) : []
+  return Array.isArray(result) && body ? [...result, ...checkOwners(request, body, index)] : result
+}
+
+function checkGrants(
+  request: RequestAttributes,
+  body: RequestBody | undefined,
+  index: RbacIndex,
+  object: KubernetesObject,
+): ExplanationDraft | string[] {
   const user = quoteIfNeeded(request.user ?? '')
   const result = body ? checkEscalation(request, body, index) : 'unknown'
   if (typeof result !== 'string') return explainEscalation(result, index, object)
@@ -63,34 +74,52 @@ function explainEscalation(
   return answerOf(object, dependsOn, index, {
     limit,
     denial: () => (first ? `${denial}. For ${permissionsInWords([first])}: ${why(first)}` : denial),
-    label: 'escalation prevention',
+    check: 'escalation prevention',
     needed: shown,
   })
 }
 
-/**
- * The admission plugin CertificateApproval, which is on by default, requires approve on the signer of the request
- * (k8s.io/kubernetes 1.34, plugin/pkg/admission/certificates/approval).
- */
-function checkSigner(request: RequestAttributes, index: RbacIndex, object: KubernetesObject): ExplanationDraft | [] {
-  const asked = { ...request, verb: 'approve', resource: 'signers', subresource: '', name: '' }
-  if (authorize(asked, index).allowed) return []
-  const bindings = evaluateBindings(asked, index).filter(({ scope }) => scope !== false)
-  const signers = bindings
+function checkSigner(
+  request: RequestAttributes,
+  { signerName }: RequestBody,
+  index: RbacIndex,
+  object: KubernetesObject,
+): ExplanationDraft | [] {
+  const either = signerPermissions(request, signerName)
+  if (either.some(asked => authorize(asked, index).allowed)) return []
+  const [asked] = either
+  const bindings = either.flatMap(one => evaluateBindings(one, index)).filter(({ scope }) => scope !== false)
+  const signers = (signerName ? [] : bindings)
     .flatMap(({ given }) => given.rules)
     .flatMap(({ rule }) => (ruleAllows({ ...rule, resourceNames: [] }, asked) === true ? rule.resourceNames : []))
   const dependsOn = [
     ...(signers.length > 0 ? [`whether the signerName is ${joined([...new Set(signers)], 'or')}`] : []),
-    ...bindings.filter(({ answer }) => answer !== false).map(reasonOf),
+    ...new Set(bindings.filter(({ answer }) => answer !== false).map(reasonOf)),
   ]
-  const limit = `${quoteIfNeeded(request.user ?? '')} also needs ${permissionsInWords([asked])} for the signerName of the request`
-  return answerOf(object, dependsOn, index, { limit, denial: () => limit, label: 'signer', needed: [[asked]] })
+  const needs = `${quoteIfNeeded(request.user ?? '')} also needs ${permissionsInWords([asked])}`
+  const limit = signerName ? needs : `${needs} for the signerName of the request`
+  return answerOf(object, dependsOn, index, {
+    limit,
+    denial: () => limit,
+    check: 'the signer check',
+    needed: [[asked]],
+  })
+}
+
+/** No file shows whether the plugin is on. It is off by default, so it does not change the outcome. */
+function checkOwners(request: RequestAttributes, body: RequestBody, index: RbacIndex): string[] {
+  const missing = ownerPermissions(request, body).filter(asked => !authorize(asked, index).allowed)
+  if (missing.length === 0) return []
+  const change = request.verb === 'create' ? '' : ' and the ownerReferences change'
+  const needs = listAnd([...new Set(missing.map(asked => permissionsInWords([asked])))])
+  const user = quoteIfNeeded(request.user ?? '')
+  return [`If the admission plugin OwnerReferencesPermissionEnforcement is on${change}, ${user} also needs ${needs}`]
 }
 
 interface Wording {
   limit: string
   denial(): string
-  label: string
+  check: NonNullable<RbacOutcome['check']>
   /** Each has the verbs for one target. */
   needed: readonly (readonly RequestAttributes[])[]
 }
@@ -99,11 +128,11 @@ function answerOf(
   object: KubernetesObject,
   dependsOn: string[],
   index: RbacIndex,
-  { limit, denial, label, needed }: Wording,
+  { limit, denial, check, needed }: Wording,
 ): ExplanationDraft {
   const isOpen = dependsOn.length > 0
   const stepOf = (permissions: readonly RequestAttributes[]): StepDraft => ({
-    label,
+    label: check,
     result: isOpen ? 'depends' : 'no-match',
     reason: `needs ${permissionsInWords(permissions)}`,
     at: atEntry(object.path),
@@ -115,7 +144,7 @@ function answerOf(
     object,
     verdict: condition =>
       isOpen ? `Depends on ${listAnd(dependsOn)}: ${limit}` : `Denied${when(condition)}: ${denial()}`,
-    outcome: { allowed: isOpen && 'depends', dependsOn },
+    outcome: { allowed: isOpen && 'depends', dependsOn, check },
     trace: () => needed.map(stepOf),
   }
 }

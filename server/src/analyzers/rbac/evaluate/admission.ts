@@ -1,0 +1,29 @@
+/** The permissions that admission plugins require. Mirrors k8s.io/kubernetes 1.34, plugin/pkg/admission. */
+import type { RequestBody } from '../../../api/request.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { resourceOfKind } from '../../../request/resource-words.ts'
+
+/** CertificateApproval, which is on by default, requires one of these: for the signer, or for all of its domain. */
+export function signerPermissions(
+  request: RequestAttributes,
+  signerName = '',
+): [RequestAttributes, ...RequestAttributes[]] {
+  const asked = { ...request, verb: 'approve', resource: 'signers', subresource: '', name: signerName }
+  return signerName === '' ? [asked] : [asked, { ...asked, name: `${signerName.split('/')[0]}/*` }]
+}
+
+/** OwnerReferencesPermissionEnforcement requires all of these to set the owners. A new object needs no delete. */
+export function ownerPermissions(
+  request: RequestAttributes,
+  { name = request.name, ownerReferences = [] }: RequestBody,
+): RequestAttributes[] {
+  const finalizers = ownerReferences
+    .filter(({ blockOwnerDeletion }) => blockOwnerDeletion)
+    .map(owner => {
+      const { apiGroup, resource, namespaced } = resourceOfKind(owner.apiGroup, owner.kind)
+      const namespace = namespaced ? request.namespace : ''
+      return { ...request, verb: 'update', apiGroup, resource, subresource: 'finalizers', name: owner.name, namespace }
+    })
+  const needsDelete = ownerReferences.length > 0 && request.verb !== 'create'
+  return [...(needsDelete ? [{ ...request, verb: 'delete', name }] : []), ...finalizers]
+}
