@@ -1,3 +1,4 @@
+import type { Obstacle } from './remedy.ts'
 import type { Who } from '../api/permissions.ts'
 import type { ApiRequest, Request, RequestBody } from '../api/request.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
@@ -83,6 +84,8 @@ export interface Analyzer {
   reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Task<ReachDraft>
   /** What differs between two versions of a cluster. */
   diff?(compared: Compared): Task<DiffDraft>
+  /** What denies the first of these requests that is denied; undefined if none is. */
+  obstacle?(objects: readonly KubernetesObject[], context: ExplainContext, requests: readonly Request[]): Obstacle | undefined
   /** The permissions of a user. */
   permissions?(objects: readonly KubernetesObject[], context: ExplainContext, who: Required<Who>): PermissionsDraft
   /** Everyone who can send a request, regardless of its user. */

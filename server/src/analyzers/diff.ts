@@ -1,3 +1,4 @@
+import type { Request } from '../api/request.ts'
 import type { AuditChange, ConnectionChange, DriverChange, PermissionChange } from '../api/diff.ts'
 import type { Cause, ObjectChanges, Versions } from '../objects/changes.ts'
 import type { KubernetesObject } from '../objects/object.ts'
@@ -6,6 +7,8 @@ import type { ExplainContext } from './context.ts'
 /** Two versions of a cluster, as one analyzer sees them. */
 export interface Compared extends Versions<{ objects: readonly KubernetesObject[]; context: ExplainContext }> {
   changes: ObjectChanges
+  /** What these requests need is left out, because the change is meant to allow them. */
+  except: readonly Request[]
 }
 
 /** An entry of a diff before it has ranges. */

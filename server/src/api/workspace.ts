@@ -1,3 +1,4 @@
+import type { Allowance } from './allow.ts'
 import type { DeploymentDefinition, DeploymentSummary } from './deployment.ts'
 import type { Diff, DiffOptions } from './diff.ts'
 import type { ExplainOptions, Explanations } from './explanation.ts'
@@ -58,6 +59,15 @@ export interface Workspace {
    * answers.problem?.message ?? answers[0]?.verdict
    */
   explain(request: Request | string, options?: QuestionOptions<ExplainOptions>): Explanations
+
+  /**
+   * The smallest edits that allow requests that are denied. Several requests are allowed by one edit.
+   *
+   * @example
+   * const [best] = workspace.allow('list pods -n shop --as alice').edits
+   * best?.files // [{ uri: 'role.yaml', text: 'the whole new text' }]
+   */
+  allow(requests: Request | string | readonly (Request | string)[], options?: QuestionOptions<ExplainOptions>): Allowance
 
   /**
    * What a user can do, with the lines that allow it. If deployments differ, it is the longest list, and `dependsOn` says so.

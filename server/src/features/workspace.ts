@@ -1,5 +1,7 @@
 /** The functions of the library that are about several files. */
 
+import type { Allowance } from '../api/allow.ts'
+import { allowInputs } from './allow/allow.ts'
 import type { Diff, DiffOptions } from '../api/diff.ts'
 import type { ExplainOptions, Explanations } from '../api/explanation.ts'
 import type { HoldersResult, Permissions, Who } from '../api/permissions.ts'
@@ -46,6 +48,7 @@ function workspaceOf(snapshot: Snapshot, defaults: WorkspaceOptions): Workspace 
     deployments: () => runSync(listDeployments(snapshot, defaults)),
     check: options => checkSnapshot(snapshot, { ...defaults, ...options }),
     explain: (request, options) => explainInput(request, snapshot, { ...defaults, ...options }),
+    allow: (requests, options) => allowInputs([requests].flat(), snapshot, { ...defaults, ...options }),
     permissions: (who, options) => runSync(listPermissions(who, snapshot, { ...defaults, ...options })),
     whoMay: (request, options) => listHoldersOfInput(request, snapshot, { ...defaults, ...options }),
     reach: options => runSync(listConnections(snapshot, { ...defaults, ...options })),
@@ -119,3 +122,12 @@ export const reach = (files: readonly SourceText[], options: ReachOptions = {}):
  */
 export const diff = (files: readonly SourceText[], baseline: readonly SourceText[], options: DiffOptions = {}): Diff =>
   openWorkspace(files, options).diff(baseline)
+
+/**
+ * A shortcut for {@link Workspace.allow}: the smallest edits that allow requests.
+ *
+ * @example
+ * allow(files, 'shop/web -> shop/db 5432').edits[0]?.title // 'Allow TCP 5432 from shop/web to shop/db in NetworkPolicy shop/db'
+ */
+export const allow = (files: readonly SourceText[], requests: Parameters<Workspace['allow']>[0], options: ExplainOptions = {}): Allowance =>
+  openWorkspace(files, options).allow(requests)

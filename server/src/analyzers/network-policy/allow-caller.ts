@@ -1,11 +1,11 @@
 import { listAnd } from '../../base/wording.ts'
 import { NAMESPACE_NAME_LABEL } from '../../cluster/read-namespace.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
-import type { Change, FixPlan, Json } from '../../yaml/change.ts'
+import type { FixPlan } from '../../yaml/change.ts'
 import { atKey, type Place } from '../../yaml/path.ts'
 import { prometheusNamespaces } from './admits-caller.ts'
 import type { BlockedRoute } from './blocked-routes.ts'
-import { directionPlace, isSectionGiven, sectionPath, specPath } from './parts.ts'
+import { addRule, directionPlace, isSectionGiven, sectionPath } from './parts.ts'
 import type { PolicyContext } from './policy-context.ts'
 
 /** Where a missing ingress rule is reported. */
@@ -28,17 +28,9 @@ export function allowCaller(
   if (namespace === undefined || !isDns1123Label(namespace)) {
     const isWide = target.lookup.workloads(pod.namespace, target.policy.podSelector).length > 1
     const title = `Allow every source ${onPorts}${isWide ? ' (for all pods of this policy)' : ''}`
-    return [{ title, changes: [addIngressRule(target, { ports })] }]
+    return [{ title, changes: [addRule(target, 'Ingress', { ports })] }]
   }
   const from = [{ namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: namespace } } }]
   const title = `Allow namespace ${namespace} ${onPorts}`
-  return [{ title, changes: [addIngressRule(target, { from, ports })] }]
-}
-
-function addIngressRule(target: PolicyContext, value: Json): Change {
-  const { policy } = target
-  const path = sectionPath(policy, 'Ingress')
-  if (policy.ingress.length > 0) return { op: 'append', path, value }
-  if (isSectionGiven(target, 'Ingress')) return { op: 'set', path, value: [value] }
-  return { op: 'insert', path: specPath(policy), key: 'ingress', value: [value] }
+  return [{ title, changes: [addRule(target, 'Ingress', { from, ports })] }]
 }

@@ -1,3 +1,4 @@
+import { connectionObstacle } from './allow/obstacle.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { deref, fieldOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
@@ -48,6 +49,7 @@ export default defineAnalyzer<PolicyContext>({
   partitionKey: object => neighborKey(namespaceIn(object)),
   explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
   reach: (objects, context, scope) => reachIn(context.cluster, evaluatorFor(objects, context), scope),
+  obstacle: connectionObstacle,
   diff: connectionChanges,
 })
 

@@ -1,7 +1,8 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { atKey, atValue, type Path, type Place } from '../../yaml/path.ts'
-import type { Direction, NetworkPolicy, NetworkPolicyRule } from './model.ts'
+import type { Change, Json } from '../../yaml/change.ts'
+import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDirection } from './model.ts'
 
 export const SECTIONS: Readonly<Record<Direction, string>> = { Ingress: 'ingress', Egress: 'egress' }
 
@@ -32,4 +33,12 @@ export const isSectionGiven = (
 export function directionPlace(policy: NetworkPolicy, type: Direction): Place {
   const at = policy.policyTypes.indexOf(type)
   return at < 0 ? atKey(policy.podSelector.path) : atValue([...specPath(policy), 'policyTypes', at])
+}
+
+/** Adds a rule after the others. */
+export function addRule(target: Parameters<typeof isSectionGiven>[0], direction: Direction, value: Json): Change {
+  const path = sectionPath(target.policy, direction)
+  if (rulesForDirection(target.policy, direction).length > 0) return { op: 'append', path, value }
+  if (isSectionGiven(target, direction)) return { op: 'set', path, value: [value] }
+  return { op: 'insert', path: specPath(target.policy), key: SECTIONS[direction], value: [value] }
 }

@@ -1,3 +1,4 @@
+import { permissionObstacle } from './allow/obstacle.ts'
 import { defineAnalyzer } from '../analyzer.ts'
 import { schemaOf } from '../schemas.ts'
 import { analyze } from './analyze.ts'
@@ -59,5 +60,6 @@ export default defineAnalyzer<RbacContext>({
   permissions: (objects, context, { user, groups }) =>
     permissionsOf(user, groups, indexUnguarded(objects, context), context),
   diff: permissionChanges,
+  obstacle: permissionObstacle,
   holders: (objects, context, request) => holdersOf(request, context, indexUnguarded(objects, context)),
 })

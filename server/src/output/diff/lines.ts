@@ -1,4 +1,5 @@
 /** The entries of a diff in words. */
+import { permissionsInWords } from '../../analyzers/granted-rule.ts'
 import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
 import { formatShortList, quoteIfNeeded } from '../../analyzers/quoting.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
@@ -48,23 +49,9 @@ export const subjectName = ({ name, namespace }: PermissionChange['subject']): s
 function describePermission(entry: PermissionChange): Described {
   const { change, subject, namespace, rule, buckets } = entry
   const place = namespace === '' ? ', in all namespaces' : namespace === FILES_NAMESPACE ? '' : `, in ${namespace}`
-  const text = `${permissionsInWords(rule)}${buckets ? `, in the buckets ${all(buckets)}` : ''}`
+  const text = `${permissionsInWords(rule)}${buckets ? `, in the buckets ${listAnd(buckets.map(quoteIfNeeded))}` : ''}`
   const title = `${subject.kind} ${subjectName(subject)}${place}`
   return { entry, title, lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
-}
-
-/** A reviewer has to see each item, so no list is shortened. */
-const all = (items: readonly string[]): string => listAnd(items.map(quoteIfNeeded))
-
-/** "get and list on deployments and replicasets (apps) named web" */
-export function permissionsInWords(rule: PermissionChange['rule']): string {
-  const { verbs = [], apiGroups: [group = ''] = [], resources = [], resourceNames, nonResourceURLs } = rule
-  if (verbs.length === 0) return 'unknown permissions'
-  const action = verbs.includes('*') ? 'every verb' : all(verbs)
-  if (nonResourceURLs) return `${action} on the URL${nonResourceURLs.length > 1 ? 's' : ''} ${all(nonResourceURLs)}`
-  const isAll = resources.includes('*')
-  const of = group === '*' ? ' (any group)' : group !== '' ? ` (${quoteIfNeeded(group)})` : isAll ? ' (core)' : ''
-  return `${action} on ${isAll ? 'every resource' : all(resources)}${of}${resourceNames ? ` named ${all(resourceNames)}` : ''}`
 }
 
 function describeConnection(entry: ConnectionChange): Described {

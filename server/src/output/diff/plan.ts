@@ -1,5 +1,5 @@
 /** A diff as people read it: in blocks, each for one changed line and those whom it affects alike. */
-import { countPermissions } from '../../analyzers/count-permissions.ts'
+import { countPermissions } from '../../analyzers/granted-rule.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'

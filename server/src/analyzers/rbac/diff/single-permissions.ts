@@ -19,10 +19,10 @@ export const uncoveredParts = (rule: PolicyRule, namespace: string, others: read
       const request = rule.resourceNames.length > 0 ? one : { ...one, name: EVERY_NAME }
       return !others.some(other => ruleAllows(other, request) === true)
     })
-    .map(one => ruleFor(one, rule.resourceNames.length > 0))
+    .map(one => singleRule(one, rule.resourceNames.length > 0))
     .filter(one => canBeAsked(toPolicyRule(one), namespace))
 
-function ruleFor(request: RequestAttributes, isNamed: boolean): GrantedRule {
+export function singleRule(request: RequestAttributes, isNamed: boolean): GrantedRule {
   const { verb, apiGroup, resource, subresource, name, path } = request
   if (!request.resourceRequest) return { nonResourceURLs: [path], verbs: [verb] }
   const resources = [combined(resource, subresource)]

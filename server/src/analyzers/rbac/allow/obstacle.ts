@@ -1,0 +1,131 @@
+/** The edits that grant missing permissions to one user, and to no one else. */
+import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
+import { listAnd } from '../../../base/wording.ts'
+import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { RequestAttributes } from '../../../request/normalize.ts'
+import { DEFAULT_USER } from '../../../request/user.ts'
+import type { Change } from '../../../yaml/change.ts'
+import type { ExplainContext } from '../../context.ts'
+import { permissionsInWords } from '../../granted-rule.ts'
+import { freeName, type NewObject, type Obstacle, type Remedy } from '../../remedy.ts'
+import { mistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
+import { aggregatedInto, isDefaultName } from '../default-roles.ts'
+import { accountOf } from '../defaults.ts'
+import { indexUnguarded } from '../deployed-index.ts'
+import { joinRules } from '../diff/join-rules.ts'
+import { dangerOf, singleRule } from '../diff/single-permissions.ts'
+import { unknownAccount } from '../explain/unknown-account.ts'
+import type { IndexedBinding, IndexedRole, RuleList } from '../model.ts'
+import { RBAC_GROUP } from '../names.ts'
+import { grantsOf } from '../permissions/grants.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { missingPermissions } from './needed.ts'
+
+/** One user in one namespace; "" for all. */
+interface Target {
+  user: string
+  namespace: string
+  index: RbacIndex
+}
+
+export function permissionObstacle(
+  objects: readonly KubernetesObject[],
+  context: ExplainContext,
+  requests: readonly Request[],
+): Obstacle | undefined {
+  const index = indexUnguarded(objects, context)
+  const asked = requests.filter((one): one is ApiRequest => 'verb' in one)
+  const all = asked.flatMap(request => missingPermissions(request, index, context).map(one => ({ request, one })))
+  const [first] = all
+  if (!first) return undefined
+  const { user, namespace, groups } = first.one
+  const same = all.filter(({ one }) => one.user === user && one.namespace === namespace)
+  const found = { key: `${user} ${namespace}`, requests: same.map(({ request }) => request), remedies: [] }
+  if (user === undefined || user === DEFAULT_USER) return { ...found, reason: 'It names no user. Add one with --as' }
+  const unknown = unknownAccount(user, index, context.cluster)
+  if (mistakeReasons(unknown).length > 0) return { ...found, reason: unknownNamesInWords(unknown) }
+  const singles = same.map(({ one }) => singleRule(one, one.name !== ''))
+  const held = () => grantsOf(user, groups, index).rules.map(({ effective }) => effective.rule)
+  const target = { user, namespace, index }
+  const remediesFor = (rules: readonly GrantedRule[]) => {
+    const danger = rules.map(rule => dangerOf(rule, namespace, held, index)).find(Boolean)
+    return remediesOf(joinRules(rules), target, context).map(one => ({ ...one, danger }))
+  }
+  // The next object of the same kind usually has another name.
+  const forAllNames = singles.some(({ resourceNames }) => resourceNames) ? singles.map(({ resourceNames, ...rule }) => rule) : []
+  return { ...found, remedies: [...remediesFor(singles), ...(forAllNames.length > 0 ? remediesFor(forAllNames) : [])] }
+}
+
+function remediesOf(rules: readonly GrantedRule[], target: Target, context: ExplainContext): Remedy[] {
+  const what = listAnd(rules.map(permissionsInWords))
+  const inRoles = ownRoles(target).flatMap(role => {
+    const appended = rules.map((rule): Change => ({ op: 'append', path: [...role.model.path, 'rules'], value: rule }))
+    const widened = widenRules(rules, role).map((changes, i) => changes ?? appended.slice(i, i + 1))
+    const variants = widened.some((changes, i) => changes[0] !== appended[i]) ? [widened.flat(), appended] : [appended]
+    return variants.map(changes => ({ title: `Add ${what} to ${role.title}`, edits: [{ object: role.object, changes }] }))
+  })
+  const values = newRole(rules, target)
+  const title = `Add ${values[0].kind} ${values[0].metadata.name} with ${what}, and bind it to ${subjectOf(target.user).name}`
+  return [...inRoles, { title, edits: [{ values, near: neighborsOf(target, context) }] }]
+}
+
+/** The roles in the files that only this user has, and only in this namespace. */
+function ownRoles({ user, namespace, index }: Target): IndexedRole[] {
+  const isOwn = ({ model, namespace: place }: IndexedBinding) =>
+    place === namespace &&
+    model.subjects.every(one => (one.kind === 'ServiceAccount' ? accountOf(one, model) : one.kind === 'User' && one.name) === user)
+  const roles = new Set(index.boundUser(user).flatMap(({ binding }) => index.roleOf(binding).role ?? []))
+  return [...roles].filter(role => {
+    const { model } = role
+    const isAggregated = model.kind === 'ClusterRole' && (model.aggregationRule ?? aggregatedInto(model)) !== undefined
+    const isDefault = model.kind === 'ClusterRole' && isDefaultName(model.metadata.name)
+    return !isAggregated && !isDefault && model.rules.length > 0 && index.bindingsOf(role).every(isOwn)
+  })
+}
+
+const LISTS: readonly RuleList[] = ['verbs', 'resourceNames', 'resources', 'nonResourceURLs', 'apiGroups']
+
+/** For each rule, the items to add to a rule of the role that differs in only one list. No rule of the role is used twice. */
+function widenRules(rules: readonly GrantedRule[], { model }: IndexedRole): (Change[] | undefined)[] {
+  const unused = new Set(model.rules)
+  return rules.map(wanted => {
+    for (const rule of unused) {
+      const itemsOf = (list: RuleList) => wanted[list] ?? []
+      const [list, ...others] = LISTS.filter(one => `${rule[one].toSorted()}|${rule[one].length}` !== `${itemsOf(one).toSorted()}|${itemsOf(one).length}`)
+      if (!list || others.length > 0 || list === 'apiGroups' || rule[list].length === 0 || itemsOf(list).length === 0) continue
+      unused.delete(rule)
+      return itemsOf(list).map((value): Change => ({ op: 'append', path: [...rule.path, list], value }))
+    }
+    return undefined
+  })
+}
+
+function subjectOf(user: string): { kind: string; name: string } {
+  const account = serviceAccountOf(user)
+  if (account) return { kind: 'ServiceAccount', ...{ name: account.name, namespace: account.namespace } }
+  return { ...{ apiGroup: RBAC_GROUP }, kind: 'User', name: user }
+}
+
+function newRole(rules: readonly GrantedRule[], { user, namespace, index }: Target): [NewObject, NewObject] {
+  const [kind, subject] = [namespace === '' ? 'ClusterRole' : 'Role', subjectOf(user)]
+  const taken = new Set([...index.roles, ...index.bindings].map(({ model }) => model.metadata.name))
+  for (const { model } of index.bindings) taken.add(model.roleRef.name)
+  const [target = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
+  const name = freeName([subject.name, target], one => taken.has(one))
+  const header = (kind: string) => ({ apiVersion: `${RBAC_GROUP}/v1`, kind, metadata: namespace === '' ? { name } : { name, namespace } })
+  return [
+    { ...header(kind), rules: [...rules] },
+    { ...header(`${kind}Binding`), roleRef: { apiGroup: RBAC_GROUP, kind, name }, subjects: [subject] },
+  ]
+}
+
+/** The user's bindings and account, or else what is in the namespace. */
+function neighborsOf({ user, namespace, index }: Target, { cluster }: ExplainContext): KubernetesObject[] {
+  const account = serviceAccountOf(user)
+  const own = index.boundUser(user).map(({ binding }) => binding)
+  const accounts = index.serviceAccounts.filter(one => one.namespace === account?.namespace && one.model.metadata.name === account.name)
+  const isHere = (one: { namespace: string }) => one.namespace === namespace
+  const around = [...index.bindings.filter(isHere), ...cluster.workloadsIn(namespace), ...index.bindings, ...index.roles, ...cluster.workloads]
+  return [...own.filter(isHere).slice(-1), ...own.slice(-1), ...accounts, ...around.slice(0, 1)].map(({ object }) => object)
+}

@@ -1,0 +1,46 @@
+import type { Request } from '../api/request.ts'
+import type { KubernetesObject } from '../objects/object.ts'
+import type { Change, Json } from '../yaml/change.ts'
+
+/** What denies the first of some requests that is denied. The same can deny others too. */
+export interface Obstacle {
+  /** It stays the same until the obstacle is removed. */
+  key: string
+  requests: readonly Request[]
+  /** The shortest first. They are only candidates: each is tried before it is offered. */
+  remedies: readonly Remedy[]
+  /** If there is no remedy: why, as a sentence without its period. */
+  reason?: string
+}
+
+export interface Remedy {
+  /** In the imperative. */
+  title: string
+  edits: readonly ObjectEdit[]
+  /** What the requested permission allows, after "can", if it is in the table of escalations. */
+  danger?: string | undefined
+}
+
+/** An edit of built objects. It does not know the files that they are built from. */
+export type ObjectEdit = { object: KubernetesObject; changes: readonly Change[] } | NewObjects
+
+export interface NewObjects {
+  values: readonly NewObject[]
+  /** The objects that they belong next to, the best first. */
+  near: readonly KubernetesObject[]
+}
+
+export interface NewObject {
+  [key: string]: Json
+  metadata: { name: string; namespace: string } | { name: string }
+}
+
+/** A name from these words that is valid for all kinds, and not taken. */
+export function freeName(words: readonly string[], isTaken: (name: string) => boolean): string {
+  const parts = words.flatMap(word => word.toLowerCase().match(/[a-z\d]+/g) ?? [])
+  const base = parts.join('-').slice(0, 58).replace(/-$/, '') || 'allow'
+  for (let count = 1; ; count++) {
+    const name = count === 1 ? base : `${base}-${count}`
+    if (!isTaken(name)) return name
+  }
+}

@@ -1,0 +1,26 @@
+import type { Diff } from './diff.ts'
+import type { RequestProblem } from './request.ts'
+
+/** The edits that allow some requests. */
+export interface Allowance {
+  /** The one that opens least comes first, then the shortest. Each allows all requests that an edit can allow. */
+  edits: AllowEdit[]
+  /** Whether all requests are allowed without an edit. */
+  isAllowed: boolean
+  /** The requests that no edit allows. */
+  remaining: { request: string; reason: string }[]
+  /** Set if a request is invalid. */
+  problem?: RequestProblem
+}
+
+/** An edit that was applied to a copy of the files, after which the requests were asked again. */
+export interface AllowEdit {
+  /** What it does, whether that is dangerous, and what else it opens. */
+  title: string
+  /** The files that it changes or adds, each with its whole new text. */
+  files: { uri: string; text: string }[]
+  /** YAML to apply, for objects that have no safe place in the files, as with a live cluster. */
+  objects?: string
+  /** What it changes apart from the requests. */
+  alsoOpens: Diff
+}

@@ -1,0 +1,142 @@
+/** The smallest edits that allow requests. Each is applied to a snapshot, asked again, and compared with the files as they are. */
+import { permissionsInWords } from '../../analyzers/granted-rule.ts'
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import type { Remedy } from '../../analyzers/remedy.ts'
+import type { Allowance, AllowEdit } from '../../api/allow.ts'
+import type { Diff } from '../../api/diff.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { readInput } from '../query/explain.ts'
+import { runSync, type Task } from '../../base/task.ts'
+import { requestTitle } from '../../request/format-request.ts'
+import { snapshotFor } from '../../workspace/scenarios/selections.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { fileOfText } from '../../workspace/source-file.ts'
+import { createDocument, printDocument } from '../../yaml/print.ts'
+import { answersTo } from '../query/answers.ts'
+import { type Attempt, type FoundObstacle, firstObstacle, type Question, questionKey, sideEffects } from './attempt.ts'
+import { placements, textsAfter, withoutUnknown } from './files.ts'
+
+interface Proved extends Attempt {
+  alsoOpens: Diff
+}
+
+interface Search {
+  start: Attempt
+  questions: readonly Question[]
+  options: ExplainOptions
+}
+
+/** If one obstacle denies the requests, there can be several edits. Otherwise the best one for each is joined into one. */
+export function* allowRequests(requests: readonly Request[], given: Snapshot, options: ExplainOptions): Task<Allowance> {
+  const needed = requests.filter(one => !('verb' in one && one.isOptional))
+  const distinct = [...new Map(needed.map(one => [JSON.stringify(one), one])).values()]
+  const questions = [...groupBy(distinct, questionKey).values()] as unknown as Question[]
+  const start: Attempt = { snapshot: snapshotFor(given, options), texts: new Map(), printed: [], remedies: [], lines: 0 }
+  const reasons = new Map<Request, string>()
+  let best: Proved[] = []
+  for (const question of questions) {
+    for (let open: readonly Request[] = question; open[0]; ) {
+      const current = best[0] ?? start
+      const obstacle = yield* firstObstacle(current, open as Question, options)
+      if (!obstacle) break
+      const found = yield* remove(obstacle, current, open as Question, { start, questions, options })
+      if (found.length > 0) best = current === start ? found : found.slice(0, 1)
+      else open = open.filter(one => !obstacle.requests.includes(one))
+      if (obstacle.reason !== undefined) for (const one of obstacle.requests) reasons.set(one, obstacle.reason)
+    }
+  }
+  const remaining = yield* stillDenied(distinct, best[0] ?? start, reasons, options)
+  return { edits: best.map(toEdit), isAllowed: best.length + remaining.length === 0, remaining }
+}
+
+/** The same for the requests of the library. */
+export function allowInputs(inputs: readonly (Request | string)[], snapshot: Snapshot, options: ExplainOptions): Allowance {
+  const parsed = inputs.map(input => readInput(input, snapshot, options))
+  const [problem] = parsed.flatMap(one => ('problem' in one ? one.problem : []))
+  if (problem) return { edits: [], isAllowed: false, remaining: [], problem }
+  return runSync(allowRequests(parsed.flatMap(one => ('requests' in one ? one.requests : [])), snapshot, options))
+}
+
+/** The attempts without the obstacle, the best first. Of remedies with the same title, the first exact one is enough. */
+function* remove(obstacle: FoundObstacle, current: Attempt, question: Question, search: Search): Task<Proved[]> {
+  const { start, questions, options } = search
+  const found = new Map<string, Proved>()
+  const least = current === start ? 0 : sizeOf((current as Proved).alsoOpens)
+  const isExact = (one: Proved | undefined) => one !== undefined && sizeOf(one.alsoOpens) <= least
+  for (const remedy of obstacle.remedies) {
+    if (current !== start && [...found.values()].some(isExact)) break
+    for (const attempt of attemptsWith(remedy, obstacle, current)) {
+      const known = found.get(remedy.title)
+      if (isExact(known) || (known && attempt.printed !== current.printed)) break
+      if ((yield* firstObstacle(attempt, question, options))?.key === obstacle.key) continue
+      const proved = { ...attempt, alsoOpens: yield* sideEffects(start, attempt, questions, options) }
+      if (!closesAny(proved.alsoOpens) && (!known || compare(proved, known) < 0)) found.set(remedy.title, proved)
+    }
+  }
+  return [...found.values()].toSorted(compare)
+}
+
+/** In the files, or else as objects to apply. */
+function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: Attempt): Generator<Attempt> {
+  const { snapshot } = current
+  const remedies = [...current.remedies, remedy]
+  for (const edits of placements(remedy.edits, snapshot, deployments)) {
+    const texts = textsAfter(edits, snapshot)
+    const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
+    const lines = current.lines + edits.reduce((sum, { newText }) => sum + linesIn(newText), 0)
+    yield { ...current, snapshot: snapshot.withFiles(files), texts: new Map([...current.texts, ...texts]), remedies, lines }
+  }
+  if (remedy.edits.some(one => 'object' in one)) return
+  const values = remedy.edits.flatMap(one => ('values' in one ? one.values : []))
+  const printed = values.map(value => printDocument(createDocument(withoutUnknown(value)), {}))
+  yield { ...current, printed: [...current.printed, ...printed], remedies, lines: current.lines + linesIn(printed.join('')) }
+}
+
+const linesIn = (text: string): number => text.trim().split('\n').length
+
+const sizeOf = ({ permissions, connections, notCompared }: Diff): number =>
+  [...permissions, ...connections].reduce((sum, { danger }) => sum + (danger ? 2 : 1), notCompared.length)
+
+const closesAny = ({ permissions, connections }: Diff): boolean =>
+  permissions.some(({ change }) => change === 'lost') || connections.some(({ before, workload }) => before.length > 0 || workload)
+
+const compare = (a: Proved, b: Proved): number =>
+  sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) || a.printed.length - b.printed.length || a.lines - b.lines
+
+/** The last word is that of `explain`. What depends on a gap counts as allowed if nothing in the files denies it. */
+function* stillDenied(requests: readonly Request[], attempt: Attempt, reasons: ReadonlyMap<Request, string>, options: ExplainOptions) {
+  const remaining: Allowance['remaining'] = []
+  for (const request of requests) {
+    const reason = reasons.get(request)
+    if (reason !== undefined) remaining.push({ request: requestTitle(request), reason })
+    const isOpen = reason === undefined && (attempt.printed.length === 0 || (yield* firstObstacle(attempt, [request], options)))
+    const answers = isOpen ? yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] }) : []
+    for (const { outcome, verdict } of answers) {
+      const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
+      if (result === false || (result === 'depends' && attempt.remedies.length === 0))
+        remaining.push({ request: requestTitle(request), reason: verdict() })
+    }
+  }
+  return remaining
+}
+
+function toEdit({ texts, printed, remedies, alsoOpens }: Proved): AllowEdit {
+  const dangers = new Set([...remedies, ...alsoOpens.permissions, ...alsoOpens.connections].flatMap(one => one.danger ?? []))
+  const others = [
+    ...alsoOpens.permissions.map(({ subject, rule }) => `${permissionsInWords(rule)} for ${subject.name}`),
+    ...alsoOpens.connections.map(({ from, to }) => `${from.name} -> ${to.name}`),
+  ]
+  const sentences = [
+    ...remedies.map(({ title }) => title),
+    ...(others.length > 0 ? [`It also allows ${formatShortList([...new Set(others)], identity)}`] : []),
+    ...Array.from(dangers, danger => `Dangerous: can ${danger}`),
+  ]
+  return {
+    title: sentences.join('. '),
+    files: Array.from(texts, ([uri, text]) => ({ uri, text })),
+    ...(printed.length > 0 && { objects: printed.join('---\n') }),
+    alsoOpens,
+  }
+}

@@ -1,0 +1,93 @@
+/** A snapshot with some edits, and what is still denied in it. */
+import { analyzerById } from '../../analyzers/index.ts'
+import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
+import type { Diff } from '../../api/diff.ts'
+import type { ExplainOptions } from '../../api/explanation.ts'
+import type { Request } from '../../api/request.ts'
+import type { Task } from '../../base/task.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import { toResource } from '../../workspace/kustomize/resource.ts'
+import { versionsOf } from '../../workspace/options.ts'
+import { type Selection, select, selectionsFor } from '../../workspace/scenarios/selections.ts'
+import { latestObjects, storedIn } from '../../workspace/scenarios/stored.ts'
+import { subjectsOf } from '../../workspace/scenarios/subjects.ts'
+import { namespacesIn, targetNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { fileOfText } from '../../workspace/source-file.ts'
+import { clusterPairs } from '../diff/cluster-pairs.ts'
+import { type ClusterPair, diffClusters } from '../diff/diff.ts'
+import { analyzersFor } from '../query/answers.ts'
+
+export interface Attempt {
+  snapshot: Snapshot
+  /** The new text of each edited file. */
+  texts: ReadonlyMap<string, string>
+  /** The documents that have no place in the files, and count as applied. */
+  printed: readonly string[]
+  remedies: readonly Remedy[]
+  /** About how many it adds. */
+  lines: number
+}
+
+/** Requests about the same subjects in the same namespaces. They are asked in the same clusters. */
+export type Question = readonly [Request, ...Request[]]
+
+export const questionKey = (request: Request): string =>
+  JSON.stringify([analyzersFor(request), subjectsOf(request), namespacesIn(request)])
+
+interface AskedCluster {
+  selection: Selection
+  /** The one that objects without a namespace are applied to. */
+  namespace: string
+}
+
+function* clustersOf({ snapshot, printed }: Attempt, [request]: Question, options: ExplainOptions): Task<AskedCluster[]> {
+  const subjects = subjectsOf(request)
+  const given = options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
+  const resources = fileOfText({ uri: '', text: printed.join('---\n') }).objects().map(toResource)
+  const applied: Deployment = { source: 'output', path: '', files: new Set(), resources, gaps: [], assumptions: [] }
+  return (yield* selectionsFor(snapshot, subjects, options)).map(found => ({
+    selection: printed.length > 0 ? select(snapshot, [...found.deployments, applied], found.parts) : found,
+    namespace: given ?? (targetNamespaces(found, subjects, namespacesIn(request))[0] as string),
+  }))
+}
+
+export interface FoundObstacle extends Obstacle {
+  deployments: readonly Deployment[]
+}
+
+/** If deployments are alternatives, a request has to be allowed in each. */
+export function* firstObstacle(attempt: Attempt, question: Question, options: ExplainOptions): Task<FoundObstacle | undefined> {
+  const analyzer = analyzerById(analyzersFor(question[0]).at(-1) ?? 'rbac')
+  const { kubernetesVersion, featureGates: gates = {}, bucketPermission } = options
+  const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
+  for (const [i, { selection, namespace }] of (yield* clustersOf(attempt, question, options)).entries()) {
+    const cluster = storedIn(selection.cluster(), analyzer, server).accepted.appliedTo(namespace)
+    const found = analyzer.obstacle?.(cluster.memo(latestObjects), { ...server, cluster: cluster.manifests }, question)
+    if (found) return { ...found, key: `${i} ${found.key}`, deployments: selection.deployments }
+    yield
+  }
+  return undefined
+}
+
+/** What changes apart from the requests: in the clusters that they are about, and in all other deployments. */
+export function* sideEffects(before: Attempt, after: Attempt, questions: readonly Question[], options: ExplainOptions): Task<Diff> {
+  const asked = new Map<string, ClusterPair>()
+  const except = questions.flat()
+  for (const question of questions) {
+    const old = yield* clustersOf(before, question, options)
+    for (const [i, { selection, namespace }] of (yield* clustersOf(after, question, options)).entries()) {
+      const [was = selection, is = selection] = [old[i]?.selection]
+      const key = JSON.stringify([namespace, is.parts, is.deployments.map(one => [one.path, one.assumptions])])
+      asked.set(key, { before: was.deployments, after: is.deployments, parts: is.parts, namespace, except })
+    }
+  }
+  const snapshots = { before: before.snapshot, after: after.snapshot }
+  const settings = { ...options, deployment: undefined, openFile: undefined }
+  const paths = new Set([...asked.values()].flatMap(pair => pair.after.map(({ path }) => path)))
+  const others = (yield* clusterPairs(snapshots, settings)).flatMap(pair => {
+    const only = pair.after.map(({ path }) => path).filter(path => !paths.has(path))
+    return only.length > 0 ? { ...pair, only } : []
+  })
+  return yield* diffClusters(snapshots, [...asked.values(), ...others], settings)
+}
