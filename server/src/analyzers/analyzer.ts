@@ -81,7 +81,7 @@ export interface Analyzer {
   references?(object: KubernetesObject, own: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
   /** The connections that its objects allow between workloads. Only for kinds that control connections. */
   reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Task<ReachDraft>
-  /** What differs between two versions of a cluster. */
+  /** What differs between two versions of a cluster. Objects that no server stores are compared one at a time. */
   diff?(compared: Compared): Task<DiffDraft>
   /** The permissions of a user. */
   permissions?(objects: readonly KubernetesObject[], context: ExplainContext, who: Required<Who>): PermissionsDraft

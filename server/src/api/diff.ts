@@ -84,7 +84,10 @@ export interface AllowedPeers {
 }
 
 /** One request for each pair of an old and a new rule that log requests differently. Lost events come first. */
-export interface AuditChange extends DiffEntry, RecordingChange {}
+export interface AuditChange extends DiffEntry, RecordingChange {
+  /** By the level, then by the number of events, then by the managed fields. */
+  logs: 'less' | 'more' | 'other stages'
+}
 
 export interface DriverChange extends DiffEntry {
   /** The name of the CSIDriver. */

@@ -3,10 +3,11 @@
  * which rule matches a request; `trace/` puts that into words. `compare/` finds the requests that reach a rule, and
  * `coverage/` asks about a fixed list of operations. A policy is not applied to a cluster, so each answers on its own.
  */
-import { flatMapTask } from '../../base/task.ts'
+import { flatMapTask, taskOf } from '../../base/task.ts'
 import { deref, fieldsOf } from '../../yaml/fields.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
+import { auditChanges } from './compare/diff.ts'
 import { editing } from './editor/editing.ts'
 import { explainPolicy } from './explain.ts'
 import { findingsOf } from './loading/findings.ts'
@@ -35,6 +36,7 @@ export default defineAnalyzer<AuditPolicy>({
     return { model: policy, findings: isVersionAssumed ? [...findings, ...rejectedBefore(policy, version)] : findings }
   },
   risks: (before, after, { version }) => policyRisks(before, after, version),
+  diff: compared => taskOf(auditChanges(compared)),
   explain(objects, { version }) {
     const policies = objects.map(object => {
       const analysis = validateFile(object, version)

@@ -3,6 +3,7 @@ import type { MappingNode } from '../../yaml/tree.ts'
 import { defineAnalyzer } from '../analyzer.ts'
 import { schemaOf } from '../schemas.ts'
 import { analyze } from './analyze.ts'
+import { driverChanges } from './diff.ts'
 import { type DriverRuleContext, driverRuleContextOf } from './driver-context.ts'
 import { editing } from './editor/editing.ts'
 import { mountExplainer } from './explain/explain.ts'
@@ -36,6 +37,7 @@ export default defineAnalyzer<DriverRuleContext>({
   editing,
   references: driverReferences,
   explain: mountExplainer,
+  diff: driverChanges,
 })
 
 const OWN_FIELDS = ['attachRequired', 'podInfoOnMount', 'volumeLifecycleModes', 'fsGroupPolicy', 'tokenRequests']

@@ -5,6 +5,7 @@ import { analyzers } from '../../analyzers/index.ts'
 import type { Diff, DiffEntry, DiffLocation, DiffOptions } from '../../api/diff.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { EMPTY_CLUSTER } from '../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import {
   type Cause,
@@ -27,6 +28,7 @@ import { isChart } from '../../workspace/scenarios/switches.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { changedGaps, notDeployed } from './changed-gaps.ts'
 import { clusterPairs } from './cluster-pairs.ts'
+import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
 
 export interface DiffSettings extends DiffOptions {
   /** For the objects of the new version. */
@@ -37,9 +39,12 @@ export interface DiffSettings extends DiffOptions {
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = forVersions(version => snapshotFor(given[version], settings))
   const pairs = (yield* clusterPairs(snapshots, settings)).filter(pair => !isSame(pair))
-  const diffs = yield* mapTask(pairs, pair => diffCluster(snapshots, pair, settings))
+  const diffs: Partial<Diff>[] = [
+    ...(yield* mapTask(pairs, pair => diffCluster(snapshots, pair, settings))),
+    ...(yield* mapTask(standalonePairs(snapshots, pairs, settings), pair => diffStandalone(pair, settings))),
+  ]
   const joined = <List extends keyof Diff>(list: List) =>
-    distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(one => one[list]))
+    distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(one => one[list] ?? []))
   return {
     permissions: dangerFirst(joined('permissions')),
     connections: dangerFirst(joined('connections')),
@@ -64,7 +69,7 @@ function* diffCluster(
   snapshots: Versions<Snapshot>,
   pair: Versions<readonly Deployment[]>,
   settings: DiffSettings,
-): Task<Diff> {
+): Task<Partial<Diff>> {
   const selections = forVersions(version => select(snapshots[version], pair[version], []))
   const { deployment } = settings
   const given = settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
@@ -82,7 +87,6 @@ function* diffCluster(
   return {
     permissions: drafts.flatMap(one => one.permissions ?? []).map(toEntry),
     connections: drafts.flatMap(one => one.connections ?? []).map(toEntry),
-    audit: drafts.flatMap(one => one.audit ?? []).map(toEntry),
     drivers: drafts.flatMap(one => one.drivers ?? []).map(toEntry),
     notCompared: [
       ...drafts
@@ -103,7 +107,7 @@ function* compare(
   settings: DiffSettings & { namespace: string },
   changes: ObjectChanges,
 ) {
-  if (!analyzer.diff) return { draft: {}, rejected: [] }
+  if (!analyzer.diff || !analyzer.applyDefaults) return { draft: {}, rejected: [] }
   const { kubernetesVersion, featureGates: gates = {}, bucketPermission, namespace } = settings
   const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
   const stored = forVersions(version => storedIn(selections[version].cluster(), analyzer, server))
@@ -114,12 +118,26 @@ function* compare(
   return { draft: yield* analyzer.diff({ ...versions, changes }), rejected: stored.after.rejected }
 }
 
+function* diffStandalone(
+  { analyzer, deployment, ...pair }: StandalonePair,
+  settings: DiffSettings,
+): Task<Partial<Diff>> {
+  const objects = forVersions(version => (pair[version] ? [pair[version]] : []))
+  const versions = forVersions(version => ({
+    objects: objects[version],
+    context: { version: versionsOf(settings.kubernetesVersion, pair[version]).to, gates: {}, cluster: EMPTY_CLUSTER },
+  }))
+  const changes = createObjectChanges(objects, () => '')
+  const { audit = [], notCompared = [] } = analyzer.diff ? yield* analyzer.diff({ ...versions, changes }) : {}
+  const { toEntry, locationOf } = createLocator(() => deployment, settings)
+  return {
+    audit: audit.map(toEntry),
+    notCompared: notCompared.map(({ reason, cause }) => ({ deployment, reason, location: locationOf(cause) })),
+  }
+}
+
 /** Gives drafts their deployments and ranges. */
-function createPlacer(
-  snapshots: Versions<Snapshot>,
-  selections: Versions<Selection>,
-  { locate = one => one }: DiffSettings,
-) {
+function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<Selection>, settings: DiffSettings) {
   const paths = new Set<string>()
   const deploymentOf = memoize((object: KubernetesObject) => {
     const [path = selections.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
@@ -128,6 +146,11 @@ function createPlacer(
     paths.add(path)
     return snapshots.after.nameOf(path)
   })
+  const assumptions = () => selections.after.deployments.flatMap(one => (paths.has(one.path) ? one.assumptions : []))
+  return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
+}
+
+function createLocator(deploymentOf: (object: KubernetesObject) => string, { locate = one => one }: DiffSettings) {
   const locationOf = memoize((cause: Cause): DiffLocation => {
     const { object, at } = sourceOf(cause.object, cause.at)
     const isRemoved = cause.version === 'before'
@@ -140,6 +163,5 @@ function createPlacer(
     location: locationOf(cause),
     relatedLocations: others.map(locationOf),
   })
-  const assumptions = () => selections.after.deployments.flatMap(one => (paths.has(one.path) ? one.assumptions : []))
-  return { toEntry, deploymentOf, locationOf, assumptions }
+  return { toEntry, locationOf }
 }

@@ -1,6 +1,6 @@
+import { changeInWords } from '../../analyzers/recordings.ts'
 import type { Coverage, RecordedRequest, Recording } from '../../api/coverage.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { formatRequest } from '../../request/format-request.ts'
 
 /** The entries of `Coverage.dependsOn`. That for a template can go on with the rules that are left out. */
 export const GAPS = {
@@ -54,8 +54,7 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
     })
   })
 
-export const levelInWords = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
-export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
+export { decidingRuleInWords, levelInWords } from '../../analyzers/recordings.ts'
 
 /** What the answers leave out, if anything. */
 export function limitsInWords(found: Coverage): string | undefined {
@@ -82,9 +81,6 @@ export function changesInWords({ changes, dependsOn }: Coverage): { title: strin
   if (changes.length === 0) return { title: same, examples: [] }
   return {
     title: `${limit}Logged differently than before (one example for each pair of old and new rule):`,
-    examples: changes.map(({ request, before, after, detail }) => {
-      const [was, is] = [before, after].map(one => `${levelInWords(one)} (${decidingRuleInWords(one)})`)
-      return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
-    }),
+    examples: changes.map(changeInWords),
   }
 }

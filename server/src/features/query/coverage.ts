@@ -6,12 +6,12 @@ import {
   variationsOf,
 } from '../../analyzers/audit-policy/coverage/operations.ts'
 import { droppedInScopes } from '../../analyzers/audit-policy/coverage/recorded.ts'
-import { isUncertain } from '../../analyzers/audit-policy/evaluate/answer.ts'
 import { compileRules, outcomeFor } from '../../analyzers/audit-policy/evaluate/evaluate.ts'
-import { load } from '../../analyzers/audit-policy/loading/load.ts'
+import { acceptedPolicy, isOpen } from '../../analyzers/audit-policy/loading/accepted.ts'
 import { validateFile } from '../../analyzers/audit-policy/loading/validate-file.ts'
-import type { AuditPolicy, AuditRule } from '../../analyzers/audit-policy/model.ts'
-import type { Coverage, CoverageOptions, RecordedRequest, Recording } from '../../api/coverage.ts'
+import type { AuditPolicy } from '../../analyzers/audit-policy/model.ts'
+import { recordingOf } from '../../analyzers/recordings.ts'
+import type { Coverage, CoverageOptions, RecordedRequest } from '../../api/coverage.ts'
 import type { AuditOutcome } from '../../api/explanation.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { SourceText } from '../../api/text.ts'
@@ -23,7 +23,6 @@ import { normalizeRequest, toApiRequest } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { supportedObjects } from '../../workspace/supported-objects.ts'
-import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { GAPS } from './coverage-rows.ts'
 
 /**
@@ -125,8 +124,6 @@ const requestsOf = (own: OwnOperations) =>
 /** The heading for operations from the configuration. */
 const OWN = 'Your operations'
 
-const recordingOf = ({ level, ruleIndex }: AuditOutcome): Recording => ({ level, rule: ruleIndex })
-
 function contentOf({ events }: AuditOutcome): RecordedRequest['contains'] {
   const last = events?.at(-1)
   if (!last) return 'nothing'
@@ -150,15 +147,6 @@ export function acceptedPolicyOf(
   const policy = object && acceptedPolicy(object, version)
   return policy && { policy, version, ownRequests: requestsOf(operations).map(({ request }) => request) }
 }
-
-/** Without rules that depend on template values, which could match anything. */
-function acceptedPolicy(object: KubernetesObject, version: Minor): AuditPolicy | undefined {
-  if (!load(object.document, object, version).ok) return undefined
-  const { policy } = validateFile(object, version)
-  return { ...policy, rules: policy.rules.filter(rule => !isOpen(rule)) }
-}
-
-const isOpen = (rule: AuditRule): boolean => isUncertain(rule) || hasPlaceholder(rule.level)
 
 function templateGap(object: KubernetesObject, version: Minor): string[] {
   const { policy } = validateFile(object, version)

@@ -1,6 +1,7 @@
 /** The entries of a diff in words. */
 import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
 import { formatShortList, quoteIfNeeded } from '../../analyzers/quoting.ts'
+import { changeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { listAnd } from '../../base/wording.ts'
@@ -95,7 +96,8 @@ function changedPorts(ports: readonly PortRange[]): string {
 }
 
 function describeAudit(entry: AuditChange): Described {
-  return { entry, title: 'Audit log', lines: [lineOf('~', `${entry.before.level} to ${entry.after.level}`, entry)] }
+  const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
+  return { entry, title: 'Audit log', lines: [lineOf(sign, changeInWords(entry), entry)] }
 }
 
 function describeDriver(entry: DriverChange): Described {

@@ -1,4 +1,4 @@
-/** A diff as people read it: in blocks, each for one changed line and those whom it affects alike. */
+/** A diff as people read it: in blocks, each for one changed line and all that it affects alike. */
 import { countPermissions } from '../../analyzers/count-permissions.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, PermissionChange } from '../../api/diff.ts'

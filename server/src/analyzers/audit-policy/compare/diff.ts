@@ -1,0 +1,61 @@
+/** What two versions of one audit policy log differently. A version without the policy logs nothing. */
+import type { AuditChange } from '../../../api/diff.ts'
+import type { AuditOutcome } from '../../../api/explanation.ts'
+import { forVersions, type Suspect, VERSIONS } from '../../../objects/changes.ts'
+import { toApiRequest } from '../../../request/normalize.ts'
+import type { Compared, DiffDraft } from '../../diff.ts'
+import { recordingOf } from '../../recordings.ts'
+import { FILLED_IN } from '../../truth.ts'
+import { LEVELS } from '../levels.ts'
+import { acceptedPolicy } from '../loading/accepted.ts'
+import { readPolicy } from '../read.ts'
+import { changeDetail, type OutcomeChange, outcomeChanges, withExamples } from './changes.ts'
+
+export function auditChanges({ changes, ...compared }: Compared): DiffDraft {
+  const objects = forVersions(version => compared[version].objects[0])
+  const version = objects.after ? 'after' : 'before'
+  const [object, minor] = [objects[version], compared[version].context.version]
+  const isTemplate = VERSIONS.some(one => objects[one]?.document.template)
+  const isSameText = objects.before?.document.text === objects.after?.document.text
+  if (!object || (isTemplate ? isSameText : !changes.isChanged(version, object))) return {}
+  const whole: Suspect = { version, object, path: object.path }
+  const gap = (reason: string) => ({ notCompared: [{ reason, cause: changes.causes([whole])[0] }] })
+  const template = isTemplate && gap('the template code of an audit policy')
+  const [before, after] = VERSIONS.map(one =>
+    objects[one] ? acceptedPolicy(objects[one], minor) : readPolicy({ ...object.root, entries: [] }, NO_FILE),
+  )
+  if (!before || !after) return template || gap(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
+  const found = outcomeChanges(before, after, minor)
+  if (!found) return gap('an audit policy that is too different to find all requests that are logged differently')
+  const suspects = (paths: readonly (Suspect['path'] | undefined)[]) =>
+    VERSIONS.flatMap((one, i) =>
+      objects[one] && paths[i] ? { version: one, object: objects[one], path: paths[i] } : [],
+    )
+  const settings = ['omitStages', 'omitManagedFields'].flatMap(key =>
+    suspects([before, after].map(one => [...one.path, key])).reverse(),
+  )
+  const audit = withExamples(found, [before, after], minor).map(change => {
+    const [first = whole, ...others] = suspects(change.rules.map(rule => rule?.path)).reverse()
+    const detail = changeDetail(change)
+    return {
+      request: toApiRequest(change.request),
+      ...forVersions(one => recordingOf(change[one])),
+      logs: directionOf(change),
+      ...(detail && { detail }),
+      ...(isTemplate && { dependsOn: [FILLED_IN.on] }),
+      causes: changes.causes([first, ...others, ...settings]),
+    }
+  })
+  return { audit, ...template }
+}
+
+const NO_FILE = { path: [], document: 0, kindLeftOut: false, isPart: false, complete: true }
+
+function directionOf({ before, after }: OutcomeChange): AuditChange['logs'] {
+  const levelOf = ({ level, events }: AuditOutcome) => (events?.length ? LEVELS.indexOf(level) : 0)
+  const growth =
+    levelOf(after) - levelOf(before) ||
+    (after.events?.length ?? 0) - (before.events?.length ?? 0) ||
+    Number(before.omitManagedFields) - Number(after.omitManagedFields)
+  return growth < 0 ? 'less' : growth > 0 ? 'more' : 'other stages'
+}

@@ -1,0 +1,64 @@
+/** What changes for the mounts of each driver. It compares what kube-apiserver stores, so a default that is written out is not a change. */
+import type { DriverChange } from '../../api/diff.ts'
+import { flatMapTask, type Task } from '../../base/task.ts'
+import { forVersions, objectTitle, type Version } from '../../objects/changes.ts'
+import { canDiffer, type KubernetesObject } from '../../objects/object.ts'
+import { isEqual } from '../compare-lists.ts'
+import type { Compared, DiffDraft, EntryDraft } from '../diff.ts'
+import { analyze } from './analyze.ts'
+import { type DriverOf, driverOf, driversByName } from './driver-of.ts'
+import { effectsOf } from './editor/effects.ts'
+import type { SpecField } from './model.ts'
+import { specFields } from './schema.ts'
+import { lifetimeOf } from './served.ts'
+import { isImmutable } from './validate-changes.ts'
+
+export function* driverChanges(compared: Compared): Task<DiffDraft> {
+  const byName = forVersions(version => driversByName(compared[version].objects))
+  const all = yield* flatMapTask([...new Set([...byName.after.keys(), ...byName.before.keys()])], name => {
+    const { before, after } = forVersions(version => byName[version].get(name)?.at(-1))
+    const object = after ?? before
+    const version = after ? 'after' : 'before'
+    return object && compared.changes.isChanged(version, object)
+      ? [changesOf(name, version, object, before, compared)]
+      : []
+  })
+  return { drivers: all.flatMap(one => one.drivers ?? []), notCompared: all.flatMap(one => one.notCompared ?? []) }
+}
+
+const REMOVED = 'Removed. PVC-backed volumes are mounted with the defaults, and inline volumes are not mounted.'
+
+/** `object` is the newest version of the driver. */
+function changesOf(
+  driver: string,
+  version: Version,
+  object: KubernetesObject,
+  old: KubernetesObject | undefined,
+  { changes, after: { context } }: Compared,
+): DiffDraft {
+  const causesAt = (...path: string[]) => changes.causes([{ version, object, path: [...object.path, ...path] }])
+  const entry = (field: string, effect: string): EntryDraft<DriverChange> => {
+    const causes = field ? causesAt('spec', field) : causesAt('metadata', 'name')
+    return { driver, field, effect, mustRecreate: isImmutable(field, context.version), causes }
+  }
+  if (version === 'before') return { drivers: [entry('', REMOVED)] }
+  const both = old ? [object, old] : [object]
+  const obstacle = both.some(canDiffer)
+    ? 'is a template or has a syntax error'
+    : both.some(one => analyze(one, context).rejected) && 'kube-apiserver rejects in one version'
+  if (obstacle) return { notCompared: [{ reason: `${objectTitle(object)}, which ${obstacle}`, cause: causesAt()[0] }] }
+  const [now, was] = [driverOf(object, context), old && driverOf(old, context)]
+  const effects = effectsOf(now, context.version)
+  if (!was) return { drivers: [entry('', ['New.', ...effects.map(({ words }) => words)].join(' '))] }
+  const changed = (Object.keys(specFields) as SpecField[]).filter(
+    one => !isEqual(meaningOf(was, one), meaningOf(now, one)),
+  )
+  const wordsFor = (field: string) => effects.find(({ fields }) => fields.includes(field))?.words
+  return { drivers: changed.map(field => entry(field, wordsFor(field) ?? 'Has no effect now.')) }
+}
+
+/** The order of tokens does not matter. That of the modes does, because it is immutable. */
+const meaningOf = ({ stored }: DriverOf, field: SpecField): unknown =>
+  field === 'tokenRequests'
+    ? stored.tokenRequests.map(one => `${lifetimeOf(one)} ${one.audience}`).sort()
+    : (stored[field] ?? false)

@@ -1,0 +1,14 @@
+/** How a request is logged, for the coverage of an audit policy and for a diff. */
+import type { Recording, RecordingChange } from '../api/coverage.ts'
+import type { AuditOutcome } from '../api/explanation.ts'
+import { formatRequest } from '../request/format-request.ts'
+
+export const recordingOf = ({ level, ruleIndex }: AuditOutcome): Recording => ({ level, rule: ruleIndex })
+
+export const levelInWords = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
+export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
+
+export function changeInWords({ request, before, after, detail }: RecordingChange): string {
+  const [was, is] = [before, after].map(one => `${levelInWords(one)} (${decidingRuleInWords(one)})`)
+  return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
+}

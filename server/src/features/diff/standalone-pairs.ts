@@ -1,0 +1,75 @@
+/** An audit policy is not applied to a cluster, so each is compared on its own, wherever it is. */
+import type { Analyzer } from '../../analyzers/analyzer.ts'
+import { objectsOf } from '../../analyzers/objects.ts'
+import type { DiffOptions } from '../../api/diff.ts'
+import { groupBy } from '../../base/group-by.ts'
+import { forVersions, type Versions } from '../../objects/changes.ts'
+import { createObject, type KubernetesObject } from '../../objects/object.ts'
+import type { Deployment } from '../../workspace/deployment.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import { isUnchanged } from './cluster-pairs.ts'
+
+interface Standalone {
+  object: KubernetesObject
+  analyzer: Analyzer
+  deployment: string
+}
+
+export type StandalonePair = Omit<Standalone, 'object'> & Partial<Versions<KubernetesObject>>
+
+/** Policies with the same key are paired in their order. What is left tries the next key, as after a file is renamed. */
+const KEYS: readonly ((one: Standalone) => string)[] = [
+  ({ object, deployment }) => `${deployment} ${object.uri}`,
+  ({ object }) => object.document.text,
+  () => '',
+]
+
+export function standalonePairs(
+  snapshots: Versions<Snapshot>,
+  clusters: readonly Versions<readonly Deployment[]>[],
+  options: DiffOptions,
+): StandalonePair[] {
+  const left = forVersions(version => {
+    const { files, reader } = snapshots[version]
+    const deployments = [...new Set(clusters.flatMap(pair => pair[version]))]
+    const policies = (objects: readonly KubernetesObject[], path: string): Standalone[] =>
+      objects.flatMap(object => {
+        const policy = reader.policyOf(object)
+        return policy && !policy.analyzer.applyDefaults ? { ...policy, deployment: snapshots.after.nameOf(path) } : []
+      })
+    // Values and patches can change a policy whose own file is unchanged.
+    const built = deployments.flatMap(({ resources, path }) =>
+      policies(
+        resources.flatMap(({ object }) => (object.rendered ? withEmbedded(object) : object.patches ? object : [])),
+        path,
+      ),
+    )
+    const written = [...files.values()]
+      .filter(({ path, uri }) => !isUnchanged(path, snapshots) && !built.some(({ object }) => object.uri === uri))
+      .filter(({ path }) => options.deployment === undefined || deployments.some(one => one.files.has(path)))
+      .flatMap(file => policies(file.objects(), file.path.replace(/\/?[^/]*$/, '')))
+    return new Set([...built, ...written])
+  })
+  const pairs = KEYS.flatMap(keyOf => {
+    const candidates = groupBy([...left.before], keyOf)
+    return [...left.after].flatMap(one => {
+      const old = candidates.get(keyOf(one))?.shift()
+      return old && left.before.delete(old) && left.after.delete(one)
+        ? { ...one, before: old.object, after: one.object }
+        : []
+    })
+  })
+  const added = Array.from(left.after, one => ({ ...one, after: one.object }))
+  return [...pairs, ...added, ...Array.from(left.before, one => ({ ...one, before: one.object }))]
+}
+
+/** What a rendered object has in a string is placed at the start of that string. */
+function withEmbedded(host: KubernetesObject): KubernetesObject[] {
+  const { uri, document, index, outer } = host
+  const embedded = objectsOf(uri, { document, index, offset: 0, line: 0 }).flatMap(one => {
+    const start = one.outerPath.length > 0 && nodeAt(document.root, one.outerPath)?.start
+    return start ? createObject({ ...one, outer, toRange: () => host.toRange({ start, end: start + 1 }) }) : []
+  })
+  return [host, ...embedded]
+}
