@@ -82,7 +82,7 @@ export interface Analyzer {
   references?(object: KubernetesObject, own: readonly KubernetesObject[], cluster: ManifestCluster): Reference[]
   /** The connections that its objects allow between workloads. Only for kinds that control connections. */
   reach?(objects: readonly KubernetesObject[], context: ExplainContext, scope: ReachScope): Task<ReachDraft>
-  /** What differs between two versions of a cluster. */
+  /** What differs between two versions of a cluster. Objects that no server stores are compared one at a time. */
   diff?(compared: Compared): Task<DiffDraft>
   /** What denies the first of these requests that is denied; undefined if none is. */
   obstacle?(objects: readonly KubernetesObject[], context: ExplainContext, requests: readonly Request[]): Obstacle | undefined

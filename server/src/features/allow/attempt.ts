@@ -15,7 +15,7 @@ import { namespacesIn, targetNamespaces } from '../../workspace/scenarios/target
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import { clusterPairs } from '../diff/cluster-pairs.ts'
-import { type ClusterPair, diffClusters } from '../diff/diff.ts'
+import { type ClusterPair, diffClusters, joinDiffs } from '../diff/diff.ts'
 import { analyzersFor } from '../query/answers.ts'
 
 export interface Attempt {
@@ -77,7 +77,7 @@ export function* sideEffects(before: Attempt, after: Attempt, questions: readonl
   for (const question of questions) {
     const old = yield* clustersOf(before, question, options)
     for (const [i, { selection, namespace }] of (yield* clustersOf(after, question, options)).entries()) {
-      const [was = selection, is = selection] = [old[i]?.selection]
+      const [was, is] = [old[i]?.selection ?? selection, selection]
       const key = JSON.stringify([namespace, is.parts, is.deployments.map(one => [one.path, one.assumptions])])
       asked.set(key, { before: was.deployments, after: is.deployments, parts: is.parts, namespace, except })
     }
@@ -85,9 +85,13 @@ export function* sideEffects(before: Attempt, after: Attempt, questions: readonl
   const snapshots = { before: before.snapshot, after: after.snapshot }
   const settings = { ...options, deployment: undefined, openFile: undefined }
   const paths = new Set([...asked.values()].flatMap(pair => pair.after.map(({ path }) => path)))
-  const others = (yield* clusterPairs(snapshots, settings)).flatMap(pair => {
-    const only = pair.after.map(({ path }) => path).filter(path => !paths.has(path))
-    return only.length > 0 ? { ...pair, only } : []
-  })
-  return yield* diffClusters(snapshots, [...asked.values(), ...others], settings)
+  const others = (yield* clusterPairs(snapshots, settings)).filter(pair => pair.after.some(({ path }) => !paths.has(path)))
+  // Another cluster can also contain a deployment that was asked.
+  const names = new Set(Array.from(paths, after.snapshot.nameOf))
+  const isOther = ({ deployment }: { deployment: string }) => !names.has(deployment)
+  const { permissions, connections, drivers } = yield* diffClusters(snapshots, others, settings)
+  return joinDiffs([
+    yield* diffClusters(snapshots, [...asked.values()], settings),
+    { permissions: permissions.filter(isOther), connections: connections.filter(isOther), drivers: drivers.filter(isOther) },
+  ])
 }

@@ -1,16 +1,16 @@
 /** What a change opens and closes: each analyzer compares two versions of each cluster. */
 import type { Analyzer } from '../../analyzers/analyzer.ts'
-import type { DiffDraft, EntryDraft } from '../../analyzers/diff.ts'
+import type { Compared, DiffDraft, EntryDraft } from '../../analyzers/diff.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { Diff, DiffEntry, DiffLocation, DiffOptions } from '../../api/diff.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { EMPTY_CLUSTER } from '../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import {
   type Cause,
   createObjectChanges,
   forVersions,
-  type ObjectChanges,
   objectTitle,
   VERSIONS,
   type Versions,
@@ -27,6 +27,7 @@ import { isChart } from '../../workspace/scenarios/switches.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { changedGaps, notDeployed } from './changed-gaps.ts'
 import { clusterPairs } from './cluster-pairs.ts'
+import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
 
 export interface DiffSettings extends DiffOptions {
   /** For the objects of the new version. */
@@ -37,9 +38,29 @@ export interface DiffSettings extends DiffOptions {
 export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings): Task<Diff> {
   const snapshots = forVersions(version => snapshotFor(given[version], settings))
   const pairs = (yield* clusterPairs(snapshots, settings)).filter(pair => !isSame(pair))
-  const diffs = yield* mapTask(pairs, pair => diffCluster(snapshots, pair, settings))
+  return joinDiffs([
+    yield* diffClusters(snapshots, pairs, settings),
+    ...(yield* mapTask(standalonePairs(snapshots, pairs, settings), pair => diffStandalone(pair, settings))),
+    { notes: settings.deployment === undefined ? yield* notDeployed(snapshots) : [] },
+  ])
+}
+
+/** The deployments of one cluster in both versions. */
+export interface ClusterPair extends Versions<readonly Deployment[]>, Partial<Pick<Compared, 'except'>> {
+  /** The optional parts that are switched on. */
+  parts?: readonly string[]
+  /** The one that objects without a namespace are applied to. */
+  namespace?: string
+}
+
+export function* diffClusters(snapshots: Versions<Snapshot>, pairs: readonly ClusterPair[], settings: DiffSettings): Task<Diff> {
+  const changed = pairs.filter(pair => !isSame(pair))
+  return joinDiffs(yield* mapTask(changed, pair => diffCluster(snapshots, pair, settings)))
+}
+
+export function joinDiffs(diffs: readonly Partial<Diff>[]): Diff {
   const joined = <List extends keyof Diff>(list: List) =>
-    distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(one => one[list]))
+    distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(one => one[list] ?? []))
   return {
     permissions: dangerFirst(joined('permissions')),
     connections: dangerFirst(joined('connections')),
@@ -47,7 +68,7 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
     drivers: joined('drivers'),
     notCompared: joined('notCompared'),
     assumptions: joined('assumptions'),
-    notes: [...joined('notes'), ...(settings.deployment === undefined ? yield* notDeployed(snapshots) : [])],
+    notes: joined('notes'),
   }
 }
 
@@ -62,19 +83,19 @@ const dangerFirst = <T extends DiffEntry>(all: readonly T[]): T[] =>
 
 function* diffCluster(
   snapshots: Versions<Snapshot>,
-  pair: Versions<readonly Deployment[]>,
+  pair: ClusterPair,
   settings: DiffSettings,
-): Task<Diff> {
-  const selections = forVersions(version => select(snapshots[version], pair[version], []))
+): Task<Partial<Diff>> {
+  const selections = forVersions(version => select(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
-  const given = settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
+  const given = pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespace = given ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
   const objects = forVersions(version =>
     Array.from(selections[version].sources.keys(), one => inNamespace(one, namespace)),
   )
   const changes = createObjectChanges(objects)
   const compared = yield* mapTask(analyzers, analyzer =>
-    compare(analyzer, selections, { ...settings, namespace }, changes),
+    compare(analyzer, selections, { ...settings, namespace }, { changes, except: pair.except ?? [] }),
   )
   const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
   const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, selections, settings)
@@ -82,7 +103,6 @@ function* diffCluster(
   return {
     permissions: drafts.flatMap(one => one.permissions ?? []).map(toEntry),
     connections: drafts.flatMap(one => one.connections ?? []).map(toEntry),
-    audit: drafts.flatMap(one => one.audit ?? []).map(toEntry),
     drivers: drafts.flatMap(one => one.drivers ?? []).map(toEntry),
     notCompared: [
       ...drafts
@@ -101,9 +121,9 @@ function* compare(
   analyzer: Analyzer,
   selections: Versions<Selection>,
   settings: DiffSettings & { namespace: string },
-  changes: ObjectChanges,
+  common: Pick<Compared, 'changes' | 'except'>,
 ) {
-  if (!analyzer.diff) return { draft: {}, rejected: [] }
+  if (!analyzer.diff || !analyzer.applyDefaults) return { draft: {}, rejected: [] }
   const { kubernetesVersion, featureGates: gates = {}, bucketPermission, namespace } = settings
   const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
   const stored = forVersions(version => storedIn(selections[version].cluster(), analyzer, server))
@@ -111,15 +131,29 @@ function* compare(
     const cluster = stored[version].accepted.appliedTo(namespace)
     return { objects: cluster.memo(latestObjects), context: { ...server, cluster: cluster.manifests } }
   })
-  return { draft: yield* analyzer.diff({ ...versions, changes }), rejected: stored.after.rejected }
+  return { draft: yield* analyzer.diff({ ...versions, ...common }), rejected: stored.after.rejected }
+}
+
+function* diffStandalone(
+  { analyzer, deployment, ...pair }: StandalonePair,
+  settings: DiffSettings,
+): Task<Partial<Diff>> {
+  const objects = forVersions(version => (pair[version] ? [pair[version]] : []))
+  const versions = forVersions(version => ({
+    objects: objects[version],
+    context: { version: versionsOf(settings.kubernetesVersion, pair[version]).to, gates: {}, cluster: EMPTY_CLUSTER },
+  }))
+  const changes = createObjectChanges(objects, () => '')
+  const { audit = [], notCompared = [] } = analyzer.diff ? yield* analyzer.diff({ ...versions, changes, except: [] }) : {}
+  const { toEntry, locationOf } = createLocator(() => deployment, settings)
+  return {
+    audit: audit.map(toEntry),
+    notCompared: notCompared.map(({ reason, cause }) => ({ deployment, reason, location: locationOf(cause) })),
+  }
 }
 
 /** Gives drafts their deployments and ranges. */
-function createPlacer(
-  snapshots: Versions<Snapshot>,
-  selections: Versions<Selection>,
-  { locate = one => one }: DiffSettings,
-) {
+function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<Selection>, settings: DiffSettings) {
   const paths = new Set<string>()
   const deploymentOf = memoize((object: KubernetesObject) => {
     const [path = selections.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
@@ -128,6 +162,11 @@ function createPlacer(
     paths.add(path)
     return snapshots.after.nameOf(path)
   })
+  const assumptions = () => selections.after.deployments.flatMap(one => (paths.has(one.path) ? one.assumptions : []))
+  return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
+}
+
+function createLocator(deploymentOf: (object: KubernetesObject) => string, { locate = one => one }: DiffSettings) {
   const locationOf = memoize((cause: Cause): DiffLocation => {
     const { object, at } = sourceOf(cause.object, cause.at)
     const isRemoved = cause.version === 'before'
@@ -140,6 +179,5 @@ function createPlacer(
     location: locationOf(cause),
     relatedLocations: others.map(locationOf),
   })
-  const assumptions = () => selections.after.deployments.flatMap(one => (paths.has(one.path) ? one.assumptions : []))
-  return { toEntry, deploymentOf, locationOf, assumptions }
+  return { toEntry, locationOf }
 }

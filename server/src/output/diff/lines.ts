@@ -2,6 +2,7 @@
 import { permissionsInWords } from '../../analyzers/granted-rule.ts'
 import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
 import { formatShortList, quoteIfNeeded } from '../../analyzers/quoting.ts'
+import { changeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { listAnd } from '../../base/wording.ts'
@@ -82,7 +83,8 @@ function changedPorts(ports: readonly PortRange[]): string {
 }
 
 function describeAudit(entry: AuditChange): Described {
-  return { entry, title: 'Audit log', lines: [lineOf('~', `${entry.before.level} to ${entry.after.level}`, entry)] }
+  const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
+  return { entry, title: 'Audit log', lines: [lineOf(sign, changeInWords(entry), entry)] }
 }
 
 function describeDriver(entry: DriverChange): Described {

@@ -1,7 +1,8 @@
 import type { Connection, Request } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { isDnsWorkload } from '../dns.ts'
-import type { Endpoint } from '../evaluate/endpoint.ts'
+import { hasAll, isWholeWorkload, stableLabels } from './selectors.ts'
+import { type Endpoint, isSameAddress } from '../evaluate/endpoint.ts'
 import type { Protocol } from '../evaluate/port-set.ts'
 import { destinationOf, endpointsOf } from '../explain/resolve-ends.ts'
 import { suggestConnections } from '../explain/suggested-ends.ts'
@@ -39,3 +40,12 @@ export const neededConnections = (
     })
     return { request, from, to, ports: [...new Map(ports.map(one => [`${one.protocol} ${one.port}`, one])).values()] }
   })
+
+/** Whether some pods are an end of a request: its workload, or else any with the labels that it names. */
+export function isEnd(end: Endpoint, other: Endpoint): boolean {
+  if (end.type === 'address' || other.type === 'address')
+    return end.type === 'address' && other.type === 'address' && !!end.ip && !!other.ip && isSameAddress(end.ip)(other.ip)
+  if (end.namespace !== other.namespace) return false
+  if (isWholeWorkload(end)) return end.workload?.kind === other.workload?.kind && end.workload?.name === other.workload?.name
+  return hasAll(other.labels, stableLabels(end))
+}

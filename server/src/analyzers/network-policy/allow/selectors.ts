@@ -9,13 +9,17 @@ import type { Json } from '../../../yaml/change.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 
-const hasAll = (labels: Labels, wanted: Labels): boolean => [...wanted].every(([key, value]) => labels.get(key) === value)
+export const hasAll = (labels: Labels, wanted: Labels): boolean => [...wanted].every(([key, value]) => labels.get(key) === value)
+
+/** If a request names pods by only some of their labels, it means all that have them. */
+export const isWholeWorkload = ({ workload, labels }: PodEndpoint): boolean => workload !== undefined && hasAll(labels, workload.labels)
 
 /** The labels that stay the same in each version of a workload: those of its selector, which is immutable. */
-function stableLabels({ workload, labels }: PodEndpoint): Labels {
+export function stableLabels(pod: PodEndpoint): Labels {
+  const { workload, labels } = pod
   // The cluster DNS has the labels of several installations. All have the first one.
   if (labels === DNS_LABELS) return new Map([...labels].slice(0, 1))
-  if (!workload || !hasAll(labels, workload.labels)) return labels
+  if (!workload || !isWholeWorkload(pod)) return labels
   const selector = readerOf(workload.object.root, []).struct('spec')?.struct('selector')?.textMap('matchLabels')
   return selector && selector.size > 0 && hasAll(labels, selector) ? selector : new Map([...labels].slice(0, 1))
 }
@@ -25,8 +29,7 @@ export function podSelectorFor(pod: PodEndpoint, cluster: ManifestCluster, requi
   const wanted = new Map([...stableLabels(pod), ...required])
   const absent = new Set<string>()
   const isSelected = ({ labels }: Workload) => hasAll(labels, wanted) && ![...absent].some(key => labels.has(key))
-  // If the request names pods by their labels, it means all that have them.
-  const others = pod.workload && hasAll(pod.labels, pod.workload.labels) ? cluster.workloadsIn(pod.namespace) : []
+  const others = isWholeWorkload(pod) ? cluster.workloadsIn(pod.namespace) : []
   for (const other of others) {
     if (other === pod.workload || !isSelected(other)) continue
     const own = [...pod.labels].find(([key, value]) => other.labels.get(key) !== value)

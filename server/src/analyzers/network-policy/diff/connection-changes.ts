@@ -5,7 +5,8 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mayProvide } from '../../../cluster/gap.ts'
-import type { IpRange } from '../../../kubernetes/ip-ranges.ts'
+import { isEnd, type NeededConnection, neededConnections } from '../allow/needed.ts'
+import { countAddresses, type IpRange } from '../../../kubernetes/ip-ranges.ts'
 import { type Cause, forVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
@@ -16,13 +17,15 @@ import { evaluatorFor } from '../policy-of.ts'
 import { addressGroups, joinRanges } from '../reach/address-groups.ts'
 import { addressEnd, createPodNamer, INTERNET, isInternet } from './end-names.ts'
 import { type EndClass, endClasses, type NetworkVersion } from './ends.ts'
-import { type PortChange, portChange } from './port-changes.ts'
+import { type PortChange, portChange, withoutOpened } from './port-changes.ts'
 import { createWorkloadEntries } from './workload-changes.ts'
 
 type Entry = EntryDraft<ConnectionChange>
 
 interface Comparison extends Versions<NetworkVersion> {
   changes: ObjectChanges
+  /** The connections that the change is meant to open. */
+  wanted: readonly NeededConnection[]
 }
 
 /** One change between pods and their peers. `own` is the end whose side causes it. */
@@ -34,8 +37,10 @@ interface Row {
 }
 
 export function* connectionChanges(compared: Compared): Task<DiffDraft> {
-  const comparison = { ...forVersions(version => networkVersion(compared[version])), changes: compared.changes }
-  const all = endClasses(comparison)
+  const versions = forVersions(version => networkVersion(compared[version]))
+  const wanted = neededConnections(compared.except, versions.before.cluster, versions.before.namespaces)
+  const comparison = { ...versions, changes: compared.changes, wanted }
+  const all = endClasses(comparison, comparison.wanted.flatMap(({ from, to }) => [from, to]))
   const kept = all.filter(({ onlyIn }) => !onlyIn)
   const touched = kept.filter(one => one.suspects.length > 0 || hasChangedPolicy(one, comparison))
   const rows = [
@@ -53,7 +58,7 @@ const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion
 })
 
 /** The changed policies of other engines. */
-const otherEngines = ({ changes, ...versions }: Comparison): DiffDraft['notCompared'] =>
+const otherEngines = ({ changes, wanted, ...versions }: Comparison): DiffDraft['notCompared'] =>
   VERSIONS.flatMap(version =>
     versions[version].cluster.otherPolicies
       .filter(({ object }) =>
@@ -82,8 +87,16 @@ const decide = (
   after: after.evaluator.side(side, from.after, to.after),
 })
 
-const changeBetween = (from: Versions<Endpoint>, to: Versions<Endpoint>, comparison: Comparison) =>
-  portChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
+/** A class, or addresses. Its first member tells whether it is an end of a request. */
+type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
+
+function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
+  const change = portChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
+  if (!change || comparison.wanted.length === 0) return change
+  const is = (end: Endpoint, { members: [first] }: End) => first !== undefined && isEnd(end, first.pod)
+  const ports = comparison.wanted.flatMap(one => (is(one.from, from) && is(one.to, to) ? one.ports : []))
+  return ports.length > 0 ? withoutOpened(change, ports) : change
+}
 
 /** Nothing can change between two ends if neither they nor their policies have. */
 function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, comparison: Comparison): Task<Row[]> {
@@ -112,7 +125,7 @@ function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, 
 function withAddresses(own: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
   const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, own[version]))
   return addressGroups(policies, side).flatMap(({ ranges: addresses, example }) => {
-    const other = forVersions(() => example)
+    const other = { before: example, after: example, members: countAddresses(addresses) === 1n ? [{ pod: example }] : [] }
     const change = side === 'egress' ? changeBetween(own, other, comparison) : changeBetween(other, own, comparison)
     return change ? { own, change, pods: [], addresses } : []
   })

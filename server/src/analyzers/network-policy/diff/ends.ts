@@ -6,7 +6,8 @@ import { forVersions, type Suspect, VERSIONS, type Version, type Versions } from
 import { isEqual } from '../../compare-lists.ts'
 import { isDnsWorkload } from '../dns.ts'
 import { DNS_POD } from '../dns-pod.ts'
-import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { isEnd } from '../allow/needed.ts'
+import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { distinctionsOf } from '../reach/distinctions.ts'
 import { endsOf, OTHER_POD, titlesOf } from '../reach/endpoints.ts'
@@ -37,7 +38,8 @@ export interface EndClass extends Versions<PodEndpoint> {
   suspects: Suspect[]
 }
 
-export function endClasses(versions: Versions<NetworkVersion>): EndClass[] {
+/** `asked`: ends that get classes of their own. */
+export function endClasses(versions: Versions<NetworkVersion>, asked: readonly Endpoint[]): EndClass[] {
   const workloads = forVersions(version => podsByTitle(versions[version].cluster))
   const paired = [...new Set([...workloads.after.keys(), ...workloads.before.keys()])].map(title => {
     const [before, after] = [workloads.before.get(title), workloads.after.get(title)]
@@ -61,7 +63,7 @@ export function endClasses(versions: Versions<NetworkVersion>): EndClass[] {
       i,
       member,
       isChanged,
-      key: `${numbers} ${member.onlyIn} ${isChanged || member.onlyIn ? member.title : ''}`,
+      key: `${numbers} ${asked.map(end => isEnd(end, after))} ${member.onlyIn} ${isChanged || member.onlyIn ? member.title : ''}`,
     }
   })
   return Array.from(groupBy(ends, ({ key }) => key).values(), same => {

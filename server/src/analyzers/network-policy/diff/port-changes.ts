@@ -4,7 +4,7 @@ import { memoizeByObject } from '../../../base/memoize.ts'
 import { otherVersion, type Suspect, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
 import { joinPorts } from '../../port-ranges.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
-import { differenceOf, EVERY_PORT, intersectionOf, type PortSet } from '../evaluate/port-set.ts'
+import { differenceOf, EVERY_PORT, intersectionOf, type PortSet, type Protocol, unionOf } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
 import type { Reason } from '../evaluate/tiers.ts'
 import { dependencyOf } from '../reach/sides.ts'
@@ -89,4 +89,12 @@ function suspectsOf(version: Version, ports: PortSet<Reason>, shut: SideDecision
       })),
     ),
   ]
+}
+
+/** undefined if nothing else changes. */
+export function withoutOpened(change: PortChange, ports: readonly { protocol: Protocol; port: number }[]): PortChange | undefined {
+  const opened = change.after.map(range => ({ ...range, reasons: [] }))
+  const left = unionOf(ports.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })))
+  const after = joinPorts(differenceOf(opened, left))
+  return after.length + change.before.length > 0 ? { ...change, after } : undefined
 }

@@ -16,12 +16,13 @@ import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
 import { indexUnguarded } from '../deployed-index.ts'
-import type { PolicyRule } from '../model.ts'
+import { missingPermissions } from '../allow/needed.ts'
+import { type PolicyRule, toPolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { type Holding, holdingsIn, subjectOf, withGroups } from './holdings.ts'
 import { joinRules } from './join-rules.ts'
-import { dangerOf, uncoveredParts } from './single-permissions.ts'
+import { dangerOf, singleRule, uncoveredParts } from './single-permissions.ts'
 
 type Entry = EntryDraft<PermissionChange>
 
@@ -32,17 +33,22 @@ interface Holder {
   own: readonly Holding[]
   all: readonly Holding[]
   inOther: readonly Holding[]
+  /** What it is meant to gain in a namespace. */
+  wanted(namespace: string): readonly PolicyRule[]
 }
 
 export function* permissionChanges(compared: Compared): Task<DiffDraft> {
   const indexes = forVersions(version => indexUnguarded(compared[version].objects, compared[version].context))
   const holdings = forVersions(version => holdingsIn(indexes[version]))
   const holders = new Set([...holdings.after.keys(), ...holdings.before.keys()])
+  const needed = compared.except.flatMap(one => ('verb' in one ? missingPermissions(one, indexes.before, compared.before.context) : []))
   const permissions = yield* flatMapTask(holders, name => {
     const all = forVersions(version => withGroups(name).flatMap(one => holdings[version].get(one) ?? []))
+    const wanted = (namespace: string) =>
+      needed.flatMap(one => (`User ${one.user}` === name && one.namespace === namespace ? toPolicyRule(singleRule(one, one.name !== '')) : []))
     return (['after', 'before'] as const).flatMap(version => {
       const own = holdings[version].get(name) ?? []
-      const holder = { version, index: indexes[version], own, all: all[version], inOther: all[otherVersion(version)] }
+      const holder = { version, index: indexes[version], own, all: all[version], inOther: all[otherVersion(version)], wanted }
       return entriesOf(holder, compared.changes)
     })
   })
@@ -107,7 +113,7 @@ function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Ho
   // What is granted now is certain, but a role that no file shows may still grant what is lost.
   const unknown = holder.version === 'before' ? others.flatMap(unknownIn) : []
   const dependsOn = [...new Set([...(isTemplate ? [FILLED_IN.on] : []), ...unknown])]
-  return uncoveredParts(effective.rule, namespace, rulesIn(others)).map(rule => ({
+  return uncoveredParts(effective.rule, namespace, [...rulesIn(others), ...holder.wanted(namespace)]).map(rule => ({
     effective,
     rule,
     danger: holder.version === 'after' ? dangerOf(rule, namespace, () => rulesIn(holder.all), holder.index) : undefined,
