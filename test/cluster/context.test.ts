@@ -1,6 +1,7 @@
 /** `--context` reads the objects of a real cluster through the real kubectl. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, test } from 'vitest'
 import { CLI } from '../cli/run-scenario.ts'
 import { auditFlags, readAuditEvents } from './control-plane/audit-log.ts'
@@ -106,6 +107,7 @@ beforeAll(async () => {
   const path = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies'
   const bodies = Array.from({ length: PAGE }, (_, i) => ({ metadata: { name: `p${i}` }, spec: { podSelector: {} } }))
   for (const body of bodies) assert.equal((await cluster.request({ method: 'POST', path, body })).status, 201)
+  await kubectl('config set-context dana --namespace=shop')
   await kubectl('config set-cluster gone --server=http://127.0.0.1:1')
   await kubectl('config set-context gone --cluster=gone')
 })
@@ -130,8 +132,11 @@ test('Resources that the user may not list are reported, and questions about the
   const requests = ['--request', 'get pods -n shop --as carol', '--request', 'shop/web -> shop/db 80']
   const { stdout, stderr, status } = run('explain', '--context', 'bob', ...requests)
   assert.match(stdout, /Allowed by/)
-  assert.match(stdout, /no policy in these files applies/)
-  assert.match(stderr, /^whichrule: --context bob: some objects could not be read.*\n.*cannot list resource "roles"/)
+  assert.match(stdout, /no policy that was read applies/)
+  assert.match(
+    stderr,
+    /^whichrule: --context bob: some objects could not be read.*\nIts user cannot list Roles and RoleBindings in namespace shop or default\./,
+  )
   assert.equal(status, 2)
 })
 
@@ -158,18 +163,64 @@ test('A denial does not begin with the bindings of administrators', () => {
 test('Who can only read a namespace gets answers about it', () => {
   const ask = (request: string) => run('explain', '--context', 'dana', '--namespace', 'shop', request)
   assert.match(ask('shop/web -> shop/db 80').stdout, /Network {2}Allowed by/)
-  assert.match(ask('shop/web -> default/(app=db) 80').stdout, /if the objects outside of namespace shop/)
-  assert.match(ask('list pods -n shop --as carol').stdout, /Denied if the objects of kind ClusterRole /)
+  assert.match(ask('shop/web -> default/(app=db) 80').stdout, /if no object outside of namespace shop changes this/)
+  assert.match(
+    ask('list pods -n shop --as carol').stdout,
+    /Denied if no ClusterRole or ClusterRoleBinding changes this: .*Context dana cannot list ClusterRoles and ClusterRoleBindings\n$/s,
+  )
   const { stdout, status } = run('explain', '--context', 'dana', 'get secrets "{{ .name }}" -n shop --as carol')
   assert.match(stdout, /Allowed by Role shop\/shell rule 3/)
   assert.equal(status, 0)
 })
 
-test('A question about RBAC reads no pods', () => {
+test('The texts for such a user are about the cluster, and only name what cannot be read if it matters', () => {
+  const ask = (request: string) => run('explain', '--context', 'dana', request).stdout
+  assert.doesNotMatch(ask('shop/web -> shop/db 80'), /cannot list/)
+  assert.match(ask('shop/webb -> shop/db 80'), /shop\/webb is not in the cluster/)
+  assert.match(ask('list pods --as erin'), /ClusterRole gone, which is not readable in this context/)
+  const { stdout, stderr } = run('check', '--context', 'dana', '--severity', 'hint')
+  assert.match(stderr, /^whichrule: context dana cannot list ClusterRoles, .* outside of namespace shop\.\n$/)
+  const texts = [
+    stdout,
+    ask('mount shop/x volume data'),
+    run('permissions', '--context', 'dana', '--as', 'erin').stdout,
+  ]
+  assert.doesNotMatch(texts.join(), /\bfiles?\b|Deployment:/)
+})
+
+test('A kubectl command has the namespace of the context, unless it or the command line names another', () => {
+  const namespaceOf = (...args: string[]) =>
+    JSON.parse(run('explain', '--context', 'dana', '--format', 'json', ...args).stdout).request.namespace
+  assert.equal(namespaceOf('kubectl get pods'), 'shop')
+  assert.equal(namespaceOf('kubectl get pods -n bank'), 'bank')
+  assert.equal(namespaceOf('kubectl get pods', '-n', 'bank'), 'bank')
+  assert.match(run('permissions', '--context', 'dana', 'kubectl get pods').stdout, /^list pods in shop$/m)
+})
+
+test('Questions about RBAC, also in a file, and `served` read no pods', () => {
   const count = () => readAuditEvents(cluster.folder).filter(({ objectRef }) => objectRef?.resource === 'pods').length
   const before = count()
-  run('explain', '--context', 'alice', 'list pods -n shop --as carol')
+  const [request, file] = ['list pods -n shop --as carol', `${cluster.folder}/requests.txt`]
+  writeFileSync(file, request)
+  for (const args of [['explain', request], ['explain', '--requests', file], ['served']])
+    assert.equal(run(...args, '--context', 'alice').status, 0)
   assert.equal(count(), before)
+})
+
+test.each(['json', 'sarif', 'github', 'junit'])('In the format %s, places are the names of objects', format => {
+  const { stdout } = run('check', '--context', 'dana', '--severity', 'hint', '--preset', 'security', '--format', format)
+  assert.match(stdout, /Role shop\/shell/)
+  assert.doesNotMatch(stdout, /"line"|"startLine"|line=| at \d+:\d+|items\[/)
+})
+
+test.each([
+  ['explain', 'get pods/exec web-0 --as carol'],
+  ['permissions', '--as=carol'],
+  ['reach', '--workload=shop/db'],
+])('The JSON of %s has the names of objects', (...args) => {
+  const { stdout } = run(...args, '--context', 'dana', '--format', 'json')
+  assert.match(stdout, /"object":"\w+ shop\//)
+  assert.doesNotMatch(stdout, /"line"|items\[/)
 })
 
 test('kubectl says why it cannot read a cluster', () => {

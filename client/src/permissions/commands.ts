@@ -1,5 +1,5 @@
 import { type CancellationToken, commands, type ExtensionContext, l10n, Uri, window } from 'vscode'
-import { dependsOnLines } from '../../../server/src/api/answer-notes.ts'
+import { dependsOnLines, sourceInWords } from '../../../server/src/api/answer-notes.ts'
 import type { Holders, Permissions, Who } from '../../../server/src/api/permissions.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
 import type { Limited } from '../../../server/src/lsp/protocol.ts'
@@ -134,7 +134,7 @@ async function askForAct(
 function saidOf(told: HoldersTold | undefined): ParsedInput {
   if (!told || 'problem' in told) return told ?? null
   const names = [...new Set(told.holders.map(holderName))]
-  const who = names.length > 0 ? names.join(', ') : 'no one, according to these files'
+  const who = names.length > 0 ? names.join(', ') : `no one, according to ${sourceInWords(told)}`
   const verdict = [who, ...dependsOnLines(told.dependsOn)].join(' · ')
   return { answers: [{ explanations: [{ verdict }] }] }
 }

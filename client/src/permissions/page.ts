@@ -3,6 +3,7 @@ import {
   dependsOnLines,
   deploymentLines,
   namespaceInWords,
+  sourceInWords,
 } from '../../../server/src/api/answer-notes.ts'
 import type { Holders, Permissions } from '../../../server/src/api/permissions.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
@@ -28,7 +29,9 @@ export function permissionsPage(
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
     groups.length > 0 ? `<p class="notes">In the groups ${escapeHtml(groups.join(', '))}.</p>` : '',
-    rows.length > 0 ? table : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in these files.</p>`,
+    rows.length > 0
+      ? table
+      : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${sourceInWords(notes)}.</p>`,
     notesHtml(notesOf(notes).map(escapeHtml)),
   ]
   return pageHtml({ title, nonce, body: body.join('\n') })
@@ -47,7 +50,7 @@ export function holdersPage(title: string, { holders, ...notes }: Limited<Holder
   const table = tableHtml(['Who', 'Where', 'Rule', 'Binding'], rows, 'names')
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
-    rows.length > 0 ? table : '<p>No one, according to these files.</p>',
+    rows.length > 0 ? table : `<p>No one, according to ${sourceInWords(notes)}.</p>`,
     notesHtml(notesOf(notes).map(escapeHtml)),
   ]
   return pageHtml({ title, nonce, body: body.join('\n') })

@@ -1,5 +1,6 @@
 import type { ApiServerVerdict, ProblemTag, Severity } from '../api/problem.ts'
-import { createMemo } from '../base/memoize.ts'
+import { createMemo, once } from '../base/memoize.ts'
+import { withSource } from '../base/wording.ts'
 import type { Minor } from '../kubernetes/version.ts'
 import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
@@ -98,9 +99,11 @@ export const defineRule =
 export const defineCheck =
   <Model>() =>
   <MessageId extends string>(definition: CheckDefinition<Model, MessageId>): Check<Model> => {
-    const writers = messageWriters(definition.messages)
+    const ofFiles = messageWriters(definition.messages, 'these files')
+    const ofCluster = once(() => messageWriters(definition.messages, 'the cluster'))
     return (rule, model, version, memo) => {
       const { severity = rule.severity, tags } = definition
+      const writers = isStored(model) ? ofCluster() : ofFiles
       const findings: Finding[] = []
       const context: RuleContext<Model, MessageId> = {
         version,
@@ -121,14 +124,22 @@ export const defineCheck =
     }
   }
 
+/** The models of rules about deployed objects have their object. */
+const isStored = (model: unknown): boolean => (model as { object?: { isStored?: boolean } })?.object?.isStored === true
+
 /** Ends a check that has found the maximum, so that no rule has to count. */
 const STOP = new Error('too many findings')
 
 type MessageData = Record<string, string | number>
 
 /** Each message template is parsed only once. */
-function messageWriters<Id extends string>(messages: Record<Id, string>): Record<Id, (data: MessageData) => string> {
-  const writers = Object.entries<string>(messages).map(([id, template]) => [id, messageWriter(template)] as const)
+function messageWriters<Id extends string>(
+  messages: Record<Id, string>,
+  source: string,
+): Record<Id, (data: MessageData) => string> {
+  const writers = Object.entries<string>(messages).map(
+    ([id, template]) => [id, messageWriter(withSource(template, source))] as const,
+  )
   return Object.fromEntries(writers) as Record<Id, (data: MessageData) => string>
 }
 

@@ -9,6 +9,8 @@ export interface UnknownName {
   suggestion: string | undefined
   /** The suggestion is probably what was meant. The same name in another namespace is not, because people ask that on purpose. */
   isMistake: boolean
+  /** It was looked for in a running cluster. */
+  isStored?: boolean
 }
 
 interface Named {
@@ -29,7 +31,7 @@ export const mistakeReasons = (names: readonly UnknownName[]): string[] =>
 
 /** "web is not in these files. Did you mean shop/prod-web?" */
 export function unknownNamesInWords(names: readonly UnknownName[], remark = ''): string {
-  const absent = `${listAnd(names.map(({ title }) => title))} ${names.length > 1 ? 'are' : 'is'} not in these files`
+  const absent = `${listAnd(names.map(({ title }) => title))} ${names.length > 1 ? 'are' : 'is'} not in ${names[0]?.isStored ? 'the cluster' : 'these files'}`
   const suggestions = names.flatMap(({ suggestion }) => suggestion ?? [])
   return `${absent}${remark}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
 }

@@ -3,11 +3,21 @@
 import type { AboutDeployments } from './deployment.ts'
 
 /** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
-export const deploymentLines = ({ deployments, assumptions, notes }: AboutDeployments): string[] => [
-  ...(deployments.length > 0 ? [`Deployment${deployments.length > 1 ? 's' : ''}: ${deployments.join(', ')}`] : []),
+export const deploymentLines = ({ deployments, context, assumptions, notes }: AboutDeployments): string[] => [
+  ...(deployments.length > 0
+    ? [
+        context === undefined
+          ? `Deployment${deployments.length > 1 ? 's' : ''}: ${deployments.join(', ')}`
+          : `Read from the cluster of context ${context}`,
+      ]
+    : []),
   ...(assumptions.length > 0 ? [`Assumes: ${assumptions.join('; ')}`] : []),
   ...notes,
 ]
+
+/** Where the objects of an answer are: "no permissions in these files". */
+export const sourceInWords = ({ context }: { context?: string | undefined }): string =>
+  context === undefined ? 'these files' : 'the cluster'
 
 /** For an answer about files as they are written. */
 export const asWritten = (): AboutDeployments => ({ deployments: [], assumptions: [], notes: [] })

@@ -36,6 +36,8 @@ export interface DeploymentSummary {
 export interface AboutDeployments {
   /** The names of the deployments that the answer is about, such as "overlays/prod". Empty if the files are read as written. */
   deployments: string[]
+  /** kubectl's context, if the answer is only about a running cluster. */
+  context?: string
   /** What the answer takes for granted: "chart shop with values.yaml, release blog, namespace blog". */
   assumptions: string[]
   /** What is switched off, and would change the answer: "With networkPolicy.enabled=true: denied". */

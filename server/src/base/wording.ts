@@ -44,3 +44,11 @@ export const counted = (count: number, noun: string): string => `${count} ${noun
 
 /** "50,000". `toLocaleString` would load the data of locales, which slows the start. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',')
+
+/** A message about "these files", for objects that are read from another source, such as "the cluster". */
+export const withSource = (message: string, source: string): string =>
+  source === 'these files'
+    ? message
+    : message.replace(/(?:(T)|t)hese files(?:( only)?( have))?/g, (_, isFirst, only = '', have) => {
+        return `${isFirst ? capital(source) : source}${only}${have ? ' has' : ''}`
+      })

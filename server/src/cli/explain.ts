@@ -32,7 +32,14 @@ import {
   oneVersion,
   VERSION_HELP,
 } from './options.ts'
-import { questionOf, type RequestContext, type RequestLine, requestLines, splitRequest } from './requests.ts'
+import {
+  questionOf,
+  questionOfFile,
+  type RequestContext,
+  type RequestLine,
+  requestLines,
+  splitRequest,
+} from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule explain: see which rule matches a request, and why the others do not.
@@ -157,13 +164,10 @@ async function createAnswers(
   options: ExplainOptions,
   terminal: Terminal,
 ): Promise<RequestContext & { answer(request: Request): Explanation[]; chosen: OpenGroup[] }> {
-  const { groups } = await readFilesToCheck(
-    paths,
-    terminal,
-    deployment,
-    options,
-    deployment.request && questionOf(deployment.request),
-  )
+  const { context, request = [], requests } = deployment
+  const question =
+    context === undefined || requests === undefined ? questionOf(request) : await questionOfFile(requests, terminal)
+  const { groups } = await readFilesToCheck(paths, terminal, deployment, options, question)
   const opened = groups.map(group => openGroup(group, options))
   const chosen = chooseDeployment(opened, deployment.deployment)
   reportMissingBases(chosen, terminal)

@@ -53,7 +53,7 @@ async function run(
   }
   const { text, unread, cluster } = await readCluster(context, {
     ...question,
-    namespace: options.namespace ?? question.namespace,
+    namespaces: [options.namespace, ...(question.namespaces ?? [])],
   })
   for (const problem of unread)
     fail(`--context ${context}: some objects could not be read, so questions that need them have no answer.`, problem)

@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
+import { describeUnlisted } from '../cluster/gap.ts'
 import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
 import type { Deployment } from '../workspace/deployment.ts'
 import { isInside } from '../workspace/gitops/repository.ts'
@@ -27,13 +28,16 @@ export const deploymentsFor = (opened: OpenGroup): Deployment[] =>
  * elsewhere is usual, and is only counted.
  */
 export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal, isNew = (_: Gap) => true): void {
-  const all = groups.flatMap(opened =>
+  const found = groups.flatMap(opened =>
     deploymentsFor(opened).map(deployment => ({
       opened,
       deployment,
       gaps: gapsToReport(deployment, opened).filter(isNew),
     })),
   )
+  const unlisted = found.flatMap(({ gaps }) => gaps.flatMap(gap => gap.unlisted ?? []))
+  if (unlisted.length > 0) err(`whichrule: ${describeUnlisted(unlisted).note}.`)
+  const all = found.filter(({ gaps }) => !gaps.some(gap => gap.unlisted))
   const shown = all
     .flatMap(({ gaps, ...of }) =>
       gaps.filter(({ object, isError }) => isError || !object).map((gap, rank) => ({ ...of, gap, rank })),

@@ -3,6 +3,7 @@ import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { runSync } from '../base/task.ts'
+import { searchedIn } from '../cluster/gap.ts'
 import { limitToNewest } from '../kubernetes/version.ts'
 import type { ConfigFile } from '../node/files/configuration.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
@@ -80,11 +81,21 @@ type Configured = Pick<FileGroup, 'config'> & Partial<Pick<FileGroup, 'files'>>
 export const versionOf = ({ config, files }: Configured, given: CheckOptions): string | undefined =>
   given.kubernetesVersion ?? files?.find(({ cluster }) => cluster)?.cluster?.version ?? config?.config.kubernetesVersion
 
+const storedFileIn = (groups: readonly FileGroup[]) =>
+  groups.flatMap(({ files }) => files).find(({ cluster }) => cluster)
+
+/** Where a command has looked for objects of this kind. */
+export function searchedBy(groups: readonly FileGroup[], kind: string): string {
+  const cluster = storedFileIn(groups)?.cluster
+  return searchedIn({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])
+}
+
 /** The user never sees the text of a cluster, so its places are the names of objects. */
-export function objectNames(groups: readonly FileGroup[]): NameObject {
-  const file = groups.flatMap(({ files }) => files).find(({ cluster }) => cluster)
+export function objectNames(groups: readonly FileGroup[]): NameObject | undefined {
+  const file = storedFileIn(groups)
+  if (!file) return undefined
   return (uri, range) => {
-    if (uri !== file?.uri) return undefined
+    if (uri !== file.uri) return undefined
     const place = range && file.cluster?.places.findLast(({ line }) => line <= range.start.line)
     return place ? `${uri}: ${place.title}` : uri
   }

@@ -11,6 +11,7 @@ import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
+import { jsonText } from './formats/json.ts'
 import { holdersText, permissionsText } from './formats/permissions.ts'
 import { reportMissingBases } from './gaps.ts'
 import { objectNames, openTogether } from './group.ts'
@@ -85,7 +86,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (request !== undefined) return tellHolders(request, snapshot, options, format, view)
   const who = { user: values.as ?? '', ...(values['as-group'] && { groups: values['as-group'] }) }
   const found = runSync(listPermissions(who, snapshot, options))
-  await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : permissionsText(found, view), format)
+  await terminal.out(format === 'json' ? jsonText(found, view) : permissionsText(found, view), format)
   return found.permissions.length > 0 ? 0 : 1
 }
 
@@ -96,12 +97,17 @@ async function tellHolders(
   format: (typeof FORMATS)[number],
   terminal: Terminal & View,
 ): Promise<ExitStatus> {
-  const parsed = parseRequest(text, requestFilesOf(snapshot), options.namespace ?? ANY_NAMESPACE)
+  const parsed = parseRequest(
+    text,
+    requestFilesOf(snapshot),
+    options.namespace ?? ANY_NAMESPACE,
+    options.kubernetesVersion,
+  )
   if ('problem' in parsed) throw new CommandError(parsed.problem.message)
   const request = mainRequest(parsed)
   if (!request) throw new CommandError('this is not a request to the API server.')
   const found = runSync(listHolders(request, snapshot, options))
-  await terminal.out(format === 'json' ? `${JSON.stringify(found)}\n` : holdersText(found, request, terminal), format)
+  await terminal.out(format === 'json' ? jsonText(found, terminal) : holdersText(found, request, terminal), format)
   // Who asks about "get" usually wants to know who can read the Secret.
   if ('resource' in request && request.resource === 'secrets' && request.verb === 'get') {
     const listed = new Set(found.holders.map(subjectKey))

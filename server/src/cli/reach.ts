@@ -13,8 +13,9 @@ import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
 import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
+import { jsonText } from './formats/json.ts'
 import { reportMissingBases, reportOtherGaps } from './gaps.ts'
-import { objectNames, openTogether } from './group.ts'
+import { objectNames, openTogether, searchedBy } from './group.ts'
 import {
   CLUSTER_OPTIONS,
   choiceOption,
@@ -83,7 +84,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   }
   const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, options, {
     analyzers: ['network-policy'],
-    namespace: workload?.includes('/') ? parseScope(workload).namespace : undefined,
+    namespaces: workload?.includes('/') ? [parseScope(workload).namespace] : [],
   })
   const opened = openTogether(groups, options, values.deployment)
   reportMissingBases([opened], terminal)
@@ -93,16 +94,22 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (workload !== undefined) rejectAmbiguous(found, workload)
   if (found.inScope === 0) {
     reportOtherGaps([opened], terminal)
-    if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload)
-    terminal.err('whichrule: no workloads in these files.')
+    const source = searchedBy(groups, 'Pod')
+    if (workload !== undefined) rejectUnknown(listWorkloads(snapshot, settings), workload, source)
+    terminal.err(`whichrule: no workloads in ${source}.`)
     return 1
   }
-  await terminal.out(formatReach(found, format, paintFor(terminal.color).dim, objectNames(groups)), format)
+  const nameObject = objectNames(groups)
+  const { dim } = paintFor(terminal.color)
+  await terminal.out(
+    format === 'json' ? jsonText(found, { nameObject }) : formatReach(found, format, dim, nameObject),
+    format,
+  )
   return 0
 }
 
 /** An unknown name is more likely a typo than a request for an empty answer. */
-function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string): void {
+function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: string, source: string): void {
   if (workloads.length === 0) return
   const { namespace, name } = parseScope(workload)
   const found =
@@ -110,7 +117,7 @@ function rejectUnknown(workloads: ReturnType<typeof listWorkloads>, workload: st
       ? nearestOf(namespace ?? '', workloads, one => one.namespace)
       : (workloads.find(one => one.name === name) ?? similarName({ namespace, name }, workloads))
   const hint = found ? ` Did you mean ${titleIn(found.namespace, name === undefined ? '*' : found.name)}?` : ''
-  throw new CommandError(`no workload ${workload} in these files.${hint}`)
+  throw new CommandError(`no workload ${workload} in ${source}.${hint}`)
 }
 
 function rejectAmbiguous({ ends, inScope }: Reach, workload: string): void {

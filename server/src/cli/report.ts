@@ -31,10 +31,14 @@ export interface CheckReport {
 /** The place of an object that is not in a file; undefined for any other. */
 export type NameObject = (uri: string, range?: Range) => string | undefined
 
+/** The path within an object of a cluster, without its place in the List that the user never sees. */
+export const pathInObject = (path: string): string => path.replace(/^\.?items\[\d+\]\.?/, '')
+
 /** What a format needs to know about its output. */
 export interface View {
   color: boolean
-  nameObject?: NameObject
+  /** Only for a running cluster. */
+  nameObject?: NameObject | undefined
 }
 
 export type CheckFormat = (report: CheckReport, view: View) => string

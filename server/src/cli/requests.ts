@@ -24,7 +24,7 @@ export interface RequestLine {
 
 /** What the meaning of a request can depend on. */
 export interface RequestContext {
-  files: RequestFiles
+  files?: RequestFiles
   /** That of requests without one. */
   namespace: string | undefined
   kubernetesVersion?: string | undefined
@@ -87,12 +87,34 @@ async function* readRequestLines(stream: AsyncIterable<Buffer | string>): AsyncG
   if (last !== '') yield last
 }
 
-/** What these requests need of a cluster. One that cannot be parsed without the cluster names a custom resource or a file. */
-export function questionOf(texts: readonly string[]): ClusterQuestion {
-  const parsed = texts.map(text => parseRequest(text, undefined, ''))
-  const requests = parsed.flatMap(one => ('requests' in one ? one.requests : []))
+/** What these requests need of a cluster. */
+export const questionOf = (texts: readonly string[]): ClusterQuestion =>
+  texts
+    .map(text => parseRequest(text, undefined, ''))
+    .map(one => ('requests' in one ? one.requests : []))
+    .reduce(withNeedsOf, NOTHING)
+
+/** The same for `--requests`. A pipe can only be read once, and its answers do not wait for its end, so it needs everything. */
+export async function questionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
+  if (descriptorOf(source) !== undefined) return {}
+  let question = NOTHING
+  for await (const { requests } of requestLines(source, terminal, { namespace: '' }))
+    question = withNeedsOf(question, requests)
+  return question === NOTHING ? {} : question
+}
+
+const NOTHING: ClusterQuestion = { analyzers: [] }
+
+/** A text that cannot be parsed without the cluster has no requests. It names a custom resource or a file. */
+function withNeedsOf(
+  { analyzers = [], namespaces = [] }: ClusterQuestion,
+  requests: readonly Request[],
+): ClusterQuestion {
+  const needed = requests.length > 0 ? requests.flatMap(analyzersFor) : ['rbac' as const]
   return {
-    analyzers: parsed.flatMap(one => ('requests' in one ? one.requests.flatMap(analyzersFor) : 'rbac')),
-    namespace: requests.flatMap(namespacesIn).find(isDns1123Label),
+    analyzers: [...new Set([...analyzers, ...needed])],
+    // Each one costs a call for each resource, and a log can name hundreds.
+    namespaces:
+      namespaces.length > 0 ? namespaces : [...new Set(requests.flatMap(namespacesIn).filter(isDns1123Label))],
   }
 }

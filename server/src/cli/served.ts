@@ -18,7 +18,7 @@ import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { servedYaml } from './formats/served.ts'
 import { deploymentsFor, reportGaps } from './gaps.ts'
-import { type FileGroup, openGroup, optionsOf } from './group.ts'
+import { type FileGroup, openGroup, optionsOf, searchedBy } from './group.ts'
 import {
   CLUSTER_OPTIONS,
   GATES_HELP,
@@ -71,7 +71,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
     featureGates: gatesOption(values['feature-gates']),
     namespace: namespaceOption(values.namespace),
   }
-  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
+  const { groups } = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given, {
+    onlyPolicies: true,
+  })
   const results =
     definesDeployment(values) || values.deployment !== undefined
       ? serveDeployments(groups, given, values.deployment, terminal)
@@ -84,7 +86,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   }
   const isRejected = results.some(({ rejections }) => rejections.length > 0)
   if (printed === 0 && !isRejected)
-    terminal.err('whichrule: no NetworkPolicies, roles, bindings, ServiceAccounts or CSIDrivers in these files.')
+    terminal.err(
+      `whichrule: no NetworkPolicies, roles, bindings, ServiceAccounts or CSIDrivers in ${searchedBy(groups, 'Role')}.`,
+    )
   return printed > 0 && !isRejected ? 0 : 1
 }
 

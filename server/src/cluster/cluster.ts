@@ -30,6 +30,7 @@ export interface ClusterPart {
   otherPolicies: OtherPolicy[]
   definitions: Definition[]
   gaps?: readonly Gap[]
+  isStored?: boolean
   /** All objects of the part, if one of them depends on the namespace that the files are applied to. */
   open: readonly KubernetesObject[]
 }
@@ -51,6 +52,8 @@ export interface ManifestCluster {
   definitions: readonly Definition[]
   /** What it has in addition. */
   gaps: readonly Gap[]
+  /** It has the objects of a running cluster. */
+  isStored: boolean
   /** The Namespaces in the files, by name. */
   namespaces: ReadonlyMap<string, Namespace>
   workloadsIn(namespace: string): readonly Workload[]
@@ -91,7 +94,9 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
     definitions: objects.flatMap(object => readDefinition(object) ?? []),
   }
   const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)
-  return isUsed ? { open: objects.some(dependsOnTargetNamespace) ? objects : [], ...part } : EMPTY_PART
+  const isStored = objects.some(one => one.isStored)
+  if (!isUsed && !isStored) return EMPTY_PART
+  return { open: objects.some(dependsOnTargetNamespace) ? objects : [], isStored, ...part }
 }
 
 /** The variants of a project have most of their parts in common. */
@@ -127,6 +132,7 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
     otherPolicies: parts.flatMap(part => part.otherPolicies),
     definitions: parts.flatMap(part => part.definitions),
     gaps: parts.flatMap(part => part.gaps ?? []),
+    isStored: parts.some(part => part.isStored),
     namespaces,
     workloadsIn: namespace => workloadsByNamespace.get(namespace) ?? [],
     servicesIn: namespace => servicesByNamespace.get(namespace) ?? [],

@@ -1,3 +1,4 @@
+import { listAnd, listOr } from '../base/wording.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
@@ -30,6 +31,18 @@ export interface Gap {
   isClusterWide?: boolean
   /** The one that makes a controller apply them. */
   object?: KubernetesObject
+  /** The objects are in a running cluster, and the user of this context cannot list them. */
+  unlisted?: { context: string; one: string; many: string }
+}
+
+/** The words for all that the user of a context cannot list. */
+export function describeUnlisted(all: readonly NonNullable<Gap['unlisted']>[]) {
+  const many = listAnd([...new Set(all.map(({ many }) => many))])
+  return {
+    reason: `${many}, which context ${all[0]?.context} cannot list`,
+    condition: `no ${listOr([...new Set(all.map(({ one }) => one))])} changes this`,
+    note: `context ${all[0]?.context} cannot list ${many}`,
+  }
 }
 
 export const canHaveKind = ({ kinds }: Gap, wanted: readonly string[]): boolean =>
@@ -45,4 +58,10 @@ export function mayProvide({ gaps }: { gaps: readonly Gap[] }, kinds: readonly s
     const places = gap.namespace === undefined ? (gap.isClusterWide ? undefined : gap.near) : [gap.namespace]
     return canHaveKind(gap, kinds) && namespace !== gap.outside && (isAnywhere || (places?.includes(namespace) ?? true))
   })
+}
+
+/** Where objects of these kinds were looked for: "is not in these files". */
+export function searchedIn(cluster: { gaps: readonly Gap[]; isStored: boolean }, kinds: readonly string[]): string {
+  if (!cluster.isStored) return 'these files'
+  return mayProvide(cluster, kinds) ? 'the readable part of the cluster' : 'the cluster'
 }

@@ -6,7 +6,7 @@ import type { Clusters } from './environment.ts'
 export const nodeClusters: Clusters = {
   contexts: clusterContexts,
   read: (context, namespace, signal) =>
-    readCluster(context, { namespace }, signal).catch((error: unknown) => {
+    readCluster(context, { namespaces: [namespace] }, signal).catch((error: unknown) => {
       throw error instanceof RenderError ? new Error(`${error.message}\n${error.details}`.trim()) : error
     }),
 }

@@ -34,8 +34,13 @@ type HoldersAnswer = (Limited<Holders> & { request: Request; title: string }) | 
 export const holders = async (text: OpenText, params: unknown) => holdersFrom(await askedIn(text), text, params)
 
 function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<HoldersAnswer> {
-  const { namespace = ANY_NAMESPACE } = asked.options
-  const parsed = parseRequest(textParam(params, 'request'), requestFilesIn(asked.snapshot, asked.options), namespace)
+  const { namespace = ANY_NAMESPACE, kubernetesVersion } = asked.options
+  const parsed = parseRequest(
+    textParam(params, 'request'),
+    requestFilesIn(asked.snapshot, asked.options),
+    namespace,
+    kubernetesVersion,
+  )
   if ('problem' in parsed) return parsed
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')

@@ -17,12 +17,12 @@ import { type Word, wordsOf } from './words.ts'
 /**
  * Parses a request in any form: an HTTP line, verb and resource, a kubectl command, the text of a 403 error, a connection,
  * a mount, a document or fields. `files` have the objects that a kubectl command can name with -f, and custom resources, `namespace` is that of
- * commands without one. kubectl has the version `kubernetesVersion`, by default the newest.
+ * commands without one, by default that of the context. kubectl has the version `kubernetesVersion`, by default the newest.
  */
 export function parseRequest(
   text: string,
   files?: RequestFiles,
-  namespace = 'default',
+  namespace?: string,
   kubernetesVersion = '',
 ): ParsedRequest {
   const document = isDocument(text) ? parseRequestDocuments(text) : undefined
@@ -30,12 +30,16 @@ export function parseRequest(
   const requests = forbiddenRequests(text)
   if (requests.length > 0) return { requests }
   // "default" is only kubectl's default, and says nothing about the client that got the error.
-  const writes = escalatingRequests(text, ['default', ANY_NAMESPACE].includes(namespace) ? '' : namespace)
+  const writes = escalatingRequests(
+    text,
+    namespace === 'default' || namespace === ANY_NAMESPACE ? '' : (namespace ?? ''),
+  )
   if (writes.length > 0) return { requests: writes }
   const rejection = rejectionIn(text)
   if (rejection) return rejection
   if (document) return document
-  const parsed = parseLine(text, files, namespace, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
+  const current = namespace ?? files?.namespace ?? 'default'
+  const parsed = parseLine(text, files, current, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
   return ('problem' in parsed && laterLine(text, parsed.problem.offset)) || parsed
 }
 
@@ -70,7 +74,8 @@ function parseWords(
 ): ParsedRequest {
   const [first] = words
   if (!first) return requestProblem(0, `Enter a request, for example "${EXAMPLES.verb}" or "${EXAMPLES.http}".`)
-  if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, namespace, version)
+  const ofKubectl = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
+  if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, ofKubectl, version)
   const ends = connectionWords(words)
   if (isConnectionLine(ends)) return parseConnectionLine(ends)
   if (first.text === 'mount') return parseMountLine(line, words)

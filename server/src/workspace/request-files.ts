@@ -15,7 +15,7 @@ import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
 import { openDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
-import type { SourceFile } from './source-file.ts'
+import { type SourceFile, storedClusterOf } from './source-file.ts'
 
 /** What a request can refer to. The files are only read if it names one of them, a user, or a resource that is not built in. */
 export const requestFilesOf = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
@@ -38,6 +38,7 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
   return {
     objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
     resource: resourceFinder(writtenObjects, () => written().manifests.definitions),
+    namespace: snapshot.memo(storedClusterOf)?.namespace,
     user: (name, namespace) => meantUser(name, snapshot, namespace),
   }
 }

@@ -13,6 +13,9 @@ import { mayBeManifest } from './supported-objects.ts'
 
 /** What is known about a running cluster. Apart from its gaps, it has no other objects of the kinds that were read. */
 export interface StoredCluster {
+  /** The name of kubectl's context, and its namespace if it has one. */
+  context: string
+  namespace?: string | undefined
   /** "1.34" */
   version: string
   /** The analyzers whose objects could not be read. They give no answers. */
@@ -44,6 +47,9 @@ export interface SourceFile {
   /** The objects that can matter to a problem or an answer. A file without any is not parsed for this. */
   objects(): readonly KubernetesObject[]
 }
+
+export const storedClusterOf = ({ files }: { files: ReadonlyMap<string, SourceFile> }): StoredCluster | undefined =>
+  [...files.values()].find(({ cluster }) => cluster)?.cluster
 
 /** A file that is parsed on demand. The ranges of its objects are those in the file. */
 export function fileOfText(

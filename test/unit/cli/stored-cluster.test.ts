@@ -6,6 +6,7 @@ import { questionOf } from '../../../server/src/cli/requests.ts'
 import type { Gap } from '../../../server/src/cluster/gap.ts'
 import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
 import { explainInput } from '../../../server/src/features/query/explain.ts'
+import { listHoldersOfInput } from '../../../server/src/features/query/permissions.ts'
 import { definitionsOf, parseResources, printObjects } from '../../../server/src/node/deployments/cluster-text.ts'
 
 const apiGroup = 'rbac.authorization.k8s.io'
@@ -51,7 +52,7 @@ const ALL = [
 
 function open(objects: readonly object[], gaps: Gap[] = []) {
   const { text, places } = printObjects(objects)
-  const cluster = { version: '1.34', lacks: [], gaps, places }
+  const cluster = { context: 'eu', namespace: 'shop', version: '1.34', lacks: [], gaps, places }
   const output = { uri: 'cluster eu', text, cluster, outputOf: { name: 'cluster eu', assumptions: [] } }
   const files = [{ ...output, path: undefined, byteOrderMark: false, writable: false }]
   return openGroup({ config: undefined, files, around: [], unchecked: new Set(), definitions: undefined }, {})
@@ -69,6 +70,14 @@ test.each([
   ['get secrets password -n shop --as carol', /^Denied/],
   ['delete nodes a --as frank', /^Denied: no binding applies/],
 ])('%s', (request, verdict) => assert.match(verdictOf(request), verdict))
+
+test('A kubectl command has the namespace of the context and the version of the cluster', () => {
+  const { snapshot, options } = open(ALL)
+  assert.match(verdictOf('kubectl auth can-i get pods --subresource exec --as carol'), /^Allowed/)
+  // Since 1.35, kubectl also needs "create".
+  const holders = listHoldersOfInput('kubectl exec web-0 -- sh', snapshot, options)
+  assert.equal(holders.context, 'eu')
+})
 
 test('Only a user with bind can bind a role that does not exist', () => {
   const verdictWith = (...more: object[]) => {
@@ -93,7 +102,7 @@ test('What the user cannot list only matters to questions outside of the namespa
 test('A default binding is only checked if it has another subject, and its place is its name', () => {
   const places = ({ snapshot, options, group }: ReturnType<typeof open>) =>
     checkSnapshot(snapshot, { ...options, presets: ['security'] }).map(({ uri, range }) =>
-      objectNames([group])(uri, range),
+      objectNames([group])?.(uri, range),
     )
   assert.deepEqual(places(open(DEFAULTS)), [])
   const opened = object('ClusterRoleBinding', ADMIN, grant('ClusterRole', ADMIN.name, 'User', 'system:anonymous'))
@@ -101,7 +110,7 @@ test('A default binding is only checked if it has another subject, and its place
 })
 
 test('A request tells which objects to read', () => {
-  assert.deepEqual(questionOf(['get pods -n shop']), { analyzers: ['audit-policy', 'rbac'], namespace: 'shop' })
-  assert.deepEqual(questionOf(['web -> db']), { analyzers: ['network-policy'], namespace: undefined })
+  assert.deepEqual(questionOf(['get pods -n shop']), { analyzers: ['audit-policy', 'rbac'], namespaces: ['shop'] })
+  assert.deepEqual(questionOf(['web -> db']), { analyzers: ['network-policy'], namespaces: [] })
   assert.deepEqual(questionOf(['list wd']).analyzers?.at(-1), 'rbac')
 })

@@ -39,6 +39,8 @@ export interface GrantedRole {
   isDefault: boolean
   /** If it is not in the files, a role with the same name that this binding does not grant. */
   sameName?: IndexedRole | undefined
+  /** It is in a running cluster whose roles of this kind could not be listed. */
+  isUnread?: boolean
   rules: readonly EffectiveRule[]
   /** false if it may have other rules than these. */
   complete: boolean
@@ -106,6 +108,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
   // A cluster lists all objects of these kinds, or none. Its default roles are among them, unless they were deleted.
   const isStored = (kind: string) => objects.some(one => one.isStored && one.kind === kind)
   const isComplete = isStored('ClusterRole') && isStored('ClusterRoleBinding')
+  const isOfCluster = objects.some(one => one.isStored)
   const defaults = isComplete ? new Map<string, DefaultRole>() : defaultRolesAt(version)
   const isAggregated = isComplete && roles.every(({ object, namespace }) => object.isStored || namespace !== '')
   const aggregate = isAggregated
@@ -127,6 +130,7 @@ export function indexRbac(objects: readonly KubernetesObject[], version: Minor =
     return {
       ...found,
       sameName: byName.get(roleRef.name),
+      isUnread: isOfCluster && !isKnown,
       complete: found.complete || (isKnown && !hasPlaceholder(key)),
     }
   }

@@ -7,6 +7,7 @@ import { requestTitle } from '../../request/format-request.ts'
 import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
+import { jsonText } from './json.ts'
 
 /** One request with all explanations. */
 export interface AnsweredRequest {
@@ -40,8 +41,8 @@ export function answersAs(
   return whole === undefined ? parts : [`${paintFor(view.color).bold(printable(whole))}\n`, ...parts]
 }
 
-function json({ request, explanations, main }: AnsweredRequest): string {
-  return `${JSON.stringify({ request, ...(main && { main }), explanations })}\n`
+function json({ request, explanations, main }: AnsweredRequest, view: View): string {
+  return jsonText({ request, ...(main && { main }), explanations }, view)
 }
 
 /** A tree: the request, then the objects that apply to it, then their rules in the order of evaluation. */
@@ -54,7 +55,8 @@ function text({ request, explanations }: AnsweredRequest, { color, nameObject }:
       ...deploymentLines(explanation).map(line => ({ line: paint.dim(printable(line)), below: [] })),
     ],
   }))
-  const tree = branches.length === 0 ? ['└ no policy in these files applies to this request'] : drawn(branches)
+  const source = nameObject ? 'that was read' : 'in these files'
+  const tree = branches.length === 0 ? [`└ no policy ${source} applies to this request`] : drawn(branches)
   return [paint.bold(printable(requestTitle(request))), ...tree, ''].join('\n')
 }
 

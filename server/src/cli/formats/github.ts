@@ -1,27 +1,28 @@
 import type { Problem, Severity } from '../../api/problem.ts'
-import type { CheckReport } from '../report.ts'
+import type { CheckReport, View } from '../report.ts'
 
 const COMMAND: Record<Severity, string> = { error: 'error', warning: 'warning', information: 'notice', hint: 'notice' }
 
 /** Workflow commands of GitHub Actions: annotations next to the changed lines. */
-export function github({ problems }: CheckReport): string {
-  return problems.map(problem => `${workflowCommand(problem)}\n`).join('')
+export function github({ problems }: CheckReport, { nameObject }: View = { color: false }): string {
+  return problems.map(problem => `${workflowCommand(problem, nameObject?.(problem.uri, problem.range))}\n`).join('')
 }
 
-function workflowCommand({ uri, range, rule, severity, message, versions }: Problem): string {
+/** `object` is the place in a running cluster, which has no file to annotate. */
+function workflowCommand({ uri, range, rule, severity, message, versions }: Problem, object?: string): string {
   const { start, end } = range
-  const properties: [string, string | number][] = [
+  const place: [string, string | number][] = [
     ['file', uri],
     ['line', start.line + 1],
     ['endLine', end.line + 1],
     ['col', start.character + 1],
     // GitHub rejects columns for a range of several lines.
     ...(start.line === end.line ? [['endColumn', end.character + 1] as [string, number]] : []),
-    ['title', rule],
   ]
+  const properties = [...(object ? [] : place), ['title', rule]]
   const list = properties.map(([name, value]) => `${name}=${escapeProperty(String(value))}`).join(',')
   const where = versions === undefined ? '' : ` (in Kubernetes ${versions})`
-  return `::${COMMAND[severity]} ${list}::${escapeData(message + where)}`
+  return `::${COMMAND[severity]} ${list}::${escapeData((object ? `${object}: ` : '') + message + where)}`
 }
 
 /** Escapes like actions/toolkit's command.ts. */

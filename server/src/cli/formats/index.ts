@@ -1,6 +1,7 @@
-import type { CheckFormat, CheckReport } from '../report.ts'
+import type { CheckFormat, CheckReport, View } from '../report.ts'
 import { VERSION } from '../version.ts'
 import { github } from './github.ts'
+import { jsonText } from './json.ts'
 import { junit } from './junit.ts'
 import { sarif } from './sarif.ts'
 import { text } from './text.ts'
@@ -13,6 +14,13 @@ type CheckFormatName = keyof typeof checkFormats
 export const CHECK_FORMATS = Object.keys(checkFormats) as CheckFormatName[]
 
 /** For programs: the problems as the library returns them. */
-export function json({ kubernetesVersion, problems, files, documents }: CheckReport): string {
-  return `${JSON.stringify({ whichrule: VERSION, kubernetesVersion, problems, files: files.length, documents: documents() }, null, 2)}\n`
+export function json(
+  { kubernetesVersion, problems, files, documents }: CheckReport,
+  view: View = { color: false },
+): string {
+  return jsonText(
+    { whichrule: VERSION, kubernetesVersion, problems, files: files.length, documents: documents() },
+    view,
+    2,
+  )
 }

@@ -1,15 +1,15 @@
 import type { Problem } from '../../api/problem.ts'
-import type { CheckReport } from '../report.ts'
+import type { CheckReport, View } from '../report.ts'
 
 /**
  * JUnit XML: a suite for each file, and a case for each problem. Errors are failures. Other problems are the output of
  * a passing case, in line with the exit status. A file without problems has one passing case.
  */
-export function junit({ problems, files }: CheckReport): string {
+export function junit({ problems, files }: CheckReport, view: View = { color: false }): string {
   const suites = [...new Set([...files, ...problems.map(({ uri }) => uri)])]
   const byFile = new Map(suites.map(uri => [uri, [] as Problem[]]))
   for (const problem of problems) byFile.get(problem.uri)?.push(problem)
-  const lines = Array.from(byFile, ([uri, own]) => suite(uri, own)).flat()
+  const lines = Array.from(byFile, ([uri, own]) => suite(uri, own, view)).flat()
   const tests = Array.from(byFile.values(), own => Math.max(own.length, 1)).reduce((sum, n) => sum + n, 0)
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
@@ -23,18 +23,19 @@ export function junit({ problems, files }: CheckReport): string {
 const failures = (problems: readonly Problem[]): number =>
   problems.filter(({ severity }) => severity === 'error').length
 
-function suite(uri: string, problems: readonly Problem[]): string[] {
+function suite(uri: string, problems: readonly Problem[], view: View): string[] {
   const tests = Math.max(problems.length, 1)
-  const cases = problems.length === 0 ? [passing(uri)] : problems.flatMap(problem => testCase(uri, problem))
+  const cases = problems.length === 0 ? [passing(uri)] : problems.flatMap(problem => testCase(uri, problem, view))
   const head = element('testsuite', { name: uri, tests, failures: failures(problems), errors: 0, skipped: 0 })
   return [`  ${head}`, ...cases.map(line => `    ${line}`), '  </testsuite>']
 }
 
 const passing = (uri: string): string => element('testcase', { name: 'no problems', classname: uri }, '/')
 
-function testCase(uri: string, { rule, severity, message, range }: Problem): string[] {
-  const place = `${range.start.line + 1}:${range.start.character + 1}`
-  const details = escapeXml(`${uri}:${place}: ${severity}: ${message} [${rule}]`)
+function testCase(uri: string, { rule, severity, message, range }: Problem, { nameObject }: View): string[] {
+  const object = nameObject?.(uri, range)
+  const place = object ?? `${range.start.line + 1}:${range.start.character + 1}`
+  const details = escapeXml(`${object ?? `${uri}:${place}`}: ${severity}: ${message} [${rule}]`)
   const inner =
     severity === 'error'
       ? `${element('failure', { type: rule, message })}${details}</failure>`

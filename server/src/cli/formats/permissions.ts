@@ -1,4 +1,10 @@
-import { bindingInWords, dependsOnLines, deploymentLines, namespaceInWords } from '../../api/answer-notes.ts'
+import {
+  bindingInWords,
+  dependsOnLines,
+  deploymentLines,
+  namespaceInWords,
+  sourceInWords,
+} from '../../api/answer-notes.ts'
 import type { Holders, Permissions } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
@@ -21,7 +27,7 @@ export function permissionsText(
     where: `${countRuleFromOne(by)}  ${formatLocation(place, nameObject)}`,
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
-  const none = rows.length === 0 ? [`no ${certain}permissions in these files`] : table(rows, paint)
+  const none = rows.length === 0 ? [`no ${certain}permissions in ${sourceInWords(notes)}`] : table(rows, paint)
   return lines([paint.bold(printable(who)), ...none, ...noteLines(notes, paint)])
 }
 
@@ -38,7 +44,7 @@ export function holdersText({ holders, ...notes }: Holders, request: ApiRequest,
     ],
     where: formatLocation(place, nameObject),
   }))
-  const none = rows.length === 0 ? ['no one, according to these files'] : table(rows, paint)
+  const none = rows.length === 0 ? [`no one, according to ${sourceInWords(notes)}`] : table(rows, paint)
   return lines([paint.bold(printable(grantTitle(asked))), ...none, ...noteLines(notes, paint)])
 }
 

@@ -7,7 +7,7 @@ import { rulePages } from '../../rules/index.ts'
 import { ruleMarkdown } from '../../rules/markdown.ts'
 import { docsPage, type RulePage } from '../../rules/rule-page.ts'
 import { STDIN_URI } from '../files.ts'
-import { type CheckReport, isFailure } from '../report.ts'
+import { type CheckReport, isFailure, pathInObject, type View } from '../report.ts'
 import { VERSION } from '../version.ts'
 import { splitLines } from './excerpt.ts'
 
@@ -21,9 +21,9 @@ const LEVEL: Record<Severity, 'error' | 'warning' | 'note'> = {
 }
 
 /** SARIF 2.1.0, for code scanning. */
-export function sarif(report: CheckReport): string {
+export function sarif(report: CheckReport, view: View = { color: false }): string {
   const index = new Map(rulePages.map(({ id }, i) => [id, i]))
-  const fingerprints = fingerprintsOf(report)
+  const fingerprints = fingerprintsOf(report, view)
   const run = {
     tool: {
       driver: { name: 'Whichrule', version: VERSION, semanticVersion: VERSION, rules: rulePages.map(descriptor) },
@@ -32,11 +32,11 @@ export function sarif(report: CheckReport): string {
     invocations: [
       { executionSuccessful: !report.hasFailed, exitCode: report.hasFailed ? 2 : isFailure(report) ? 1 : 0 },
     ],
-    artifacts: report.files.map(uri => ({ location: { uri: sarifUri(uri) } })),
+    artifacts: report.files.filter(uri => !view.nameObject?.(uri)).map(uri => ({ location: { uri: sarifUri(uri) } })),
     results: report.problems.map((problem, i) => ({
       ruleId: problem.rule,
       ruleIndex: index.get(problem.rule) ?? -1,
-      ...sarifResult(problem),
+      ...sarifResult(problem, view),
       partialFingerprints: { 'whichrule/v1': fingerprints[i] ?? '' },
     })),
     properties: { kubernetesVersion: report.kubernetesVersion },
@@ -55,24 +55,32 @@ function descriptor(rule: RulePage) {
   }
 }
 
-function sarifResult(problem: Problem) {
+function sarifResult(problem: Problem, view: View) {
   const { severity, message, uri, range, path, versions, related = [], fixes } = problem
-  const logicalLocations = path === '' ? undefined : [{ fullyQualifiedName: path }]
   return {
     level: LEVEL[severity],
     message: { text: message },
-    locations: [{ physicalLocation: physical(uri, range), logicalLocations }],
+    locations: [location(uri, range, path, view)],
     relatedLocations: related.map((place, id) => ({
       id,
-      physicalLocation: physical(place.uri, place.range),
+      ...location(place.uri, place.range, '', view),
       message: { text: place.message },
     })),
-    fixes: fixes.map(fixOf),
+    fixes: fixes.filter(({ edits }) => !edits.some(one => view.nameObject?.(one.uri))).map(fixOf),
     properties: { severity, ...(versions !== undefined && { versions }) },
   }
 }
 
-const physical = (uri: string, range: Range) => ({ artifactLocation: { uri: sarifUri(uri) }, region: region(range) })
+/** An object of a running cluster only has a logical location. */
+function location(uri: string, range: Range, path: string, { nameObject }: View) {
+  const object = nameObject?.(uri, range)
+  if (object)
+    return { logicalLocations: [{ name: object, fullyQualifiedName: `${object} ${pathInObject(path)}`.trim() }] }
+  return {
+    physicalLocation: { artifactLocation: { uri: sarifUri(uri) }, region: region(range) },
+    logicalLocations: path === '' ? undefined : [{ fullyQualifiedName: path }],
+  }
+}
 
 const region = ({ start, end }: Range) => ({
   startLine: start.line + 1,
@@ -105,15 +113,14 @@ function sarifUri(path: string): string {
  * A fingerprint for each problem, which does not change if lines are added or removed above it. It depends on the rule,
  * the file, the words of the line, and the number of equal problems before it.
  */
-function fingerprintsOf({ problems, texts }: CheckReport): string[] {
+function fingerprintsOf({ problems, texts }: CheckReport, { nameObject }: View): string[] {
   const lines = new Map(Array.from(texts, ([uri, text]) => [uri, splitLines(text)]))
   const seen = new Map<string, number>()
   return problems.map(problem => {
-    const key = identity(problem, lines.get(problem.uri)?.[problem.range.start.line] ?? '')
+    const { rule, uri, range } = problem
+    const key = [rule, nameObject?.(uri, range) ?? uri, lines.get(uri)?.[range.start.line]?.trim() ?? ''].join('\n')
     const number = seen.get(key) ?? 0
     seen.set(key, number + 1)
     return createHash('sha256').update(`${key}\n${number}`).digest('hex')
   })
 }
-
-const identity = ({ rule, uri }: Problem, line: string): string => [rule, uri, line.trim()].join('\n')

@@ -21,7 +21,7 @@ export function text(report: CheckReport, { color, nameObject }: View): string {
       ? [`To skip tests and archives, list them under "ignore" in ${CONFIG_FILE}.`]
       : []),
   ]
-  return `${blocks && `${blocks}\n`}${[paint.bold(totals(report)), ...advice.map(paint.dim)].join('\n')}\n`
+  return `${blocks && `${blocks}\n`}${[paint.bold(totals(report, nameObject)), ...advice.map(paint.dim)].join('\n')}\n`
 }
 
 const bySeverity = (problems: readonly Problem[]): string[] =>
@@ -95,12 +95,16 @@ function relatedNote(place: RelatedPlace, uri: string, nameObject?: NameObject):
 const position = ({ start }: Range): string => `${start.line + 1}:${start.character + 1}`
 
 /** "3 problems (1 error, 2 warnings) in 2 files. --fix fixes 1." */
-function totals({ problems, minor = [], files, writable, notUtf8, ignored, unread, empty }: CheckReport): string {
+function totals(
+  { problems, minor = [], files, writable, notUtf8, ignored, unread, empty }: CheckReport,
+  nameObject?: NameObject,
+): string {
   const others = [
     ...(ignored > 0 ? [`${ignored} more ignored`] : []),
     ...(unread > 0 ? [`${unread} more not read`] : []),
   ]
-  const where = count(files.length, 'file') + (others.length > 0 ? ` (${others.join(', ')})` : '')
+  const cluster = files.length === 1 ? nameObject?.(files[0] ?? '') : undefined
+  const where = (cluster ?? count(files.length, 'file')) + (others.length > 0 ? ` (${others.join(', ')})` : '')
   const without = emptyNote(files.length, empty())
   const none =
     minor.length === 0

@@ -22,6 +22,7 @@ import { subjectsOf } from '../../workspace/scenarios/subjects.ts'
 import { hasObjectWithoutNamespace, namespacesIn } from '../../workspace/scenarios/target-namespaces.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { storedClusterOf } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import {
   allowedBy,
@@ -47,11 +48,9 @@ export type DeployedAnswer = ExplanationDraft & { about(): Task<AboutDeployments
 export const analyzersFor = (request: Request): AnalyzerId[] =>
   'volume' in request ? ['csi-driver'] : 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
 
-const lacking = ({ files }: Snapshot) => new Set([...files.values()].flatMap(({ cluster }) => cluster?.lacks ?? []))
-
 export function* answersTo(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const asked = (options.asked ?? analyzers).filter(
-    ({ id }) => analyzersFor(request).includes(id) && !snapshot.memo(lacking).has(id),
+    ({ id }) => analyzersFor(request).includes(id) && !snapshot.memo(storedClusterOf)?.lacks.includes(id),
   )
   const found = yield* mapTask(asked, analyzer =>
     (analyzer.partitionKey ? askDeployments : askAlone)(request, analyzer, snapshot, options),

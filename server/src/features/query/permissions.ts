@@ -65,7 +65,10 @@ export function listHoldersOfInput(
   snapshot: Snapshot,
   options: ExplainOptions,
 ): HoldersResult {
-  const parsed = readInput(input, snapshot, { namespace: options.namespace ?? ANY_NAMESPACE })
+  const parsed = readInput(input, snapshot, {
+    namespace: options.namespace ?? ANY_NAMESPACE,
+    kubernetesVersion: options.kubernetesVersion,
+  })
   const request = mainRequest(parsed)
   if (request) return runSync(listHolders(request, snapshot, options))
   const { problem } = 'problem' in parsed ? parsed : requestProblem(0, 'This is not a request to the API server.')

@@ -1,7 +1,7 @@
 /** Reads a running cluster with kubectl. It only lists objects, and never Secrets or ConfigMaps. */
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
-import { groupBy } from '../../base/group-by.ts'
-import { listAnd } from '../../base/wording.ts'
+import { listAnd, listOr } from '../../base/wording.ts'
+import { describeUnlisted, type Gap } from '../../cluster/gap.ts'
 import { formatMinor, OLDEST } from '../../kubernetes/version.ts'
 import type { StoredCluster } from '../../workspace/source-file.ts'
 import { definitionsOf, parseResources, printObjects, type ServedResource, type StoredObject } from './cluster-text.ts'
@@ -33,17 +33,22 @@ const RESOURCES: readonly (readonly [readonly AnalyzerId[], string])[] = [
   [['csi-driver'], 'csidrivers.storage.k8s.io storageclasses.storage.k8s.io persistentvolumes persistentvolumeclaims'],
 ]
 
+/** The kinds that kube-apiserver validates and completes like `whichrule served`. */
+const POLICY_KINDS = /^(?:NetworkPolicy|(?:Cluster)?Role(?:Binding)?|ServiceAccount|CSIDriver)$/
+
 export interface ClusterQuestion {
   /** Only their objects are read. Default: all. */
   analyzers?: readonly AnalyzerId[] | undefined
-  /** Where to read what the user cannot list in all namespaces. Default: the namespace of the context. */
-  namespace?: string | undefined
+  /** Nothing that the policies apply to is read, such as pods. */
+  onlyPolicies?: boolean
+  /** What the user cannot list everywhere is read in the first of these that allows it, or else in that of the context. */
+  namespaces?: readonly (string | undefined)[] | undefined
 }
 
 export interface ClusterObjects {
   text: string
   cluster: StoredCluster
-  /** Why some analyzers have no answers, in the words of kubectl. */
+  /** Why some analyzers have no answers. */
   unread: string[]
 }
 
@@ -57,22 +62,36 @@ export async function readCluster(
 ): Promise<ClusterObjects> {
   const kubectl: Kubectl = (...args) => runTool('kubectl', [...args, `--context=${context}`], signal)
   // This call is alone, because it can make the user log in.
-  const served = parseResources(await kubectl('api-resources', '--no-headers').catch(incompleteNames))
+  const all = parseResources(await kubectl('api-resources', '--no-headers').catch(incompleteNames))
+  const served = all.filter(({ isBuiltIn, kind }) => !question.onlyPolicies || (isBuiltIn && POLICY_KINDS.test(kind)))
   const needed = RESOURCES.flatMap(([users, names]) => {
     const analyzers = users.filter(one => question.analyzers?.includes(one) ?? true)
     const own = analyzers.length > 0 ? names.split(/\s+/) : []
     return own.flatMap(name => served.filter(one => one.name === name).map(resource => ({ ...resource, analyzers })))
   })
-  const [version, lists] = await Promise.all([readVersion(kubectl), readLists(needed, question, kubectl)])
+  const [version, current] = await Promise.all([
+    readVersion(kubectl),
+    kubectl('config', 'view', '--minify', '--output=jsonpath={..namespace}'),
+  ])
+  const tried = [...new Set([...(question.namespaces ?? []), current || 'default'].flatMap(one => one || []))]
+  const lists = await readLists(needed, tried, kubectl)
   // No answer can do without the namespaced resources of Kubernetes itself.
-  const failed = lists.filter(({ error, resource }) => error && resource.namespaced && resource.isBuiltIn)
-  const lacks = needed.flatMap(one => (failed.some(({ resource }) => resource === one) ? one.analyzers : []))
-  const unread = failed.map(({ error }) => error?.details).join('\n')
+  const failed = lists.flatMap(({ objects, resource }) => (!objects && isEssential(resource) ? resource : []))
+  const lacks = needed.flatMap(one => (failed.includes(one) ? one.analyzers : []))
+  const where = lists.find(({ namespace }) => namespace)?.namespace ?? listOr(tried)
+  const unread = failed[0] ? [`Its user cannot list ${listAnd(failed.map(pluralKind))} in namespace ${where}.`] : []
   if (failed[0] && needed.every(({ analyzers }) => analyzers.every(one => lacks.includes(one))))
-    throw new RenderError(failed[0].error?.message ?? '', unread)
-  const { text, places } = printObjects([...lists.flatMap(({ objects }) => objects), ...definitionsOf(served)])
-  return { text, unread: failed[0] ? [unread] : [], cluster: { version, lacks, places, gaps: gapsOf(lists, context) } }
+    throw new RenderError('the objects for this question cannot be read.', unread[0])
+  const { text, places } = printObjects([...lists.flatMap(({ objects = [] }) => objects), ...definitionsOf(served)])
+  const gaps = gapsOf(lists, context)
+  return { text, unread, cluster: { context, namespace: current || undefined, version, lacks, places, gaps } }
 }
+
+const isEssential = ({ namespaced, isBuiltIn }: ServedResource): boolean => namespaced && isBuiltIn
+
+/** "NetworkPolicies" */
+const pluralKind = ({ kind, plural }: ServedResource): string =>
+  plural.replace(/./g, (letter, i) => (kind[i]?.toLowerCase() === letter ? kind[i] : letter))
 
 /** kubectl also fails if it lacks an API that another server provides, such as metrics. These contain nothing of ours. */
 function incompleteNames(error: unknown): string {
@@ -100,64 +119,63 @@ function parseOutput<T>(output: string): T {
 
 interface List {
   resource: ServedResource
-  objects: StoredObject[]
+  /** undefined if the user cannot list them. */
+  objects: StoredObject[] | undefined
   /** The only namespace that was read. */
   namespace?: string
-  error?: RenderError
 }
 
 /** One call reads everything. Only a user who cannot do that needs calls for each resource. */
 async function readLists(
   needed: readonly ServedResource[],
-  question: ClusterQuestion,
+  namespaces: readonly string[],
   kubectl: Kubectl,
 ): Promise<List[]> {
   const get = (...args: string[]) =>
     kubectl('get', ...args, '--output=json').then(
       output => parseOutput<StoredObject & { items?: StoredObject[] }>(output),
       (error: unknown) => {
-        if (error instanceof RenderError && error.details.includes('(Forbidden)')) return error
+        if (error instanceof RenderError && error.details.includes('(Forbidden)')) return undefined
         throw error
       },
     )
   const all = await get(needed.map(({ name }) => name).join(), '--all-namespaces')
-  if (!(all instanceof RenderError))
-    return needed.map(resource => ({ resource, objects: all.items?.filter(one => isOf(resource, one)) ?? [] }))
-  const namespace =
-    question.namespace ??
-    ((await kubectl('config', 'view', '--minify', '--output=jsonpath={..namespace}')) || 'default')
-  return Promise.all(
-    needed.map(async (resource): Promise<List> => {
-      const whole = await get(resource.name, '--all-namespaces')
-      if (!(whole instanceof RenderError)) return { resource, objects: whole.items ?? [] }
-      // A role in a namespace can allow to get the Namespace itself.
-      const own =
-        resource.name === 'namespaces'
-          ? await get(`namespaces/${namespace}`)
-          : resource.namespaced && (await get(resource.name, `--namespace=${namespace}`))
-      if (!own || own instanceof RenderError) return { resource, objects: [], error: whole }
-      return { resource, objects: own.items ?? [own], namespace }
-    }),
+  if (all) return needed.map(resource => ({ resource, objects: all.items?.filter(one => isOf(resource, one)) ?? [] }))
+  const whole: List[] = await Promise.all(
+    needed.map(async resource => ({ resource, objects: (await get(resource.name, '--all-namespaces'))?.items })),
   )
+  const readIn = async (namespace: string, list: List): Promise<List> => {
+    const { resource, objects } = list
+    // A role in a namespace can allow to get the Namespace itself.
+    const args = resource.namespaced ? [resource.name, `--namespace=${namespace}`] : [`namespaces/${namespace}`]
+    const own = !objects && (resource.namespaced || resource.name === 'namespaces') && (await get(...args))
+    return own ? { resource, objects: own.items ?? [own], namespace } : list
+  }
+  for (const namespace of namespaces) {
+    const lists = await Promise.all(whole.map(list => readIn(namespace, list)))
+    if (lists.some(one => one.namespace !== undefined)) return lists
+  }
+  return whole
 }
 
 const isOf = ({ apiVersion, kind }: ServedResource, object: StoredObject): boolean =>
   object.kind === kind && object.apiVersion?.replace(/[^/]*$/, '') === apiVersion.replace(/[^/]*$/, '')
 
-function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] {
+function gapsOf(lists: readonly List[], context: string): Gap[] {
   const partial = lists.filter(({ namespace }) => namespace !== undefined)
   const outside = partial[0]?.namespace
-  const missing = lists.filter(({ error }) => error).map(({ resource }) => resource)
+  const missing = lists.filter(({ objects }) => !objects).map(({ resource }) => resource)
   // The labels of other namespaces are unknown like those of any Namespace that is not in the files.
   const kinds = partial.flatMap(({ resource: { kind } }) => (kind === 'Namespace' ? [] : kind))
+  const [one, many] = [`object outside of namespace ${outside}`, `objects outside of namespace ${outside}`]
   return [
-    ...(outside === undefined ? [] : [{ reason: `the objects outside of namespace ${outside}`, kinds, outside }]),
-    ...Array.from(groupBy(missing, ({ group }) => group).values(), some => ({
-      reason: `the objects of kind ${listAnd(some.map(({ kind }) => kind))}`,
+    ...missing.map(resource => ({
+      unlisted: { context, one: resource.kind, many: pluralKind(resource) },
       // Like the labels of a Namespace, the policy of a network plugin can change any answer about a connection.
-      kinds: some.map(({ kind, isBuiltIn }) => (!isBuiltIn && kind.endsWith('NetworkPolicy') ? 'Namespace' : kind)),
+      kinds: [!resource.isBuiltIn && resource.kind.endsWith('NetworkPolicy') ? 'Namespace' : resource.kind],
     })),
-  ].map(gap => ({ ...gap, reason: `${gap.reason} that ${context} cannot list`, isClusterWide: true }))
+    ...(outside === undefined ? [] : [{ unlisted: { context, one, many }, kinds, outside }]),
+  ].map(gap => ({ ...gap, reason: describeUnlisted([gap.unlisted]).reason, isClusterWide: true }))
 }
 
 /** The names of the contexts that kubectl knows; none without kubectl. */

@@ -25,6 +25,8 @@ export interface RequestFiles {
   /** The objects in a file or folder, by its path as written; undefined if it is unknown. */
   objectsAt(path: string): readonly FileObject[] | undefined
   resource: FindResource
+  /** That of kubectl's context, if the objects are those of a running cluster. */
+  namespace?: string | undefined
   /** Resolves the short name of a service account. `namespace` is that of the request. */
   user(name: string, namespace: string | undefined): MeantUser
 }

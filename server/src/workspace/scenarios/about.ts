@@ -6,6 +6,7 @@ import type { KubernetesObject } from '../../objects/object.ts'
 import type { Deployment } from '../deployment.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { storedClusterOf } from '../source-file.ts'
 import { originsOf, sourcesOf } from './alternatives.ts'
 import type { Selection } from './selections.ts'
 import { homesOf, isNamed, membersFor, type Subject } from './subjects.ts'
@@ -31,7 +32,9 @@ export function* describeDeployments(
     ...concerned.flatMap(one => one.assumptions),
     ...cases.flatMap(one => assumedIn(one, subjects, snapshot)),
   ]
+  const { context } = (concerned.every(({ source }) => source === 'output') && snapshot.memo(storedClusterOf)) || {}
   return {
+    ...(context !== undefined && { context }),
     deployments: isAsWritten ? [] : concerned.map(({ path }) => snapshot.nameOf(path)),
     assumptions: [...new Set(assumptions)],
   }

@@ -8,6 +8,7 @@ import type { ConnectionOutcome, ExplainOptions } from '../../api/explanation.ts
 import type { Request } from '../../api/request.ts'
 import { once } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { capital } from '../../base/wording.ts'
 import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { Cluster } from '../cluster.ts'
 import { nameOf } from '../kustomize/resource.ts'
@@ -87,11 +88,13 @@ export function* askSnapshot<T>(
         deciding: question.decidingObjects((answer.cases[i] ?? answer).value),
         namespaces: options.namespace === undefined ? asking.namespacesFor(selection) : [],
       }))
-      const { deployments, assumptions } = yield* describeDeployments(snapshot, cases, question.subjects)
+      const { deployments, ...about } = yield* describeDeployments(snapshot, cases, question.subjects)
+      // A list shows the reason instead of the condition.
+      const reasons = question.request ? gap.flatMap(({ note }) => (note ? capital(note) : [])) : []
       return {
         deployments: [...new Set([...deployments, ...byName().flatMap(({ names }) => names)])].sort(),
-        assumptions,
-        notes: answer.assumptions.length > 0 ? [] : yield* notesOn(asking, shown, answer),
+        ...about,
+        notes: [...reasons, ...(answer.assumptions.length > 0 ? [] : yield* notesOn(asking, shown, answer))],
       }
     },
   }

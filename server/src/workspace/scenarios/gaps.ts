@@ -5,6 +5,7 @@ import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
+import { describeUnlisted } from '../../cluster/gap.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../combinations.ts'
@@ -74,6 +75,8 @@ export function* gapsOf<T>(
     if (!isComplete) return describeGap(changed, 'the objects from further overlays')
     const question = { analyzer: analyzer.id, subjects, request, connection: connectionOf?.(value) }
     const gaps = decisiveGaps(selection.deployments, policyKindsOf(analyzer.id), question)
+    const unlisted = gaps.flatMap(gap => gap.unlisted ?? [])
+    if (changed.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
     const [first, ...others] = new Set(gaps.map(({ reason }) => reason))
     const more = others.length === 1 ? others[0] : `${others.length} more gaps`
     const unknown = new Set(selection.deployments.flatMap(one => one.gaps.flatMap(gap => gap.values ?? [])))

@@ -7,6 +7,8 @@ export interface Assumption {
   reason: string
   /** The case in which the answer is right: "overlays/prod is applied". */
   condition: string
+  /** Why it is not known, if the condition does not say so. */
+  note?: string
 }
 
 /** One cluster that the files can describe, or a choice between several. */

@@ -27,7 +27,7 @@ export function mountExplainer(
     if (isGiven(request)) return yield* explanationsOf(givenFacts(request, context.version, context.gates), drivers)
     if (isEmpty) return []
     const resolved = resolveMount(request, context)
-    if ('problem' in resolved) return [unresolved(resolved, objects[0] ?? missingDriver())]
+    if ('problem' in resolved) return [unresolved(resolved, objects[0] ?? missingDriver(), context.cluster)]
     return yield* explanationsOf(resolved, drivers)
   }
 }

@@ -11,7 +11,9 @@ import type { ResolvedConnection } from './side-result.ts'
 /** The ends that the request names and that no file has. `asked` is the connection before it got namespaces. */
 export function unknownEnds(asked: Connection, resolved: ResolvedConnection, cluster: ManifestCluster): UnknownName[] {
   const names = (['from', 'to'] as const).flatMap(side => unknownEnd(asked[side], resolved[side], cluster))
-  return names.filter(({ title }, i) => i === 0 || title !== names[0]?.title)
+  return names
+    .filter(({ title }, i) => i === 0 || title !== names[0]?.title)
+    .map(one => ({ ...one, isStored: cluster.isStored }))
 }
 
 function unknownEnd(end: End, found: Endpoint, cluster: ManifestCluster): UnknownName[] {

@@ -127,7 +127,7 @@ function explanationOf(
 
 /** The answer to "kubectl auth can-i --list". */
 const LISTING_NOTE =
-  'This request lists permissions. To list those in these files, use "whichrule permissions --as USER" or "Show User Permissions..."'
+  'This request lists permissions. To list them, use "whichrule permissions --as USER" or "Show User Permissions..."'
 
 /** The webhook also sees the impersonated user, not the original one. */
 const identityOf = ({ user, groups }: RequestAttributes): Pick<ApiRequest, 'user'> => ({

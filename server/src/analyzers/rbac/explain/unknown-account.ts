@@ -18,22 +18,31 @@ import type { RbacIndex } from '../rbac-index.ts'
 export function unknownAccount(user: string | undefined, index: RbacIndex, cluster: ManifestCluster): UnknownName[] {
   if (user === undefined || index.boundUser(user).length > 0 || index.possiblyBound(user, []).length > 0) return []
   const asked = serviceAccountOf(user)
-  if (!asked) return user === DEFAULT_USER ? [] : similarAccount(user, accountsIn(index, cluster))
+  if (!asked) return user === DEFAULT_USER ? [] : similarAccount(user, accountsIn(index, cluster), cluster)
   if (asked.name === 'default' || defaultGrants(index, { who: { user, groups: [] } }).length > 0) return []
   if (mayProvide(cluster, ['ServiceAccount'], asked.namespace)) return []
   const known = accountsIn(index, cluster)
   if (known.some(one => canBecome(one.namespace, asked.namespace) && canBecome(one.name, asked.name))) return []
-  return [describeUnknown(`ServiceAccount ${titleIn(asked.namespace, asked.name)}`, asked, known)]
+  return [
+    {
+      ...describeUnknown(`ServiceAccount ${titleIn(asked.namespace, asked.name)}`, asked, known),
+      isStored: cluster.isStored,
+    },
+  ]
 }
 
 /** Users are not objects, so an unknown one is only worth a note if it looks like an account. */
-function similarAccount(user: string, known: readonly { namespace: string; name: string }[]): UnknownName[] {
+function similarAccount(
+  user: string,
+  known: readonly { namespace: string; name: string }[],
+  { isStored }: ManifestCluster,
+): UnknownName[] {
   const [name = '', namespace] = user.split('/').reverse()
   const found = user.includes(':') ? undefined : similarName({ namespace, name }, known)
   if (!found || !isDns1123Subdomain(found.name)) return []
   const isPlaced = isDns1123Label(found.namespace)
   const suggestion = isPlaced ? userOfAccount(found.namespace, found.name) : `the service account ${found.name}`
-  return [{ title: `User ${user}`, suggestion, isMistake: false }]
+  return [{ title: `User ${user}`, suggestion, isMistake: false, isStored }]
 }
 
 const accountsIn = ({ serviceAccounts, bindings }: RbacIndex, cluster: ManifestCluster) => [

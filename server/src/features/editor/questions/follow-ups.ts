@@ -40,7 +40,7 @@ function asSender({ actingAs, verb, apiGroup, resource, subresource, namespace, 
 /** The request once for each label that can change the answer, unless it has labels. */
 export function withLabels(text: string, snapshot: Snapshot, options: FeatureOptions): FollowUp[] {
   const files = requestFilesOf(snapshot)
-  const read = (line: string) => mainRequest(parseRequest(line, files, options.namespace))
+  const read = (line: string) => mainRequest(parseRequest(line, files, options.namespace, options.kubernetesVersion))
   const labeled = (label: string) => `${text.trim()} -l ${label}`
   const request = read(text)
   // In a kubectl command, -l selects objects instead.

@@ -3,7 +3,7 @@ import { atKey, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { PublishKey, Tokens } from '../publish-parameters.ts'
-import { deciding, elsewhere, fieldPlace, type ShownMounted } from './shown-mount.ts'
+import { deciding, elsewhere, fieldPlace, type ShownMounted, sourceOfMount } from './shown-mount.ts'
 
 /** The call that mounts the volume, with its parameters. */
 export function publishStep(shown: ShownMounted): StepDraft {
@@ -33,15 +33,15 @@ function mapStep(label: 'volume_context' | 'secrets', keys: readonly PublishKey[
   return {
     label,
     result: keys.length > 0 ? 'match' : unread.length > 0 ? 'depends' : 'not-reached',
-    reason: countInWords(keys.length, unread.length > 0),
+    reason: countInWords(keys.length, unread.length > 0, sourceOfMount(shown)),
     ...elsewhere(shown, shown.facts.volume.at),
     ...(steps.length > 0 && { steps }),
   }
 }
 
-function countInWords(count: number, areMore: boolean): string {
-  if (count === 0) return areMore ? 'keys that are not in these files' : 'empty'
-  return `${count} ${count === 1 ? 'key' : 'keys'}${areMore ? ', and others that are not in these files' : ''}`
+function countInWords(count: number, areMore: boolean, source: string): string {
+  if (count === 0) return areMore ? `keys that are not in ${source}` : 'empty'
+  return `${count} ${count === 1 ? 'key' : 'keys'}${areMore ? `, and others that are not in ${source}` : ''}`
 }
 
 /** Keys that exist but are unknown. */

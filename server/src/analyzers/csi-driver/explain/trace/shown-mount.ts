@@ -22,6 +22,10 @@ export interface ShownMounted extends ShownMount {
   mounted: Mounted
 }
 
+/** Where the objects of the mount were looked for. Of a cluster, Secrets are never read. */
+export const sourceOfMount = ({ object, facts }: ShownMount): string =>
+  (facts.volume.at?.object ?? object)?.isStored ? 'what was read of the cluster' : 'these files'
+
 /** The place of a spec field, or where it would be. */
 export function fieldPlace({ object }: ShownMount, field: string): { at: Place; object?: KubernetesObject } {
   if (!object) return { at: atEntry([]) }

@@ -5,7 +5,7 @@ import { quoteIfNeeded as inWords } from '../../../quoting.ts'
 import { aroundSteps, lifecycleStep } from './around-steps.ts'
 import { fsGroupStep, republishStep, seLinuxStep, tokenStep } from './file-steps.ts'
 import { publishStep } from './publish-step.ts'
-import { deciding, fieldPlace, type ShownMount } from './shown-mount.ts'
+import { deciding, fieldPlace, type ShownMount, sourceOfMount } from './shown-mount.ts'
 
 /**
  * The steps from the CSIDriver to the mounted volume, in their order. A step that does not take place is not reached,
@@ -65,7 +65,7 @@ function apiServerStep(shown: ShownMount): StepDraft {
   const label = `kube-apiserver ${formatMinor(facts.versions.apiserver)}`
   if (!object) {
     const name = inWords(facts.volume.driver)
-    const reason = `no CSIDriver named ${name} in these files; Kubernetes uses its defaults`
+    const reason = `no CSIDriver named ${name} in ${sourceOfMount(shown)}; Kubernetes uses its defaults`
     return { label, result: 'not-reached', reason, at: atEntry([]) }
   }
   const place = { at: atEntry(object.path), object }

@@ -1,3 +1,6 @@
+import { withSource } from '../../../../base/wording.ts'
+import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import { searchedIn } from '../../../../cluster/gap.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
@@ -40,7 +43,10 @@ const attachInWords = ({ attachment }: Mounted): string =>
   attachment.volumeAttachment ? 'attached first' : 'not attached'
 
 /** The answer if the files do not lead to a CSI volume. `other`: the place to show if `at` is undefined. */
-export function unresolved({ problem, missing, at }: Unresolved, other: KubernetesObject): ExplanationDraft {
+export function unresolved(found: Unresolved, other: KubernetesObject, cluster: ManifestCluster): ExplanationDraft {
+  const { missing, at } = found
+  const source = searchedIn(cluster, ['Pod', 'PersistentVolume', 'StorageClass'])
+  const problem = withSource(found.problem, source)
   const object = at?.object ?? other
   const place = at?.place ?? atEntry(object.path)
   const result = missing === undefined ? 'no-match' : 'depends'
@@ -51,7 +57,7 @@ export function unresolved({ problem, missing, at }: Unresolved, other: Kubernet
     outcome:
       missing === undefined
         ? { published: false, dependsOn: [] }
-        : { published: 'depends', dependsOn: [`${missing}, which is not in these files`] },
+        : { published: 'depends', dependsOn: [`${missing}, which is not in ${source}`] },
     trace: () => [{ role: 'rule', subject: 'volume', label: 'volume', result, reason: problem, at: place }],
   }
 }

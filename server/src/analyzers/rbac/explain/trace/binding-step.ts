@@ -5,6 +5,7 @@ import type { StepDraft } from '../../../explanation.ts'
 import { stepResult } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
+import { absenceOfRules } from '../../evaluate/granted.ts'
 import type { BindingResult, NearRule } from '../../evaluate/results.ts'
 import { type GrantedRole, UNNAMED_ROLE } from '../../rbac-index.ts'
 import { ruleInWords, subjectInWords, subjectsInWords } from '../../words.ts'
@@ -63,11 +64,12 @@ const nearInWords = ({ rule, list }: NearRule, { role }: GrantedRole): string =>
   `${role ? `rule ${rule.effective.index + 1}, ` : ''}${list.list}: ${listInWords(list)}`
 
 /** What is unknown about a role. */
-export function unknownInWords({ title, role, isDefault, sameName, isCut }: GrantedRole): string {
+export function unknownInWords({ title, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
   if (isCut) return 'which aggregates too many roles and rules to evaluate'
   if (title === UNNAMED_ROLE) return 'which is not named in these files'
   if (role) return 'which is partly filled in by a template or could not be read'
   if (isDefault) return 'a default role, to which operators can add rules for their resources'
+  if (isUnread) return 'which is not readable in this context'
   return `which is not in these files${sameName ? ` (${sameName.title} is)` : ''}`
 }
 
@@ -128,5 +130,5 @@ export function reasonOf({ given, rule, binding }: BindingResult): string {
   if (rule) return `what a template fills in for ${binding.title}`
   if (given.isCut) return `the rules of ${given.title}, ${unknownInWords(given)}`
   if (given.role) return `what a template fills in for ${given.title}`
-  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : 'which are not in these files'}`
+  return `the rules of ${given.title}, ${given.isDefault ? 'to which operators can add rules for their resources' : absenceOfRules(given)}`
 }
