@@ -3,12 +3,12 @@ import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { CheckOptions } from '../api/problem.ts'
 import type { SourceText } from '../api/text.ts'
 import { runSync } from '../base/task.ts'
-import { searchedIn } from '../cluster/gap.ts'
 import { limitToNewest } from '../kubernetes/version.ts'
 import type { ConfigFile } from '../node/files/configuration.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { searchedFor } from '../workspace/unlisted.ts'
 import { chooseDeployment } from './deployment.ts'
 import type { NameObject } from './report.ts'
 import type { TextFile } from './text-file.ts'
@@ -85,10 +85,8 @@ const storedFileIn = (groups: readonly FileGroup[]) =>
   groups.flatMap(({ files }) => files).find(({ cluster }) => cluster)
 
 /** Where a command has looked for objects of this kind. */
-export function searchedBy(groups: readonly FileGroup[], kind: string): string {
-  const cluster = storedFileIn(groups)?.cluster
-  return searchedIn({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])
-}
+export const searchedBy = (groups: readonly FileGroup[], kind: string): string =>
+  searchedFor(kind, storedFileIn(groups)?.cluster)
 
 /** The user never sees the text of a cluster, so its places are the names of objects. */
 export function objectNames(groups: readonly FileGroup[]): NameObject | undefined {

@@ -1,4 +1,3 @@
-import { listAnd, listOr } from '../base/wording.ts'
 import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
@@ -33,16 +32,6 @@ export interface Gap {
   object?: KubernetesObject
   /** The objects are in a running cluster, and the user of this context cannot list them. */
   unlisted?: { context: string; one: string; many: string }
-}
-
-/** The words for all that the user of a context cannot list. */
-export function describeUnlisted(all: readonly NonNullable<Gap['unlisted']>[]) {
-  const many = listAnd([...new Set(all.map(({ many }) => many))])
-  return {
-    reason: `${many}, which context ${all[0]?.context} cannot list`,
-    condition: `no ${listOr([...new Set(all.map(({ one }) => one))])} changes this`,
-    note: `context ${all[0]?.context} cannot list ${many}`,
-  }
 }
 
 export const canHaveKind = ({ kinds }: Gap, wanted: readonly string[]): boolean =>

@@ -1,5 +1,5 @@
 import { type ApiResource, resourceIn, resourcesInGroup, servedAt, suggestResources } from '../kubernetes/resources.ts'
-import { NEWEST } from '../kubernetes/version.ts'
+import { type Minor, NEWEST } from '../kubernetes/version.ts'
 import { virtualResource } from '../kubernetes/well-known.ts'
 
 /** The resource that a word of a request line names, as in a URL. */
@@ -15,7 +15,11 @@ export interface NamedTarget {
 }
 
 /** Finds a custom resource of the files by plural, singular, kind or short name; `group` is undefined if it is not written. */
-export type FindResource = (word: string, group?: string) => Omit<NamedTarget, 'known'> | undefined
+export interface FindResource {
+  (word: string, group?: string): Omit<NamedTarget, 'known'> | undefined
+  /** That of a running cluster. A resource of another version does not hide a custom one with the same name. */
+  version?: Minor | undefined
+}
 
 /**
  * "pods", "Pod", "po", "deployments.apps", "deployments.v1.apps". Built-in resources come first, as for kubectl, then those
@@ -26,7 +30,8 @@ export function resourceNamed(word: string, find?: FindResource): NamedTarget {
   const name = dot < 0 ? word : word.slice(0, dot)
   const group = dot < 0 ? '' : word.slice(dot + 1).replace(VERSION, '')
   const known = dot < 0 ? preferred(word) : inGroup(group, name)
-  const inFiles = known?.origin === 'kube-apiserver' ? undefined : find?.(name, dot < 0 ? undefined : group)
+  const isBuiltIn = known?.origin === 'kube-apiserver' && (find?.version === undefined || servedAt(known, find.version))
+  const inFiles = isBuiltIn ? undefined : find?.(name, dot < 0 ? undefined : group)
   if (inFiles) return { ...inFiles, known: resourceIn(inFiles.apiGroup, inFiles.resource) }
   return isVirtual(group, name) && (!known || known.origin === 'crd')
     ? { apiGroup: group, resource: name, namespaced: false, known: undefined }

@@ -13,6 +13,7 @@ import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
+import { versionsOf } from './options.ts'
 import { openDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import { type SourceFile, storedClusterOf } from './source-file.ts'
@@ -35,10 +36,12 @@ export function requestFilesIn(snapshot: Snapshot, options: ExplainOptions): Req
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
   const objectsIn = (file: SourceFile) => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))
+  const cluster = snapshot.memo(storedClusterOf)
+  const resource = resourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
     objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
-    resource: resourceFinder(writtenObjects, () => written().manifests.definitions),
-    namespace: snapshot.memo(storedClusterOf)?.namespace,
+    resource: Object.assign(resource, { version: cluster && versionsOf(cluster.version).to }),
+    namespace: cluster?.namespace,
     user: (name, namespace) => meantUser(name, snapshot, namespace),
   }
 }

@@ -5,9 +5,10 @@ import { objectNames, openGroup } from '../../../server/src/cli/group.ts'
 import { questionOf } from '../../../server/src/cli/requests.ts'
 import type { Gap } from '../../../server/src/cluster/gap.ts'
 import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
-import { explainInput } from '../../../server/src/features/query/explain.ts'
+import { explainInput, readInput } from '../../../server/src/features/query/explain.ts'
 import { listHoldersOfInput } from '../../../server/src/features/query/permissions.ts'
 import { definitionsOf, parseResources, printObjects } from '../../../server/src/node/deployments/cluster-text.ts'
+import { mainRequest } from '../../../server/src/request/parse-request.ts'
 
 const apiGroup = 'rbac.authorization.k8s.io'
 const object = (kind: string, metadata: object, fields: object) => ({
@@ -50,9 +51,9 @@ const ALL = [
   ...definitionsOf(parseResources('bindings  v1  true  Binding\nwidgets  wd  example.com/v1  false  Widget\n')),
 ]
 
-function open(objects: readonly object[], gaps: Gap[] = []) {
+function open(objects: readonly object[], gaps: Gap[] = [], version = '1.34') {
   const { text, places } = printObjects(objects)
-  const cluster = { context: 'eu', namespace: 'shop', version: '1.34', lacks: [], gaps, places }
+  const cluster = { context: 'eu', namespace: 'shop', version, lacks: [], gaps, places }
   const output = { uri: 'cluster eu', text, cluster, outputOf: { name: 'cluster eu', assumptions: [] } }
   const files = [{ ...output, path: undefined, byteOrderMark: false, writable: false }]
   return openGroup({ config: undefined, files, around: [], unchecked: new Set(), definitions: undefined }, {})
@@ -72,11 +73,22 @@ test.each([
 ])('%s', (request, verdict) => assert.match(verdictOf(request), verdict))
 
 test('A kubectl command has the namespace of the context and the version of the cluster', () => {
-  const { snapshot, options } = open(ALL)
   assert.match(verdictOf('kubectl auth can-i get pods --subresource exec --as carol'), /^Allowed/)
-  // Since 1.35, kubectl also needs "create".
-  const holders = listHoldersOfInput('kubectl exec web-0 -- sh', snapshot, options)
-  assert.equal(holders.context, 'eu')
+  const holdersAt = (version: string) => {
+    const { snapshot, options } = open(ALL, [], version)
+    return listHoldersOfInput('kubectl exec web-0 -- sh', snapshot, options).holders.map(({ name }) => name)
+  }
+  // Before 1.30, kubectl sends "create".
+  assert(holdersAt('1.30').includes('carol') && !holdersAt('1.29').includes('carol'))
+})
+
+test('A resource of a later version does not hide a custom resource of the cluster', () => {
+  const custom = definitionsOf(parseResources('servicecidrs  example.com/v1  true  ServiceCIDR\n'))
+  const groupAt = (version: string) => {
+    const { snapshot, options } = open([...ALL, ...custom], [], version)
+    return mainRequest(readInput('kubectl get servicecidrs', snapshot, options))?.apiGroup
+  }
+  assert.deepEqual([groupAt('1.24'), groupAt('1.34')], ['example.com', 'networking.k8s.io'])
 })
 
 test('Only a user with bind can bind a role that does not exist', () => {

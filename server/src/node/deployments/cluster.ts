@@ -1,9 +1,9 @@
 /** Reads a running cluster with kubectl. It only lists objects, and never Secrets or ConfigMaps. */
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import { listAnd, listOr } from '../../base/wording.ts'
-import { describeUnlisted, type Gap } from '../../cluster/gap.ts'
 import { formatMinor, OLDEST } from '../../kubernetes/version.ts'
 import type { StoredCluster } from '../../workspace/source-file.ts'
+import { describeUnlisted } from '../../workspace/unlisted.ts'
 import { definitionsOf, parseResources, printObjects, type ServedResource, type StoredObject } from './cluster-text.ts'
 import { RenderError, runTool } from './run-tool.ts'
 
@@ -161,7 +161,7 @@ async function readLists(
 const isOf = ({ apiVersion, kind }: ServedResource, object: StoredObject): boolean =>
   object.kind === kind && object.apiVersion?.replace(/[^/]*$/, '') === apiVersion.replace(/[^/]*$/, '')
 
-function gapsOf(lists: readonly List[], context: string): Gap[] {
+function gapsOf(lists: readonly List[], context: string): StoredCluster['gaps'] {
   const partial = lists.filter(({ namespace }) => namespace !== undefined)
   const outside = partial[0]?.namespace
   const missing = lists.filter(({ objects }) => !objects).map(({ resource }) => resource)

@@ -1,0 +1,18 @@
+/** What the user of a context cannot list in a running cluster. */
+import { listAnd, listOr } from '../base/wording.ts'
+import { type Gap, searchedIn } from '../cluster/gap.ts'
+import type { StoredCluster } from './source-file.ts'
+
+/** The words for several gaps together. */
+export function describeUnlisted(all: readonly NonNullable<Gap['unlisted']>[]) {
+  const many = listAnd([...new Set(all.map(({ many }) => many))])
+  return {
+    reason: `${many}, which context ${all[0]?.context} cannot list`,
+    condition: `no ${listOr([...new Set(all.map(({ one }) => one))])} changes this`,
+    note: `context ${all[0]?.context} cannot list ${many}`,
+  }
+}
+
+/** Where objects of this kind were looked for. Without a cluster, in the files. */
+export const searchedFor = (kind: string, cluster: StoredCluster | undefined): string =>
+  searchedIn({ gaps: cluster?.gaps ?? [], isStored: cluster !== undefined }, [kind])
