@@ -8,6 +8,7 @@ import { allDeployments, allGapsOf } from '../features/query/deployments.ts'
 import type { Deployment } from '../workspace/deployment.ts'
 import { isInside } from '../workspace/gitops/repository.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
+import { describeUnlisted } from '../workspace/unlisted.ts'
 import type { OpenGroup } from './group.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -27,13 +28,16 @@ export const deploymentsFor = (opened: OpenGroup): Deployment[] =>
  * elsewhere is usual, and is only counted.
  */
 export function reportGaps(groups: readonly OpenGroup[], { cwd, err }: Terminal, isNew = (_: Gap) => true): void {
-  const all = groups.flatMap(opened =>
+  const found = groups.flatMap(opened =>
     deploymentsFor(opened).map(deployment => ({
       opened,
       deployment,
       gaps: gapsToReport(deployment, opened).filter(isNew),
     })),
   )
+  const unlisted = found.flatMap(({ gaps }) => gaps.flatMap(gap => gap.unlisted ?? []))
+  if (unlisted.length > 0) err(`whichrule: ${describeUnlisted(unlisted).note}.`)
+  const all = found.filter(({ gaps }) => !gaps.some(gap => gap.unlisted))
   const shown = all
     .flatMap(({ gaps, ...of }) =>
       gaps.filter(({ object, isError }) => isError || !object).map((gap, rank) => ({ ...of, gap, rank })),

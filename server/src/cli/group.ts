@@ -8,6 +8,7 @@ import type { ConfigFile } from '../node/files/configuration.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
+import { searchedFor } from '../workspace/unlisted.ts'
 import { chooseDeployment } from './deployment.ts'
 import type { NameObject } from './report.ts'
 import type { TextFile } from './text-file.ts'
@@ -80,11 +81,19 @@ type Configured = Pick<FileGroup, 'config'> & Partial<Pick<FileGroup, 'files'>>
 export const versionOf = ({ config, files }: Configured, given: CheckOptions): string | undefined =>
   given.kubernetesVersion ?? files?.find(({ cluster }) => cluster)?.cluster?.version ?? config?.config.kubernetesVersion
 
+const storedFileIn = (groups: readonly FileGroup[]) =>
+  groups.flatMap(({ files }) => files).find(({ cluster }) => cluster)
+
+/** Where a command has looked for objects of this kind. */
+export const searchedBy = (groups: readonly FileGroup[], kind: string): string =>
+  searchedFor(kind, storedFileIn(groups)?.cluster)
+
 /** The user never sees the text of a cluster, so its places are the names of objects. */
-export function objectNames(groups: readonly FileGroup[]): NameObject {
-  const file = groups.flatMap(({ files }) => files).find(({ cluster }) => cluster)
+export function objectNames(groups: readonly FileGroup[]): NameObject | undefined {
+  const file = storedFileIn(groups)
+  if (!file) return undefined
   return (uri, range) => {
-    if (uri !== file?.uri) return undefined
+    if (uri !== file.uri) return undefined
     const place = range && file.cluster?.places.findLast(({ line }) => line <= range.start.line)
     return place ? `${uri}: ${place.title}` : uri
   }

@@ -11,6 +11,7 @@ import { RBAC_KINDS } from '../combinations.ts'
 import { titleOf } from '../kustomize/kustomization.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { describeUnlisted } from '../unlisted.ts'
 import type { Answer, Question } from './across.ts'
 import { type Asked, decisiveGaps, isAround } from './decisive-gaps.ts'
 import type { Assumption } from './scenario.ts'
@@ -74,6 +75,8 @@ export function* gapsOf<T>(
     if (!isComplete) return describeGap(changed, 'the objects from further overlays')
     const question = { analyzer: analyzer.id, subjects, request, connection: connectionOf?.(value) }
     const gaps = decisiveGaps(selection.deployments, policyKindsOf(analyzer.id), question)
+    const unlisted = gaps.flatMap(gap => gap.unlisted ?? [])
+    if (changed.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]
     const [first, ...others] = new Set(gaps.map(({ reason }) => reason))
     const more = others.length === 1 ? others[0] : `${others.length} more gaps`
     const unknown = new Set(selection.deployments.flatMap(one => one.gaps.flatMap(gap => gap.values ?? [])))
