@@ -14,9 +14,10 @@ import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
+import { versionsOf } from './options.ts'
 import { openDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
-import type { SourceFile } from './source-file.ts'
+import { type SourceFile, storedClusterOf } from './source-file.ts'
 
 /** What a request can refer to. The files are only read if it names one of them, a user, or a resource that is not built in. */
 export const requestFilesOf = (snapshot: Snapshot): RequestFiles => snapshot.memo(readRequestFiles)
@@ -36,13 +37,16 @@ export function requestFilesIn(snapshot: Snapshot, options: ExplainOptions): Req
 function readRequestFiles(snapshot: Snapshot): RequestFiles {
   const { files, writtenObjects, written } = snapshot
   const objectsIn = (file: SourceFile) => file.documents().flatMap(({ uri, document }) => objectsOf(uri, document))
+  const cluster = snapshot.memo(storedClusterOf)
+  const resource = resourceFinder(writtenObjects, () => written().manifests.definitions)
   return {
     objectsAt: path => objectsAt(path, [...files.values()], objectsIn),
     objectsOfKind: kind =>
       [...files.values()]
         .filter(file => file.text().includes(kind))
         .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && fileObject(object)) || [])),
-    resource: resourceFinder(writtenObjects, () => written().manifests.definitions),
+    resource: Object.assign(resource, { version: cluster && versionsOf(cluster.version).to }),
+    namespace: cluster?.namespace,
     user: (name, namespace) => meantUser(name, snapshot, namespace),
   }
 }

@@ -26,6 +26,8 @@ export interface RequestFiles {
   /** The objects of a kind in all files. */
   objectsOfKind?(kind: string): readonly FileObject[]
   resource: FindResource
+  /** That of kubectl's context, if the objects are those of a running cluster. */
+  namespace?: string | undefined
   /** Resolves the short name of a service account. `namespace` is that of the request. */
   user(name: string, namespace: string | undefined): MeantUser
 }
