@@ -1,4 +1,3 @@
-import type { Obstacle } from './remedy.ts'
 import type { Who } from '../api/permissions.ts'
 import type { ApiRequest, Request, RequestBody } from '../api/request.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
@@ -21,6 +20,7 @@ import type { Finding } from './finding.ts'
 import type { HoldersDraft, PermissionsDraft } from './permissions.ts'
 import type { ReachDraft, ReachScope } from './reach.ts'
 import type { Reference } from './reference.ts'
+import type { Obstacle } from './remedy.ts'
 import type { Risk } from './risk.ts'
 import { memoFor, type Rule, type RuleInfo } from './rule.ts'
 
@@ -85,7 +85,11 @@ export interface Analyzer {
   /** What differs between two versions of a cluster. Objects that no server stores are compared one at a time. */
   diff?(compared: Compared): Task<DiffDraft>
   /** What denies the first of these requests that is denied; undefined if none is. */
-  obstacle?(objects: readonly KubernetesObject[], context: ExplainContext, requests: readonly Request[]): Obstacle | undefined
+  obstacle?(
+    objects: readonly KubernetesObject[],
+    context: ExplainContext,
+    requests: readonly Request[],
+  ): Obstacle | undefined
   /** The permissions of a user. */
   permissions?(objects: readonly KubernetesObject[], context: ExplainContext, who: Required<Who>): PermissionsDraft
   /** Everyone who can send a request, regardless of its user. */

@@ -1,5 +1,5 @@
-import type { Request } from '../api/request.ts'
 import type { AuditChange, ConnectionChange, DriverChange, PermissionChange } from '../api/diff.ts'
+import type { Request } from '../api/request.ts'
 import type { Cause, ObjectChanges, Versions } from '../objects/changes.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { ExplainContext } from './context.ts'

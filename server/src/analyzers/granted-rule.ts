@@ -1,6 +1,6 @@
+import type { GrantedRule } from '../api/request.ts'
 import { listAnd } from '../base/wording.ts'
 import { quoteIfNeeded } from './quoting.ts'
-import type { GrantedRule } from '../api/request.ts'
 
 /** One permission is one verb on one resource, object or URL. */
 export const countPermissions = ({
@@ -25,4 +25,3 @@ export function permissionsInWords(rule: GrantedRule): string {
   const of = group === '*' ? ' (any group)' : group !== '' ? ` (${quoteIfNeeded(group)})` : isAll ? ' (core)' : ''
   return `${action} on ${isAll ? 'every resource' : all(resources)}${of}${resourceNames ? ` named ${all(resourceNames)}` : ''}`
 }
-

@@ -67,7 +67,10 @@ export interface Workspace {
    * const [best] = workspace.allow('list pods -n shop --as alice').edits
    * best?.files // [{ uri: 'role.yaml', text: 'the whole new text' }]
    */
-  allow(requests: Request | string | readonly (Request | string)[], options?: QuestionOptions<ExplainOptions>): Allowance
+  allow(
+    requests: Request | string | readonly (Request | string)[],
+    options?: QuestionOptions<ExplainOptions>,
+  ): Allowance
 
   /**
    * What a user can do, with the lines that allow it. If deployments differ, it is the longest list, and `dependsOn` says so.

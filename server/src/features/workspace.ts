@@ -1,7 +1,6 @@
 /** The functions of the library that are about several files. */
 
 import type { Allowance } from '../api/allow.ts'
-import { allowInputs } from './allow/allow.ts'
 import type { Diff, DiffOptions } from '../api/diff.ts'
 import type { ExplainOptions, Explanations } from '../api/explanation.ts'
 import type { HoldersResult, Permissions, Who } from '../api/permissions.ts'
@@ -13,6 +12,7 @@ import type { Workspace, WorkspaceOptions } from '../api/workspace.ts'
 import { runSync } from '../base/task.ts'
 import { createSnapshot, type Snapshot, withAllFiles } from '../workspace/snapshot.ts'
 import { fileOfText } from '../workspace/source-file.ts'
+import { allowInputs } from './allow/allow.ts'
 import { checkSnapshot } from './check/diagnostics.ts'
 import { diffSnapshots } from './diff/diff.ts'
 import { listDeployments } from './query/deployments.ts'
@@ -129,5 +129,8 @@ export const diff = (files: readonly SourceText[], baseline: readonly SourceText
  * @example
  * allow(files, 'shop/web -> shop/db 5432').edits[0]?.title // 'Allow TCP 5432 from shop/web to shop/db in NetworkPolicy shop/db'
  */
-export const allow = (files: readonly SourceText[], requests: Parameters<Workspace['allow']>[0], options: ExplainOptions = {}): Allowance =>
-  openWorkspace(files, options).allow(requests)
+export const allow = (
+  files: readonly SourceText[],
+  requests: Parameters<Workspace['allow']>[0],
+  options: ExplainOptions = {},
+): Allowance => openWorkspace(files, options).allow(requests)

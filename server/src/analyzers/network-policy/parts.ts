@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
-import { atKey, atValue, type Path, type Place } from '../../yaml/path.ts'
 import type { Change, Json } from '../../yaml/change.ts'
+import { atKey, atValue, type Path, type Place } from '../../yaml/path.ts'
 import { type Direction, type NetworkPolicy, type NetworkPolicyRule, rulesForDirection } from './model.ts'
 
 export const SECTIONS: Readonly<Record<Direction, string>> = { Ingress: 'ingress', Egress: 'egress' }

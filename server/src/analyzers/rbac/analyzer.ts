@@ -1,6 +1,6 @@
-import { permissionObstacle } from './allow/obstacle.ts'
 import { defineAnalyzer } from '../analyzer.ts'
 import { schemaOf } from '../schemas.ts'
+import { permissionObstacle } from './allow/obstacle.ts'
 import { analyze } from './analyze.ts'
 import { isDefaultObject } from './default-roles.ts'
 import { indexUnguarded } from './deployed-index.ts'

@@ -7,7 +7,6 @@ import type { Diff } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { readInput } from '../query/explain.ts'
 import { runSync, type Task } from '../../base/task.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { snapshotFor } from '../../workspace/scenarios/selections.ts'
@@ -15,6 +14,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import { createDocument, printDocument } from '../../yaml/print.ts'
 import { answersTo } from '../query/answers.ts'
+import { readInput } from '../query/explain.ts'
 import { type Attempt, type FoundObstacle, firstObstacle, type Question, questionKey, sideEffects } from './attempt.ts'
 import { placements, textsAfter, withoutUnknown } from './files.ts'
 
@@ -29,11 +29,21 @@ interface Search {
 }
 
 /** If one obstacle denies the requests, there can be several edits. Otherwise the best one for each is joined into one. */
-export function* allowRequests(requests: readonly Request[], given: Snapshot, options: ExplainOptions): Task<Allowance> {
+export function* allowRequests(
+  requests: readonly Request[],
+  given: Snapshot,
+  options: ExplainOptions,
+): Task<Allowance> {
   const needed = requests.filter(one => !('verb' in one && one.isOptional))
   const distinct = [...new Map(needed.map(one => [JSON.stringify(one), one])).values()]
   const questions = [...groupBy(distinct, questionKey).values()] as unknown as Question[]
-  const start: Attempt = { snapshot: snapshotFor(given, options), texts: new Map(), printed: [], remedies: [], lines: 0 }
+  const start: Attempt = {
+    snapshot: snapshotFor(given, options),
+    texts: new Map(),
+    printed: [],
+    remedies: [],
+    lines: 0,
+  }
   const reasons = new Map<Request, string>()
   let best: Proved[] = []
   for (const question of questions) {
@@ -52,11 +62,21 @@ export function* allowRequests(requests: readonly Request[], given: Snapshot, op
 }
 
 /** The same for the requests of the library. */
-export function allowInputs(inputs: readonly (Request | string)[], snapshot: Snapshot, options: ExplainOptions): Allowance {
+export function allowInputs(
+  inputs: readonly (Request | string)[],
+  snapshot: Snapshot,
+  options: ExplainOptions,
+): Allowance {
   const parsed = inputs.map(input => readInput(input, snapshot, options))
   const [problem] = parsed.flatMap(one => ('problem' in one ? one.problem : []))
   if (problem) return { edits: [], isAllowed: false, remaining: [], problem }
-  return runSync(allowRequests(parsed.flatMap(one => ('requests' in one ? one.requests : [])), snapshot, options))
+  return runSync(
+    allowRequests(
+      parsed.flatMap(one => ('requests' in one ? one.requests : [])),
+      snapshot,
+      options,
+    ),
+  )
 }
 
 /** The attempts without the obstacle, the best first. Of remedies with the same title, the first exact one is enough. */
@@ -86,12 +106,23 @@ function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: 
     const texts = textsAfter(edits, snapshot)
     const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
     const lines = current.lines + edits.reduce((sum, { newText }) => sum + linesIn(newText), 0)
-    yield { ...current, snapshot: snapshot.withFiles(files), texts: new Map([...current.texts, ...texts]), remedies, lines }
+    yield {
+      ...current,
+      snapshot: snapshot.withFiles(files),
+      texts: new Map([...current.texts, ...texts]),
+      remedies,
+      lines,
+    }
   }
   if (remedy.edits.some(one => 'object' in one)) return
   const values = remedy.edits.flatMap(one => ('values' in one ? one.values : []))
   const printed = values.map(value => printDocument(createDocument(withoutUnknown(value)), {}))
-  yield { ...current, printed: [...current.printed, ...printed], remedies, lines: current.lines + linesIn(printed.join('')) }
+  yield {
+    ...current,
+    printed: [...current.printed, ...printed],
+    remedies,
+    lines: current.lines + linesIn(printed.join('')),
+  }
 }
 
 const linesIn = (text: string): number => text.trim().split('\n').length
@@ -100,18 +131,25 @@ const sizeOf = ({ permissions, connections, notCompared }: Diff): number =>
   [...permissions, ...connections].reduce((sum, { danger }) => sum + (danger ? 2 : 1), notCompared.length)
 
 const closesAny = ({ permissions, connections }: Diff): boolean =>
-  permissions.some(({ change }) => change === 'lost') || connections.some(({ before, workload }) => before.length > 0 || workload)
+  permissions.some(({ change }) => change === 'lost') ||
+  connections.some(({ before, workload }) => before.length > 0 || workload)
 
 const compare = (a: Proved, b: Proved): number =>
   sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) || a.printed.length - b.printed.length || a.lines - b.lines
 
 /** The last word is that of `explain`. What depends on a gap counts as allowed if nothing in the files denies it. */
-function* stillDenied(requests: readonly Request[], attempt: Attempt, reasons: ReadonlyMap<Request, string>, options: ExplainOptions) {
+function* stillDenied(
+  requests: readonly Request[],
+  attempt: Attempt,
+  reasons: ReadonlyMap<Request, string>,
+  options: ExplainOptions,
+) {
   const remaining: Allowance['remaining'] = []
   for (const request of requests) {
     const reason = reasons.get(request)
     if (reason !== undefined) remaining.push({ request: requestTitle(request), reason })
-    const isOpen = reason === undefined && (attempt.printed.length === 0 || (yield* firstObstacle(attempt, [request], options)))
+    const isOpen =
+      reason === undefined && (attempt.printed.length === 0 || (yield* firstObstacle(attempt, [request], options)))
     const answers = isOpen ? yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] }) : []
     for (const { outcome, verdict } of answers) {
       const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
@@ -123,7 +161,9 @@ function* stillDenied(requests: readonly Request[], attempt: Attempt, reasons: R
 }
 
 function toEdit({ texts, printed, remedies, alsoOpens }: Proved): AllowEdit {
-  const dangers = new Set([...remedies, ...alsoOpens.permissions, ...alsoOpens.connections].flatMap(one => one.danger ?? []))
+  const dangers = new Set(
+    [...remedies, ...alsoOpens.permissions, ...alsoOpens.connections].flatMap(one => one.danger ?? []),
+  )
   const others = [
     ...alsoOpens.permissions.map(({ subject, rule }) => `${permissionsInWords(rule)} for ${subject.name}`),
     ...alsoOpens.connections.map(({ from, to }) => `${from.name} -> ${to.name}`),

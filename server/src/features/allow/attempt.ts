@@ -41,10 +41,16 @@ interface AskedCluster {
   namespace: string
 }
 
-function* clustersOf({ snapshot, printed }: Attempt, [request]: Question, options: ExplainOptions): Task<AskedCluster[]> {
+function* clustersOf(
+  { snapshot, printed }: Attempt,
+  [request]: Question,
+  options: ExplainOptions,
+): Task<AskedCluster[]> {
   const subjects = subjectsOf(request)
   const given = options.namespace ?? (typeof options.deployment === 'object' ? options.deployment.namespace : undefined)
-  const resources = fileOfText({ uri: '', text: printed.join('---\n') }).objects().map(toResource)
+  const resources = fileOfText({ uri: '', text: printed.join('---\n') })
+    .objects()
+    .map(toResource)
   const applied: Deployment = { source: 'output', path: '', files: new Set(), resources, gaps: [], assumptions: [] }
   return (yield* selectionsFor(snapshot, subjects, options)).map(found => ({
     selection: printed.length > 0 ? select(snapshot, [...found.deployments, applied], found.parts) : found,
@@ -57,7 +63,11 @@ export interface FoundObstacle extends Obstacle {
 }
 
 /** If deployments are alternatives, a request has to be allowed in each. */
-export function* firstObstacle(attempt: Attempt, question: Question, options: ExplainOptions): Task<FoundObstacle | undefined> {
+export function* firstObstacle(
+  attempt: Attempt,
+  question: Question,
+  options: ExplainOptions,
+): Task<FoundObstacle | undefined> {
   const analyzer = analyzerById(analyzersFor(question[0]).at(-1) ?? 'rbac')
   const { kubernetesVersion, featureGates: gates = {}, bucketPermission } = options
   const server = { version: versionsOf(kubernetesVersion).to, gates, bucketPermission }
@@ -71,7 +81,12 @@ export function* firstObstacle(attempt: Attempt, question: Question, options: Ex
 }
 
 /** What changes apart from the requests: in the clusters that they are about, and in all other deployments. */
-export function* sideEffects(before: Attempt, after: Attempt, questions: readonly Question[], options: ExplainOptions): Task<Diff> {
+export function* sideEffects(
+  before: Attempt,
+  after: Attempt,
+  questions: readonly Question[],
+  options: ExplainOptions,
+): Task<Diff> {
   const asked = new Map<string, ClusterPair>()
   const except = questions.flat()
   for (const question of questions) {
@@ -85,13 +100,19 @@ export function* sideEffects(before: Attempt, after: Attempt, questions: readonl
   const snapshots = { before: before.snapshot, after: after.snapshot }
   const settings = { ...options, deployment: undefined, openFile: undefined }
   const paths = new Set([...asked.values()].flatMap(pair => pair.after.map(({ path }) => path)))
-  const others = (yield* clusterPairs(snapshots, settings)).filter(pair => pair.after.some(({ path }) => !paths.has(path)))
+  const others = (yield* clusterPairs(snapshots, settings)).filter(pair =>
+    pair.after.some(({ path }) => !paths.has(path)),
+  )
   // Another cluster can also contain a deployment that was asked.
   const names = new Set(Array.from(paths, after.snapshot.nameOf))
   const isOther = ({ deployment }: { deployment: string }) => !names.has(deployment)
   const { permissions, connections, drivers } = yield* diffClusters(snapshots, others, settings)
   return joinDiffs([
     yield* diffClusters(snapshots, [...asked.values()], settings),
-    { permissions: permissions.filter(isOther), connections: connections.filter(isOther), drivers: drivers.filter(isOther) },
+    {
+      permissions: permissions.filter(isOther),
+      connections: connections.filter(isOther),
+      drivers: drivers.filter(isOther),
+    },
   ])
 }

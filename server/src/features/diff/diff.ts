@@ -53,7 +53,11 @@ export interface ClusterPair extends Versions<readonly Deployment[]>, Partial<Pi
   namespace?: string
 }
 
-export function* diffClusters(snapshots: Versions<Snapshot>, pairs: readonly ClusterPair[], settings: DiffSettings): Task<Diff> {
+export function* diffClusters(
+  snapshots: Versions<Snapshot>,
+  pairs: readonly ClusterPair[],
+  settings: DiffSettings,
+): Task<Diff> {
   const changed = pairs.filter(pair => !isSame(pair))
   return joinDiffs(yield* mapTask(changed, pair => diffCluster(snapshots, pair, settings)))
 }
@@ -81,14 +85,11 @@ const distinct = <T>(all: readonly T[]): T[] => [...new Map(all.map(one => [JSON
 const dangerFirst = <T extends DiffEntry>(all: readonly T[]): T[] =>
   all.toSorted((a, b) => Number(b.danger !== undefined) - Number(a.danger !== undefined))
 
-function* diffCluster(
-  snapshots: Versions<Snapshot>,
-  pair: ClusterPair,
-  settings: DiffSettings,
-): Task<Partial<Diff>> {
+function* diffCluster(snapshots: Versions<Snapshot>, pair: ClusterPair, settings: DiffSettings): Task<Partial<Diff>> {
   const selections = forVersions(version => select(snapshots[version], pair[version], pair.parts ?? []))
   const { deployment } = settings
-  const given = pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
+  const given =
+    pair.namespace ?? settings.namespace ?? (typeof deployment === 'object' ? deployment.namespace : undefined)
   const namespace = given ?? [...pair.after, ...pair.before].find(isChart)?.namespace ?? FILES_NAMESPACE
   const objects = forVersions(version =>
     Array.from(selections[version].sources.keys(), one => inNamespace(one, namespace)),
@@ -144,7 +145,9 @@ function* diffStandalone(
     context: { version: versionsOf(settings.kubernetesVersion, pair[version]).to, gates: {}, cluster: EMPTY_CLUSTER },
   }))
   const changes = createObjectChanges(objects, () => '')
-  const { audit = [], notCompared = [] } = analyzer.diff ? yield* analyzer.diff({ ...versions, changes, except: [] }) : {}
+  const { audit = [], notCompared = [] } = analyzer.diff
+    ? yield* analyzer.diff({ ...versions, changes, except: [] })
+    : {}
   const { toEntry, locationOf } = createLocator(() => deployment, settings)
   return {
     audit: audit.map(toEntry),

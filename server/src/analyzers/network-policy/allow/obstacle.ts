@@ -8,7 +8,6 @@ import { selects, selectsAll } from '../../../objects/selectors.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import type { ExplainContext } from '../../context.ts'
 import { freeName, type ObjectEdit, type Obstacle } from '../../remedy.ts'
-import { mistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
 import { protocolOf } from '../defaults.ts'
 import { portsAsWritten } from '../diff/port-changes.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
@@ -56,7 +55,10 @@ export function connectionObstacle(
     // Each side goes from its shortest edit to a new policy.
     const remedies = Array.from({ length: Math.max(...choices.map(({ length }) => length)) }, (_, i) => {
       const chosen = choices.flatMap(edits => edits[i] ?? edits.slice(-1))
-      return { title: `Allow ${what} in ${listAnd([...new Set(chosen.map(one => one.place))])}`, edits: chosen.map(one => one.edit) }
+      return {
+        title: `Allow ${what} in ${listAnd([...new Set(chosen.map(one => one.place))])}`,
+        edits: chosen.map(one => one.edit),
+      }
     })
     return { ...found, remedies }
   }
@@ -79,39 +81,70 @@ function denyingSides({ request, from, to, ports }: NeededConnection, evaluator:
 
 function whyNoEdit({ from, to, ports }: NeededConnection, sides: readonly DenyingSide[]): string | undefined {
   if (ports.length === 0) return `No file shows a port of ${to.title}. Add one to the request`
-  if (to.type === 'pod' && to.targetPort !== undefined) return `No file shows which port of its pods ${to.title} forwards to`
+  if (to.type === 'pod' && to.targetPort !== undefined)
+    return `No file shows which port of its pods ${to.title} forwards to`
   const unknown = [from, to].find(end => end.type === 'pod' && end.unknown && end.labels.size === 0)
-  if (unknown) return `No file shows the labels of ${unknown.title}. Name the pods by their labels, as in "shop/(app=web)"`
-  const isUnnamed = sides.some(({ own, other }) => other.type === 'pod' && other.namespace === FILES_NAMESPACE && own.namespace !== FILES_NAMESPACE)
+  if (unknown)
+    return `No file shows the labels of ${unknown.title}. Name the pods by their labels, as in "shop/(app=web)"`
+  const isUnnamed = sides.some(
+    ({ own, other }) =>
+      other.type === 'pod' && other.namespace === FILES_NAMESPACE && own.namespace !== FILES_NAMESPACE,
+  )
   return isUnnamed ? 'The files do not name the namespace of one end. Add it to the request' : undefined
 }
 
 /** A policy is only changed if it selects no other workload. A new one selects no pod that was not isolated. */
-function editsFor({ side, own, other, ports }: DenyingSide, evaluator: Evaluator, cluster: ManifestCluster): SideEdit[] {
+function editsFor(
+  { side, own, other, ports }: DenyingSide,
+  evaluator: Evaluator,
+  cluster: ManifestCluster,
+): SideEdit[] {
   const direction = directionOf(side)
   const policies = evaluator.policies(side, own).map(({ indexed }) => indexed)
   const peer = peerFor(other, own.namespace, cluster)
   const rule: Json = { ...(peer && { [side === 'egress' ? 'to' : 'from']: [peer] }), ports }
   const isOwn = ({ policy: { podSelector } }: IndexedPolicy) =>
-    !selectsAll(podSelector) && cluster.workloadsIn(own.namespace).every(one => one === own.workload || !selects(podSelector, one.labels))
+    !selectsAll(podSelector) &&
+    cluster.workloadsIn(own.namespace).every(one => one === own.workload || !selects(podSelector, one.labels))
   const changed = policies.filter(isOwn).flatMap(({ object, policy, title, namespace }) => {
     const widened = rulesForDirection(policy, direction).flatMap((one): Change[][] => {
       const isForPeer = one.peers.length === 1 && one.ports.length > 0 && matchPeers(one, other, { namespace }) === true
       if (isForPeer) return [ports.map(value => ({ op: 'append', path: [...one.path, 'ports'], value }))]
       const isForPorts =
         one.ports.length === ports.length &&
-        one.ports.every(old => old.endPort === undefined && ports.some(({ protocol, port }) => protocolOf(old) === protocol && old.port === port))
+        one.ports.every(
+          old =>
+            old.endPort === undefined &&
+            ports.some(({ protocol, port }) => protocolOf(old) === protocol && old.port === port),
+        )
       return peer && isForPorts && one.peers.length > 0 ? [[{ op: 'append', path: peersPath(one), value: peer }]] : []
     })
-    return [...widened, [addRule({ object, policy }, direction, rule)]].map(changes => ({ place: `NetworkPolicy ${title}`, edit: { object, changes } }))
+    return [...widened, [addRule({ object, policy }, direction, rule)]].map(changes => ({
+      place: `NetworkPolicy ${title}`,
+      edit: { object, changes },
+    }))
   })
   const taken = new Set(evaluator.index.inNamespace(own.namespace).map(({ policy }) => policy.metadata.name))
   const name = freeName([shortName(own), side === 'egress' ? 'to' : 'from', shortName(other)], one => taken.has(one))
-  const podSelector = podSelectorFor(own, cluster, policies.map(({ policy }) => policy.podSelector.matchLabels).toSorted((a, b) => a.size - b.size)[0])
-  const header = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name, namespace: own.namespace } }
+  const podSelector = podSelectorFor(
+    own,
+    cluster,
+    policies.map(({ policy }) => policy.podSelector.matchLabels).toSorted((a, b) => a.size - b.size)[0],
+  )
+  const header = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name, namespace: own.namespace },
+  }
   const values = [{ ...header, spec: { podSelector, policyTypes: [direction], [side]: [rule] } }]
-  const near = [...policies.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a))), ...(own.workload ? [own.workload] : [])]
-  return [...changed, { place: `a new NetworkPolicy ${name}`, edit: { values, near: near.map(({ object }) => object) } }]
+  const near = [
+    ...policies.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a))),
+    ...(own.workload ? [own.workload] : []),
+  ]
+  return [
+    ...changed,
+    { place: `a new NetworkPolicy ${name}`, edit: { values, near: near.map(({ object }) => object) } },
+  ]
 }
 
 const shortName = (end: Endpoint): string =>

@@ -9,10 +9,12 @@ import type { Json } from '../../../yaml/change.ts'
 import { DNS_LABELS } from '../dns-pod.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 
-export const hasAll = (labels: Labels, wanted: Labels): boolean => [...wanted].every(([key, value]) => labels.get(key) === value)
+export const hasAll = (labels: Labels, wanted: Labels): boolean =>
+  [...wanted].every(([key, value]) => labels.get(key) === value)
 
 /** If a request names pods by only some of their labels, it means all that have them. */
-export const isWholeWorkload = ({ workload, labels }: PodEndpoint): boolean => workload !== undefined && hasAll(labels, workload.labels)
+export const isWholeWorkload = ({ workload, labels }: PodEndpoint): boolean =>
+  workload !== undefined && hasAll(labels, workload.labels)
 
 /** The labels that stay the same in each version of a workload: those of its selector, which is immutable. */
 export function stableLabels(pod: PodEndpoint): Labels {
@@ -45,7 +47,8 @@ export function podSelectorFor(pod: PodEndpoint, cluster: ManifestCluster, requi
 
 /** For a policy in `namespace`. undefined if only a rule for all peers can match, because no file shows the address. */
 export function peerFor(end: Endpoint, namespace: string, cluster: ManifestCluster): Json | undefined {
-  if (end.type === 'address') return end.ip && { ipBlock: { cidr: `${formatIp(end.ip)}/${end.ip.family === 4 ? 32 : 128}` } }
+  if (end.type === 'address')
+    return end.ip && { ipBlock: { cidr: `${formatIp(end.ip)}/${end.ip.family === 4 ? 32 : 128}` } }
   if (end.hostNetwork) return undefined
   const podSelector = podSelectorFor(end, cluster)
   if (end.namespace === namespace) return { podSelector }

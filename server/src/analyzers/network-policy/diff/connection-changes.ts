@@ -5,10 +5,10 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mayProvide } from '../../../cluster/gap.ts'
-import { isEnd, type NeededConnection, neededConnections } from '../allow/needed.ts'
 import { countAddresses, type IpRange } from '../../../kubernetes/ip-ranges.ts'
 import { type Cause, forVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
+import { isEnd, type NeededConnection, neededConnections } from '../allow/needed.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import { namespaceIn } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
@@ -40,7 +40,10 @@ export function* connectionChanges(compared: Compared): Task<DiffDraft> {
   const versions = forVersions(version => networkVersion(compared[version]))
   const wanted = neededConnections(compared.except, versions.before.cluster, versions.before.namespaces)
   const comparison = { ...versions, changes: compared.changes, wanted }
-  const all = endClasses(comparison, comparison.wanted.flatMap(({ from, to }) => [from, to]))
+  const all = endClasses(
+    comparison,
+    comparison.wanted.flatMap(({ from, to }) => [from, to]),
+  )
   const kept = all.filter(({ onlyIn }) => !onlyIn)
   const touched = kept.filter(one => one.suspects.length > 0 || hasChangedPolicy(one, comparison))
   const rows = [
@@ -125,7 +128,11 @@ function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, 
 function withAddresses(own: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
   const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, own[version]))
   return addressGroups(policies, side).flatMap(({ ranges: addresses, example }) => {
-    const other = { before: example, after: example, members: countAddresses(addresses) === 1n ? [{ pod: example }] : [] }
+    const other = {
+      before: example,
+      after: example,
+      members: countAddresses(addresses) === 1n ? [{ pod: example }] : [],
+    }
     const change = side === 'egress' ? changeBetween(own, other, comparison) : changeBetween(other, own, comparison)
     return change ? { own, change, pods: [], addresses } : []
   })

@@ -92,7 +92,10 @@ function suspectsOf(version: Version, ports: PortSet<Reason>, shut: SideDecision
 }
 
 /** undefined if nothing else changes. */
-export function withoutOpened(change: PortChange, ports: readonly { protocol: Protocol; port: number }[]): PortChange | undefined {
+export function withoutOpened(
+  change: PortChange,
+  ports: readonly { protocol: Protocol; port: number }[],
+): PortChange | undefined {
   const opened = change.after.map(range => ({ ...range, reasons: [] }))
   const left = unionOf(ports.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })))
   const after = joinPorts(differenceOf(opened, left))

@@ -3,7 +3,6 @@ import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
 import { listAnd } from '../../../base/wording.ts'
 import { serviceAccountOf } from '../../../kubernetes/identities.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
-import type { RequestAttributes } from '../../../request/normalize.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
 import type { Change } from '../../../yaml/change.ts'
 import type { ExplainContext } from '../../context.ts'
@@ -53,7 +52,9 @@ export function permissionObstacle(
     return remediesOf(joinRules(rules), target, context).map(one => ({ ...one, danger }))
   }
   // The next object of the same kind usually has another name.
-  const forAllNames = singles.some(({ resourceNames }) => resourceNames) ? singles.map(({ resourceNames, ...rule }) => rule) : []
+  const forAllNames = singles.some(({ resourceNames }) => resourceNames)
+    ? singles.map(({ resourceNames, ...rule }) => rule)
+    : []
   return { ...found, remedies: [...remediesFor(singles), ...(forAllNames.length > 0 ? remediesFor(forAllNames) : [])] }
 }
 
@@ -63,7 +64,10 @@ function remediesOf(rules: readonly GrantedRule[], target: Target, context: Expl
     const appended = rules.map((rule): Change => ({ op: 'append', path: [...role.model.path, 'rules'], value: rule }))
     const widened = widenRules(rules, role).map((changes, i) => changes ?? appended.slice(i, i + 1))
     const variants = widened.some((changes, i) => changes[0] !== appended[i]) ? [widened.flat(), appended] : [appended]
-    return variants.map(changes => ({ title: `Add ${what} to ${role.title}`, edits: [{ object: role.object, changes }] }))
+    return variants.map(changes => ({
+      title: `Add ${what} to ${role.title}`,
+      edits: [{ object: role.object, changes }],
+    }))
   })
   const values = newRole(rules, target)
   const title = `Add ${values[0].kind} ${values[0].metadata.name} with ${what}, and bind it to ${subjectOf(target.user).name}`
@@ -74,7 +78,9 @@ function remediesOf(rules: readonly GrantedRule[], target: Target, context: Expl
 function ownRoles({ user, namespace, index }: Target): IndexedRole[] {
   const isOwn = ({ model, namespace: place }: IndexedBinding) =>
     place === namespace &&
-    model.subjects.every(one => (one.kind === 'ServiceAccount' ? accountOf(one, model) : one.kind === 'User' && one.name) === user)
+    model.subjects.every(
+      one => (one.kind === 'ServiceAccount' ? accountOf(one, model) : one.kind === 'User' && one.name) === user,
+    )
   const roles = new Set(index.boundUser(user).flatMap(({ binding }) => index.roleOf(binding).role ?? []))
   return [...roles].filter(role => {
     const { model } = role
@@ -92,8 +98,11 @@ function widenRules(rules: readonly GrantedRule[], { model }: IndexedRole): (Cha
   return rules.map(wanted => {
     for (const rule of unused) {
       const itemsOf = (list: RuleList) => wanted[list] ?? []
-      const [list, ...others] = LISTS.filter(one => `${rule[one].toSorted()}|${rule[one].length}` !== `${itemsOf(one).toSorted()}|${itemsOf(one).length}`)
-      if (!list || others.length > 0 || list === 'apiGroups' || rule[list].length === 0 || itemsOf(list).length === 0) continue
+      const [list, ...others] = LISTS.filter(
+        one => `${rule[one].toSorted()}|${rule[one].length}` !== `${itemsOf(one).toSorted()}|${itemsOf(one).length}`,
+      )
+      if (!list || others.length > 0 || list === 'apiGroups' || rule[list].length === 0 || itemsOf(list).length === 0)
+        continue
       unused.delete(rule)
       return itemsOf(list).map((value): Change => ({ op: 'append', path: [...rule.path, list], value }))
     }
@@ -113,7 +122,11 @@ function newRole(rules: readonly GrantedRule[], { user, namespace, index }: Targ
   for (const { model } of index.bindings) taken.add(model.roleRef.name)
   const [target = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
   const name = freeName([subject.name, target], one => taken.has(one))
-  const header = (kind: string) => ({ apiVersion: `${RBAC_GROUP}/v1`, kind, metadata: namespace === '' ? { name } : { name, namespace } })
+  const header = (kind: string): NewObject => ({
+    apiVersion: `${RBAC_GROUP}/v1`,
+    kind,
+    metadata: namespace === '' ? { name } : { name, namespace },
+  })
   return [
     { ...header(kind), rules: [...rules] },
     { ...header(`${kind}Binding`), roleRef: { apiGroup: RBAC_GROUP, kind, name }, subjects: [subject] },
@@ -124,8 +137,18 @@ function newRole(rules: readonly GrantedRule[], { user, namespace, index }: Targ
 function neighborsOf({ user, namespace, index }: Target, { cluster }: ExplainContext): KubernetesObject[] {
   const account = serviceAccountOf(user)
   const own = index.boundUser(user).map(({ binding }) => binding)
-  const accounts = index.serviceAccounts.filter(one => one.namespace === account?.namespace && one.model.metadata.name === account.name)
+  const accounts = index.serviceAccounts.filter(
+    one => one.namespace === account?.namespace && one.model.metadata.name === account.name,
+  )
   const isHere = (one: { namespace: string }) => one.namespace === namespace
-  const around = [...index.bindings.filter(isHere), ...cluster.workloadsIn(namespace), ...index.bindings, ...index.roles, ...cluster.workloads]
-  return [...own.filter(isHere).slice(-1), ...own.slice(-1), ...accounts, ...around.slice(0, 1)].map(({ object }) => object)
+  const around = [
+    ...index.bindings.filter(isHere),
+    ...cluster.workloadsIn(namespace),
+    ...index.bindings,
+    ...index.roles,
+    ...cluster.workloads,
+  ]
+  return [...own.filter(isHere).slice(-1), ...own.slice(-1), ...accounts, ...around.slice(0, 1)].map(
+    ({ object }) => object,
+  )
 }

@@ -11,12 +11,12 @@ import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
 import { forVersions, type ObjectChanges, otherVersion, type Suspect, type Version } from '../../../objects/changes.ts'
 import { canDiffer } from '../../../objects/object.ts'
-import { countPermissions } from '../../granted-rule.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
+import { countPermissions } from '../../granted-rule.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
-import { indexUnguarded } from '../deployed-index.ts'
 import { missingPermissions } from '../allow/needed.ts'
+import { indexUnguarded } from '../deployed-index.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -41,14 +41,27 @@ export function* permissionChanges(compared: Compared): Task<DiffDraft> {
   const indexes = forVersions(version => indexUnguarded(compared[version].objects, compared[version].context))
   const holdings = forVersions(version => holdingsIn(indexes[version]))
   const holders = new Set([...holdings.after.keys(), ...holdings.before.keys()])
-  const needed = compared.except.flatMap(one => ('verb' in one ? missingPermissions(one, indexes.before, compared.before.context) : []))
+  const needed = compared.except.flatMap(one =>
+    'verb' in one ? missingPermissions(one, indexes.before, compared.before.context) : [],
+  )
   const permissions = yield* flatMapTask(holders, name => {
     const all = forVersions(version => withGroups(name).flatMap(one => holdings[version].get(one) ?? []))
     const wanted = (namespace: string) =>
-      needed.flatMap(one => (`User ${one.user}` === name && one.namespace === namespace ? toPolicyRule(singleRule(one, one.name !== '')) : []))
+      needed.flatMap(one =>
+        `User ${one.user}` === name && one.namespace === namespace
+          ? toPolicyRule(singleRule(one, one.name !== ''))
+          : [],
+      )
     return (['after', 'before'] as const).flatMap(version => {
       const own = holdings[version].get(name) ?? []
-      const holder = { version, index: indexes[version], own, all: all[version], inOther: all[otherVersion(version)], wanted }
+      const holder = {
+        version,
+        index: indexes[version],
+        own,
+        all: all[version],
+        inOther: all[otherVersion(version)],
+        wanted,
+      }
       return entriesOf(holder, compared.changes)
     })
   })
