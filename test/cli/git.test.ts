@@ -211,7 +211,7 @@ const repositories = [
     name: 'a small repository with a huge file',
     script: `blob=$(head -c 300000000 /dev/zero | git -c core.compression=1 hash-object -w --stdin)
       git update-index --cacheinfo "100644,$blob,a.yaml"; git commit -qm second; check`,
-    answer: /^whichrule: --baseline git:… cannot be read: the files of the revision are larger than 256 MB\.$/m,
+    answer: /^whichrule: --baseline git:HEAD: a\.yaml cannot be read: it is larger than 256 MB\.$/m,
   },
   {
     name: 'a damaged repository',

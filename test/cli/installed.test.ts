@@ -52,7 +52,7 @@ test('The steps of the action write annotations and SARIF, and fail only for err
   const steps: { run: string; env: Record<string, string> }[] = parse(read('action.yml')).runs.steps
   const inputs: Record<string, string> = { args: '--kubernetes-version 1.35\n.', sarif: 'found.sarif', package: packed }
   const runSteps = () =>
-    steps.map(step => {
+    steps.slice(0, 2).map(step => {
       const env = Object.entries(step.env).map(([name, value]) => [
         name,
         inputs[/inputs\.(\w+)/.exec(value)?.[1] ?? ''],
@@ -71,6 +71,21 @@ test('The steps of the action write annotations and SARIF, and fail only for err
     runSteps().map(({ status }) => status),
     [0, 0],
   )
+})
+
+test('The action writes the diff to the job summary, and only fails for an error or with --fail-on', () => {
+  const { cwd, run } = openProject()
+  const [install, , diff] = parse(read('action.yml')).runs.steps
+  const env = { RUNNER_TEMP: temporary, GITHUB_STEP_SUMMARY: join(cwd, 'summary.md'), PACKAGE: packed }
+  run(install.run, env)
+  const policy = (level: string) => `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: ${level} }]\n`
+  writeFileSync(join(cwd, 'old.yaml'), policy('Metadata'))
+  writeFileSync(join(cwd, 'policy.yaml'), policy('None'))
+  const statuses = ['old.yaml', 'old.yaml\n--fail-on opened', 'missing.yaml'].map(
+    args => run(diff.run, { ...env, ARGS: `policy.yaml --baseline ${args}` }).status,
+  )
+  assert.deepEqual(statuses, [0, 1, 2])
+  assert.match(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8'), /^### What this change[\s\S]*policy.yaml:3/)
 })
 
 test('pre-commit runs the hook', async () => {

@@ -12,6 +12,7 @@ import { run } from '../../server/src/cli/run.ts'
 import { readConfig } from '../../server/src/config/read-config.ts'
 import { check, explain, parseRequest } from '../../server/src/index.ts'
 import { FileRequest, FilesRequest } from '../../server/src/lsp/protocol.ts'
+import { DISK } from '../../server/src/node/files/tree.ts'
 import { ruleIds } from '../../server/src/rules/index.ts'
 import { startClient } from '../lsp/client.ts'
 
@@ -33,7 +34,7 @@ async function checkFile(bytes: number, path: string): Promise<string> {
   const lines: string[] = []
   const err = (line: string) => void lines.push(line)
   const quiet = { color: false, out: async () => {}, progress() {}, hasFailed: () => false, isClosed: () => false }
-  await run(['check', path], { ...quiet, cwd, err, fail: err, stdin: Readable.from([]) })
+  await run(['check', path], { ...quiet, cwd, tree: DISK, err, fail: err, stdin: Readable.from([]) })
   return lines.join('\n')
 }
 

@@ -1,19 +1,88 @@
+/** The earlier version of the files. The same code reads it as the current one, from another tree. */
+import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../api/text.ts'
+import { systemReason, TooLargeError } from '../node/files/read-file.ts'
+import { DISK, type FileTree } from '../node/files/tree.ts'
+import { isWithin } from '../node/files/walk.ts'
 import { CommandError } from './command.ts'
-import { findFiles } from './files.ts'
-import { readRevision } from './revision.ts'
+import { type DeploymentValues, pathsOrDefault } from './deployment.ts'
+import { descriptorOf, findFiles } from './files.ts'
+import { readFilesToCheck } from './files-to-check.ts'
+import { type Failure, openRevision } from './revision.ts'
 import type { Terminal } from './terminal.ts'
-import { readFiles, type TextFile } from './text-file.ts'
+import { readFiles } from './text-file.ts'
 
 const GIT = 'git:'
 
-/** The previous version of the files: a file or folder, or "git:REV", the same files in that revision. */
-export async function readBaseline(
+export interface Baseline extends Terminal {
+  isFromDisk(path: string): boolean
+  /** Throws if something could not be read. The files of charts are read late, by code that does not throw. */
+  requireComplete(): void
+}
+
+/** Whether it is "git:REV" or a folder. */
+export const isTree = (option: string, { cwd }: Terminal): boolean =>
+  option.startsWith(GIT) || (option !== '' && DISK.typeAt(resolve(cwd, option)) === 'folder')
+
+/** `input` is what a folder is the earlier version of. */
+export function openBaseline(option: string, input: string, terminal: Terminal): Baseline {
+  const { cwd } = terminal
+  let first: CommandError | undefined
+  const failure: Failure = (reason, details) => (first ??= new CommandError(`--baseline ${option}: ${reason}`, details))
+  const revision = option.startsWith(GIT) ? openRevision(option.slice(GIT.length), cwd, failure) : undefined
+  const tree = revision ?? folderTree(resolve(cwd, option), resolve(cwd, input), failure)
+  const read: FileTree['read'] = (path, limit) => {
+    try {
+      return tree.read(path, limit)
+    } catch (error) {
+      if (!(error instanceof TooLargeError)) failure(`${relative(cwd, path)} cannot be read: ${systemReason(error)}.`)
+      throw error
+    }
+  }
+  return {
+    ...terminal,
+    tree: { ...tree, read },
+    // What is skipped is usually the same in both versions.
+    err() {},
+    fail: failure,
+    isFromDisk: path => revision?.isFromDisk(path) ?? false,
+    requireComplete() {
+      if (first) throw first
+    },
+  }
+}
+
+/** What is next to the input, such as a base, is looked for next to `old` first. */
+function folderTree(old: string, input: string, failure: Failure): FileTree {
+  const folder = DISK.typeAt(input) === 'file' ? dirname(input) : input
+  if (isWithin(input, old) && input !== old) throw failure('this folder is among the files that it is compared with.')
+  const place = (path: string) => {
+    const moved = resolve(old, relative(folder, path))
+    return isWithin(folder, path) || DISK.typeAt(moved) ? moved : path
+  }
+  return {
+    typeAt: path => DISK.typeAt(place(path)),
+    realPath: path => DISK.realPath(place(path)),
+    entries: path => DISK.entries(place(path)),
+    read: (path, limit) => DISK.read(place(path), limit),
+  }
+}
+
+export function readBaselineFiles(option: string, terminal: Terminal) {
+  if (option === '-') throw new CommandError('--baseline needs a file, a folder or git:REV, not standard input.')
+  return readFiles(findFiles([option], terminal), terminal)
+}
+
+/** For check, which pairs objects by their names, and so does not need to know what a folder is the earlier version of. */
+export async function baselineTexts(
   option: string,
-  files: readonly TextFile[],
+  words: readonly string[],
+  values: DeploymentValues,
   terminal: Terminal,
 ): Promise<SourceText[]> {
-  if (option.startsWith(GIT)) return readRevision(option.slice(GIT.length), files, terminal.cwd)
-  if (option === '-') throw new CommandError('--baseline needs a file, a folder or git:REV, not standard input.')
-  return readFiles(findFiles([option], terminal.cwd), terminal)
+  if (!option.startsWith(GIT)) return readBaselineFiles(option, terminal)
+  const baseline = openBaseline(option, '.', terminal)
+  const paths = pathsOrDefault(words, values).filter(word => descriptorOf(word) === undefined)
+  const { groups } = await readFilesToCheck(paths, baseline, values, {}, {}, () => {}).finally(baseline.requireComplete)
+  return groups.flatMap(({ files }) => files.filter(({ path = '' }) => !baseline.isFromDisk(path)))
 }

@@ -10,7 +10,7 @@ import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { hasSupportedObjects } from '../workspace/supported-objects.ts'
 import { parseStream } from '../yaml/stream.ts'
 import { readArguments } from './arguments.ts'
-import { readBaseline } from './baseline.ts'
+import { baselineTexts } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import {
   chooseDeployment,
@@ -117,8 +117,8 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   const workload = await readFilesToCheck(pathsOrDefault(positionals, values), terminal, values, given)
   const presets = workload.groups.flatMap(group => optionsOf(group, given).presets ?? [])
   const least = severity ?? (format === 'json' ? 'hint' : leastSeverity(presets))
-  const files = workload.groups.flatMap(group => group.files)
-  const baseline = values.baseline === undefined ? undefined : await readBaseline(values.baseline, files, terminal)
+  const baseline =
+    values.baseline === undefined ? undefined : await baselineTexts(values.baseline, positionals, values, terminal)
   if (values.fix) failIncomplete(workload.groups, terminal)
   const opened = chooseDeployment(
     workload.groups.map(group => openGroup(group, { ...given, baseline })),
@@ -260,7 +260,7 @@ function toReport(
     documents: () => texts.reduce((sum, { text }) => sum + parseStream(text).documents.length, 0),
     empty: () => groups.reduce((sum, group, i) => sum + emptyFiles(results[i], optionsOf(group, given)), 0),
     ignored,
-    unread,
+    unread: unread.length,
     hasFailed: terminal.hasFailed(),
   }
 }

@@ -23,3 +23,19 @@ export class CommandError extends Error {
     this.details = details
   }
 }
+
+/** An input does not exist. In one of two versions, that is a change and not a mistake. */
+export class MissingError extends CommandError {}
+
+/** Gets an input as the user has typed it. If it returns, the input is left out. */
+export type OnMissing = (input: string, error: MissingError) => void
+
+export function unlessMissing<T>(input: string, find: () => T[], onMissing: OnMissing | undefined): T[] {
+  try {
+    return find()
+  } catch (error) {
+    if (!onMissing || !(error instanceof MissingError)) throw error
+    onMissing(input, error)
+    return []
+  }
+}

@@ -1,19 +1,15 @@
-import { basename } from 'node:path'
 import { formatShortList } from '../analyzers/quoting.ts'
-import type { SourceText } from '../api/text.ts'
 import { acceptedPolicyOf, coverage as coverageOf, policyIn } from '../features/query/coverage.ts'
-import { GAPS, limitsInWords } from '../features/query/coverage-rows.ts'
+import { limitsInWords } from '../features/query/coverage-rows.ts'
 import { auditLogQuery, ENGINES } from '../node/audit-log/sql.ts'
 import { readArguments } from './arguments.ts'
 import { readLogs } from './audit-log.ts'
-import { readBaseline } from './baseline.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { COVERAGE_FORMATS, formatCoverage } from './formats/coverage.ts'
 import { optionsOf } from './group.ts'
 import { choiceOption, oneVersion, VERSION_HELP } from './options.ts'
 import type { Terminal } from './terminal.ts'
-import type { TextFile } from './text-file.ts'
 
 const HELP = `whichrule coverage: show what an audit policy logs.
 
@@ -21,11 +17,9 @@ Usage: whichrule coverage [OPTIONS] [POLICY]
 
 Lists security-relevant operations, such as reading Secrets or running commands in pods, with the level at
 which they are logged and the rule that decides. POLICY is a file, a folder with one audit policy, or - for
-standard input. The default is the current folder.
+standard input. The default is the current folder. To compare two versions, use "whichrule diff".
 
 Options:
-  --baseline OLD|git:REV     Also list how the requests that are logged differ from an earlier version of the
-                             policy, in a file or a Git revision. All possible requests are compared.
   --log FILE…                Also show which rules fill an audit log, and what this policy would drop. FILE is a log
                              that kube-apiserver wrote, also compressed with gzip, or - for standard input.
   --sql ENGINE               Only print a query that does the same where the log already is: ${ENGINES.join(' or ')}.
@@ -33,18 +27,16 @@ Options:
 ${VERSION_HELP}
   --help                     Show this help.
 
-Exit status: 0 success, 1 the baseline may log requests differently, or the file contains no audit policy that
-kube-apiserver accepts, 2 the command failed, or a file could not be read.
+Exit status: 0 success, 1 the file contains no audit policy that kube-apiserver accepts, 2 the command failed,
+or a file could not be read.
 
 Examples:
   whichrule coverage audit-policy.yaml
-  whichrule coverage --baseline git:HEAD audit-policy.yaml
   whichrule coverage audit-policy.yaml --log /var/log/kubernetes/audit*
 `
 
 const OPTIONS = {
   'kubernetes-version': { type: 'string' },
-  baseline: { type: 'string' },
   log: { type: 'string', multiple: true },
   sql: { type: 'string' },
   format: { type: 'string' },
@@ -64,8 +56,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   }
   if (policy === '-' && logs?.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
   const { file, kubernetesVersion, operations } = await readPolicy(policy, values['kubernetes-version'], terminal)
-  const baseline = values.baseline === undefined ? undefined : await oldVersion(file, values.baseline, terminal)
-  const found = coverageOf(file, { kubernetesVersion, baseline, operations })
+  const found = coverageOf(file, { kubernetesVersion, operations })
   const accepted = acceptedPolicyOf(policyIn(file), { kubernetesVersion, operations })
   if (!found || !accepted) {
     terminal.err(
@@ -83,22 +74,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   }
   const log = logs && (await readLogs(logs, accepted, terminal))
   await terminal.out(formatCoverage({ ...found, ...(log && { log }) }, format, terminal), format)
-  if (values.baseline === undefined) return 0
-  if (found.changes) return found.changes.length > 0 || found.dependsOn.includes(GAPS.notCompared) ? 1 : 0
-  if (!found.dependsOn.includes(GAPS.tooDifferent)) {
-    terminal.err(
-      'whichrule: nothing was compared, because the baseline has no audit policy that kube-apiserver accepts.',
-    )
-  }
-  return 1
-}
-
-/** In a folder, the file with the same name; undefined if there is none. */
-async function oldVersion(file: TextFile, baseline: string, terminal: Terminal): Promise<SourceText | undefined> {
-  const files = await readBaseline(baseline, [file], terminal)
-  const [old, ...others] = files.length > 1 ? files.filter(({ uri }) => basename(uri) === basename(file.uri)) : files
-  if (others.length > 0) throw new CommandError(`--baseline ${baseline}: coverage needs one file.`)
-  return old
+  return 0
 }
 
 async function readPolicy(path: string, version: string | undefined, terminal: Terminal) {

@@ -4,14 +4,13 @@ import { isManifest } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { readFile } from '../node/files/read-file.ts'
-import { typeAt } from '../node/files/walk.ts'
+import type { FileTree } from '../node/files/tree.ts'
 import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
 import { filesOf, KUSTOMIZATION_FILES, readKustomization } from '../workspace/kustomize/kustomization.ts'
 import { isEntryFile } from '../workspace/kustomize/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { clusterFiles } from './cluster-files.ts'
-import { CommandError } from './command.ts'
+import { MissingError, type OnMissing, unlessMissing } from './command.ts'
 
 /** The files that a deployment is built from. */
 export interface DeploymentFiles {
@@ -26,49 +25,57 @@ export interface DeploymentFiles {
 
 export function loadChart(folder: string, reader: ChartReader) {
   const loaded = reader.load(folder)
-  if (!loaded) throw new CommandError(`--helm ${folder || '.'}: this folder has no ${CHART_FILE}.`)
+  if (!loaded) throw new MissingError(`--helm ${folder || '.'}: this folder has no ${CHART_FILE}.`)
   return loaded
 }
 
-export function deploymentFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
-  const { helm, values = [] } = definition
-  if (helm === undefined) return filesToBuild(definition, reader, cwd)
+export function deploymentFiles(
+  given: DeploymentDefinition,
+  reader: ChartReader,
+  cwd: string,
+  onMissing?: OnMissing,
+): DeploymentFiles {
+  const { helm } = given
+  if (helm === undefined) return filesToBuild(given, reader, cwd)
   const loaded = loadChart(helm, reader)
-  const missing = values.find(uri => typeAt(resolve(cwd, uri)) !== 'file')
-  if (missing !== undefined) throw new CommandError(`--values ${missing}: no such file.`)
+  const existing = (uri: string) => {
+    if (reader.tree.typeAt(resolve(cwd, uri)) === 'file') return [uri]
+    throw new MissingError(`--values ${uri}: no such file.`)
+  }
+  const values = given.values?.flatMap(uri => unlessMissing(uri, () => existing(uri), onMissing))
   const own = new Set([helm, ...loaded.chart.subchartFolders])
   const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => own.has(folder))
   const manifests = loaded.files.filter(file => isOwn(file) && isManifest(file.uri))
   return {
-    definition,
+    definition: { ...given, ...(values && { values }) },
     manifests: manifests.map(({ uri }) => uri),
-    others: [...loaded.files, ...values.map(reader.fileAt)],
+    others: [...loaded.files, ...(values ?? []).map(reader.fileAt)],
     foreign: loaded.files.filter(file => !isOwn(file)),
   }
 }
 
 function filesToBuild(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
   const { kustomize: folder = '' } = definition
-  const manifests = kustomizationFiles(folder, cwd)
-  const isPlain = manifests.length === 0 && typeAt(resolve(cwd, folder)) === 'folder'
+  const manifests = kustomizationFiles(reader.tree, folder, cwd)
+  const isPlain = manifests.length === 0 && reader.tree.typeAt(resolve(cwd, folder)) === 'folder'
   const start = isPlain ? reader.filesIn(folder).filter(({ uri }) => isManifest(uri)) : manifests.map(reader.fileAt)
   const cluster = start.some(isEntryFile) ? clusterFiles(definition, reader, cwd) : undefined
   if (cluster) return { definition, ...cluster, foreign: cluster.others }
   if (manifests.length > 0) return { definition, manifests, others: [], foreign: [] }
-  throw new CommandError(
+  throw new MissingError(
     `--kustomize ${folder || '.'}: this folder has no kustomization.yaml, and no entry point of Flux or Argo CD.`,
   )
 }
 
 /** The files that kustomize reads to build this folder. What is missing or remote is a gap of the deployment. */
-function kustomizationFiles(folder: string, cwd: string): string[] {
-  const isFile = (path: string) => typeAt(resolve(cwd, path)) === 'file'
+function kustomizationFiles(tree: FileTree, folder: string, cwd: string): string[] {
+  const isFile = (path: string) => tree.typeAt(resolve(cwd, path)) === 'file'
   const kustomizationIn = (folder: string) => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)).find(isFile)
   const top = kustomizationIn(folder)
   const files = new Set(top === undefined ? [] : [top])
   for (const uri of files) {
     if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
-    const { text } = decodeText(readFile(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))
+    const { text } = decodeText(tree.read(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))
     for (const path of fileOfText({ uri, text }).documents().flatMap(readKustomization).flatMap(filesOf)) {
       const file = isFile(path) ? path : kustomizationIn(path)
       if (file !== undefined) files.add(file)

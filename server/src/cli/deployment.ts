@@ -71,11 +71,11 @@ export const deploymentsIn = (file: ConfigFile | undefined, cwd: string): Deploy
   )
 
 /** The options that --deployment means, if the configuration above the current folder has it. Others override them. */
-export function withDeployment<V extends DeploymentValues>(values: V, { cwd, fail }: Terminal): V {
+export function withDeployment<V extends DeploymentValues>(values: V, { cwd, fail, tree }: Terminal): V {
   if (values.deployment === undefined) return values
   if (definesDeployment(values))
     throw new CommandError('--deployment cannot be used with --kustomize, --helm or --context.')
-  const all = deploymentsIn(configurationFinder(cwd, fail)({ path: undefined }), cwd)
+  const all = deploymentsIn(configurationFinder(cwd, fail, tree)({ path: undefined }), cwd)
   const { kustomize, name, ...defined } = all.find(({ name }) => name === values.deployment) ?? {}
   return { ...defined, ...(kustomize !== undefined && { kustomize: [kustomize] }), ...values }
 }

@@ -4,8 +4,8 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
-import { readFile } from '../node/files/read-file.ts'
-import { isFileIn, typeAt } from '../node/files/walk.ts'
+import type { FileTree } from '../node/files/tree.ts'
+import { isFileIn } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround, isChartFile } from '../workspace/charts/find-charts.ts'
 import { KUSTOMIZATION_FILES, pathOf } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
@@ -15,7 +15,7 @@ import type { InputFile } from './files.ts'
  * The kustomizations in the folders of the files and above them, up to the current folder. Without them, a patch that is
  * checked alone looks like an object with missing fields.
  */
-export function kustomizationsAround(uris: readonly string[], cwd: string): SourceFile[] {
+export function kustomizationsAround(tree: FileTree, uris: readonly string[], cwd: string): SourceFile[] {
   const known = new Set(uris)
   const folders = new Set(uris.flatMap(foldersAbove))
   return [...folders]
@@ -24,8 +24,8 @@ export function kustomizationsAround(uris: readonly string[], cwd: string): Sour
     .flatMap(uri => {
       try {
         const path = resolve(cwd, uri)
-        if (typeAt(path) !== 'file') return []
-        return fileOfText({ uri, text: decodeText(readFile(path, INPUT_LIMITS.foundFileBytes)).text })
+        if (tree.typeAt(path) !== 'file') return []
+        return fileOfText({ uri, text: decodeText(tree.read(path, INPUT_LIMITS.foundFileBytes)).text })
       } catch {
         return []
       }
@@ -40,7 +40,9 @@ function foldersAbove(uri: string): string[] {
 
 /** All files of the charts that these belong to. `inPath` are those of the charts in a folder that PATH names. */
 export function chartsAround(files: readonly InputFile[], reader: ChartReader, cwd: string) {
-  const isChart = memoize((folder: string) => isFileIn(resolve(cwd, folder), resolve(cwd, folder, CHART_FILE)))
+  const isChart = memoize((folder: string) =>
+    isFileIn(reader.tree, resolve(cwd, folder), resolve(cwd, folder, CHART_FILE)),
+  )
   // By the folder of each chart, the folder on the command line that it was found in.
   const tops = new Map<string, string | undefined>()
   for (const { uri, path, depth = 0 } of files) {

@@ -8,8 +8,8 @@ import { type ConfigFile, configurationFinder } from '../node/files/configuratio
 import { CHART_FILE, isChartFile } from '../workspace/charts/find-charts.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
-import { CommandError } from './command.ts'
-import { type DeploymentValues, deploymentsIn, deploymentsOf } from './deployment.ts'
+import { CommandError, type OnMissing, unlessMissing } from './command.ts'
+import { type DeploymentValues, deploymentsIn, deploymentsOf, optionOf } from './deployment.ts'
 import { type DeploymentFiles, deploymentFiles } from './deployment-files.ts'
 import { readOutput } from './external.ts'
 import { findFiles, type InputFile } from './files.ts'
@@ -23,8 +23,8 @@ export interface FilesToCheck {
   groups: FileGroup[]
   /** The number of files that a configuration ignores. */
   ignored: number
-  /** The number of files that were not read. Each was reported. */
-  unread: number
+  /** The files that were not read. Each was reported. */
+  unread: InputFile[]
 }
 
 /** Reads all readable files that the command line names, those of its deployments, and what it asks kubectl or Helm for. */
@@ -34,15 +34,18 @@ export async function readFilesToCheck(
   values: DeploymentValues = {},
   given: CheckOptions = {},
   question: ClusterQuestion = {},
+  onMissing?: OnMissing,
 ): Promise<FilesToCheck> {
-  const { cwd } = terminal
-  const configOf = configurationFinder(cwd, terminal.fail)
+  const { cwd, tree } = terminal
+  const configOf = configurationFinder(cwd, terminal.fail, tree)
   const configIn = (folder = '.') => configOf({ path: resolve(cwd, folder, 'file') })
-  const reader = createChartReader(cwd, (uri, error) => reportUnread(uri, error, terminal))
+  const reader = createChartReader(tree, cwd, (uri, error) => reportUnread(uri, error, terminal))
   const all = deploymentsOf(values, cwd)
   const external = all.filter(({ context }) => values.external || context !== undefined)
-  const named = all.filter(one => !external.includes(one)).map(one => deploymentFiles(one, reader, cwd))
-  const found = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], cwd)
+  const named = all
+    .filter(one => !external.includes(one))
+    .flatMap(one => unlessMissing(optionOf(one), () => [deploymentFiles(one, reader, cwd, onMissing)], onMissing))
+  const found = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
   const wanted = found.filter(file => !configOf(file)?.ignores(file))
   const read = await readFiles(wanted, terminal)
 
@@ -65,7 +68,7 @@ export async function readFilesToCheck(
   for (const config of new Set([...texts.keys(), ...namedBy.keys()])) {
     const files = texts.get(config) ?? []
     const group =
-      named.length > 0 || values.external
+      all.length > external.length || values.external
         ? withNamed({ config, files }, namedBy.get(config) ?? [])
         : await withConfigured(withFound({ config, files }, inputs.get(config) ?? [], reader, cwd), reader, terminal)
     groups.push(group)
@@ -74,7 +77,8 @@ export async function readFilesToCheck(
     groups.map(group => versionOf(group, given)),
     terminal,
   )
-  return { groups, ignored: found.length - wanted.length, unread: wanted.length - read.length }
+  const uris = new Set(read.map(({ uri }) => uri))
+  return { groups, ignored: found.length - wanted.length, unread: wanted.filter(({ uri }) => !uris.has(uri)) }
 }
 
 type Files = { config: ConfigFile | undefined; files: readonly TextFile[] }
@@ -100,7 +104,7 @@ function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
 function withFound(group: Files, inputs: readonly InputFile[], reader: ChartReader, cwd: string): FileGroup {
   const uris = group.files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
   const charts = chartsAround(inputs, reader, cwd)
-  const around = missingIn(group.files, [...kustomizationsAround(uris, cwd), ...charts.all])
+  const around = missingIn(group.files, [...kustomizationsAround(reader.tree, uris, cwd), ...charts.all])
   const checked = otherTemplatesIn(charts.inPath, [...group.files, ...around])
   return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
 }
@@ -125,7 +129,7 @@ async function withConfigured(group: FileGroup, reader: ChartReader, terminal: T
   if (used.length === 0) return group
   const known = new Set(files.map(({ uri }) => pathOf(uri)))
   const missing = used.flatMap(({ manifests }) => manifests.filter(uri => !known.has(pathOf(uri))))
-  const rest = await readFiles(findFiles(missing, cwd), terminal)
+  const rest = await readFiles(findFiles(missing, terminal), terminal)
   const needed = [...rest.map(file => fileOfText(file)), ...used.flatMap(({ others }) => others)]
   const around = missingIn(files, [...group.around.filter(file => !group.unchecked.has(file)), ...needed])
   const unchecked = around.filter(file => group.unchecked.has(file) || !group.around.includes(file))

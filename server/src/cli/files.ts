@@ -4,8 +4,10 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isDamaged } from '../node/files/read-file.ts'
-import { type FoundFile, filesBelow, typeAt } from '../node/files/walk.ts'
-import { CommandError } from './command.ts'
+import type { FileTree } from '../node/files/tree.ts'
+import { type FoundFile, filesBelow } from '../node/files/walk.ts'
+import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
+import type { Terminal } from './terminal.ts'
 
 /** An input: a file, or an open descriptor such as standard input. */
 export type InputFile = {
@@ -26,9 +28,9 @@ export const PATHS_HELP = `A PATH is a file, a folder (all *.yaml, *.yml and *.j
 input. The default is the current folder. Files over 1 MB are only read if PATH names them.`
 
 /** The files that the command line names, without repetition, in the order of the arguments. */
-export function findFiles(words: readonly string[], cwd: string): InputFile[] {
+export function findFiles(words: readonly string[], terminal: Terminal, onMissing?: OnMissing): InputFile[] {
   const files = new Map<string | number, InputFile>()
-  for (const file of words.flatMap(word => filesOf(word, cwd))) {
+  for (const file of words.flatMap(word => unlessMissing(word, () => filesOf(word, terminal), onMissing))) {
     const key = file.path ?? file.descriptor
     const { limit, depth = 0 } = files.get(key) ?? file
     files.set(key, { ...file, limit: Math.max(file.limit, limit), depth: Math.min(file.depth ?? 0, depth) })
@@ -44,34 +46,34 @@ export function descriptorOf(word: string): number | undefined {
   return found ? Number(found[1] ?? 0) : undefined
 }
 
-function filesOf(word: string, cwd: string): InputFile[] {
+function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   if (word === '') throw new CommandError('PATH cannot be empty.')
   const descriptor = descriptorOf(word)
   if (descriptor !== undefined) {
     return [{ uri: word === '-' ? STDIN_URI : word, path: undefined, descriptor, limit: INPUT_LIMITS.namedFileBytes }]
   }
   const path = resolve(cwd, word)
-  const type = typeOf(path)
-  if (type === 'folder') return inFolder(word, path)
+  const type = typeOf(tree, path)
+  if (type === 'folder') return inFolder(tree, word, path)
   if (type || isDamaged(path)) return [{ uri: withSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes }]
-  if (isGlob(word)) return ofGlob(word, cwd)
-  throw new CommandError(`${word}: no such file or folder.`)
+  if (isGlob(word)) return ofGlob(tree, word, cwd)
+  throw new MissingError(`${word}: no such file or folder.`)
 }
 
 /** If its type cannot be determined, it is treated as a file, and reading it reports the reason. */
-function typeOf(path: string): ReturnType<typeof typeAt> {
+function typeOf(tree: FileTree, path: string) {
   try {
-    return typeAt(path)
+    return tree.typeAt(path)
   } catch {
     return 'other'
   }
 }
 
 /** A folder without files to check is more likely a typo than intended. */
-function inFolder(word: string, path: string): InputFile[] {
+function inFolder(tree: FileTree, word: string, path: string): InputFile[] {
   const prefix = withSlashes(word).replace(/\/+$/, '')
-  const found = filesBelow(path).filter(file => !file.isFile || isManifest(file.path))
-  if (found.length === 0) throw new CommandError(`${word}: no YAML or JSON files in this folder.`)
+  const found = filesBelow(tree, path).filter(file => !file.isFile || isManifest(file.path))
+  if (found.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
   return found.map(file => {
     const below = withSlashes(relative(path, file.path))
     if (below === '') return inputOf(withSlashes(word), file)
@@ -79,17 +81,17 @@ function inFolder(word: string, path: string): InputFile[] {
   })
 }
 
-function ofGlob(word: string, cwd: string): InputFile[] {
+function ofGlob(tree: FileTree, word: string, cwd: string): InputFile[] {
   const segments = withSlashes(word).split('/')
   const fixed = segments.slice(0, segments.findIndex(isGlob)).join('/')
   const prefix = fixed === '' && !word.startsWith('/') ? '' : `${fixed}/`
   const folder = resolve(cwd, prefix)
   const matches = compileGlob(segments.slice(prefix === '' ? 0 : fixed.split('/').length).join('/'))
-  const below = typeOf(folder) === 'folder' ? filesBelow(folder) : []
+  const below = typeOf(tree, folder) === 'folder' ? filesBelow(tree, folder) : []
   const found = below
     .map(file => ({ file, name: withSlashes(relative(folder, file.path)) }))
     .filter(({ file, name }) => !file.isFile || matches(name))
-  if (found.length === 0) throw new CommandError(`${word}: no matching files.`)
+  if (found.length === 0) throw new MissingError(`${word}: no matching files.`)
   return found.map(({ file, name }) => inputOf(prefix + name, file))
 }
 

@@ -1,43 +1,45 @@
-import { realpathSync } from 'node:fs'
-import { basename, dirname, join, relative, sep } from 'node:path'
-import type { SourceText } from '../api/text.ts'
-import { decodeText } from '../node/files/decode.ts'
-import { CommandError } from './command.ts'
-import { GitError, git } from './git.ts'
-import type { TextFile } from './text-file.ts'
+/** The disk as it would be with a revision of Git checked out. Nothing is written, and only blobs that can matter are read. */
+import { existsSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { isManifest } from '../base/file-names.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { memoize } from '../base/memoize.ts'
+import { DISK, type FileTree } from '../node/files/tree.ts'
+import { isWithin } from '../node/files/walk.ts'
+import { CHART_FILE } from '../workspace/charts/find-charts.ts'
+import { openRepository, type Repository, runGit } from './repository.ts'
 
-/** The files as they are in a revision of the Git repository around `cwd`, without those that the revision does not have. */
-export function readRevision(revision: string, files: readonly TextFile[], cwd: string): SourceText[] {
-  const failure = (reason: string, details?: string) =>
-    new CommandError(`--baseline git:${revision}: ${reason}`, details)
-  const run = (args: string[], reason: string, input?: string): Buffer => {
-    try {
-      return git(args, cwd, input)
-    } catch (error) {
-      throw error instanceof GitError ? failure(reason, error.message) : error
-    }
-  }
-  const place = run(['rev-parse', '--is-shallow-repository', '--show-toplevel'], NO_WORK_TREE).toString('utf8')
+/** "120000" for a link, "160000" for a submodule, "040000" for a folder. The modes of regular files start with 100. */
+const MODES = { '120': 'link', '160': 'submodule', '040': 'folder', '100': 'file' } as const
+
+/** `ignored`: it is on the disk, and Git ignores it. */
+interface Entry {
+  type: (typeof MODES)[keyof typeof MODES] | 'ignored'
+  id: string
+  repository: Repository
+}
+
+type Folders = Map<string, Map<string, Entry>>
+
+/** Makes the error for a baseline that cannot be read. */
+export type Failure = (reason: string, details?: string) => Error
+
+export interface RevisionTree extends FileTree {
+  /** What Git ignores, and what is outside of the repository, is the same in both versions. */
+  isFromDisk(path: string): boolean
+}
+
+export function openRevision(revision: string, cwd: string, failure: Failure): RevisionTree {
+  const ask = (args: string[], reason: string) => runGit(args, cwd, details => failure(reason, details)).toString()
+  const place = ask(['rev-parse', '--is-shallow-repository', '--show-toplevel'], NO_WORK_TREE)
   const [, isShallow, top = ''] = /^(?:(true)|false)\r?\n(.*?)\r?\n$/s.exec(place) ?? []
-  const name = ['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`]
-  const commit = run(name, isShallow ? NOT_IN_SHALLOW_CLONE : UNKNOWN)
-    .toString('utf8')
-    .trim()
-  const blobs = parseTree(run(['ls-tree', '-r', '-z', '--full-tree', commit], notFetched(revision)))
-  const wanted = files.flatMap(({ uri, path }) => {
-    const blob = path === undefined ? undefined : blobs.get(nameInTree(path, top))
-    return blob === undefined ? [] : [{ uri, blob }]
-  })
-  const ids = wanted.map(({ blob }) => `${blob}\n`).join('')
-  const contents = readBatch(run(['cat-file', '--batch'], notFetched(revision), ids))
-  return wanted.map(({ uri }, i) => {
-    const content = contents[i]
-    if (content === undefined) throw failure(notFetched(revision))
-    return { uri, text: decodeText(content).text }
-  })
+  const unknown = revision === 'HEAD' ? NO_COMMIT : isShallow ? NOT_IN_SHALLOW_CLONE : UNKNOWN
+  const commit = ask(['rev-parse', '--verify', '--quiet', '--end-of-options', `${revision}^{commit}`], unknown).trim()
+  return treeOf(resolve(top), commit, details => failure(notFetched(revision), details))
 }
 
 const NO_WORK_TREE = 'this folder is not in a work tree that Git can read.'
+const NO_COMMIT = 'the repository has no commit yet, or it is damaged.'
 const UNKNOWN = 'Git does not know this revision.'
 const NOT_IN_SHALLOW_CLONE = `${UNKNOWN} The clone is shallow: "git fetch --unshallow" gets the rest of its history.`
 
@@ -45,33 +47,83 @@ const NOT_IN_SHALLOW_CLONE = `${UNKNOWN} The clone is shallow: "git fetch --unsh
 const notFetched = (revision: string): string =>
   `the clone does not have all files of this revision. To fetch them, run "git diff ${revision}".`
 
-const nameInTree = (path: string, top: string): string =>
-  relative(top, join(realpathSync(dirname(path)), basename(path)))
-    .split(sep)
-    .join('/')
-
-/**
- * The ids of regular files by name. An entry is "MODE blob ID\tNAME", and the modes of regular files start with 100.
- */
-function parseTree(output: Buffer): ReadonlyMap<string, string> {
-  const entries = output.toString('utf8').split('\0')
-  return new Map(
-    entries.flatMap(entry => {
-      const [, id, name] = /^100\d+ blob ([0-9a-f]+)\t(.+)$/s.exec(entry) ?? []
-      return id !== undefined && name !== undefined ? [[name, id]] : []
-    }),
+function treeOf(top: string, commit: string, failure: (details?: string) => Error): RevisionTree {
+  const folders: Folders = new Map()
+  const load = (folder: string, commit: string) => addCommit(folders, commit, folder, openRepository(folder, failure))
+  load(top, commit)
+  const entryAt = (path: string) => folders.get(dirname(path))?.get(basename(path))
+  const isOnDisk: (real: string) => boolean = memoize(
+    (real: string) =>
+      !isWithin(top, real) || entryAt(real)?.type === 'ignored' || (real !== top && isOnDisk(dirname(real))),
   )
+  const isInChart: (folder: string) => boolean = memoize(
+    (folder: string) => !!folders.get(folder)?.has(CHART_FILE) || (folders.has(folder) && isInChart(dirname(folder))),
+  )
+  const expect = (path: string, { type, id, repository }: Entry) => {
+    if (type === 'link' || (type === 'file' && (isManifest(path) || isInChart(dirname(path))))) repository.expect(id)
+  }
+  const known = new Map<string, string>()
+  /** A link that leads back to itself stays, and has no type. */
+  function realPath(path: string): string {
+    if (path === dirname(path) || known.has(path)) return known.get(path) ?? path
+    const own = join(realPath(dirname(path)), basename(path))
+    known.set(path, own)
+    const real = own === path ? follow(own) : realPath(own)
+    known.set(path, real)
+    return real
+  }
+  function follow(path: string): string {
+    if (isOnDisk(path)) return existsSync(path) ? DISK.realPath(path) : path
+    const entry = entryAt(path)
+    // A submodule that is not checked out is empty in both versions.
+    if (entry?.type === 'submodule' && existsSync(join(path, '.git'))) load(path, entry.id)
+    if (entry?.type !== 'link') return path
+    return realPath(resolve(dirname(path), entry.repository.read(entry.id, INPUT_LIMITS.foundFileBytes).toString()))
+  }
+  return {
+    realPath,
+    isFromDisk: path => isOnDisk(realPath(path)),
+    typeAt(path) {
+      const real = realPath(path)
+      if (isOnDisk(real)) return DISK.typeAt(real)
+      const entry = entryAt(real)
+      if (entry) expect(real, entry)
+      return entry?.type === 'file' ? 'file' : folders.has(real) ? 'folder' : undefined
+    },
+    entries(folder) {
+      const real = realPath(folder)
+      if (isOnDisk(real)) return DISK.entries(real)
+      return Array.from(folders.get(real) ?? [], ([name, entry]) => {
+        expect(join(real, name), entry)
+        return { name, isFile: () => entry.type === 'file', isDirectory: () => entry.type === 'folder' }
+      })
+    },
+    read(path, limit) {
+      const real = realPath(path)
+      if (isOnDisk(real)) return DISK.read(real, limit)
+      const entry = entryAt(real)
+      if (entry?.type !== 'file') throw new Error('it is not a regular file')
+      return entry.repository.read(entry.id, limit)
+    },
+  }
 }
 
-/** The output of `git cat-file --batch`: "ID blob SIZE", the content and a line break, or "ID missing". */
-function readBatch(output: Buffer): (Buffer | undefined)[] {
-  const blobs: (Buffer | undefined)[] = []
-  for (let at = 0; at < output.length; ) {
-    const start = output.indexOf('\n', at) + 1
-    const size = / blob (\d+)\n$/.exec(output.toString('utf8', at, start))?.[1]
-    const end = start + Number(size ?? 0)
-    blobs.push(size === undefined ? undefined : output.subarray(start, end))
-    at = size === undefined ? end : end + 1
+/** A line of ls-tree is "MODE TYPE ID\tNAME", and folders come before their content. */
+function addCommit(folders: Folders, commit: string, top: string, repository: Repository): void {
+  const add = (name: string, type: Entry['type'], id = '') => {
+    const path = join(top, name)
+    const siblings = folders.get(dirname(path))
+    // A commit can have any name, also "..".
+    if (!siblings || siblings.has(basename(path)) || path === top || !isWithin(top, path)) return
+    siblings.set(basename(path), { type, id, repository })
+    if (type === 'folder') folders.set(path, new Map())
   }
-  return blobs
+  const list = (...args: string[]) => repository.run(args).toString().split('\0')
+  folders.set(top, new Map())
+  for (const line of list('ls-tree', '-r', '-t', '-z', '--full-tree', commit)) {
+    const [, mode, id, name] = /^(120|160|040|100)\d+ \w+ (\w+)\t(.+)$/s.exec(line) ?? []
+    if (name !== undefined) add(name, MODES[mode as keyof typeof MODES], id)
+  }
+  for (const name of list('ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'))
+    add(name.replace(/\/$/, ''), 'ignored')
 }

@@ -3,6 +3,7 @@ import { checkCommand } from './check.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { coverageCommand } from './coverage.ts'
 import { deploymentsCommand } from './deployments.ts'
+import { diffCommand } from './diff.ts'
 import { explainCommand } from './explain.ts'
 import { lspCommand } from './lsp.ts'
 import { permissionsCommand } from './permissions.ts'
@@ -15,6 +16,7 @@ import { VERSION } from './version.ts'
 const COMMANDS: readonly Command[] = [
   checkCommand,
   explainCommand,
+  diffCommand,
   permissionsCommand,
   reachCommand,
   coverageCommand,

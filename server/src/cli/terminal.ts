@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import { DISK, type FileTree } from '../node/files/tree.ts'
 import { printable, printableOutput } from './printable.ts'
 
 /**
@@ -7,6 +8,7 @@ import { printable, printableOutput } from './printable.ts'
  */
 export interface Terminal {
   cwd: string
+  tree: FileTree
   /** Whether stdout shows colors. */
   color: boolean
   /**
@@ -49,6 +51,7 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Proce
   }
   return {
     cwd: cwd(),
+    tree: DISK,
     color,
     async out(text, format = 'text') {
       if (text === '' || closed) return

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs'
 import { groupBy } from '../base/group-by.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/decode.ts'
-import { readFile, readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
+import { readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { replaceFile } from '../node/files/replace-file.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
 import { OutsideError } from '../node/files/walk.ts'
@@ -32,7 +32,7 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
   for (const file of files) {
     const isFound = file.limit === INPUT_LIMITS.foundFileBytes
     try {
-      const input = await readInput(file, terminal.stdin)
+      const input = await readInput(file, terminal)
       if (!isFound || hasRoom(file.uri, input.text)) read.push(input)
       else skipped.push({ uri: file.uri, reason: TOO_MANY })
     } catch (error) {
@@ -63,9 +63,9 @@ function describeSkipped([first, ...others]: readonly string[], reason: string):
   return `${first} was skipped: ${reason}. To read it, pass its path.${more}`
 }
 
-async function readInput(file: InputFile, stdin: NodeJS.ReadableStream): Promise<TextFile> {
+async function readInput(file: InputFile, { tree, stdin }: Terminal): Promise<TextFile> {
   if (file.problem !== undefined) throw file.problem
-  if (file.path !== undefined) return { ...file, ...decodeText(readFile(file.path, file.limit)) }
+  if (file.path !== undefined) return { ...file, ...decodeText(tree.read(file.path, file.limit)) }
   const bytes = await readStream(streamOf(file.descriptor, stdin), file.limit)
   return { ...file, ...decodeText(bytes), writable: false }
 }

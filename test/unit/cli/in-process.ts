@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { Readable } from 'node:stream'
 import { onTestFinished } from 'vitest'
 import { run } from '../../../server/src/cli/run.ts'
+import { DISK } from '../../../server/src/node/files/tree.ts'
 
 /** Runs the command line in this process. */
 export async function runIn(cwd: string, args: string[]) {
@@ -13,6 +14,7 @@ export async function runIn(cwd: string, args: string[]) {
   }
   const status = await run(args, {
     cwd,
+    tree: DISK,
     color: false,
     async out(text) {
       result.stdout += text

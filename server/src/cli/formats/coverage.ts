@@ -1,10 +1,5 @@
 import type { Coverage } from '../../api/coverage.ts'
-import {
-  changesInWords,
-  coverageGroups,
-  decidingRuleInWords,
-  levelInWords,
-} from '../../features/query/coverage-rows.ts'
+import { coverageGroups, decidingRuleInWords, levelInWords } from '../../features/query/coverage-rows.ts'
 import { type LogWords, logInWords } from '../../node/audit-log/words.ts'
 import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'
@@ -28,7 +23,7 @@ function text(found: Coverage, paint: Paint): string {
     })
     return `${paint.bold(group)}\n${rows.join('\n')}\n`
   })
-  return [...groups, ...changesIn(found), ...logAsText(found, paint)].join('\n')
+  return [...groups, ...logAsText(found, paint)].join('\n')
 }
 
 function markdown(found: Coverage): string {
@@ -40,12 +35,7 @@ function markdown(found: Coverage): string {
     }),
   ])
   const table = ['| operation | logged | by | for example |', '| --- | --- | --- | --- |', ...rows, ''].join('\n')
-  return [table, ...changesIn(found), ...logAsMarkdown(found)].join('\n')
-}
-
-function changesIn(found: Coverage): string[] {
-  const { title, examples = [] } = changesInWords(found) ?? {}
-  return title === undefined ? [] : [`${[title, ...examples.map(example => printable(`- ${example}`))].join('\n')}\n`]
+  return [table, ...logAsMarkdown(found)].join('\n')
 }
 
 function logAsText({ log }: Coverage, paint: Paint): string[] {

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import type { Problem } from '../../api/problem.ts'
 import { INPUT_LIMITS } from '../../base/limits.ts'
@@ -7,7 +6,8 @@ import { compileIgnore } from '../../config/ignore.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { ruleIds } from '../../rules/index.ts'
 import { decodeText } from './decode.ts'
-import { readFile, systemReason } from './read-file.ts'
+import { systemReason } from './read-file.ts'
+import { DISK, type FileTree } from './tree.ts'
 
 /** The subject of a configuration: a file by its absolute path, or standard input. */
 interface Configured {
@@ -32,13 +32,13 @@ export interface ConfigFile {
 export function configurationFinder(
   cwd: string,
   report: (problem: string) => void,
+  tree = DISK,
 ): (file: Configured) => ConfigFile | undefined {
   const known = new Map<string, ConfigFile | undefined>()
   const read = (path: string): ConfigFile | undefined => {
-    if (!existsSync(path)) return undefined
     const uri = withSlashes(relative(cwd, path))
     try {
-      return readConfigFile(path, uri)
+      return tree.typeAt(path) && readConfigFile(tree, path, uri)
     } catch (error) {
       report(`${uri} cannot be read: ${systemReason(error)}.`)
       return { uri, text: '', config: {}, problems: [], isComplete: false, ignores: () => false }
@@ -54,8 +54,8 @@ export function configurationFinder(
   return ({ path }) => find(path === undefined ? resolve(cwd) : dirname(path))
 }
 
-function readConfigFile(path: string, uri: string): ConfigFile {
-  const { text } = decodeText(readFile(path, INPUT_LIMITS.foundFileBytes))
+function readConfigFile(tree: FileTree, path: string, uri: string): ConfigFile {
+  const { text } = decodeText(tree.read(path, INPUT_LIMITS.foundFileBytes))
   const { config, problems } = readConfig({ uri, text }, ruleIds)
   const isIgnored = compileIgnore(config.ignore ?? [])
   const folder = dirname(path)

@@ -1,6 +1,6 @@
-import { type Dirent, readdirSync, realpathSync, statSync } from 'node:fs'
 import { isAbsolute, join, relative, sep } from 'node:path'
 import { once } from '../../base/memoize.ts'
+import type { FileTree, FileType, FolderEntry } from './tree.ts'
 
 const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['.git', 'node_modules'])
 
@@ -23,28 +23,28 @@ export class OutsideError extends Error {
  * All files in a folder and its subfolders, sorted by name, except in .git and node_modules. Follows links within `boundary`,
  * and enters each folder once.
  */
-export function filesBelow(top: string, boundary = top): FoundFile[] {
+export function filesBelow(tree: FileTree, top: string, boundary = top): FoundFile[] {
   const entered = new Set<string>()
-  const root = once(() => realpathSync(boundary))
+  const root = once(() => tree.realPath(boundary))
   const below = (folder: string): FoundFile[] => {
     try {
-      const real = realpathSync(folder)
+      const real = tree.realPath(folder)
       if (entered.has(real)) return []
       requireWithin(root(), real)
       entered.add(real)
-      const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))
+      const entries = tree.entries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
       return entries.flatMap(entry => at(entry, join(folder, entry.name)))
     } catch (problem) {
       return [{ path: folder, isFile: false, problem }]
     }
   }
-  const at = (entry: Dirent, path: string): FoundFile[] => {
-    const type = typeOf(entry, path)
+  const at = (entry: FolderEntry, path: string): FoundFile[] => {
+    const type = typeOf(tree, entry, path)
     if (typeof type === 'object') return [{ path, isFile: false, ...type }]
     if (type === 'folder') return SKIPPED_FOLDERS.has(entry.name) ? [] : below(path)
     if (type !== 'file') return []
     try {
-      if (!entry.isFile()) requireWithin(root(), realpathSync(path))
+      if (!entry.isFile()) requireWithin(root(), tree.realPath(path))
       return [{ path, isFile: true }]
     } catch (problem) {
       return [{ path, isFile: true, problem }]
@@ -53,43 +53,32 @@ export function filesBelow(top: string, boundary = top): FoundFile[] {
   return below(top)
 }
 
-function requireWithin(folder: string, path: string): void {
+export function isWithin(folder: string, path: string): boolean {
   const way = relative(folder, path)
-  if (way.split(sep)[0] === '..' || isAbsolute(way)) throw new OutsideError()
+  return way.split(sep)[0] !== '..' && !isAbsolute(way)
+}
+
+function requireWithin(folder: string, path: string): void {
+  if (!isWithin(folder, path)) throw new OutsideError()
 }
 
 /** Whether there is a regular file, and no link leads it out of the folder. */
-export function isFileIn(folder: string, path: string): boolean {
+export function isFileIn(tree: FileTree, folder: string, path: string): boolean {
   try {
-    requireWithin(realpathSync(folder), realpathSync(path))
-    return typeAt(path) === 'file'
+    requireWithin(tree.realPath(folder), tree.realPath(path))
+    return tree.typeAt(path) === 'file'
   } catch {
     return false
   }
 }
 
-type FileType = 'file' | 'folder' | 'other'
-
 /** Some file systems return the type only for the file itself. */
-function typeOf(entry: Dirent, path: string): FileType | { problem: unknown } | undefined {
+function typeOf(tree: FileTree, entry: FolderEntry, path: string): FileType | { problem: unknown } | undefined {
   if (entry.isFile()) return 'file'
   if (entry.isDirectory()) return 'folder'
   try {
-    return typeAt(path)
+    return tree.typeAt(path)
   } catch (problem) {
     return { problem }
-  }
-}
-
-const NOTHING_THERE: ReadonlySet<string | undefined> = new Set(['ENOENT', 'ENOTDIR', 'ELOOP'])
-
-/** undefined if there is no such file, or a broken link. */
-export function typeAt(path: string): FileType | undefined {
-  try {
-    const stats = statSync(path)
-    return stats.isDirectory() ? 'folder' : stats.isFile() ? 'file' : 'other'
-  } catch (error) {
-    if (NOTHING_THERE.has((error as NodeJS.ErrnoException).code)) return undefined
-    throw error
   }
 }

@@ -1,0 +1,89 @@
+import { LEVELS } from '../analyzers/audit-policy/levels.ts'
+import type { Diff } from '../api/diff.ts'
+import { entriesOf } from '../output/diff/plan.ts'
+import { readArguments } from './arguments.ts'
+import type { Command, ExitStatus } from './command.ts'
+import { DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS } from './deployment.ts'
+import { PATHS_HELP } from './files.ts'
+import { DIFF_FORMATS, formatDiff } from './formats/diff.ts'
+import {
+  BUCKET_HELP,
+  BUCKET_OPTIONS,
+  bucketOption,
+  CLUSTER_OPTIONS,
+  choiceOption,
+  GATES_HELP,
+  gatesOption,
+  NAMESPACE_HELP,
+  namespaceOption,
+  oneVersion,
+  VERSION_HELP,
+} from './options.ts'
+import type { Terminal } from './terminal.ts'
+import { compareVersions } from './versions.ts'
+
+const HELP = `whichrule diff: show what a change opens and closes: permissions, connections, audit events and mounts.
+
+Usage: whichrule diff [OPTIONS] [PATH…]
+
+${PATHS_HELP}
+
+Options:
+  --baseline git:REV|PATH    The earlier version: a Git revision, a folder or a file. Default: git:HEAD.
+                             A folder replaces the only PATH, --kustomize or --helm, otherwise the current folder.
+  --fail-on opened|danger    Exit status 1 only if something opens or is logged less, or only if it is dangerous.
+  --format FORMAT            ${DIFF_FORMATS.join(', ')}. Default: text.
+${NAMESPACE_HELP}
+${DEPLOYMENT_HELP.replace(/\n {2}--external.*/s, '')}
+${VERSION_HELP}
+${GATES_HELP}
+${BUCKET_HELP}
+  --help                     Show this help.
+
+Exit status: 0 no change, 1 a change, 2 the command failed, or a file or the baseline could not be read.
+
+Examples:
+  whichrule diff
+  whichrule diff --baseline git:origin/main --format markdown --fail-on danger
+`
+
+const OPTIONS = {
+  ...CLUSTER_OPTIONS,
+  ...BUCKET_OPTIONS,
+  ...DEPLOYMENT_OPTIONS,
+  baseline: { type: 'string' },
+  'fail-on': { type: 'string' },
+  format: { type: 'string' },
+} as const
+
+export const diffCommand: Command = { name: 'diff', summary: 'show what a change opens and closes', help: HELP, run }
+
+const FAILS: Record<'change' | 'opened' | 'danger', (diff: Diff) => boolean> = {
+  change: diff => entriesOf(diff).length + diff.notCompared.length > 0,
+  opened: diff =>
+    FAILS.danger(diff) ||
+    diff.permissions.some(({ change }) => change === 'gained') ||
+    diff.audit.some(({ before, after }) => LEVELS.indexOf(after.level) < LEVELS.indexOf(before.level)) ||
+    diff.connections.some(
+      ({ after, workload }) =>
+        after.length > 0 || (workload?.change === 'added' && workload.reaches.length + workload.isReachedBy.length > 0),
+    ),
+  danger: diff => entriesOf(diff).some(({ danger }) => danger !== undefined),
+}
+
+async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const { values, positionals: words } = readArguments(args, OPTIONS)
+  const format = choiceOption('format', values.format, DIFF_FORMATS) ?? 'text'
+  const failOn = choiceOption('fail-on', values['fail-on'], ['opened', 'danger'] as const) ?? 'change'
+  const given = {
+    kubernetesVersion: oneVersion(values['kubernetes-version'], 'diff'),
+    featureGates: gatesOption(values['feature-gates']),
+    bucketPermission: bucketOption(values['bucket-permission']),
+    namespace: namespaceOption(values.namespace),
+  }
+  const diff = await compareVersions({ baseline: values.baseline ?? 'git:HEAD', words, values, given }, terminal)
+  // The objects of a file that cannot be read would look removed, or unchanged.
+  if (terminal.hasFailed()) return 2
+  await terminal.out(formatDiff(diff, format, terminal.color), format)
+  return FAILS[failOn](diff) ? 1 : 0
+}

@@ -1,0 +1,41 @@
+import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import type { Diff } from '../../api/diff.ts'
+import { code } from '../../base/markdown.ts'
+import type { Line } from '../../output/diff/lines.ts'
+import { type Block, blocksOf, totalsOf } from '../../output/diff/plan.ts'
+import { type Paint, paintFor } from '../color.ts'
+import { printable } from '../printable.ts'
+
+export const DIFF_FORMATS = ['text', 'markdown', 'json'] as const
+
+export function formatDiff(diff: Diff, format: (typeof DIFF_FORMATS)[number], color: boolean): string {
+  if (format === 'json') return `${JSON.stringify(diff)}\n`
+  const paint = paintFor(color && format === 'text')
+  const blocks = blocksOf(diff).map(block => blockText(block, paint))
+  const notes = [...diff.notes, ...diff.assumptions.map(one => `Assumes ${one}.`)].map(one => paint.dim(printable(one)))
+  const parts = notes.length > 0 ? [...blocks, notes.join('\n')] : blocks
+  const totals = printable(totalsOf(diff))
+  if (format === 'text') return `${[...parts, paint.bold(totals)].join('\n\n')}\n`
+  // In code, a name cannot become a link, a picture or a mention. GitHub colors the lines that start with + and -.
+  const body = parts.join('\n\n').replace(/^ {2}(?=[-+~?] )/gm, '')
+  const fence = '`'.repeat((body.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length + 1), 3))
+  return `### What this change opens and closes\n\n${code(totals)}\n${body && `\n${fence}diff\n${body}\n${fence}\n`}`
+}
+
+const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends' } as const
+
+function blockText({ titles, location, deployments, lines }: Block, paint: Paint): string {
+  const file = location && `${location.uri}:${location.range.start.line + 1}`
+  const place = location && `${location.isRemoved ? 'removed ' : ''}${location.object} at ${file}`
+  // The name of a file already shows the folder or chart that it is in.
+  const isEvident =
+    deployments.length === 1 &&
+    deployments.every(one => ['', '.'].includes(one) || `${location?.uri}/`.startsWith(`${one}/`))
+  const cause = [place, !isEvident && `for ${formatShortList(deployments, identity)}`].filter(Boolean).join(', ')
+  const lineText = ({ sign, text, danger, gap }: Line) =>
+    `  ${paint.result(RESULTS[sign], `${sign} ${printable(text)}`)}` +
+    (danger ? `  ${paint.bold(paint.severity('error', `! ${printable(danger)}`))}` : '') +
+    (gap ? `  ${paint.dim(`(${printable(gap)})`)}` : '')
+  const heading = titles.map(title => paint.bold(printable(title)))
+  return [...heading, ...lines.map(lineText), ...(cause ? [paint.dim(`    ${printable(cause)}`)] : [])].join('\n')
+}

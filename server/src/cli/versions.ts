@@ -1,0 +1,93 @@
+/** Reads the two versions that diff compares. */
+import { formatShortList, identity } from '../analyzers/quoting.ts'
+import type { Diff } from '../api/diff.ts'
+import type { CheckOptions } from '../api/problem.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { runSync } from '../base/task.ts'
+import { isGlob } from '../config/glob.ts'
+import { diffSnapshots } from '../features/diff/diff.ts'
+import { withAllFiles } from '../workspace/snapshot.ts'
+import { type Baseline, isTree, openBaseline, readBaselineFiles } from './baseline.ts'
+import { CommandError, type OnMissing } from './command.ts'
+import { chooseDeployment, type DeploymentValues, isExternal, pathsOrDefault, withDeployment } from './deployment.ts'
+import { descriptorOf, type InputFile } from './files.ts'
+import { readFilesToCheck } from './files-to-check.ts'
+import { reportMissingBases } from './gaps.ts'
+import { type FileGroup, openTogether } from './group.ts'
+import type { Terminal } from './terminal.ts'
+
+export interface Comparison {
+  baseline: string
+  words: readonly string[]
+  values: DeploymentValues
+  given: CheckOptions
+}
+
+export async function compareVersions(comparison: Comparison, terminal: Terminal): Promise<Diff> {
+  const { baseline: option, words, values } = comparison
+  if (!isTree(option, terminal)) return compareFiles(comparison, terminal)
+  if (words.some(word => descriptorOf(word) !== undefined))
+    throw new CommandError('standard input has no earlier version. Use --baseline FILE.')
+  const [only = '.', ...others] = [...words, ...(values.kustomize ?? []), ...(values.helm ? [values.helm] : [])]
+  const baseline = openBaseline(option, others.length > 0 || isGlob(only) ? '.' : only, terminal)
+  const missing = new Map<string, CommandError>()
+  const after = await read(comparison, terminal, (input, error) => missing.set(input, error))
+  const before = await read(comparison, baseline, input => {
+    if (missing.has(input)) throw missing.get(input)
+  }).finally(baseline.requireComplete)
+  const files = after.groups.flatMap(group => group.files)
+  const untracked = files.flatMap(({ uri, path = '' }) => (baseline.isFromDisk(path) ? uri : []))
+  const note = `Git ignores these files, or they are outside of the repository: ${formatShortList(untracked, identity)}.`
+  if (untracked.length > 0 && untracked.length === files.length) throw new CommandError(`nothing to compare. ${note}`)
+  const diff = compare(before.groups, after.groups, comparison, terminal)
+  const skipped = [...after.unread, ...before.unread].filter(file => hasChanged(file, baseline, terminal))
+  baseline.requireComplete()
+  for (const uri of new Set(skipped.map(file => file.uri)))
+    diff.notCompared.push({ deployment: '', reason: `${uri}, which is too large to be read in a folder` })
+  if (untracked.length > 0) diff.notes.push(`${note} They count as unchanged.`)
+  return diff
+}
+
+function read({ words, values: typed, given }: Comparison, terminal: Terminal, onMissing?: OnMissing) {
+  const values = withDeployment(typed, terminal)
+  if (isExternal(values))
+    throw new CommandError('diff cannot use --external or --context. Save both outputs, and use --baseline OLD NEW.')
+  return readFilesToCheck(pathsOrDefault(words, values), terminal, values, given, {}, onMissing)
+}
+
+async function compareFiles(comparison: Comparison, terminal: Terminal): Promise<Diff> {
+  const [old, ...others] = await readBaselineFiles(comparison.baseline, terminal)
+  const { groups } = await read(comparison, terminal)
+  if (others.length > 0 || groups.flatMap(({ files }) => files).length > 1)
+    throw new CommandError(`--baseline ${comparison.baseline}: a file can only be compared with one file.`)
+  const before = groups.map(group => ({ ...group, files: group.files.map(one => ({ ...one, text: old?.text ?? '' })) }))
+  return compare(before, groups, comparison, terminal)
+}
+
+function compare(old: FileGroup[], groups: FileGroup[], { values, given }: Comparison, terminal: Terminal): Diff {
+  const [was, now] = [openTogether(old, given), openTogether(groups, given)]
+  // Both versions share equal files, except those whose objects only one of them has read.
+  const isAround = new Set(was.group.around.map(({ uri }) => uri))
+  const differing = [
+    ...now.group.files.filter(({ uri }) => isAround.has(uri)),
+    ...now.group.around.filter(({ uri }) => !isAround.has(uri)),
+  ]
+  const shared = now.snapshot.withFiles(differing.map(({ uri }) => [uri, undefined]))
+  const before = withAllFiles(shared, [...was.snapshot.files.values()]).withDefinitions(was.group.definitions)
+  const deployment = chooseDeployment([now, { snapshot: before }], values.deployment)[0]?.deployment
+  reportMissingBases([{ ...now, ...(deployment && { deployment }) }], terminal)
+  return runSync(diffSnapshots({ before, after: now.snapshot }, { ...now.options, deployment }))
+}
+
+/** For a file that was skipped. A link that leads out of the folder is never read. */
+function hasChanged({ path, problem }: InputFile, baseline: Baseline, terminal: Terminal): boolean {
+  if (path === undefined || problem !== undefined || terminal.hasFailed()) return false
+  try {
+    const [old, now] = [baseline, terminal].map(
+      ({ tree }) => tree.typeAt(path) && tree.read(path, INPUT_LIMITS.namedFileBytes),
+    )
+    return !old || !now || !old.equals(now)
+  } catch {
+    return true
+  }
+}
