@@ -1,5 +1,6 @@
 /** The baseline of diff is the whole earlier tree. Each script starts in a repository in which ann can get pods. */
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
 import { runScenario } from './run-scenario.ts'
 import { parseScenario } from './scenario.ts'
@@ -182,4 +183,30 @@ test('a name cannot control the terminal, or leave the code block of Markdown', 
   const { stdout } = await run(`${script} --format markdown`)
   assert.ok(!stdout.includes('\u001b'))
   assert.match(stdout, /^###.*\n\n````[^\n]*````\n\n````diff\n.*@all.*\n\+ get on pods\n(?:[^`].*\n|\n)*````\n$/)
+})
+
+interface Project {
+  id: string
+  args?: string[]
+  before: Record<string, string>
+  after: Record<string, string | null>
+  expect: Record<string, unknown[]>
+  failOn?: Record<string, number>
+}
+
+const table = new URL('../cases/changes/diff-projects.json', import.meta.url)
+const projects: Project[] = JSON.parse(readFileSync(table, 'utf8')).cases
+
+test.each(projects)('the exit status for $id', async ({ args = [], before, after, expect, failOn = {} }) => {
+  const added = Object.entries(after).flatMap(([name, text]) => (text === null ? [] : [[`new/${name}`, text] as const]))
+  const files = new Map([...Object.entries(before).map(([name, text]) => [`old/${name}`, text] as const), ...added])
+  const removed = Object.keys(after).filter(name => after[name] === null)
+  const options = ['', ...Object.keys(failOn).map(one => `--fail-on ${one}`)]
+  const script = [
+    `cd old; git init -q; git add .; git commit -qm first; rm -f ${removed.join(' ')}; cp -r ../new/. .`,
+    ...options.map(option => `whichrule diff ${args.join(' ')} ${option} > /dev/null; echo $?`),
+  ]
+  const { stdout } = (await runScenario({ ...parseScenario(''), files, commands: [script.join('\n')] })).expected
+  const hasEntry = Object.values(expect).some(list => list.length > 0)
+  assert.deepEqual(stdout.trim().split('\n').map(Number), [Number(hasEntry), ...Object.values(failOn)])
 })

@@ -1,4 +1,3 @@
-import { LEVELS } from '../analyzers/audit-policy/levels.ts'
 import type { Diff } from '../api/diff.ts'
 import { entriesOf } from '../output/diff/plan.ts'
 import { readArguments } from './arguments.ts'
@@ -63,7 +62,7 @@ const FAILS: Record<'change' | 'opened' | 'danger', (diff: Diff) => boolean> = {
   opened: diff =>
     FAILS.danger(diff) ||
     diff.permissions.some(({ change }) => change === 'gained') ||
-    diff.audit.some(({ before, after }) => LEVELS.indexOf(after.level) < LEVELS.indexOf(before.level)) ||
+    diff.audit.some(({ logs }) => logs !== 'more') ||
     diff.connections.some(
       ({ after, workload }) =>
         after.length > 0 || (workload?.change === 'added' && workload.reaches.length + workload.isReachedBy.length > 0),
