@@ -1,6 +1,7 @@
 import type { ExplainOptions, Explanation } from '../api/explanation.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
 import { runSync } from '../base/task.ts'
+import { underSentRequests } from '../features/query/command-answers.ts'
 import { explainRequest } from '../features/query/explain.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { requestFilesOf } from '../workspace/request-files.ts'
@@ -32,7 +33,14 @@ import {
   oneVersion,
   VERSION_HELP,
 } from './options.ts'
-import { questionOf, type RequestContext, type RequestLine, requestLines, splitRequest } from './requests.ts'
+import {
+  questionOf,
+  questionOfFile,
+  type RequestContext,
+  type RequestLine,
+  requestLines,
+  splitRequest,
+} from './requests.ts'
 import type { Terminal } from './terminal.ts'
 
 const HELP = `whichrule explain: see which rule matches a request, and why the others do not.
@@ -104,8 +112,9 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   let between = ''
   for await (const { number, requests, main, problem } of source) {
     if (problem) terminal.fail(`${values.requests}:${number}: ${problem.message}`)
-    const answers = requests.map(request => ({ request, explanations: answer(request) }))
-    for (const part of answersAs(format, answers, main, view)) {
+    const all = requests.map(request => ({ request, explanations: answer(request) }))
+    const { answers, main: mainIndex } = underSentRequests(all, main)
+    for (const part of answersAs(format, answers, mainIndex, view)) {
       await terminal.out(between + part, format)
       between = format === 'text' ? '\n' : ''
     }
@@ -157,13 +166,10 @@ async function createAnswers(
   options: ExplainOptions,
   terminal: Terminal,
 ): Promise<RequestContext & { answer(request: Request): Explanation[]; chosen: OpenGroup[] }> {
-  const { groups } = await readFilesToCheck(
-    paths,
-    terminal,
-    deployment,
-    options,
-    deployment.request && questionOf(deployment.request),
-  )
+  const { context, request = [], requests } = deployment
+  const question =
+    context === undefined || requests === undefined ? questionOf(request) : await questionOfFile(requests, terminal)
+  const { groups } = await readFilesToCheck(paths, terminal, deployment, options, question)
   const opened = groups.map(group => openGroup(group, options))
   const chosen = chooseDeployment(opened, deployment.deployment)
   reportMissingBases(chosen, terminal)

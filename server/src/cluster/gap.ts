@@ -32,6 +32,8 @@ export interface Gap {
   isClusterWide?: boolean
   /** The one that makes a controller apply them. */
   object?: KubernetesObject
+  /** The objects are in a running cluster, and the user of this context cannot list them. */
+  unlisted?: { context: string; one: string; many: string }
 }
 
 export const canHaveKind = ({ kinds }: Gap, wanted: readonly string[]): boolean =>
@@ -47,4 +49,10 @@ export function mayProvide({ gaps }: { gaps: readonly Gap[] }, kinds: readonly s
     const places = gap.namespace === undefined ? (gap.isClusterWide ? undefined : gap.near) : [gap.namespace]
     return canHaveKind(gap, kinds) && namespace !== gap.outside && (isAnywhere || (places?.includes(namespace) ?? true))
   })
+}
+
+/** Where objects of these kinds were looked for: "is not in these files". */
+export function searchedIn(cluster: { gaps: readonly Gap[]; isStored: boolean }, kinds: readonly string[]): string {
+  if (!cluster.isStored) return 'these files'
+  return mayProvide(cluster, kinds) ? 'the readable part of the cluster' : 'the cluster'
 }

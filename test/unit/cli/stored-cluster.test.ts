@@ -5,8 +5,10 @@ import { objectNames, openGroup } from '../../../server/src/cli/group.ts'
 import { questionOf } from '../../../server/src/cli/requests.ts'
 import type { Gap } from '../../../server/src/cluster/gap.ts'
 import { checkSnapshot } from '../../../server/src/features/check/diagnostics.ts'
-import { explainInput } from '../../../server/src/features/query/explain.ts'
+import { explainInput, readInput } from '../../../server/src/features/query/explain.ts'
+import { listHoldersOfInput } from '../../../server/src/features/query/permissions.ts'
 import { definitionsOf, parseResources, printObjects } from '../../../server/src/node/deployments/cluster-text.ts'
+import { mainRequest } from '../../../server/src/request/parse-request.ts'
 
 const apiGroup = 'rbac.authorization.k8s.io'
 const object = (kind: string, metadata: object, fields: object) => ({
@@ -49,9 +51,9 @@ const ALL = [
   ...definitionsOf(parseResources('bindings  v1  true  Binding\nwidgets  wd  example.com/v1  false  Widget\n')),
 ]
 
-function open(objects: readonly object[], gaps: Gap[] = []) {
+function open(objects: readonly object[], gaps: Gap[] = [], version = '1.34') {
   const { text, places } = printObjects(objects)
-  const cluster = { version: '1.34', lacks: [], gaps, places }
+  const cluster = { context: 'eu', namespace: 'shop', version, lacks: [], gaps, places }
   const output = { uri: 'cluster eu', text, cluster, outputOf: { name: 'cluster eu', assumptions: [] } }
   const files = [{ ...output, path: undefined, byteOrderMark: false, writable: false }]
   return openGroup({ config: undefined, files, around: [], unchecked: new Set(), definitions: undefined }, {})
@@ -69,6 +71,25 @@ test.each([
   ['get secrets password -n shop --as carol', /^Denied/],
   ['delete nodes a --as frank', /^Denied: no binding applies/],
 ])('%s', (request, verdict) => assert.match(verdictOf(request), verdict))
+
+test('A kubectl command has the namespace of the context and the version of the cluster', () => {
+  assert.match(verdictOf('kubectl auth can-i get pods --subresource exec --as carol'), /^Allowed/)
+  const holdersAt = (version: string) => {
+    const { snapshot, options } = open(ALL, [], version)
+    return listHoldersOfInput('kubectl exec web-0 -- sh', snapshot, options).holders.map(({ name }) => name)
+  }
+  // Before 1.30, kubectl sends "create".
+  assert(holdersAt('1.30').includes('carol') && !holdersAt('1.29').includes('carol'))
+})
+
+test('A resource of a later version does not hide a custom resource of the cluster', () => {
+  const custom = definitionsOf(parseResources('servicecidrs  example.com/v1  true  ServiceCIDR\n'))
+  const groupAt = (version: string) => {
+    const { snapshot, options } = open([...ALL, ...custom], [], version)
+    return mainRequest(readInput('kubectl get servicecidrs', snapshot, options))?.apiGroup
+  }
+  assert.deepEqual([groupAt('1.24'), groupAt('1.34')], ['example.com', 'networking.k8s.io'])
+})
 
 test('Only a user with bind can bind a role that does not exist', () => {
   const verdictWith = (...more: object[]) => {
@@ -93,7 +114,7 @@ test('What the user cannot list only matters to questions outside of the namespa
 test('A default binding is only checked if it has another subject, and its place is its name', () => {
   const places = ({ snapshot, options, group }: ReturnType<typeof open>) =>
     checkSnapshot(snapshot, { ...options, presets: ['security'] }).map(({ uri, range }) =>
-      objectNames([group])(uri, range),
+      objectNames([group])?.(uri, range),
     )
   assert.deepEqual(places(open(DEFAULTS)), [])
   const opened = object('ClusterRoleBinding', ADMIN, grant('ClusterRole', ADMIN.name, 'User', 'system:anonymous'))
@@ -101,7 +122,7 @@ test('A default binding is only checked if it has another subject, and its place
 })
 
 test('A request tells which objects to read', () => {
-  assert.deepEqual(questionOf(['get pods -n shop']), { analyzers: ['audit-policy', 'rbac'], namespace: 'shop' })
-  assert.deepEqual(questionOf(['web -> db']), { analyzers: ['network-policy'], namespace: undefined })
+  assert.deepEqual(questionOf(['get pods -n shop']), { analyzers: ['audit-policy', 'rbac'], namespaces: ['shop'] })
+  assert.deepEqual(questionOf(['web -> db']), { analyzers: ['network-policy'], namespaces: [] })
   assert.deepEqual(questionOf(['list wd']).analyzers?.at(-1), 'rbac')
 })

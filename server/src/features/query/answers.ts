@@ -13,7 +13,6 @@ import { memoize, memoizeByObject, once } from '../../base/memoize.ts'
 import { mapTask, type Task, taskOf } from '../../base/task.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { formatRequest } from '../../request/format-request.ts'
 import { type Cluster, createCluster } from '../../workspace/cluster.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { askSnapshot, type SnapshotQuestion } from '../../workspace/scenarios/ask.ts'
@@ -22,6 +21,7 @@ import { subjectsOf } from '../../workspace/scenarios/subjects.ts'
 import { hasObjectWithoutNamespace, namespacesIn } from '../../workspace/scenarios/target-namespaces.ts'
 import { withServerVersion } from '../../workspace/server-version.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { storedClusterOf } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import {
   allowedBy,
@@ -47,11 +47,9 @@ export type DeployedAnswer = ExplanationDraft & { about(): Task<AboutDeployments
 export const analyzersFor = (request: Request): AnalyzerId[] =>
   'volume' in request ? ['csi-driver'] : 'verb' in request ? ['audit-policy', 'rbac'] : ['network-policy']
 
-const lacking = ({ files }: Snapshot) => new Set([...files.values()].flatMap(({ cluster }) => cluster?.lacks ?? []))
-
 export function* answersTo(request: Request, snapshot: Snapshot, options: AnswerOptions): Task<DeployedAnswer[]> {
   const asked = (options.asked ?? analyzers).filter(
-    ({ id }) => analyzersFor(request).includes(id) && !snapshot.memo(lacking).has(id),
+    ({ id }) => analyzersFor(request).includes(id) && !snapshot.memo(storedClusterOf)?.lacks.includes(id),
   )
   const found = yield* mapTask(asked, analyzer =>
     (analyzer.partitionKey ? askDeployments : askAlone)(request, analyzer, snapshot, options),
@@ -134,12 +132,10 @@ function* askAlone(request: Request, analyzer: Analyzer, snapshot: Snapshot, opt
   if (!auditPolicies && !snapshot.memo(hasPolicies)(analyzer)) return []
   const cluster = auditPolicies ? clusterWith(auditPolicies)(snapshot) : snapshot.memo(writtenPolicies)(analyzer)
   const sentAs = 'verb' in request ? request.sentAs : undefined
-  const note = sentAs ? `. The request that is sent is ${formatRequest(sentAs)}` : ''
   return (yield* askWritten(sentAs ?? request, analyzer, cluster, options)).map((answer): DeployedAnswer => {
     const added = once(() => analyzers.flatMap(other => completeAnswer(other, answer, snapshot)))
     return {
       ...answer,
-      verdict: condition => answer.verdict(condition) + note,
       trace: () => [...answer.trace(), ...added()],
       about: () => taskOf(asWritten()),
     }
