@@ -49,7 +49,7 @@ export interface PermissionChange extends DiffEntry {
   namespace: string
   /** As in a Role. It has no verbs if the rules of the role are unknown; `dependsOn` then names the role. */
   rule: GrantedRule
-  /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. */
+  /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. Empty: only objects without the label. */
   buckets?: string[]
 }
 

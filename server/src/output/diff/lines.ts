@@ -49,10 +49,13 @@ export const subjectName = ({ name, namespace }: PermissionChange['subject']): s
 function describePermission(entry: PermissionChange): Described {
   const { change, subject, namespace, rule, buckets } = entry
   const place = namespace === '' ? ', in all namespaces' : namespace === FILES_NAMESPACE ? '' : `, in ${namespace}`
-  const text = `${permissionsInWords(rule)}${buckets ? `, in the buckets ${all(buckets)}` : ''}`
+  const text = `${permissionsInWords(rule)}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
   const title = `${subject.kind} ${subjectName(subject)}${place}`
   return { entry, title, lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
 }
+
+const bucketsInWords = (buckets: readonly string[]): string =>
+  buckets.length === 0 ? 'only without a bucket' : `in the bucket${buckets.length > 1 ? 's' : ''} ${all(buckets)}`
 
 /** A reviewer has to see each item, so no list is shortened. */
 const all = (items: readonly string[]): string => listAnd(items.map(quoteIfNeeded))

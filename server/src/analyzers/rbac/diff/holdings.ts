@@ -2,8 +2,10 @@
 
 import type { PermissionChange } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
+import { memoizeByObject } from '../../../base/memoize.ts'
 import { groupsOfUser, impliedGroups } from '../../../kubernetes/identities.ts'
 import { accountOf, namespaceOf } from '../defaults.ts'
+import type { PolicyRule } from '../model.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { possibleSubjects } from '../templated.ts'
 
@@ -37,7 +39,15 @@ export function holdingsIn(index: RbacIndex): ReadonlyMap<string, Holding[]> {
   return groupBy([...bound, ...byDefault], ({ holder }) => holder)
 }
 
-const nameOf = (holder: string): string => holder.slice(holder.indexOf(' ') + 1)
+/** Whether what is bound in one namespace, or in all, counts in this one. */
+export const appliesIn = (bound: { namespace: string }, namespace: string): boolean =>
+  bound.namespace === '' || bound.namespace === namespace
+
+export const rulesIn = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] =>
+  holdings.flatMap(({ given }) => given.rules.map(({ rule }) => rule)),
+)
+
+export const nameOf = (holder: string): string => holder.slice(holder.indexOf(' ') + 1)
 
 export function subjectOf(holder: string): PermissionChange['subject'] {
   const name = nameOf(holder)

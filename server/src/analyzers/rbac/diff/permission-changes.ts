@@ -9,42 +9,45 @@ import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
-import { forVersions, type ObjectChanges, otherVersion, type Suspect, type Version } from '../../../objects/changes.ts'
+import { forVersions, type ObjectChanges, type Suspect, type Version } from '../../../objects/changes.ts'
 import { canDiffer } from '../../../objects/object.ts'
 import { countPermissions } from '../../count-permissions.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
 import { indexUnguarded } from '../deployed-index.ts'
-import type { PolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { type Holding, holdingsIn, subjectOf, withGroups } from './holdings.ts'
+import { type BucketNames, bucketNames } from '../sdewan/names.ts'
+import { type BucketGrant, bucketGrants, bucketsOf, changedBuckets } from './buckets.ts'
+import { appliesIn, type Holding, holdingsIn, rulesIn, subjectOf, withGroups } from './holdings.ts'
 import { joinRules } from './join-rules.ts'
 import { dangerOf, uncoveredParts } from './single-permissions.ts'
 
 type Entry = EntryDraft<PermissionChange>
 
-/** What one holder has in one version, with what it has there and in the other version through its groups too. */
+/** What one holder has in one version. */
 interface Holder {
   version: Version
   index: RbacIndex
   own: readonly Holding[]
+  /** Also through its groups. */
   all: readonly Holding[]
-  inOther: readonly Holding[]
+  grants: readonly BucketGrant[]
 }
 
 export function* permissionChanges(compared: Compared): Task<DiffDraft> {
   const indexes = forVersions(version => indexUnguarded(compared[version].objects, compared[version].context))
   const holdings = forVersions(version => holdingsIn(indexes[version]))
   const holders = new Set([...holdings.after.keys(), ...holdings.before.keys()])
+  const names = bucketNames(compared.after.context.bucketPermission)
   const permissions = yield* flatMapTask(holders, name => {
-    const all = forVersions(version => withGroups(name).flatMap(one => holdings[version].get(one) ?? []))
-    return (['after', 'before'] as const).flatMap(version => {
-      const own = holdings[version].get(name) ?? []
-      const holder = { version, index: indexes[version], own, all: all[version], inOther: all[otherVersion(version)] }
-      return entriesOf(holder, compared.changes)
+    const { before, after } = forVersions((version): Holder => {
+      const [index, own] = [indexes[version], holdings[version].get(name) ?? []]
+      const all = withGroups(name).flatMap(one => holdings[version].get(one) ?? [])
+      return { version, index, own, all, grants: bucketGrants(own, version, index, names) }
     })
+    return [...entriesOf(after, before, compared.changes, names), ...entriesOf(before, after, compared.changes, names)]
   })
   return { permissions }
 }
@@ -54,34 +57,42 @@ const ruleKey = memoizeByObject(serializeRoleRule)
 const ruleKeys = memoizeByObject((rules: readonly EffectiveRule[]) => new Set(rules.map(({ rule }) => ruleKey(rule))))
 
 /** What only this version gives to the holder. */
-function entriesOf(holder: Holder, changes: ObjectChanges): Entry[] {
-  const { version, own, inOther } = holder
-  const othersIn = memoize((namespace: string) => inOther.filter(one => ['', namespace].includes(one.namespace)))
-  const seen = new Set<string>()
-  const found = own.flatMap(holding => {
+function entriesOf(holder: Holder, other: Holder, changes: ObjectChanges, names: BucketNames): Entry[] {
+  const { version, own, grants } = holder
+  const othersIn = memoize((namespace: string) => other.all.filter(one => appliesIn(one, namespace)))
+  const granted = own.flatMap(holding => {
     const { given, namespace } = holding
     const others = othersIn(namespace)
     const parts = given.rules
       .filter(({ rule }) => !others.some(one => ruleKeys(one.given.rules).has(ruleKey(rule))))
       .flatMap(effective => partsOf(effective, holding, others, holder))
-    return [...parts, ...unknownPart(holding, others)].flatMap(({ effective, rule, danger, dependsOn }) => {
-      const key = JSON.stringify([namespace, rule, dependsOn])
-      const [suspect, ...more] = seen.has(key) ? [] : suspectsOf(holding, effective, version)
-      seen.add(key)
-      return suspect ? [{ holding, rule, danger, dependsOn, causes: changes.causes([suspect, ...more]) }] : []
-    })
+    return [...parts, ...unknownPart(holding, others)].map(part => ({
+      ...part,
+      holding,
+      buckets: bucketsOf(part.rule, holding, grants, names),
+    }))
+  })
+  const seen = new Set<string>()
+  const found = [...granted, ...changedBuckets(holder, other, names)].flatMap((one: HeldPart) => {
+    const key = JSON.stringify([one.holding.namespace, one.rule, one.dependsOn, one.buckets])
+    const [suspect, ...more] = seen.has(key)
+      ? []
+      : [...(one.suspects ?? []), ...suspectsOf(one.holding, one.effective, version)]
+    seen.add(key)
+    return suspect ? { ...one, causes: changes.causes([suspect, ...more]) } : []
   })
   return [...groupBy(found, ({ causes }) => causes[0]).values()]
     .flatMap(same => [
-      ...groupBy(same, one => JSON.stringify([one.holding.namespace, one.danger, one.dependsOn])).values(),
+      ...groupBy(same, one => JSON.stringify([one.holding.namespace, one.danger, one.dependsOn, one.buckets])).values(),
     ])
     .flatMap(same => {
-      const [{ holding, causes, danger, dependsOn }] = same as [(typeof same)[number]]
+      const [{ holding, causes, danger, dependsOn, buckets }] = same as [(typeof same)[number]]
       return joinRules(same.map(({ rule }) => rule)).map(rule => ({
         change: version === 'after' ? 'gained' : 'lost',
         subject: subjectOf(holding.holder),
         namespace: holding.namespace,
         rule,
+        ...(buckets && { buckets }),
         ...(danger !== undefined && { danger }),
         ...(dependsOn.length > 0 && { dependsOn }),
         causes,
@@ -96,6 +107,8 @@ interface Part {
   danger?: string | undefined
   dependsOn: string[]
 }
+
+type HeldPart = Part & { holding: Holding; buckets: string[] | undefined; suspects?: Suspect[] }
 
 const TOO_MANY = `permissions that are not compared, because the rule grants more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
 
@@ -114,10 +127,6 @@ function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Ho
     dependsOn,
   }))
 }
-
-const rulesIn = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] =>
-  holdings.flatMap(({ given }) => given.rules.map(({ rule }) => rule)),
-)
 
 const unknownIn = ({ given, bound }: Holding): string[] =>
   bound && !given.complete ? [unknownGrantReason({ ...bound, given })] : []

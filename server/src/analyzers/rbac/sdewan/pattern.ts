@@ -28,6 +28,10 @@ export function matches(pattern: string, text: string): boolean {
   return at === runes.length
 }
 
+/** Whether a pattern matches all that another one does. A `?` cannot stand for a star of the other. */
+export const covers = (pattern: string, other: string): boolean =>
+  pattern.includes('?') && other.includes('*') ? pattern === other : matches(pattern, other)
+
 export const isPattern = (text: string): boolean => text.includes('*') || text.includes('?')
 
 /** Whether the pattern matches every string. */

@@ -40,9 +40,11 @@ export function createBucketLimits(
   }
 }
 
+export const UNKNOWN_BUCKETS = 'what a template fills in'
+
 function bucketsInWords(bindings: readonly EvaluatedBinding[], namespace: string): string {
   const buckets = bindings.flatMap(evaluated => {
-    const patterns = evaluated.result === 'unknown' ? ['what a template fills in'] : allowedPatterns(evaluated)
+    const patterns = evaluated.result === 'unknown' ? [UNKNOWN_BUCKETS] : allowedPatterns(evaluated)
     const where = evaluated.binding.namespace
     if (where === '' || where === namespace) return patterns
     return namespace === '' ? patterns.map(pattern => `${pattern} (in ${where})`) : []

@@ -1,0 +1,105 @@
+/** The label-permission webhook limits writes to the buckets that annotations allow. It only knows users by name, not their groups. */
+import type { GrantedRule } from '../../../api/request.ts'
+import type { Suspect, Version } from '../../../objects/changes.ts'
+import { FILLED_IN } from '../../truth.ts'
+import { toPolicyRule } from '../model.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { annotationOf } from '../sdewan/annotation.ts'
+import { evaluateBinding } from '../sdewan/explain/evaluate-binding.ts'
+import type { BucketNames } from '../sdewan/names.ts'
+import { covers } from '../sdewan/pattern.ts'
+import { allowedPatterns, UNKNOWN_BUCKETS } from '../sdewan/writable.ts'
+import { appliesIn, type Holding, nameOf, rulesIn } from './holdings.ts'
+import { uncoveredParts } from './single-permissions.ts'
+
+/** The webhook fails for deletecollection, whatever the bucket is. */
+const WRITES = ['create', 'update', 'patch', 'delete']
+
+/** The patterns that one binding allows a user for a resource. */
+export interface BucketGrant {
+  holder: string
+  /** "" for all. */
+  namespace: string
+  resource: string
+  patterns: string[]
+  suspects: [Suspect, ...Suspect[]]
+}
+
+export function bucketGrants(
+  own: readonly Holding[],
+  version: Version,
+  index: RbacIndex,
+  names: BucketNames,
+): BucketGrant[] {
+  return own.flatMap(({ holder, namespace, bound }) => {
+    const role = bound && holder.startsWith('User ') && index.role(namespace, bound.binding.model.roleRef.name)
+    const annotation = role && annotationOf(role.object, names.annotation)
+    if (!annotation) return []
+    const { binding, subject } = bound
+    const suspects: BucketGrant['suspects'] = [
+      { version, object: binding.object, path: subject.path },
+      { version, object: binding.object, path: binding.model.roleRef.path },
+      { version, object: role.object, path: annotation.path },
+    ]
+    return names.resources.flatMap(resource => {
+      const write = { user: nameOf(holder), groups: [], resource, namespace, bucket: '', names }
+      const evaluated = evaluateBinding(binding, write, index, () => annotation)
+      const patterns = evaluated?.result === 'unknown' ? [UNKNOWN_BUCKETS] : evaluated ? allowedPatterns(evaluated) : []
+      return patterns.length > 0 ? { holder, namespace, resource, patterns, suspects } : []
+    })
+  })
+}
+
+const patternsIn = (grants: readonly BucketGrant[], namespace: string, resource: string): string[] => [
+  ...new Set(grants.flatMap(one => (one.resource === resource && appliesIn(one, namespace) ? one.patterns : []))),
+]
+
+/** The buckets of a single permission; undefined if the webhook does not limit it, or not alike for all members or resources. */
+export function bucketsOf(
+  single: GrantedRule,
+  { holder, namespace }: Holding,
+  grants: readonly BucketGrant[],
+  names: BucketNames,
+) {
+  const { apiGroups: [group] = [], resources: [item] = [], verbs: [verb = ''] = [] } = single
+  if (group !== names.group || !['*', ...WRITES].includes(verb) || !holder.startsWith('User ')) return undefined
+  const all = names.resources.filter(one => item === '*' || item === one).map(one => patternsIn(grants, namespace, one))
+  return new Set(all.map(String)).size === 1 ? all[0] : undefined
+}
+
+/** One version of a user: the roles, also those of its groups, and the patterns. */
+interface Writer {
+  all: readonly Holding[]
+  grants: readonly BucketGrant[]
+}
+
+/** The buckets that only `own` can write, without those that `bucketsOf` shows with a changed permission. */
+export const changedBuckets = (own: Writer, other: Writer, { group }: BucketNames) =>
+  own.grants.flatMap(({ holder, resource, patterns, suspects, ...grant }) =>
+    own.all.flatMap(holding => {
+      const namespace = holding.namespace || grant.namespace
+      if (!appliesIn(grant, namespace)) return []
+      const old = patternsIn(other.grants, namespace, resource)
+      const fresh = patterns.filter(one => !old.some(pattern => covers(pattern, one)))
+      const isNarrower = namespace !== holding.namespace
+      if (fresh.length === 0 && !isNarrower) return []
+      const others = rulesIn(other.all.filter(one => appliesIn(one, namespace)))
+      return writesOf(holding, group, resource).flatMap(({ rule, effective }) => {
+        const isNew = uncoveredParts(toPolicyRule(rule), namespace, others).length > 0
+        const buckets = isNew ? (isNarrower ? patterns : []) : fresh
+        const dependsOn = buckets.includes(UNKNOWN_BUCKETS) ? [FILLED_IN.on] : []
+        return buckets.length > 0
+          ? { holding: { ...holding, holder, namespace }, effective, rule, buckets, dependsOn, suspects }
+          : []
+      })
+    }),
+  )
+
+const writesOf = (holding: Holding, group: string, resource: string) =>
+  holding.given.rules.flatMap(effective => {
+    const { resourceNames } = effective.rule
+    const target = { apiGroups: [group], resources: [resource], ...(resourceNames.length > 0 && { resourceNames }) }
+    return WRITES.map(verb => ({ effective, rule: { ...target, verbs: [verb] } })).filter(
+      ({ rule }) => uncoveredParts(toPolicyRule(rule), '', [effective.rule]).length === 0,
+    )
+  })
