@@ -20,5 +20,6 @@ export interface DiffDraft {
   connections?: EntryDraft<ConnectionChange>[]
   audit?: EntryDraft<AuditChange>[]
   drivers?: EntryDraft<DriverChange>[]
+  notes?: string[]
   notCompared?: { reason: string; cause: Cause }[]
 }

@@ -12,6 +12,7 @@ import {
   type Versions,
 } from '../../objects/changes.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { allGapsOf } from '../query/deployments.ts'
 import { isUnchanged } from './cluster-pairs.ts'
@@ -37,17 +38,16 @@ export function changedGaps(
   return VERSIONS.toReversed().flatMap(version =>
     all[version].flatMap(({ gap, one }) => {
       const { reason, object, sources = [] } = gap
-      const isChanged = object !== undefined && changes.isChanged(version, object)
-      if (
-        !isChanged &&
-        keys[otherVersion(version)].has(keyOf(gap)) &&
-        sources.every(path => isUnchanged(path, snapshots))
-      )
-        return []
-      const cause = isChanged ? changes.causes([{ version, object, path: [...object.path, 'spec'] }])[0] : undefined
-      // The old and the new version of a chart are one change.
-      if (version === 'before' && (seen.has(reason) || (cause && seen.has(cause.object)))) return []
-      seen.add(reason).add(cause?.object)
+      // A kustomization is not among the objects of the cluster.
+      const isPaired = object !== undefined && changes.counterpart(version, object) !== undefined
+      const paths = [...sources, ...(object && !isPaired ? [pathOf(object.uri)] : [])]
+      const isSame =
+        !(isPaired && changes.isChanged(version, object)) && paths.every(path => isUnchanged(path, snapshots))
+      if (isSame && keys[otherVersion(version)].has(keyOf(gap))) return []
+      // The old and the new version of a remote source are one change.
+      if (version === 'before' && (seen.has(reason) || (object && seen.has(object.uri)))) return []
+      seen.add(reason).add(object?.uri)
+      const cause = object && changes.causes([{ version, object, path: [...object.path, 'spec'] }])[0]
       return { deployment: snapshots.after.nameOf(one.path), reason, cause }
     }),
   )

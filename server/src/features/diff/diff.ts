@@ -97,7 +97,8 @@ function* diffCluster(
     assumptions: assumptions(),
     notes: compared
       .flatMap(({ rejected }) => rejected.filter(one => changes.isChanged('after', inNamespace(one, namespace))))
-      .map(one => `kube-apiserver rejects ${objectTitle(one)}, so it counts as missing. "whichrule check" shows why.`),
+      .map(one => `kube-apiserver rejects ${objectTitle(one)}, so it counts as missing. "whichrule check" shows why.`)
+      .concat(drafts.flatMap(one => one.notes ?? [])),
   }
 }
 

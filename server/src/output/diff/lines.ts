@@ -1,6 +1,6 @@
 /** The entries of a diff in words. */
 import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
-import { formatShortList, quoteIfNeeded } from '../../analyzers/quoting.ts'
+import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import { changeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
@@ -36,7 +36,7 @@ export const describeEntries = ({ permissions, connections, audit, drivers }: Di
 function lineOf(sign: Sign, text: string, { danger, dependsOn }: Pick<DiffEntry, 'danger' | 'dependsOn'>): Line {
   const warning = danger !== undefined && sign !== '-' && { danger: `can ${danger}` }
   if (!dependsOn) return { sign, text, ...warning }
-  const gap = `depends on ${formatShortList(dependsOn, reason => reason)}`
+  const gap = `depends on ${dependsOn[0]}${dependsOn.length > 1 ? ' and other gaps' : ''}`
   return { sign: '?', text: `${MAYBE[sign]}${text}`, ...warning, gap }
 }
 

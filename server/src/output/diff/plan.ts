@@ -26,13 +26,14 @@ export function blocksOf(diff: Diff): Block[] {
       const lines = same.flatMap(one => one.lines).toSorted((a, b) => rankOf(a) - rankOf(b))
       return { title, location: entry.location as DiffLocation | undefined, deployment: entry.deployment, lines }
     }),
-    ...diff.notCompared.map(({ deployment, reason, location }) => {
-      const lines: Line[] = [{ sign: '?', text: reason }]
+    ...Array.from(groupBy(diff.notCompared, one => JSON.stringify([one.deployment, one.location])).values(), same => {
+      const [{ deployment, location }] = same as [(typeof same)[number]]
+      const lines = same.map(({ reason }): Line => ({ sign: '?', text: reason }))
       return { title: 'Changed, but not compared', location, deployment, lines }
     }),
   ]
   return Array.from(
-    groupBy(blocks, ({ location, lines }) => JSON.stringify([location?.uri, location?.range, lines])).values(),
+    groupBy(blocks, ({ location, lines }) => JSON.stringify([location?.uri, causeOf(location), lines])).values(),
     same => {
       const [{ location, lines }] = same as [(typeof same)[number]]
       return {
@@ -44,6 +45,10 @@ export function blocksOf(diff: Diff): Block[] {
     },
   ).toSorted((a, b) => Number(hasDanger(b)) - Number(hasDanger(a)))
 }
+
+/** New subjects of one binding are one cause. Otherwise it is the line, because overlays can rename the object. */
+const causeOf = (location: DiffLocation | undefined) =>
+  location && (/^\w*RoleBinding /.test(location.object) ? location.object.split(/[ /]/).at(-1) : location.range)
 
 const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)]
 

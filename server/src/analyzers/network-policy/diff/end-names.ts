@@ -21,13 +21,11 @@ export function createPodNamer(all: readonly Member[]): (members: readonly Membe
     })
   return members => {
     const isIn = new Set(members)
-    const isAnywhere = members.some(({ title }) => title === OTHER_POD.title) && members.length * 2 > all.length
-    const missing = () =>
-      partsOf(
-        all.filter(one => !isIn.has(one)),
-        false,
-      )
-    const name = isAnywhere ? `every pod${but(missing())}` : joined(partsOf(members, true), 'and', identity)
+    const parts = partsOf(members, true)
+    const isAnywhere = members.some(({ title }) => title === OTHER_POD.title)
+    const missing = partsOf(isAnywhere ? all.filter(one => !isIn.has(one)) : [], false)
+    const name =
+      isAnywhere && missing.length <= parts.length ? `every pod${but(missing)}` : joined(parts, 'and', identity)
     const workloads = members.flatMap(({ title, pod }) => (pod.workload ? title : []))
     return { name, ...(workloads.length > 0 && { workloads }) }
   }

@@ -2,6 +2,7 @@
  * The permissions that each subject gains and loses. Rules are broken down and compared as in the escalation check of
  * kube-apiserver, so a wildcard is only covered by a wildcard.
  */
+
 import type { PermissionChange } from '../../../api/diff.ts'
 import type { GrantedRule } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -13,8 +14,10 @@ import { forVersions, type ObjectChanges, type Suspect, type Version } from '../
 import { canDiffer } from '../../../objects/object.ts'
 import { countPermissions } from '../../count-permissions.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
+import { formatShortList, identity } from '../../quoting.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
+import { aggregatedInto } from '../default-roles.ts'
 import { indexUnguarded } from '../deployed-index.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -49,7 +52,22 @@ export function* permissionChanges(compared: Compared): Task<DiffDraft> {
     })
     return [...entriesOf(after, before, compared.changes, names), ...entriesOf(before, after, compared.changes, names)]
   })
-  return { permissions }
+  return { permissions, notes: unboundRoles(indexes.after, holdings.after, compared.changes) }
+}
+
+/** Bindings that no file shows can grant them, above all if they are a part of view, edit or admin. */
+function unboundRoles(index: RbacIndex, holdings: ReadonlyMap<string, Holding[]>, changes: ObjectChanges): string[] {
+  const changed = index.roles.filter(
+    ({ object, model }) => changes.isChanged('after', object) && model.rules.length > 0,
+  )
+  const granted = new Set(changed.length > 0 ? [...holdings.values()].flat().map(({ given }) => given.rules) : [])
+  const used = new Set([...granted].flat().map(({ from }) => from))
+  const titles = changed
+    .filter(role => index.bindingsOf(role).length === 0 && !used.has(role))
+    .map(({ title, model }) => (aggregatedInto(model) ? `${title} (a part of ${aggregatedInto(model)})` : title))
+  return titles.length > 0
+    ? [`Changed, but no binding in these files grants it: ${formatShortList(titles, identity)}.`]
+    : []
 }
 
 const ruleKey = memoizeByObject(serializeRoleRule)
