@@ -29,8 +29,7 @@ import { changedGaps, notDeployed } from './changed-gaps.ts'
 import { clusterPairs } from './cluster-pairs.ts'
 
 export interface DiffSettings extends DiffOptions {
-  /** For the objects of the new version. */
-  locate?: Locate
+  locate?: Versions<Locate>
 }
 
 /** It is fastest if `before` is made from `after`, or the other way around, because they then share all that is unchanged. */
@@ -115,11 +114,7 @@ function* compare(
 }
 
 /** Gives drafts their deployments and ranges. */
-function createPlacer(
-  snapshots: Versions<Snapshot>,
-  selections: Versions<Selection>,
-  { locate = one => one }: DiffSettings,
-) {
+function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<Selection>, { locate }: DiffSettings) {
   const paths = new Set<string>()
   const deploymentOf = memoize((object: KubernetesObject) => {
     const [path = selections.after.deployments[0]?.path ?? ''] = VERSIONS.toReversed().flatMap(version =>
@@ -131,7 +126,7 @@ function createPlacer(
   const locationOf = memoize((cause: Cause): DiffLocation => {
     const { object, at } = sourceOf(cause.object, cause.at)
     const isRemoved = cause.version === 'before'
-    const range = rangeFinder(isRemoved ? object : locate(object))(at)
+    const range = rangeFinder(locate?.[cause.version](object) ?? object)(at)
     return { uri: object.uri, range, object: objectTitle(cause.object), ...(isRemoved && { isRemoved }) }
   })
   const toEntry = <Entry>({ causes: [cause, ...others], owner, ...entry }: EntryDraft<Entry>) => ({
