@@ -7,6 +7,7 @@ import { correctTyping } from './correct-typing.ts'
 import { openAuditLogs } from './coverage/audit-log.ts'
 import { openCoverage } from './coverage/commands.ts'
 import { createDeployments } from './deployment/deployments.ts'
+import { openDiff } from './diff/commands.ts'
 import { createExplaining } from './explain/commands.ts'
 import { explainExample, openExample, openWalkthrough } from './first-steps.ts'
 import { indentNewLines } from './indent-new-lines.ts'
@@ -39,7 +40,7 @@ export function activateWith(context: ExtensionContext, door: ServerLauncher): v
   openCoverage(context, server, policies, door.runsPrograms)
   if (door.runsPrograms) openAuditLogs(context, server, policies)
   createReaching(context, server)
-  sendBaselines(context, server)
+  openDiff(context, server, sendBaselines(context, server))
   createDeployments(context, server, policies)
   const templates = offerTemplates(snippetFilesOf(context))
   const activated = () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { onTestFinished, test } from 'vitest'
 import { coveragePage } from '../../client/src/coverage/page.ts'
+import { diffPage } from '../../client/src/diff/page.ts'
 import { holdersPage, permissionsPage } from '../../client/src/permissions/page.ts'
 import { pageOf } from '../../client/src/reach/page.ts'
 import { findPrograms } from '../install/programs.ts'
@@ -30,6 +31,7 @@ subjects: [{kind: User, name: "${user}"}]
 async function ask<R>(method: string, text: string, params = {}): Promise<R> {
   const client = await startClient()
   client.open(text)
+  await client.connection.sendNotification('whichrule/baseline', { files: { [URI]: null } })
   return client.connection.sendRequest<R>(`whichrule/${method}`, { textDocument: { uri: URI }, ...params })
 }
 
@@ -44,6 +46,7 @@ test('pages fit an editor of half the width, and the picture can be enlarged', a
     permissions: permissionsPage(user, await ask('permissions', ROLES, { user }), nonce),
     holders: holdersPage('list pods', await ask('holders', ROLES, { request: 'list pods' }), nonce),
     coverage: coveragePage('Coverage', await ask('coverage', example('audit-policies/documentation-policy')), nonce),
+    diff: diffPage('Diff', await ask('diff', ROLES), nonce, place => ({ text: place.uri, place })),
     reach: pageOf(await ask('reach', example('network-policies/mistakes'), { nonce }), nonce),
   }
   const browser = await launchBrowser(await findPrograms(['chromium']))

@@ -7,7 +7,7 @@ const driver = (attachRequired: string) =>
   `apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata:\n  name: disk.example.com\nspec:\n  attachRequired: ${attachRequired}\n`
 
 const before = (client: TestClient, text: string | null) =>
-  client.connection.sendNotification(BaselineNotification, { textDocument: { uri: URI }, text })
+  client.connection.sendNotification(BaselineNotification, { files: { [URI]: text === null ? null : { text } } })
 
 async function lines(client: TestClient): Promise<(number | undefined)[]> {
   const report = await client.pull()

@@ -24,7 +24,7 @@ test('Operations from the configuration are listed, too', async () => {
   )
 })
 
-test('What is logged follows the text, and is compared with the last commit', async () => {
+test('What is logged follows the text', async () => {
   const client = await startClient()
   client.open(POLICY)
   const ask = () =>
@@ -32,12 +32,11 @@ test('What is logged follows the text, and is compared with the last commit', as
   const readOf = (result: CoverageResult | null) =>
     result?.groups.flatMap(({ rows }) => rows).find(({ title }) => title === 'Read a Secret')
   const before = await ask()
-  assert.deepEqual([readOf(before)?.logged, before?.changes], ['not logged', undefined])
+  assert.equal(readOf(before)?.logged, 'not logged')
   assert.equal(readOf(before)?.rule.place?.range.start.line, 3)
-  await client.connection.sendNotification('whichrule/baseline', { textDocument: { uri: URI }, text: POLICY })
   client.change(2, [{ text: POLICY.replace('verbs: [get]', 'verbs: [list]') }])
   const after = await ask()
-  assert.deepEqual([readOf(after)?.logged, after?.changes?.examples.length], ['Metadata', 2])
+  assert.equal(readOf(after)?.logged, 'Metadata')
   client.change(3, [{ text: POLICY.replace('None', 'Nothing') }])
   assert.equal(await ask(), null)
 })

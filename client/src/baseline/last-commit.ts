@@ -1,90 +1,119 @@
-import { type Event, type ExtensionContext, extensions, type TextDocument, type Uri, workspace } from 'vscode'
-import { LANGUAGES } from '../languages.ts'
-import { mayContainSupportedObject } from '../own-text.ts'
+import { type ExtensionContext, Uri, workspace } from 'vscode'
+import { isManifest } from '../../../server/src/base/file-names.ts'
+import { chartFoldersIn, isArchive } from '../../../server/src/lsp/file-kinds.ts'
+import type { FileContent } from '../../../server/src/lsp/protocol.ts'
+import { isSentToServer } from '../languages.ts'
 import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
+import { CHANGE_LISTS, findGit, type Git, type GitExtension, type Repository, UNTRACKED } from './git.ts'
 
-/** Sends the last committed version of open files to the server, which reports changes that the API server rejects. */
-export function sendBaselines(context: ExtensionContext, server: Server): void {
-  /** By URI: the version that the server has, and its commit. */
-  const told = new Map<string, { commit: string; text: string | null }>()
-  const watched = new Set<Repository | Git>()
+export interface LastCommit {
+  /** Asks Git again. It does not follow the files while the window is in the background. */
+  refresh(): Promise<unknown>
+  /** Waits until the server has all that Git has reported. Returns the folders of the repositories that have a commit. */
+  whenSent(): Promise<Uri[]>
+  /** The URI of a file's committed version. */
+  uriOf(uri: string): string
+}
+
+/** What was read of a commit. A file stays in it, because Git can report a saved file after the editor has closed it. */
+interface Commit {
+  id: string
+  /** By URI. */
+  files: Map<string, FileContent>
+  seen: Set<string>
+}
+
+/** Sends the last committed version of each file that is open or has changed to the server. */
+export function sendBaselines(context: ExtensionContext, server: Server): LastCommit {
+  /** By the URI of the repository. */
+  let commits = new Map<string, Commit>()
+  let told: string | undefined
   let extension: GitExtension | undefined
+  let git: Git | undefined
 
-  const tellAll = serially(async () => {
-    if (!extension?.enabled) return
-    const git = extension.getAPI(1)
-    watch(git, () => git.onDidOpenRepository(tellAll))
-    for (const document of workspace.textDocuments.filter(isCandidate)) await tell(document, git)
+  const tell = serially(async () => {
+    const known = commits
+    commits = new Map()
+    for (const repository of git?.repositories ?? []) {
+      const [root, id] = [String(repository.rootUri), repository.state.HEAD?.commit]
+      if (id === undefined) continue
+      const old = known.get(root)
+      const commit = old?.id === id ? old : { id, files: new Map(), seen: new Set<string>() }
+      commits.set(root, commit)
+      const isOwn = (uri: Uri) => String(git?.getRepository(uri)?.rootUri) === root
+      await readCommit(commit, repository, openFiles().filter(isOwn))
+    }
+    const files = [...commits.values()].flatMap(one => [...one.files]).filter(([uri]) => isCompared(Uri.parse(uri)))
+    const state = JSON.stringify([Array.from(commits.values(), ({ id }) => id), files.map(([uri]) => uri)])
+    if (state === told) return
+    told = state
+    await server.tell('whichrule/baseline', { files: Object.fromEntries(files) })
   })
 
-  async function tell(document: TextDocument, git: Git): Promise<void> {
-    const repository = git.getRepository(document.uri)
-    if (repository) watch(repository, () => repository.state.onDidChange(tellAll))
-    const address = String(document.uri)
-    const before = told.get(address)
-    const commit = (isWanted(document) && repository?.state.HEAD?.commit) || ''
-    if (before?.commit === commit) return
-    const text = repository && commit !== '' ? await textIn(repository, commit, document) : null
-    told.set(address, { commit, text })
-    if (text === (before?.text ?? null)) return
-    await server.tell('whichrule/baseline', { textDocument: { uri: address }, text })
-  }
-
-  function watch(one: Repository | Git, listen: () => { dispose(): void }): void {
-    if (watched.has(one)) return
-    watched.add(one)
-    context.subscriptions.push(listen())
+  function connect(): Promise<void> {
+    git = extension?.enabled ? extension.getAPI(1) : undefined
+    const watch = ({ state }: Repository) => context.subscriptions.push(state.onDidChange(tell))
+    git?.repositories.forEach(watch)
+    if (git) context.subscriptions.push(git.onDidOpenRepository(watch), git.onDidOpenRepository(tell))
+    return tell()
   }
 
   context.subscriptions.push(
     server.onDidStart(async () => {
-      told.clear()
-      if (!extension) {
-        extension = await findGit()
-        if (extension) context.subscriptions.push(extension.onDidChangeEnablement(tellAll))
-      }
-      await tellAll()
+      told = undefined
+      if (extension) return tell()
+      extension = await findGit()
+      if (extension) context.subscriptions.push(extension.onDidChangeEnablement(connect))
+      await connect()
     }),
-    workspace.onDidOpenTextDocument(tellAll),
-    workspace.onDidCloseTextDocument(({ uri }) => told.delete(String(uri))),
-    workspace.onDidChangeConfiguration(event => {
-      if (event.affectsConfiguration('whichrule.baseline')) tellAll()
-    }),
+    workspace.onDidOpenTextDocument(tell),
+    workspace.onDidChangeConfiguration(event => event.affectsConfiguration('whichrule.baseline') && tell()),
   )
+  return {
+    refresh: () => Promise.allSettled(git?.repositories.map(one => one.status()) ?? []),
+    whenSent: () => tell().then(() => Array.from(commits.keys(), root => Uri.parse(root))),
+    uriOf(uri) {
+      const commit = git?.getRepository(Uri.parse(uri))?.state.HEAD?.commit
+      return git && commit ? String(git.toGitUri(Uri.parse(uri), commit)) : uri
+    },
+  }
 }
 
-const isCandidate = (document: TextDocument): boolean =>
-  document.uri.scheme === 'file' &&
-  LANGUAGES.includes(document.languageId) &&
-  mayContainSupportedObject(document.uri.path, document.getText())
+export const isCompared = (uri: Uri): boolean =>
+  workspace.getConfiguration('whichrule', uri).get('baseline', 'head') === 'head'
 
-const isWanted = (document: TextDocument): boolean =>
-  workspace.getConfiguration('whichrule', document).get('baseline', 'head') === 'head'
+const openFiles = (): Uri[] =>
+  workspace.textDocuments.filter(one => one.uri.scheme === 'file' && isSentToServer(one)).map(({ uri }) => uri)
 
-/** null: the file is new. */
-const textIn = (repository: Repository, commit: string, { uri }: TextDocument): Promise<string | null> =>
-  repository.show(commit, uri.fsPath).catch(() => null)
-
-/** The part of VS Code's Git extension that is used here, and of its API (version 1). */
-interface GitExtension {
-  readonly enabled: boolean
-  readonly onDidChangeEnablement: Event<boolean>
-  getAPI(version: 1): Git
+async function readCommit({ id, files, seen }: Commit, repository: Repository, open: readonly Uri[]): Promise<void> {
+  const changes = CHANGE_LISTS.flatMap(list => repository.state[list])
+  const urisOf = (some: typeof changes) => some.flatMap(({ uri, originalUri }) => [String(uri), String(originalUri)])
+  const isNew = (key: string) => !seen.has(key) && seen.add(key)
+  const changed = await thoseThatMatter(urisOf(changes).filter(uri => isNew(`changed ${uri}`)))
+  const tracked = new Set(urisOf(changes.filter(({ status }) => status !== UNTRACKED)))
+  for (const uri of changed) {
+    if (!files.has(uri)) files.set(uri, tracked.has(uri) ? await contentIn(repository, id, uri) : null)
+  }
+  for (const uri of open.map(String).filter(uri => !files.has(uri) && isNew(`open ${uri}`))) {
+    // A file that Git ignores is not new.
+    const content = await contentIn(repository, id, uri)
+    if (content) files.set(uri, content)
+  }
 }
 
-interface Git {
-  /** null: the file is not in an open repository. */
-  getRepository(uri: Uri): Repository | null
-  readonly onDidOpenRepository: Event<Repository>
+/** A template can read any file of its chart. */
+async function thoseThatMatter(uris: readonly string[]): Promise<readonly string[]> {
+  if (uris.every(isManifest)) return uris
+  const found = await workspace.findFiles('**/Chart.yaml', '**/node_modules/**').then(undefined, () => [])
+  const { chartFileOf } = chartFoldersIn([...found.map(String), ...uris])
+  return uris.filter(uri => isManifest(uri) || chartFileOf(uri) !== undefined)
 }
 
-interface Repository {
-  readonly state: { readonly HEAD: { readonly commit?: string } | undefined; readonly onDidChange: Event<void> }
-  /** The file's content in a commit. Rejects if the commit does not have the file. */
-  show(commit: string, path: string): Promise<string>
+async function contentIn(repository: Repository, commit: string, uri: string): Promise<FileContent> {
+  const path = Uri.parse(uri).fsPath
+  const reading = isArchive(uri)
+    ? repository.buffer(commit, path).then(bytes => ({ base64: bytes.toString('base64') }))
+    : repository.show(commit, path).then(text => ({ text }))
+  return await reading.catch(() => null)
 }
-
-/** undefined: there is no Git extension, as in a browser. */
-const findGit = async (): Promise<GitExtension | undefined> =>
-  await extensions.getExtension<GitExtension>('vscode.git')?.activate()

@@ -26,7 +26,7 @@ export function auditLogPage(title: string, log: LogResult, nonce: string): stri
  * policy, the page offers to read audit logs.
  */
 export function coveragePage(title: string, found: CoverageResult, nonce: string, uri?: string): string {
-  const { groups, changes, note } = found
+  const { groups, note } = found
   const notes = note === undefined ? [] : [`<p>${escapeHtml(note)}</p>`]
   const tables = groups.map(group => {
     const rows = group.rows.map(({ title, logged, isLogged, rule, request, requests }) => ({
@@ -40,18 +40,11 @@ export function coveragePage(title: string, found: CoverageResult, nonce: string
     }))
     return `<h2>${escapeHtml(group.title)}</h2>\n${tableHtml(['Operation', 'Logged', 'Rule', 'Requests'], rows)}`
   })
-  const compared = changes
-    ? [
-        `<h2>Compared with the last commit</h2>`,
-        `<p>${escapeHtml(changes.title)}</p>`,
-        notesHtml(changes.examples.map(escapeHtml)),
-      ]
-    : []
   const address = `command:${READ_LOG}?${encodeURIComponent(JSON.stringify([uri]))}`
   const logs = uri === undefined ? [] : [`<p><a href="${escapeHtml(address)}">Show what fills an audit log</a></p>`]
   return pageHtml({
     title,
     nonce,
-    body: [`<h1>${escapeHtml(title)}</h1>`, ...notes, ...logs, ...compared, ...tables].join('\n'),
+    body: [`<h1>${escapeHtml(title)}</h1>`, ...notes, ...logs, ...tables].join('\n'),
   })
 }

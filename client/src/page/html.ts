@@ -85,6 +85,12 @@ details, .names td { min-width: 6.5em; }
   .names td { display: block; border: 0; padding: 0 0 0 5em; }
   .names td::before { content: attr(data-head); float: left; margin-left: -5em; color: var(--vscode-descriptionForeground); }
 }
+.change { display: flex; gap: 0.6em; margin: 0.2em 0; }
+.change > :first-child { flex: none; font-family: var(--vscode-editor-font-family); font-weight: bold; }
+.opens { color: var(--vscode-gitDecoration-addedResourceForeground); }
+.closes { color: var(--vscode-gitDecoration-deletedResourceForeground); }
+.danger { color: var(--vscode-errorForeground); }
+h2 + .notes { margin: 0 0 0.5em; }
 .none { color: var(--vscode-descriptionForeground); }
 .notes { color: var(--vscode-descriptionForeground); }
 ul.notes { padding-left: 1.2em; }

@@ -18,11 +18,13 @@ import {
   RenameRequest,
 } from 'vscode-languageserver'
 import { auditLogRequest } from './audit-log.ts'
+import { resolveChangeLens } from './change-lens.ts'
 import { actionUri, codeActions, resolveAction } from './code-actions.ts'
 import { codeLenses, lensUri, resolveLens } from './code-lens.ts'
 import { completion, completionUri, resolveCompletion } from './completion.ts'
 import { coverageRequest } from './coverage.ts'
 import { pullDiagnostics } from './diagnostics.ts'
+import { diffRequest } from './diff.ts'
 import { documentInfo } from './document-info.ts'
 import { explainRequest, requestExamples } from './explain.ts'
 import { foldingRanges } from './folding.ts'
@@ -33,6 +35,7 @@ import { holders, permissions } from './permissions.ts'
 import {
   AuditLogRequest,
   CoverageRequest,
+  DiffRequest,
   DocumentInfoRequest,
   ExplainRequest,
   HoldersRequest,
@@ -68,7 +71,11 @@ export function answerRequests({ answer, answerText, answerItem }: Requests, ses
   answerText(DocumentSymbolRequest.type, [], documentSymbols)
   answerText(FoldingRangeRequest.type, [], foldingRanges)
   answerText(CodeLensRequest.type, [], codeLenses)
-  answerItem(CodeLensResolveRequest.type, lensUri, resolveLens)
+  answerItem(
+    CodeLensResolveRequest.type,
+    lensUri,
+    (text, lens) => resolveChangeLens(text, lens) ?? resolveLens(text, lens),
+  )
   answerText(InlayHintRequest.type, [], inlayHints)
   answerText(ExplainRequest, null, explainRequest)
   answerText(PermissionsRequest, null, permissions)
@@ -76,6 +83,7 @@ export function answerRequests({ answer, answerText, answerItem }: Requests, ses
   answerText(ReachRequest, null, reachRequest)
   answerText(WorkloadsRequest, null, workloads)
   answerText(CoverageRequest, null, coverageRequest)
+  answer(DiffRequest, (_, token) => diffRequest(session, token))
   answerText(AuditLogRequest, null, auditLogRequest)
   answerText(RequestExamplesRequest, [], requestExamples)
   answerText(QuestionsRequest, null, questions)

@@ -1,35 +1,52 @@
 import type { CheckOptions } from '../api/problem.ts'
+import { memoizeByObject, once } from '../base/memoize.ts'
 import { acceptedBaseline, type FindOld } from '../workspace/baseline.ts'
+import type { YamlDocument } from '../yaml/document.ts'
+import { parseStream } from '../yaml/stream.ts'
+import { type Content, decodeContent } from './file-source.ts'
+import { isObject, type Params } from './params.ts'
 
 /** The versions of files before the current changes, such as in the last commit, if the client sends them. */
 export interface Baselines {
-  /** undefined: the file has no earlier version, or it is unknown. */
-  put(uri: string, text: string | undefined): void
-  textOf(uri: string): string | undefined
+  /** As in whichrule/baseline. */
+  set(files: Params): void
+  /** By URI. The same object until the next `set`, and undefined before the first. */
+  contents(): ReadonlyMap<string, Content> | undefined
+  /** Whether the earlier version of a file is known, and lacks this document. */
+  isChanged(uri: string, document: YamlDocument): boolean
   /** The same object while the file and the options stay the same. */
   find(uri: string, options: CheckOptions): FindOld | undefined
 }
 
-interface Before {
-  text: string
-  opened?: { options: CheckOptions; find: FindOld }
-}
-
 export function createBaselines(): Baselines {
-  const known = new Map<string, Before>()
+  let contents: Map<string, Content> | undefined
+  let known = new Map<string, ReturnType<typeof readBefore>>()
   return {
-    put(uri, text) {
-      if (text === undefined) known.delete(uri)
-      else if (known.get(uri)?.text !== text) known.set(uri, { text })
+    set(files) {
+      const sent = Object.entries(files).map(([uri, one]) => [uri, contentIn(one)] as const)
+      const kept = (uri: string, content: Content) => (contents?.get(uri) === content ? known.get(uri) : undefined)
+      known = new Map(sent.map(([uri, content]) => [uri, kept(uri, content) ?? readBefore(uri, content)]))
+      contents = new Map(sent)
     },
-    textOf: uri => known.get(uri)?.text,
-    find(uri, options) {
-      const before = known.get(uri)
-      if (!before) return undefined
-      if (before.opened?.options !== options) {
-        before.opened = { options, find: acceptedBaseline([{ uri, text: before.text }], options) }
-      }
-      return before.opened.find
-    },
+    contents: () => contents,
+    isChanged: (uri, document) => known.get(uri)?.documents().has(textOf(document)) === false,
+    find: (uri, options) => known.get(uri)?.find?.(options),
   }
 }
+
+function contentIn(sent: unknown): Content {
+  const { text, base64 } = isObject(sent) ? sent : {}
+  return decodeContent(typeof text === 'string' ? { text } : typeof base64 === 'string' ? { base64 } : null)
+}
+
+function readBefore(uri: string, content: Content) {
+  const text = typeof content === 'string' ? content : ''
+  return {
+    documents: once(() => new Set(parseStream(text).documents.map(({ document }) => textOf(document)))),
+    find:
+      text === '' ? undefined : memoizeByObject((options: CheckOptions) => acceptedBaseline([{ uri, text }], options)),
+  }
+}
+
+/** Git can change line breaks, and a document that moves can gain or lose its separator. */
+const textOf = memoizeByObject(({ text }: YamlDocument) => text.replaceAll(/\r|^---$/gm, '').trim())

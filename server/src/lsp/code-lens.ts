@@ -5,6 +5,7 @@ import { lensRangesOf, renderedSummaryAt, summaryOf } from '../features/editor/c
 import { objectAt } from '../features/editor/object-at.ts'
 import { documentAt } from '../yaml/position.ts'
 import { renderingOf } from './asked.ts'
+import { changeLenses } from './change-lens.ts'
 import type { Converter } from './convert.ts'
 import { isObject, rangeIn } from './params.ts'
 import { type PerDocument, perSettings } from './per-document.ts'
@@ -21,9 +22,10 @@ const createLenses = (converter: Converter): PerDocument<Range[]> =>
 export function* codeLenses({ session, uri, stream, scope, options }: OpenText): Task<CodeLens[]> {
   if (scope.settings.codeLens !== true) return []
   const lenses = session.memo(createLenses)
-  return yield* flatMapTask(stream.documents, at =>
-    lenses.of(uri, at, options).map(range => ({ range: moveRange(range, at.line), data: { uri } })),
-  )
+  return yield* flatMapTask(stream.documents, at => {
+    const ranges = lenses.of(uri, at, options).map(range => moveRange(range, at.line))
+    return [...ranges.map(range => ({ range, data: { uri } })), ...changeLenses(session, uri, at, ranges)]
+  })
 }
 
 export const lensUri = (lens: unknown): string | undefined =>

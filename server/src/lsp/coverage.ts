@@ -1,11 +1,5 @@
-import { coverageOf, policiesIn } from '../features/query/coverage.ts'
-import {
-  changesInWords,
-  coverageGroups,
-  decidingRuleInWords,
-  levelInWords,
-  limitsInWords,
-} from '../features/query/coverage-rows.ts'
+import { coverageOf } from '../features/query/coverage.ts'
+import { coverageGroups, decidingRuleInWords, levelInWords, limitsInWords } from '../features/query/coverage-rows.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { rangeFinder } from '../objects/ranges.ts'
 import { supportedObjects } from '../workspace/supported-objects.ts'
@@ -25,12 +19,9 @@ const policiesOf = ({ uri, stream }: OpenText): KubernetesObject[] =>
 export function coverageRequest(open: OpenText): CoverageResult | null {
   const { uri, stream, options, session, scope } = open
   const found = policyOf(open)
-  const text = session.baselines.textOf(uri)
-  const old = text === undefined ? undefined : policiesIn({ uri, text })
-  const recorded = found && coverageOf(policiesOf(open), { ...options, operations: scope.settings.operations }, old)
+  const recorded = found && coverageOf(policiesOf(open), { ...options, operations: scope.settings.operations })
   if (!recorded) return null
   const rangeOf = rangeFinder(found)
-  const changes = changesInWords(recorded)
   const note = limitsInWords(recorded)
   return {
     groups: coverageGroups(recorded).map(([title, rows]) => ({
@@ -49,7 +40,6 @@ export function coverageRequest(open: OpenText): CoverageResult | null {
         },
       })),
     })),
-    ...(changes && { changes }),
     ...(note !== undefined && { note }),
   }
 }

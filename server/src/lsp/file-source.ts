@@ -8,7 +8,10 @@ import { type SourceFile, savedFile } from '../workspace/source-file.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
 import { type FindConfiguration, readConfigurations } from './configurations.ts'
 import { type ChartFolders, chartFoldersIn } from './file-kinds.ts'
-import { FileRequest, FilesRequest } from './protocol.ts'
+import { type FileContent, FileRequest, FilesRequest } from './protocol.ts'
+
+/** Bytes for an archive. undefined: there is no such file. */
+export type Content = string | Uint8Array | undefined
 
 /** The source of the files related to the open ones: a file system, or a client that has one. */
 export interface FileSource {
@@ -17,8 +20,8 @@ export interface FileSource {
    * there are more than `INPUT_LIMITS.workspaceFiles`.
    */
   list(folders: readonly string[]): Promise<readonly string[]>
-  /** Bytes for an archive. undefined: there is no such file. Rejects if a file cannot be read, or is too large. */
-  read(uri: string): Promise<string | Uint8Array | undefined>
+  /** Rejects if a file cannot be read, or is too large. */
+  read(uri: string): Promise<Content>
 }
 
 /** The files of a client that provides them: in a browser, or if the workspace is not in a local file system. */
@@ -27,11 +30,11 @@ export const clientFiles = (connection: Connection): FileSource => ({
     const { uris } = await connection.sendRequest(FilesRequest, {}).catch(() => ({ uris: [] }))
     return uris
   },
-  async read(uri) {
-    const found = await connection.sendRequest(FileRequest, { uri })
-    return found && 'base64' in found ? Uint8Array.from(atob(found.base64), char => char.charCodeAt(0)) : found?.text
-  },
+  read: async uri => decodeContent(await connection.sendRequest(FileRequest, { uri })),
 })
+
+export const decodeContent = (sent: FileContent): Content =>
+  sent && 'base64' in sent ? Uint8Array.from(atob(sent.base64), char => char.charCodeAt(0)) : sent?.text
 
 /** The files of the folders at one time, up to a total size. */
 export interface ListedFiles {
@@ -68,16 +71,11 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
         .read(uri)
         .catch(error => skip(uri, error instanceof Error ? error.message : `${error}`))
       if (content === undefined) return undefined
-      const text = typeof content === 'string' ? content : ''
-      const isInChart = charts.chartFileOf(uri) !== undefined
-      const hasObjects = isManifest(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
-      // Any YAML file can have the values of a release. Other files count as empty, and not as missing resources.
-      if (!hasObjects && !isInChart && !isValues && !mayBeData(uri)) return savedFile(uri, '', 'none')
-      const isForHelm = charts.isForHelm(uri)
-      if (hasObjects && !isForHelm ? hasRoom(uri, text) : hasRoomForData(uri, content.length))
-        return savedFile(uri, content, !hasObjects ? 'none' : isForHelm ? 'if named' : 'all')
-      warn(hasObjects && !isForHelm ? TOO_LARGE : TOO_MUCH_DATA)
-      return skip(uri, `the ${hasObjects ? 'manifests' : 'files'} of the workspace are too large`)
+      const { file, isData } = fileOfContent(uri, content, charts, isValues)
+      if (isData === undefined || (isData ? hasRoomForData(uri, content.length) : hasRoom(uri, file.text())))
+        return file
+      warn(isData ? TOO_MUCH_DATA : TOO_LARGE)
+      return skip(uri, `the ${isData ? 'files' : 'manifests'} of the workspace are too large`)
     }
     return {
       uris,
@@ -86,6 +84,22 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
       configurationFor: isOfClient ? await readConfigurations(uris, source.read) : undefined,
     }
   }
+}
+
+/** `isData`: only a chart or a kustomization reads it. Absent if its content cannot matter. */
+export function fileOfContent(
+  uri: string,
+  content: NonNullable<Content>,
+  charts: ChartFolders,
+  isValues: boolean,
+): { file: SourceFile; isData?: boolean } {
+  const text = typeof content === 'string' ? content : ''
+  const isInChart = charts.chartFileOf(uri) !== undefined
+  const hasObjects = isManifest(uri) && mayBeManifest({ uri, text }) && (!isInChart || MAY_HAVE_OBJECT.test(text))
+  // Any YAML file can have the values of a release. Other files count as empty, and not as missing resources.
+  if (!hasObjects && !isInChart && !isValues && !mayBeData(uri)) return { file: savedFile(uri, '', 'none') }
+  const objects = !hasObjects ? 'none' : charts.isForHelm(uri) ? 'if named' : 'all'
+  return { file: savedFile(uri, content, objects), isData: objects !== 'all' }
 }
 
 /** Values for tests and schemas of values have the same words as manifests, and can be large. */

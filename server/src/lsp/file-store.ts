@@ -6,8 +6,8 @@ import { editedFile, type SourceFile } from '../workspace/source-file.ts'
 import type { FindConfiguration } from './configurations.ts'
 import type { OpenDocuments } from './documents.ts'
 import { createGroup, type FileGroup } from './file-groups.ts'
-import { chartFoldersIn } from './file-kinds.ts'
-import type { ListedFiles } from './file-source.ts'
+import { chartFoldersIn, isSkippedFolder } from './file-kinds.ts'
+import { type Content, fileOfContent, type ListedFiles } from './file-source.ts'
 import { RENDERED_SCHEME } from './protocol.ts'
 
 export interface FileStore {
@@ -24,6 +24,14 @@ export interface FileStore {
   sync(): string[]
   /** Reads the saved file if it can matter. Returns whether it has changed. */
   read(uri: string): Promise<boolean>
+  /** What the groups would have in place of their files, if these were the saved contents. */
+  versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[]
+}
+
+export interface FileVersion {
+  group: string
+  uri: string
+  file: SourceFile | undefined
 }
 
 const NOT_LISTED: ListedFiles = { uris: [], charts: chartFoldersIn([]), read: async () => undefined }
@@ -34,15 +42,15 @@ export function createStore(folders: readonly string[], find: FindConfiguration,
   /** Of the open files, as they are in the groups. */
   const revisions = new Map<string, number>()
 
+  const tops = folders.map(folder => folder.replace(/\/?$/, '/'))
   const configurationFor = (uri: string) => find(uri) ?? files.configurationFor?.(uri)
   const isIgnored = (uri: string): boolean => configurationFor(uri)?.ignores(uri) === true
   /** A chart needs all of its files, also those that are not checked. */
   const isWanted = (uri: string): boolean => !isIgnored(uri) || !isIgnored(files.charts.chartFileOf(uri) ?? uri)
 
   function groupNameOf(uri: string): string {
-    // What a cluster has is another state of the same objects.
-    if (uri.startsWith(`${RENDERED_SCHEME}:`)) return uri
-    const tops = folders.map(folder => folder.replace(/\/?$/, '/'))
+    // What a cluster or a commit has is another state of the same objects.
+    if (uri.startsWith(`${RENDERED_SCHEME}:`) || uri.startsWith('git:')) return uri
     return configurationFor(uri)?.uri ?? `${tops.findLast(top => uri.startsWith(top)) ?? tops[0] ?? '/'}${CONFIG_FILE}`
   }
 
@@ -56,8 +64,10 @@ export function createStore(folders: readonly string[], find: FindConfiguration,
   const groupsNaming = (uri: string): FileGroup[] => [...groups.values()].filter(({ values }) => values.has(uri))
   const fileAt = (uri: string) => (groupsNaming(uri)[0] ?? groupOf(uri)).fileAt(uri)
 
+  const unlessIgnored = (file: SourceFile) => (isIgnored(file.uri) ? { ...file, objects: () => [] } : file)
+
   function put(uri: string, file: SourceFile | undefined): void {
-    const kept = file && isIgnored(uri) ? { ...file, objects: () => [] } : file
+    const kept = file && unlessIgnored(file)
     groupOf(uri).put(uri, isWanted(uri) ? kept : undefined)
     for (const group of groupsNaming(uri)) group.put(uri, kept)
   }
@@ -89,8 +99,24 @@ export function createStore(folders: readonly string[], find: FindConfiguration,
     return isChanged
   }
 
+  const isInFolders = (uri: string): boolean =>
+    tops.some(top => uri.startsWith(top) && !uri.slice(top.length).split('/').slice(0, -1).some(isSkippedFolder))
+
+  function versionsOf(contents: ReadonlyMap<string, Content>): FileVersion[] {
+    // A whole chart can be deleted.
+    const charts = chartFoldersIn([...files.charts.all, ...contents.keys()])
+    return [...contents].flatMap(([uri, content]) => {
+      const naming = [...groups].flatMap(([name, { values }]) => (values.has(uri) ? name : []))
+      const isListed = isInFolders(uri) && isWanted(uri) && (isManifest(uri) || charts.chartFileOf(uri) !== undefined)
+      const own = isListed || groupOf(uri).fileAt(uri) ? [groupNameOf(uri)] : []
+      const file =
+        content === undefined ? undefined : unlessIgnored(fileOfContent(uri, content, charts, naming.length > 0).file)
+      return [...own, ...naming].map(group => ({ group, uri, file }))
+    })
+  }
+
   return {
-    ...{ folders, configurationFor, groupNameOf, groupOf, sync, read },
+    ...{ folders, configurationFor, groupNameOf, groupOf, sync, read, versionsOf },
     files: () => files,
     setFiles(listed) {
       files = listed

@@ -56,7 +56,6 @@ export function handleNotifications(connection: Connection, session: Session): {
     documents.close(uri)
     scopes.forget(uri)
     reports.forget(uri)
-    baselines.put(uri, undefined)
     published?.closed(uri)
     // Unsaved text is gone, which can also affect the problems of other files.
     void workspace.changed([uri])
@@ -85,12 +84,9 @@ export function handleNotifications(connection: Connection, session: Session): {
   })
 
   connection.onNotification(BaselineNotification, params => {
-    const { uri } = textDocument(params)
-    const text: unknown = isObject(params) ? params.text : undefined
-    if (typeof uri !== 'string' || !documents.get(uri)) return
-    baselines.put(uri, typeof text === 'string' ? text : undefined)
-    published?.changed(uri)
-    refreshDiagnostics(connection, session)
+    if (!isObject(params) || !isObject(params.files)) return
+    baselines.set(params.files)
+    lookAgain()
   })
 
   /** After a change of settings, everything has to be checked again. */

@@ -8,6 +8,7 @@ import type { Questions } from '../features/editor/questions/at-position.ts'
 import type { FollowUp } from '../features/editor/questions/follow-ups.ts'
 import type { Overall } from '../features/query/overall.ts'
 import type { LogWords } from '../node/audit-log/words.ts'
+import type { Block } from '../output/diff/plan.ts'
 
 /** Messages between client and server in addition to LSP. Ranges are in the client's characters, as everywhere. */
 
@@ -128,8 +129,6 @@ export interface CoverageResult {
   /** What is uncertain, because the policy is a template. */
   note?: string
   groups: { title: string; rows: CoverageRow[] }[]
-  /** Compared with the last commit, if it is known. */
-  changes?: { title: string; examples: string[] }
 }
 
 export interface CoverageRow {
@@ -265,11 +264,22 @@ export const AnswersChangedNotification = new NotificationType<Record<string, ne
 export const FilesRequest = new RequestType<Record<string, never>, { uris: string[] }, void>('whichrule/files')
 
 /** An archive is sent in base64. null: there is no such file. */
-export const FileRequest = new RequestType<{ uri: string }, { text: string } | { base64: string } | null, void>(
-  'whichrule/file',
-)
+export type FileContent = { text: string } | { base64: string } | null
 
-/** The previous version of an open file, such as in the last commit; null: it is new, or unknown. */
-export const BaselineNotification = new NotificationType<{ textDocument: { uri: string }; text: string | null }>(
-  'whichrule/baseline',
-)
+export const FileRequest = new RequestType<{ uri: string }, FileContent, void>('whichrule/file')
+
+/**
+ * By URI, the previous versions of files, such as in the last commit; null: the file is new. It replaces what was sent before.
+ * Other files count as unchanged, so it has each file that is open or differs.
+ */
+export const BaselineNotification = new NotificationType<{ files: Record<string, FileContent> }>('whichrule/baseline')
+
+/** What the files open and close, compared with the baseline. */
+export interface DiffResult {
+  totals: string
+  blocks: Block[]
+  notes: string[]
+}
+
+/** null: the client has sent no baseline. */
+export const DiffRequest = new RequestType<Record<string, never>, DiffResult | null, void>('whichrule/diff')

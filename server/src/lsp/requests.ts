@@ -100,6 +100,9 @@ export const rejection = (code: number, message: string): ResponseError<void> =>
 
 const modified = () => rejection(LSPErrorCodes.ContentModified, 'The text has changed.')
 
+export const cancelled = (): ResponseError<void> =>
+  rejection(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
+
 function throwIfCancelled(token: CancellationToken): void {
-  if (token.isCancellationRequested) throw rejection(LSPErrorCodes.RequestCancelled, 'The request was canceled.')
+  if (token.isCancellationRequested) throw cancelled()
 }

@@ -28,6 +28,7 @@ export interface Workspace {
   /** Reads values for the charts that are related to a file, even from outside the workspace. */
   addValues(uri: string, values: readonly string[]): Promise<void>
   setVersion(uri: string, kubernetesVersion: string | undefined): void
+  versionsOf: FileStore['versionsOf']
   charts(): ListedFiles['charts']
   folders(): readonly string[]
   /** Everything has to be read again, because of other folders or configurations. */
@@ -150,6 +151,7 @@ export function watchWorkspace({ host, list, documents }: WorkspaceSource): Work
       if (added.length > 0) await readAgain(added)
     },
     setVersion: (uri, version) => void versions.set(now.store.groupNameOf(uri), version),
+    versionsOf: contents => now.store.versionsOf(contents),
     charts: () => now.store.files().charts,
     folders: () => now.store.folders,
     restart: (folders = now.store.folders) => restart(folders),

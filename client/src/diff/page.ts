@@ -1,0 +1,39 @@
+import type { DiffLocation } from '../../../server/src/api/diff.ts'
+import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
+import type { Line, Sign } from '../../../server/src/output/diff/lines.ts'
+import { escapeHtml, notesHtml, pageHtml, partHtml, type SentencePart } from '../page/html.ts'
+
+/** What the changes since the last commit open and close. `linkTo` names a place, and leads to it. */
+export function diffPage(
+  title: string,
+  { totals, blocks, notes }: DiffResult,
+  nonce: string,
+  linkTo: (location: DiffLocation) => SentencePart,
+): string {
+  const hasSeveral = new Set(blocks.flatMap(({ deployments }) => deployments)).size > 1
+  const sections = blocks.flatMap(({ titles, location, deployments, lines }) => {
+    const cause = [
+      location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
+      location && partHtml(linkTo(location)),
+      hasSeveral && escapeHtml(`in ${deployments.join(', ')}`),
+    ]
+    return [
+      `<h2>${titles.map(escapeHtml).join('<br>')}</h2>`,
+      `<p class="notes">${cause.filter(Boolean).join(' · ')}</p>`,
+      ...lines.map(lineHtml),
+    ]
+  })
+  const body = [`<h1>${escapeHtml(totals)}</h1>`, notesHtml(notes.map(escapeHtml)), ...sections]
+  return pageHtml({ title, nonce, body: body.join('\n') })
+}
+
+const LOOKS: Readonly<Record<Sign, string>> = { '+': 'opens', '-': 'closes', '~': '', '?': '' }
+
+function lineHtml({ sign, text, danger, gap }: Line): string {
+  const parts = [
+    escapeHtml(text),
+    danger && `<strong class="danger">Dangerous: ${escapeHtml(danger)}</strong>`,
+    gap && `<span class="notes">${escapeHtml(gap)}</span>`,
+  ]
+  return `<p class="change"><span class="${LOOKS[sign]}">${sign}</span> <span>${parts.filter(Boolean).join('<br>')}</span></p>`
+}

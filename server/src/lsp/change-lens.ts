@@ -1,0 +1,45 @@
+/** The lens above a changed object: "+2 permissions for shop/web, 1 dangerous". */
+import type { CodeLens } from 'vscode-languageserver'
+import type { Diff, DiffLocation } from '../api/diff.ts'
+import type { Range } from '../api/text.ts'
+import type { Task } from '../base/task.ts'
+import { entriesOf, filterDiff, totalsOf } from '../output/diff/plan.ts'
+import { pathOf } from '../workspace/kustomize/kustomization.ts'
+import type { StreamDocument } from '../yaml/document.ts'
+import { diffOf } from './diff.ts'
+import { isCount, isObject } from './params.ts'
+import type { OpenText, Session } from './session.ts'
+
+/** `ranges`: the starts of the document's objects. Each lens has the lines of its object, and needs no diff yet. */
+export function changeLenses({ baselines }: Session, uri: string, at: StreamDocument, ranges: Range[]): CodeLens[] {
+  if (ranges.length === 0 || !baselines.isChanged(uri, at.document)) return []
+  const end = at.line + at.document.lineStarts.length - (at.document.text.endsWith('\n') ? 1 : 0)
+  return ranges.map((range, i) => ({
+    range,
+    data: { uri, from: i === 0 ? at.line : range.start.line, to: ranges[i + 1]?.start.line ?? end },
+  }))
+}
+
+/** undefined for other lenses. */
+export function resolveChangeLens(text: OpenText, lens: CodeLens): Promise<Task<CodeLens>> | undefined {
+  const { session, uri, fileContext } = text
+  const { from, to } = isObject(lens.data) ? lens.data : {}
+  if (!isCount(from) || !isCount(to)) return undefined
+  const isHere = (place: DiffLocation | undefined) =>
+    place?.uri === uri && !place.isRemoved && place.range.start.line >= from && place.range.start.line < to
+  return diffOf(session, session.workspace.groupOf(uri)).then(function* (compare) {
+    const title = titleOf(yield* compare(), isHere, fileContext.snapshot.project().isPlain(pathOf(uri)))
+    return { ...lens, command: { title, tooltip: SHOW, command: 'whichrule.showDiff' } }
+  })
+}
+
+const SHOW = 'Show what changed'
+
+function titleOf(diff: Diff, isHere: (place: DiffLocation | undefined) => boolean, isPlain: boolean): string {
+  const own = filterDiff(diff, ({ location, relatedLocations }) => [location, ...relatedLocations].some(isHere))
+  const notCompared = diff.notCompared.filter(({ location }) => isHere(location))
+  const isEmpty = (one: Diff) => entriesOf(one).length + one.notCompared.length === 0
+  if (!isEmpty({ ...own, notCompared })) return totalsOf({ ...own, notCompared })
+  // The entries of a template can lead to its values, and a note can say that the object was not compared.
+  return diff.notes.length === 0 && (isPlain || isEmpty(diff)) ? 'No change in effect' : SHOW
+}

@@ -1,0 +1,83 @@
+/** Compares the files with the baseline that the client has sent. */
+import type { CancellationToken } from 'vscode-languageserver'
+import type { Diff } from '../api/diff.ts'
+import { createReuse } from '../base/reuse.ts'
+import { mapTask, onceTask, type Task } from '../base/task.ts'
+import { diffSnapshots } from '../features/diff/diff.ts'
+import { forVersions } from '../objects/changes.ts'
+import type { Locate } from '../objects/object.ts'
+import { blocksOf, totalsOf } from '../output/diff/plan.ts'
+import { type Snapshot, withAllFiles } from '../workspace/snapshot.ts'
+import { isSameFile } from '../workspace/source-file.ts'
+import { locatedObject } from './located-object.ts'
+import type { DiffResult } from './protocol.ts'
+import { cancelled } from './requests.ts'
+import { deploymentFor } from './selection.ts'
+import type { Session } from './session.ts'
+import { runCancellable } from './turn.ts'
+
+/** Answers whichrule/diff for the whole workspace. */
+export async function diffRequest(session: Session, token: CancellationToken): Promise<DiffResult | null> {
+  const { workspace, baselines } = session
+  await workspace.whenRead('')
+  const contents = baselines.contents()
+  if (!contents) return null
+  const groups = new Set(workspace.versionsOf(contents).map(({ group }) => group))
+  const tasks = await Promise.all(Array.from(groups, group => diffOf(session, group)))
+  const diffs = await runCancellable(
+    mapTask(tasks, task => task()),
+    () => token.isCancellationRequested,
+  )
+  if (!diffs) throw cancelled()
+  const all = <List extends keyof Diff>(list: List) => diffs.flatMap<Diff[List][number]>(one => one[list])
+  const diff: Diff = {
+    ...{ permissions: all('permissions'), connections: all('connections'), audit: all('audit') },
+    ...{
+      drivers: all('drivers'),
+      notCompared: all('notCompared'),
+      assumptions: all('assumptions'),
+      notes: all('notes'),
+    },
+  }
+  const assumptions = diff.assumptions.map(one => `Assumes ${one}.`)
+  return { totals: totalsOf(diff), blocks: blocksOf(diff), notes: [...diff.notes, ...assumptions] }
+}
+
+const createCache = () => ({ reuse: createReuse(), befores: new Map<string, Snapshot>() })
+
+/** The diff of a group of related files. The page and all lenses share it until something changes. */
+export async function diffOf(session: Session, group: string): Promise<() => Task<Diff>> {
+  const { workspace, baselines, selections, scopes, converter } = session
+  const { options } = await scopes.of(group)
+  const after = await workspace.whenRead(group)
+  const { choice } = selections.of(group) ?? {}
+  return session.memo(createCache).reuse(group, [after, baselines.contents(), options, choice], () =>
+    onceTask(function* () {
+      const snapshots = { before: beforeOf(session, group, after), after }
+      const deployment = choice && choice.context === undefined ? deploymentFor(choice, after) : undefined
+      const locate = forVersions<Locate>(version => object => locatedObject(object, snapshots[version], converter))
+      const diff = yield* diffSnapshots(snapshots, { ...options, deployment, locate })
+      return deployment === undefined ? diff : { ...diff, notes: [ONLY_SELECTED, ...diff.notes] }
+    }),
+  )
+}
+
+const ONLY_SELECTED = 'Only the selected deployment is compared.'
+
+/** It is kept while someone types. Otherwise, the problems in a file of 100 policies take five times as long after a key. */
+function beforeOf({ workspace, baselines, memo }: Session, group: string, after: Snapshot): Snapshot {
+  const files = new Map(after.files)
+  for (const one of workspace.versionsOf(baselines.contents() ?? new Map()).filter(one => one.group === group)) {
+    if (one.file) files.set(one.uri, one.file)
+    else files.delete(one.uri)
+  }
+  const { befores } = memo(createCache)
+  const [kept, all] = [befores.get(group), [...files.values()]]
+  const isCurrent =
+    kept?.settings === after.settings &&
+    kept.files.size === files.size &&
+    all.every(file => isSameFile(file, kept.files.get(file.uri)))
+  const before = isCurrent ? kept : withAllFiles(after, all)
+  befores.set(group, before)
+  return before
+}

@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import { CancellationTokenSource, LSPErrorCodes } from 'vscode-languageserver'
+import { BaselineNotification, DiffRequest } from '../../server/src/lsp/protocol.ts'
+import { openChart, RBAC, VALUES } from './chart.ts'
+
+const role = (name: string, resources: string) => `apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: ${name}, namespace: shop}
+rules:
+- {apiGroups: [""], resources: [${resources}], verbs: [get]}
+`
+
+const binding = (name: string) => `apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: ${name}, namespace: shop}
+roleRef: {kind: Role, name: ${name}}
+subjects: [{kind: ServiceAccount, name: ${name}, namespace: shop}]
+`
+
+const ROLES = `${role('cart', 'services')}---\n${role('web', 'pods')}`
+const FILES = { 'app/roles.yaml': ROLES, 'app/binding.yaml': binding('web') }
+
+/** An editor with these saved files next to a chart. `committed` has the files that are open or differ; null is a new one. */
+async function openChanged(saved: Record<string, string>, committed?: Record<string, string | null>) {
+  const editor = await openChart(saved)
+  const { connection } = editor.client
+  const commit = (texts: Record<string, string | null>) => {
+    const files = Object.entries(texts).map(([path, text]) => [editor.uriOf(path), text === null ? null : { text }])
+    return connection.sendNotification(BaselineNotification, { files: Object.fromEntries(files) })
+  }
+  if (committed) await commit(committed)
+  const diff = () => connection.sendRequest(DiffRequest, {})
+  const lines = async () =>
+    (await diff())?.blocks.flatMap(({ location, lines }) =>
+      lines.map(
+        ({ sign, text }) =>
+          `${location && editor.placeOf(location)}${location?.isRemoved ? ' removed' : ''} ${sign} ${text}`,
+      ),
+    )
+  const changeLenses = async (path: string) => {
+    const titles = await editor.lenses(path)
+    return titles.filter(title => /^[+-]\d|change/.test(title ?? ''))
+  }
+  return { ...editor, commit, diff, lines, changeLenses }
+}
+
+test('Without a baseline there is no diff, and no lens', async () => {
+  const editor = await openChanged(FILES)
+  assert.equal(await editor.diff(), null)
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
+})
+
+test('The diff and the lens follow unsaved edits and commits', async () => {
+  const editor = await openChanged(FILES, { 'app/roles.yaml': ROLES })
+  assert.equal((await editor.diff())?.totals, 'No change')
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
+  editor.edit('app/roles.yaml', 'pods', 'pods, secrets, configmaps')
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), ['+2 permissions for shop/web, 1 dangerous'])
+  assert.deepEqual(await editor.lines(), [
+    'app/roles.yaml:11 + get on secrets',
+    'app/roles.yaml:11 + get on configmaps',
+  ])
+  editor.edit('app/roles.yaml', 'services', 'services, pods')
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [
+    'No change in effect',
+    '+2 permissions for shop/web, 1 dangerous',
+  ])
+  await editor.commit({ 'app/roles.yaml': editor.textOf('app/roles.yaml') })
+  assert.equal((await editor.diff())?.totals, 'No change')
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
+})
+
+const cases: [what: string, committed: Record<string, string | null>, lines: string[]][] = [
+  ['a new file', { 'app/binding.yaml': null }, ['app/binding.yaml:5 + get on pods']],
+  ['a renamed file', { 'app/binding.yaml': null, 'app/old.yaml': binding('web') }, []],
+  [
+    'a deleted file',
+    { 'app/old.yaml': `${role('other', 'pods')}---\n${binding('cart')}` },
+    ['app/old.yaml:11 removed - get on services'],
+  ],
+  ['a deleted file in a hidden folder', { '.github/old.yaml': binding('cart') }, []],
+  ['a deleted file outside the workspace', { '../old.yaml': binding('cart') }, []],
+]
+
+for (const [what, committed, lines] of cases) {
+  test(`Files that are not open are compared: ${what}`, async () => {
+    assert.deepEqual(await (await openChanged(FILES, committed)).lines(), lines)
+  })
+}
+
+test('Other line breaks in the commit are not a change', async () => {
+  const editor = await openChanged(FILES, { 'app/roles.yaml': ROLES.replaceAll('\n', '\r\n') })
+  assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])
+})
+
+test('An open older version of a file is not one of the files', async () => {
+  const editor = await openChanged(FILES, { 'app/old.yaml': binding('cart') })
+  editor.client.open(binding('cart'), editor.uriOf('app/old.yaml').replace('file://', 'git:'))
+  assert.equal((await editor.diff())?.totals, '-1 permission for shop/cart')
+})
+
+test('Folders with their own configuration are all compared', async () => {
+  const other = { 'ops/.whichrule.yaml': '{}', 'ops/all.yaml': `${role('ops', 'pods')}---\n${binding('ops')}` }
+  const editor = await openChanged({ ...FILES, ...other }, { 'app/binding.yaml': null, 'ops/all.yaml': null })
+  assert.equal((await editor.diff())?.totals, '+2 permissions for shop/web, shop/ops')
+})
+
+test('Values and templates of a chart are compared, and a selection narrows the diff', async () => {
+  const editor = await openChanged(FILES)
+  await editor.commit({ [VALUES]: editor.textOf(VALUES), [RBAC]: editor.textOf(RBAC), 'app/binding.yaml': null })
+  const own = 'app/binding.yaml:5 + get on pods'
+  editor.edit(VALUES, '[get]', '[get, list]')
+  assert.deepEqual(await editor.lines(), [own, 'shop/values.yaml:11 + list on configmaps'])
+  editor.edit(VALUES, '[get, list]', '[get]')
+  editor.edit(RBAC, 'Namespace }}\n', 'Namespace }}\n  - {kind: User, name: ines}\n')
+  assert.deepEqual(await editor.changeLenses(RBAC), ['+1 permission for ines'])
+  await editor.select(RBAC, { helm: editor.uriOf('shop') })
+  assert.deepEqual(await editor.lines(), [`${RBAC}:25 + get on configmaps`])
+  assert.match((await editor.diff())?.notes[0] ?? '', /selected deployment/)
+})
+
+test('A diff can be canceled', async () => {
+  const editor = await openChanged(FILES, { 'app/binding.yaml': null })
+  const source = new CancellationTokenSource()
+  const answer = editor.client.connection.sendRequest(DiffRequest, {}, source.token)
+  source.cancel()
+  await assert.rejects(answer, { code: LSPErrorCodes.RequestCancelled })
+  assert.equal((await editor.diff())?.totals, '+1 permission for shop/web')
+})
