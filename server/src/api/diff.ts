@@ -49,7 +49,7 @@ export interface PermissionChange extends DiffEntry {
   namespace: string
   /** As in a Role. It has no verbs if the rules of the role are unknown; `dependsOn` then names the role. */
   rule: GrantedRule
-  /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. */
+  /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. Empty: only objects without the label. */
   buckets?: string[]
 }
 
@@ -84,7 +84,10 @@ export interface AllowedPeers {
 }
 
 /** One request for each pair of an old and a new rule that log requests differently. Lost events come first. */
-export interface AuditChange extends DiffEntry, RecordingChange {}
+export interface AuditChange extends DiffEntry, RecordingChange {
+  /** By the level, then by the number of events, then by the managed fields. */
+  logs: 'less' | 'more' | 'other stages'
+}
 
 export interface DriverChange extends DiffEntry {
   /** The name of the CSIDriver. */

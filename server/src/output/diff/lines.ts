@@ -1,6 +1,7 @@
 /** The entries of a diff in words. */
 import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
 import { formatShortList, quoteIfNeeded } from '../../analyzers/quoting.ts'
+import { changeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { listAnd } from '../../base/wording.ts'
@@ -48,10 +49,13 @@ export const subjectName = ({ name, namespace }: PermissionChange['subject']): s
 function describePermission(entry: PermissionChange): Described {
   const { change, subject, namespace, rule, buckets } = entry
   const place = namespace === '' ? ', in all namespaces' : namespace === FILES_NAMESPACE ? '' : `, in ${namespace}`
-  const text = `${permissionsInWords(rule)}${buckets ? `, in the buckets ${all(buckets)}` : ''}`
+  const text = `${permissionsInWords(rule)}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
   const title = `${subject.kind} ${subjectName(subject)}${place}`
   return { entry, title, lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
 }
+
+const bucketsInWords = (buckets: readonly string[]): string =>
+  buckets.length === 0 ? 'only without a bucket' : `in the bucket${buckets.length > 1 ? 's' : ''} ${all(buckets)}`
 
 /** A reviewer has to see each item, so no list is shortened. */
 const all = (items: readonly string[]): string => listAnd(items.map(quoteIfNeeded))
@@ -95,7 +99,8 @@ function changedPorts(ports: readonly PortRange[]): string {
 }
 
 function describeAudit(entry: AuditChange): Described {
-  return { entry, title: 'Audit log', lines: [lineOf('~', `${entry.before.level} to ${entry.after.level}`, entry)] }
+  const sign = entry.logs === 'less' ? '-' : entry.logs === 'more' ? '+' : '~'
+  return { entry, title: 'Audit log', lines: [lineOf(sign, changeInWords(entry), entry)] }
 }
 
 function describeDriver(entry: DriverChange): Described {
