@@ -120,6 +120,14 @@ test('Values and templates of a chart are compared, and a selection narrows the 
   assert.match((await editor.diff())?.notes[0] ?? '', /selected deployment/)
 })
 
+test('A changed audit policy is compared', async () => {
+  const policy = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'
+  const editor = await openChanged({ 'audit.yaml': policy }, { 'audit.yaml': policy })
+  editor.edit('audit.yaml', 'Metadata', 'None')
+  assert.deepEqual(await editor.changeLenses('audit.yaml'), ['1 change of the audit log'])
+  assert.match((await editor.lines())?.join() ?? '', /^audit.yaml:4 - /)
+})
+
 test('A diff can be canceled', async () => {
   const editor = await openChanged(FILES, { 'app/binding.yaml': null })
   const source = new CancellationTokenSource()

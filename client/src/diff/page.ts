@@ -1,6 +1,5 @@
 import type { DiffLocation } from '../../../server/src/api/diff.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
-import type { Line, Sign } from '../../../server/src/output/diff/lines.ts'
 import { escapeHtml, notesHtml, pageHtml, partHtml, type SentencePart } from '../page/html.ts'
 
 /** What the changes since the last commit open and close. `linkTo` names a place, and leads to it. */
@@ -27,7 +26,9 @@ export function diffPage(
   return pageHtml({ title, nonce, body: body.join('\n') })
 }
 
-const LOOKS: Readonly<Record<Sign, string>> = { '+': 'opens', '-': 'closes', '~': '', '?': '' }
+type Line = DiffResult['blocks'][number]['lines'][number]
+
+const LOOKS: Readonly<Record<Line['sign'], string>> = { '+': 'opens', '-': 'closes', '~': '', '?': '' }
 
 function lineHtml({ sign, text, danger, gap }: Line): string {
   const parts = [

@@ -24,7 +24,8 @@ export function* codeLenses({ session, uri, stream, scope, options }: OpenText):
   const lenses = session.memo(createLenses)
   return yield* flatMapTask(stream.documents, at => {
     const ranges = lenses.of(uri, at, options).map(range => moveRange(range, at.line))
-    return [...ranges.map(range => ({ range, data: { uri } })), ...changeLenses(session, uri, at, ranges)]
+    // A long summary would push the change out of view.
+    return [...changeLenses(session, uri, at, ranges), ...ranges.map(range => ({ range, data: { uri } }))]
   })
 }
 
