@@ -97,9 +97,17 @@ export function createObjectChanges(
 }
 
 /** In a document that go-yaml rejects, aliases can form a cycle or expand without limit. */
-const contentOf = memoizeByObject(({ root, document }: KubernetesObject): unknown =>
-  document.problems.length > 0 ? document.text : toValue(root),
-)
+const contentOf = memoizeByObject(({ root, document }: KubernetesObject): unknown => {
+  if (document.problems.length > 0) return document.text
+  const value = toValue(root)
+  try {
+    keyOf(value)
+    return value
+  } catch {
+    // go-yaml accepts deeper nesting than JSON.stringify.
+    return document.text
+  }
+})
 
 const isCollection = (value: unknown): value is Record<string | number, unknown> =>
   typeof value === 'object' && value !== null
