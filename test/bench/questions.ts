@@ -1,7 +1,7 @@
 import { openWorkspace, type SourceText } from '../../server/src/index.ts'
 import { cpuMilliseconds } from './evaluation.ts'
 
-const application = (i: number): SourceText => ({
+export const application = (i: number): SourceText => ({
   uri: `apps/team-${i % 20}/app-${i}.yaml`,
   text: `apiVersion: apps/v1
 kind: Deployment

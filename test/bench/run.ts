@@ -5,6 +5,7 @@
 import { installedPackage } from '../install/npm-packages.ts'
 import { logFigures } from './audit-log.ts'
 import { chartFigures } from './chart.ts'
+import { diffFigures } from './diff.ts'
 import { evaluationFigures } from './evaluation.ts'
 import { measureEdits, SERVERS } from './keystrokes.ts'
 import { parseFigures } from './parse-after-edit.ts'
@@ -48,6 +49,18 @@ console.log(
 if (words.length === 0 || words.includes('chart')) {
   console.log('A keystroke in a chart like WordPress (ms of CPU in the language server)')
   console.table(await chartFigures())
+}
+
+if (words.length === 0 || words.includes('diff')) {
+  console.log('A diff of 1,000 applications, which may cost 2.5 times one reach and one permissions (ms of CPU)')
+  console.table(
+    diffFigures().map(({ change, diff, questions }) => ({
+      change,
+      diff: diff.toFixed(),
+      'reach + permissions': questions.toFixed(),
+      ratio: ratio(diff, questions),
+    })),
+  )
 }
 
 if (words.length === 0) {

@@ -1,0 +1,53 @@
+import { diff, openWorkspace, type SourceText } from '../../server/src/index.ts'
+import { cpuMilliseconds } from './evaluation.ts'
+import { median } from './keystrokes.ts'
+import { application } from './questions.ts'
+
+const access = (i: number): string => `---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: app-${i}, namespace: team-${i % 20} }
+rules: [{ apiGroups: [""], resources: [configmaps, services], verbs: [get, list] }]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: app-${i}, namespace: team-${i % 20} }
+roleRef: { kind: Role, name: app-${i} }
+subjects: [{ kind: ServiceAccount, name: app-${i} }]
+`
+
+const defaultDeny = (team: number): SourceText => ({
+  uri: `apps/team-${team}/default-deny.yaml`,
+  text: `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: default-deny, namespace: team-${team} }
+spec: { podSelector: {}, policyTypes: [Ingress, Egress] }
+`,
+})
+
+/** Each has a workload, a NetworkPolicy, a Role and a RoleBinding. */
+export const APPLICATIONS = Array.from({ length: 1000 }, (_, i) => ({
+  ...application(i),
+  text: application(i).text + access(i),
+}))
+
+export const CHANGED: Readonly<Record<'one policy' | 'default deny everywhere', readonly SourceText[]>> = {
+  'one policy': APPLICATIONS.map((one, i) =>
+    i === 7 ? { ...one, text: one.text.replace(/ingress: .*/, 'ingress: [{}]') } : one,
+  ),
+  'default deny everywhere': [...APPLICATIONS, ...Array.from({ length: 20 }, (_, team) => defaultDeny(team))],
+}
+
+/** Milliseconds of CPU, with reading the files. The medians of 5 rounds. */
+export const diffFigures = (): { change: string; diff: number; questions: number }[] =>
+  Object.entries(CHANGED).map(([change, files]) => {
+    const rounds = Array.from({ length: 5 }, () => ({
+      diff: cpuMilliseconds(() => diff(files, APPLICATIONS)),
+      questions: cpuMilliseconds(() => {
+        const workspace = openWorkspace(files)
+        workspace.reach()
+        workspace.permissions({ user: 'system:serviceaccount:team-7:app-7' })
+      }),
+    }))
+    return { change, diff: median(rounds.map(one => one.diff)), questions: median(rounds.map(one => one.questions)) }
+  })

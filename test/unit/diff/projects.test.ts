@@ -1,0 +1,173 @@
+import assert from 'node:assert/strict'
+import { expect, it } from 'vitest'
+import { diff } from '../../../server/src/index.ts'
+import { blocksOf, totalsOf } from '../../../server/src/output/diff/plan.ts'
+import { APPLICATIONS, CHANGED } from '../../bench/diff.ts'
+import { diffAfter, type Files, linesOf } from './project.ts'
+
+const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
+const IN_SHOP = ', namespace: shop'
+
+const role = (verbs = 'get', where = IN_SHOP, resources = 'pods') =>
+  `${RBAC}\nkind: Role\nmetadata: { name: reader${where} }\nrules: [{ apiGroups: [""], resources: [${resources}], verbs: [${verbs}] }]\n`
+const binding = (name = 'reader', where = IN_SHOP) =>
+  `${RBAC}\nkind: RoleBinding\nmetadata: { name: reader${where} }\nroleRef: { kind: Role, name: ${name} }\nsubjects: [{ kind: ServiceAccount, name: web }]\n`
+const pod = (name: string, where = IN_SHOP) =>
+  `apiVersion: v1\nkind: Pod\nmetadata: { name: ${name}${where}, labels: { app: ${name} } }\nspec: { containers: [{ name: main }] }\n`
+const policy = (port: number, where = IN_SHOP) => `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: db${where} }
+spec:
+  podSelector: { matchLabels: { app: db } }
+  ingress: [{ from: [{ podSelector: { matchLabels: { app: web } } }], ports: [{ port: ${port} }] }]
+`
+const cilium = (app: string) =>
+  `apiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: { name: db${IN_SHOP} }\nspec:\n  endpointSelector: { matchLabels: { app: ${app} } }\n  ingress: [{}]\n`
+const release = (version: string) => `apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: { name: cache${IN_SHOP} }
+spec:
+  chart:
+    spec: { chart: cache, version: ${version}, sourceRef: { kind: HelmRepository, name: charts } }
+`
+const overlay = (namespace: string) => `namespace: ${namespace}\nresources: [../base]\n`
+
+const ACCESS = { 'a/role.yaml': role(), 'a/binding.yaml': binding() }
+const NETWORK = { 'web.yaml': pod('web'), 'db.yaml': pod('db'), 'policy.yaml': policy(80) }
+const OVERLAYS = {
+  'base/kustomization.yaml': 'resources: [all.yaml]\n',
+  'base/all.yaml': `${role('get', '')}---\n${binding('reader', '')}`,
+  'dev/kustomization.yaml': overlay('dev'),
+  'prod/kustomization.yaml': overlay('prod'),
+}
+
+it.each<[string, Files, Files, string[]]>([
+  ['a renamed overlay', OVERLAYS, { 'prod/kustomization.yaml': null, 'live/kustomization.yaml': overlay('prod') }, []],
+  [
+    'a removed overlay',
+    OVERLAYS,
+    { 'prod/kustomization.yaml': null },
+    ['base/all.yaml:10 ServiceAccount prod/web, in prod - get on pods'],
+  ],
+  [
+    'a file that moves to another folder',
+    { ...ACCESS, 'b/web.yaml': pod('web') },
+    { 'a/role.yaml': null, 'b/role.yaml': role() },
+    [],
+  ],
+  [
+    'a renamed folder',
+    ACCESS,
+    { 'a/role.yaml': null, 'a/binding.yaml': null, 'b/all.yaml': `${role()}---\n${binding()}` },
+    [],
+  ],
+  [
+    'another version of a remote chart',
+    { 'a.yaml': release('1.0.0') },
+    { 'a.yaml': release('2.0.0') },
+    ['a.yaml:6 Changed, but not compared ? the chart of HelmRelease shop/cache (not in these files)'],
+  ],
+  [
+    'a policy of Cilium',
+    { 'a.yaml': cilium('db') },
+    { 'a.yaml': cilium('web') },
+    ['a.yaml:5 Changed, but not compared ? CiliumNetworkPolicy shop/db'],
+  ],
+  [
+    'a binding to an unknown role',
+    {},
+    { 'a.yaml': binding('other') },
+    ['a.yaml:5 ServiceAccount shop/web, in shop ? may gain: unknown permissions'],
+  ],
+  [
+    'a role that kube-apiserver now rejects',
+    ACCESS,
+    { 'a/role.yaml': role('') },
+    [
+      'a/role.yaml:4 ServiceAccount shop/web, in shop - get on pods',
+      'kube-apiserver rejects Role shop/reader, so it counts as missing. "whichrule check" shows why.',
+    ],
+  ],
+  [
+    'a new workload',
+    NETWORK,
+    { 'cache.yaml': pod('cache') },
+    [
+      'cache.yaml:3 shop/cache + new workload, with connections from every pod (every port); from any address (every port); to every pod but shop/db (every port); to any address (every port)',
+    ],
+  ],
+  ['a removed workload', NETWORK, { 'web.yaml': null }, ['web.yaml:3 shop/web - the workload']],
+  [
+    'policies without any workload',
+    { 'a.yaml': policy(80) },
+    { 'a.yaml': policy(81) },
+    [
+      'a.yaml:6 pods with app=db in shop + from pods with app=web in shop on TCP 81',
+      'a.yaml:6 pods with app=db in shop - from pods with app=web in shop on TCP 80',
+    ],
+  ],
+  [
+    'files without a namespace',
+    {
+      'a.yaml': role('get', ''),
+      'b.yaml': binding('reader', ''),
+      'c.yaml': policy(80, ''),
+      'd.yaml': pod('db', ''),
+      'e.yaml': pod('web', ''),
+    },
+    { 'a.yaml': role('get, list', ''), 'c.yaml': policy(81, '') },
+    [
+      'a.yaml:4 ServiceAccount web + list on pods',
+      'c.yaml:6 db + from web on TCP 81',
+      'c.yaml:6 db - from web on TCP 80',
+    ],
+  ],
+])('%s', (_, before, edits, lines) => {
+  const found = diffAfter(before, edits)
+  expect([...linesOf(found), ...found.notes]).toEqual(lines)
+})
+
+const words = (prefix: string) => Array.from({ length: 2000 }, (_, i) => prefix + i).join(', ')
+const ALIASES = Array.from({ length: 30 }, (_, i) => `x${i + 1}: &x${i + 1} [*x${i}, *x${i}, *x${i}]`)
+
+const HOSTILE = {
+  'deep nesting': `extra: ${'['.repeat(50_000)}${']'.repeat(50_000)}\n`,
+  'nesting that go-yaml accepts': `extra: ${'['.repeat(9000)}${']'.repeat(9000)}\n`,
+  'an alias bomb': `x0: &x0 [a]\n${ALIASES.join('\n')}\n`,
+  'an alias in itself': 'extra: &x [*x]\n',
+}
+
+const OBJECTS = [
+  role('list'),
+  policy(81),
+  pod('db'),
+  cilium('db'),
+  release('1.0.0'),
+  'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: Metadata }]\n',
+  'apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: { name: a }\nspec: {}\n',
+]
+
+it.each(Object.entries(HOSTILE))('%s in each kind of object', (_, extra) => {
+  const filesWith = (end: string) => Object.fromEntries(OBJECTS.map((text, i) => [`${i}.yaml`, text + end]))
+  const plain = { ...filesWith(''), 'binding.yaml': binding() }
+  diffAfter(plain, filesWith(extra))
+  diffAfter({ ...plain, ...filesWith(extra) }, filesWith(`${extra}more: 1\n`))
+})
+
+it('a rule with millions of permissions is not broken down', () => {
+  const found = diffAfter(ACCESS, { 'a/role.yaml': role(words('v'), IN_SHOP, words('r')) })
+  assert.match(found.permissions[0]?.dependsOn?.[0] ?? '', /not compared, because the rule grants more than/)
+})
+
+it('one changed policy among 1,000 fits on a screen', () => {
+  const found = diff(CHANGED['one policy'], APPLICATIONS)
+  expect(
+    blocksOf(found).flatMap(({ titles, lines }) => [...titles, ...lines.map(({ sign, text }) => `${sign} ${text}`)]),
+  ).toEqual([
+    'team-7/app-7',
+    '+ from any address on every port',
+    '+ from every pod but team-7/app-27 on every port',
+    '+ from team-7/app-27 on every port but TCP 80',
+  ])
+  assert.equal(totalsOf(found), '+3 connections, 1 dangerous')
+})
