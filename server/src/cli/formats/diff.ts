@@ -1,5 +1,6 @@
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Diff } from '../../api/diff.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { code } from '../../base/markdown.ts'
 import type { Line } from '../../output/diff/lines.ts'
 import { type Block, blocksOf, totalsOf } from '../../output/diff/plan.ts'
@@ -11,7 +12,12 @@ export const DIFF_FORMATS = ['text', 'markdown', 'json'] as const
 export function formatDiff(diff: Diff, format: (typeof DIFF_FORMATS)[number], color: boolean): string {
   if (format === 'json') return `${JSON.stringify(diff)}\n`
   const paint = paintFor(color && format === 'text')
-  const blocks = blocksOf(diff).map(block => blockText(block, paint))
+  const blocks = Array.from(groupBy(blocksOf(diff), ({ titles }) => titles.join('\n')).values(), same =>
+    [
+      ...(same[0]?.titles ?? []).map(title => paint.bold(printable(title))),
+      ...same.flatMap(block => linesOf(block, paint)),
+    ].join('\n'),
+  )
   const notes = [...diff.notes, ...diff.assumptions.map(one => `Assumes ${one}.`)].map(one => paint.dim(printable(one)))
   const parts = notes.length > 0 ? [...blocks, notes.join('\n')] : blocks
   const totals = printable(totalsOf(diff))
@@ -24,7 +30,7 @@ export function formatDiff(diff: Diff, format: (typeof DIFF_FORMATS)[number], co
 
 const RESULTS = { '+': 'match', '-': 'no-match', '~': 'depends', '?': 'depends' } as const
 
-function blockText({ titles, location, deployments, lines }: Block, paint: Paint): string {
+function linesOf({ location, deployments, lines }: Block, paint: Paint): string[] {
   const file = location && `${location.uri}:${location.range.start.line + 1}`
   const place = location && `${location.isRemoved ? 'removed ' : ''}${location.object} at ${file}`
   // The name of a file already shows the folder or chart that it is in.
@@ -36,6 +42,5 @@ function blockText({ titles, location, deployments, lines }: Block, paint: Paint
     `  ${paint.result(RESULTS[sign], `${sign} ${printable(text)}`)}` +
     (danger ? `  ${paint.bold(paint.severity('error', `! ${printable(danger)}`))}` : '') +
     (gap ? `  ${paint.dim(`(${printable(gap)})`)}` : '')
-  const heading = titles.map(title => paint.bold(printable(title)))
-  return [...heading, ...lines.map(lineText), ...(cause ? [paint.dim(`    ${printable(cause)}`)] : [])].join('\n')
+  return [...lines.map(lineText), ...(cause ? [paint.dim(`    ${printable(cause)}`)] : [])]
 }
