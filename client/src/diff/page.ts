@@ -1,4 +1,5 @@
 import type { DiffLocation } from '../../../server/src/api/diff.ts'
+import { groupBy } from '../../../server/src/base/group-by.ts'
 import type { DiffResult } from '../../../server/src/lsp/protocol.ts'
 import { escapeHtml, notesHtml, pageHtml, partHtml, type SentencePart } from '../page/html.ts'
 
@@ -10,23 +11,22 @@ export function diffPage(
   linkTo: (location: DiffLocation) => SentencePart,
 ): string {
   const hasSeveral = new Set(blocks.flatMap(({ deployments }) => deployments)).size > 1
-  const sections = blocks.flatMap(({ titles, location, deployments, lines }) => {
+  const blockHtml = ({ location, deployments, lines }: Block) => {
     const cause = [
       location && `${escapeHtml(location.object)}${location.isRemoved ? ' (removed)' : ''}`,
       location && partHtml(linkTo(location)),
       hasSeveral && escapeHtml(`in ${deployments.join(', ')}`),
     ]
-    return [
-      `<h2>${titles.map(escapeHtml).join('<br>')}</h2>`,
-      `<p class="notes">${cause.filter(Boolean).join(' · ')}</p>`,
-      ...lines.map(lineHtml),
-    ]
-  })
+    return [`<p class="notes cause">${cause.filter(Boolean).join(' · ')}</p>`, ...lines.map(lineHtml)]
+  }
+  const byHeading = groupBy(blocks, ({ titles }) => titles.map(escapeHtml).join('<br>'))
+  const sections = [...byHeading].flatMap(([heading, same]) => [`<h2>${heading}</h2>`, ...same.flatMap(blockHtml)])
   const body = [`<h1>${escapeHtml(totals)}</h1>`, notesHtml(notes.map(escapeHtml)), ...sections]
   return pageHtml({ title, nonce, body: body.join('\n') })
 }
 
-type Line = DiffResult['blocks'][number]['lines'][number]
+type Block = DiffResult['blocks'][number]
+type Line = Block['lines'][number]
 
 const LOOKS: Readonly<Record<Line['sign'], string>> = { '+': 'opens', '-': 'closes', '~': '', '?': '' }
 

@@ -90,7 +90,7 @@ details, .names td { min-width: 6.5em; }
 .opens { color: var(--vscode-gitDecoration-addedResourceForeground); }
 .closes { color: var(--vscode-gitDecoration-deletedResourceForeground); }
 .danger { color: var(--vscode-errorForeground); }
-h2 + .notes { margin: 0 0 0.5em; }
+.cause { margin: 0.5em 0 0.3em; }
 .none { color: var(--vscode-descriptionForeground); }
 .notes { color: var(--vscode-descriptionForeground); }
 ul.notes { padding-left: 1.2em; }
