@@ -31,8 +31,7 @@ import { clusterPairs } from './cluster-pairs.ts'
 import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
 
 export interface DiffSettings extends DiffOptions {
-  /** For the objects of the new version. */
-  locate?: Locate
+  locate?: Versions<Locate>
 }
 
 /** It is fastest if `before` is made from `after`, or the other way around, because they then share all that is unchanged. */
@@ -151,11 +150,11 @@ function createPlacer(snapshots: Versions<Snapshot>, selections: Versions<Select
   return { ...createLocator(deploymentOf, settings), deploymentOf, assumptions }
 }
 
-function createLocator(deploymentOf: (object: KubernetesObject) => string, { locate = one => one }: DiffSettings) {
+function createLocator(deploymentOf: (object: KubernetesObject) => string, { locate }: DiffSettings) {
   const locationOf = memoize((cause: Cause): DiffLocation => {
     const { object, at } = sourceOf(cause.object, cause.at)
     const isRemoved = cause.version === 'before'
-    const range = rangeFinder(isRemoved ? object : locate(object))(at)
+    const range = rangeFinder(locate?.[cause.version](object) ?? object)(at)
     return { uri: object.uri, range, object: objectTitle(cause.object), ...(isRemoved && { isRemoved }) }
   })
   const toEntry = <Entry>({ causes: [cause, ...others], owner, ...entry }: EntryDraft<Entry>) => ({
