@@ -107,6 +107,12 @@ const changes: [name: string, script: string, output: RegExp][] = [
     'git rm -qr --cached app; (cd app; git init -q; commit); commit 2>/dev/null; widen app/a.yaml; whichrule diff',
     LIST,
   ],
+  [
+    'a commit with a folder named ".."',
+    `tree=$(printf '040000 tree %s\\t%s\\n' $(git rev-parse HEAD:app) .. $(git rev-parse HEAD:app) app | git mktree)
+    whichrule diff --baseline git:$(git commit-tree -m x $tree)`,
+    SAME,
+  ],
   ['an unchanged large file', 'head -c 2000000 /dev/zero > big.json; commit; whichrule diff', SAME],
   ['a new large file', 'head -c 2000000 /dev/zero > big.json; whichrule diff', /\? big\.json, which is too large/],
   ['a missing blob that cannot matter', 'put main.go x; commit; lose main.go; whichrule diff', SAME],
