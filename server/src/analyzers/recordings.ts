@@ -1,5 +1,6 @@
 /** How a request is logged, for the coverage of an audit policy and for a diff. */
-import type { Recording, RecordingChange } from '../api/coverage.ts'
+import type { Recording } from '../api/coverage.ts'
+import type { AuditChange } from '../api/diff.ts'
 import type { AuditOutcome } from '../api/explanation.ts'
 import { formatRequest } from '../request/format-request.ts'
 
@@ -8,7 +9,7 @@ export const recordingOf = ({ level, ruleIndex }: AuditOutcome): Recording => ({
 export const levelInWords = ({ level }: Recording): string => (level === 'None' ? 'not logged' : level)
 export const decidingRuleInWords = ({ rule }: Recording): string => (rule < 0 ? 'no rule' : `rule ${rule + 1}`)
 
-export function changeInWords({ request, before, after, detail }: RecordingChange): string {
+export function changeInWords({ request, before, after, detail }: AuditChange): string {
   const [was, is] = [before, after].map(one => `${levelInWords(one)} (${decidingRuleInWords(one)})`)
   return `${formatRequest(request)}: ${was} before, ${is} now${detail ? `, with ${detail}` : ''}`
 }

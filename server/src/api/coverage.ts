@@ -1,12 +1,8 @@
 import type { AuditLevel } from './explanation.ts'
-import type { ApiRequest } from './request.ts'
-import type { SourceText } from './text.ts'
 
 export interface CoverageOptions {
   /** "1.36". Default: the newest supported version. */
   kubernetesVersion?: string | undefined
-  /** An earlier version of the file, to find what is recorded differently. */
-  baseline?: SourceText | undefined
   /** Further requests to list, by title: `{ 'Read a certificate': ['get certificates.cert-manager.io web -n shop'] }`. */
   operations?: Readonly<Record<string, readonly string[]>> | undefined
 }
@@ -18,12 +14,7 @@ export interface Coverage {
   /** Requests of the same operations by other users or in another namespace, if they get another level or another rule drops them. */
   exceptions: RecordedRequest[]
   /**
-   * The requests that the policy records in another way than the baseline, one for each pair of old and new rule, lost events
-   * first. Missing without a baseline that kube-apiserver accepts, or if the two are too different to compare.
-   */
-  changes?: RecordingChange[]
-  /**
-   * What the files do not show or what was not compared, such as "template values in rules 1 and 2". Such rules are left
+   * What the files do not show, such as "template values in rules 1 and 2". Such rules are left
    * out, and of several policies in a file only the first is used. Empty if the answers are definite and complete.
    */
   dependsOn: string[]
@@ -50,14 +41,6 @@ export interface Recording {
   level: AuditLevel
   /** The 0-based index of the rule that matches; -1 if none does. */
   rule: number
-}
-
-export interface RecordingChange {
-  request: ApiRequest
-  before: Recording
-  after: Recording
-  /** What the levels do not show: "no event at RequestReceived". */
-  detail?: string
 }
 
 export interface LogVolume {

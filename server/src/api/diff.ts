@@ -1,6 +1,6 @@
-import type { RecordingChange } from './coverage.ts'
+import type { Recording } from './coverage.ts'
 import type { ExplainOptions, PortRange } from './explanation.ts'
-import type { GrantedRule } from './request.ts'
+import type { ApiRequest, GrantedRule } from './request.ts'
 import type { Range } from './text.ts'
 
 export type DiffOptions = Omit<ExplainOptions, 'openFile'>
@@ -84,7 +84,12 @@ export interface AllowedPeers {
 }
 
 /** One request for each pair of an old and a new rule that log requests differently. Lost events come first. */
-export interface AuditChange extends DiffEntry, RecordingChange {
+export interface AuditChange extends DiffEntry {
+  request: ApiRequest
+  before: Recording
+  after: Recording
+  /** What the levels do not show: "no event at RequestReceived". */
+  detail?: string
   /** By the level, then by the number of events, then by the managed fields. */
   logs: 'less' | 'more' | 'other stages'
 }

@@ -1,5 +1,6 @@
+import { decidingRuleInWords, levelInWords } from '../analyzers/recordings.ts'
 import { coverageOf } from '../features/query/coverage.ts'
-import { coverageGroups, decidingRuleInWords, levelInWords, limitsInWords } from '../features/query/coverage-rows.ts'
+import { coverageGroups, limitsInWords } from '../features/query/coverage-rows.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { rangeFinder } from '../objects/ranges.ts'
 import { supportedObjects } from '../workspace/supported-objects.ts'

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { it } from 'vitest'
-import { changesInWords, coverageGroups } from '../../../server/src/features/query/coverage-rows.ts'
-import { check, coverage } from '../../../server/src/index.ts'
+import { coverageGroups } from '../../../server/src/features/query/coverage-rows.ts'
+import { check, coverage, diff } from '../../../server/src/index.ts'
+import { linesOf } from '../diff/project.ts'
 import { withEdits } from '../ranges.ts'
 
 const policy = (rules: string) => ({
@@ -31,7 +32,7 @@ it('Changes start with lost events, and their examples are real requests', () =>
   const after = policy(
     '{ level: Request, resources: [{ resources: [pods] }] }, { level: None, verbs: [watch], resources: [{ group: rbac.authorization.k8s.io }] }, { level: Metadata }',
   )
-  const [lost, more] = coverage(after, { baseline: policy('{ level: Metadata }') })?.changes ?? []
+  const [lost, more] = diff([after], [policy('{ level: Metadata }')]).audit
   assert.deepEqual([lost?.after.level, more?.after.level], ['None', 'Request'])
   assert.match(lost?.request.resource ?? '', /role/)
   assert.equal(lost?.request.name, undefined)
@@ -50,17 +51,15 @@ for (const [rule, example] of [
   })
 }
 
-const compared = (old: string, now: string) =>
-  changesInWords(coverage(policy(now), { baseline: policy(old) }) ?? assert.fail())
+const compared = (old: string, now: string) => linesOf(diff([policy(now)], [policy(old)]))
 
 it('A change at the same level says what differs', () => {
-  const exampleFor = (field: string) =>
-    compared('{ level: Request }', `{ level: Request, ${field} }`)?.examples[0] ?? ''
+  const exampleFor = (field: string) => compared('{ level: Request }', `{ level: Request, ${field} }`)[0] ?? ''
   assert.match(exampleFor('omitStages: [RequestReceived]'), /with no event at RequestReceived$/)
   assert.match(exampleFor('omitManagedFields: true'), /with no managed fields$/)
 })
 
-it('Nothing is proven about a change that was not compared', () => {
+it('A change of template code or of a further policy is shown', () => {
   const plain = '{ level: Metadata }'
   const template = (value: string) => `{ level: None, users: ["{{ .Values.${value} }}"] }, ${plain}`
   const second = (level: string) => `${plain}]\n---\n${policy(`{ level: ${level} }`).text.slice(0, -1)}`
@@ -70,17 +69,17 @@ it('Nothing is proven about a change that was not compared', () => {
     [template('a'), template('b')],
     [second('Metadata'), second('None')],
   ] as const) {
-    assert.match(compared(old, now)?.title ?? '', /not compared/, now)
-    assert.match(compared(now, now)?.title ?? '', /as before/, now)
+    assert.match(compared(old, now).join(), now.includes('---') ? /not logged \(rule 1\) now/ : /not compared/, now)
+    assert.deepEqual(compared(now, now), [], now)
   }
 })
 
 it('The fix for a blind spot only changes requests that were dropped', () => {
   const baseline = policy('{ level: None, userGroups: ["system:masters"] }, { level: Request }')
   const fix = check([baseline]).find(({ rule }) => rule === 'audit/blind-spot')?.fixes[0]
-  const changes = coverage({ ...baseline, text: withEdits(baseline.text, fix?.edits ?? []) }, { baseline })?.changes
+  const changes = diff([{ ...baseline, text: withEdits(baseline.text, fix?.edits ?? []) }], [baseline]).audit
   assert.deepEqual(
-    changes?.map(({ before }) => before.level),
+    changes.map(({ before }) => before.level),
     ['None'],
   )
 })
@@ -96,6 +95,6 @@ for (const [logged, dropped] of [
 ]) {
   it(`A new rule for ${dropped} is a change after a rule for ${logged?.slice(0, 40)}`, () => {
     const rules = `{ level: Metadata, ${logged} }, { level: None, ${dropped} }, { level: Metadata }`
-    assert.equal(compared('{ level: Metadata }', rules)?.examples.length, 1)
+    assert.equal(compared('{ level: Metadata }', rules).length, 1)
   })
 }

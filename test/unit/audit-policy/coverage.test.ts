@@ -8,7 +8,7 @@ import { validateFile } from '../../../server/src/analyzers/audit-policy/loading
 import type { AuditPolicy } from '../../../server/src/analyzers/audit-policy/model.ts'
 import { wholeObject } from '../../../server/src/analyzers/whole-object.ts'
 import type { AuditOutcome } from '../../../server/src/api/explanation.ts'
-import { check, coverage, type Problem } from '../../../server/src/index.ts'
+import { check, coverage, diff, type Problem } from '../../../server/src/index.ts'
 import { toApiRequest } from '../../../server/src/request/normalize.ts'
 import { parseFile } from '../../../server/src/yaml/open-file.ts'
 import { withEdits } from '../ranges.ts'
@@ -96,7 +96,7 @@ function policyOf(policy: object) {
   return validateFile(object, 37).policy
 }
 
-describe('changesBetween', () => {
+describe('outcomeChanges', () => {
   for (const { title, before, after, same } of table('changes').pairs) {
     it(title, () => {
       const changes = outcomeChanges(policyOf(before), policyOf(after), 37)
@@ -105,7 +105,7 @@ describe('changesBetween', () => {
   }
 })
 
-it('changesBetween finds every pair of rules that record a random request differently', () => {
+it('outcomeChanges finds every pair of rules that record a random request differently', () => {
   const list = <T>(items: readonly T[], most = 2) => fc.uniqueArray(fc.constantFrom(...items), { maxLength: most })
   const entry = fc.record({
     group: fc.constantFrom('', 'apps'),
@@ -189,5 +189,5 @@ it.each([
   { verbs: ['deletecollection', 'list'], resources: [{ resources: ['pods/status'] }] },
   { namespaces: ['shop'], resources: [{ resources: ['namespaces'], resourceNames: ['dev'] }] },
 ])('a rule for requests that no URL has changes nothing: %j', conditions => {
-  assert.deepEqual(coverage(fileOf({ level: 'None', ...conditions }), { baseline: fileOf() })?.changes, [])
+  assert.deepEqual(diff([fileOf({ level: 'None', ...conditions })], [fileOf()]).audit, [])
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { check, coverage, explain } from '../../../server/src/index.ts'
+import { check, diff, explain } from '../../../server/src/index.ts'
 
 const policy = (body: string) => ({ uri: 'policy.yaml', text: `apiVersion: audit.k8s.io/v1\nkind: Policy\n${body}` })
 
@@ -51,6 +51,7 @@ function tangled(level: string) {
 test('a search that stops at its limit says so', () => {
   const messages = check([tangled('Request')]).map(({ message }) => message)
   assert(messages.some(message => message.includes('too many requests')))
-  const compared = coverage(tangled('Request'), { baseline: tangled('None') })
-  assert.deepEqual([compared?.changes, compared?.dependsOn], [undefined, ['changes that are too many to compare']])
+  const { audit, notCompared } = diff([tangled('Request')], [tangled('None')])
+  assert.deepEqual(audit, [])
+  assert.match(notCompared[0]?.reason ?? '', /too different/)
 })

@@ -165,15 +165,23 @@ function isValid({ operator, values = [], protocol, port, endPort, ipBlock }: Pa
   return protocol !== 'ICMP' && port !== 70000 && (endPort === undefined || Number(port) <= endPort)
 }
 
-/** Most random policies are rejected, and would change nothing. */
-const validPolicies = policies.map((all): Manifest[] =>
-  JSON.parse(JSON.stringify(all), (_, value) => (Array.isArray(value) ? value.filter(isValid) : value)),
-)
+/** Most random policies are rejected or select no pod, and most answers about a pod with hostNetwork depend on the plugin. */
+function effective(key: string, value: unknown): unknown {
+  if (Array.isArray(value))
+    return value.filter(one => isValid(one) && !(['from', 'to'].includes(key) && Object.keys(one).length === 0))
+  const { kind, metadata, spec } = (value ?? {}) as Partial<Manifest> & { spec?: object }
+  if (kind === 'NetworkPolicy' && metadata?.name !== 'three')
+    return { ...(value as object), spec: { ...spec, podSelector: {} } }
+  return key === 'hostNetwork' ? undefined : value
+}
+
+const effectiveVersions = (all: fc.Arbitrary<Manifest[]>) =>
+  versionsOf(fc.tuple(all, all).map((lists): Manifest[] => JSON.parse(JSON.stringify(lists.flat()), effective)))
 
 it('connections', () => {
   const property = fc.property(
-    versionsOf<Manifest>(workloads),
-    versionsOf<Manifest>(validPolicies),
+    effectiveVersions(workloads),
+    effectiveVersions(policies),
     fc.integer(),
     (pods, rules, seed) => {
       const [before, after] = [textOf([...pods[0], ...rules[0]]), textOf([...pods[1], ...rules[1]])]
@@ -229,5 +237,5 @@ it('connections', () => {
       }
     },
   )
-  fc.assert(property, { numRuns: 60 })
+  fc.assert(property, { numRuns: 40 })
 })

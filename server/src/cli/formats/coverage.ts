@@ -1,5 +1,6 @@
+import { decidingRuleInWords, levelInWords } from '../../analyzers/recordings.ts'
 import type { Coverage } from '../../api/coverage.ts'
-import { coverageGroups, decidingRuleInWords, levelInWords } from '../../features/query/coverage-rows.ts'
+import { coverageGroups } from '../../features/query/coverage-rows.ts'
 import { type LogWords, logInWords } from '../../node/audit-log/words.ts'
 import { type Paint, paintFor } from '../color.ts'
 import { printable } from '../printable.ts'

@@ -1,4 +1,3 @@
-import { changeInWords } from '../../analyzers/recordings.ts'
 import type { Coverage, RecordedRequest, Recording } from '../../api/coverage.ts'
 import { groupBy } from '../../base/group-by.ts'
 
@@ -6,8 +5,6 @@ import { groupBy } from '../../base/group-by.ts'
 export const GAPS = {
   template: 'template values',
   otherPolicies: 'the further audit policies in the file',
-  notCompared: 'changes in template code or further policies, which are not compared',
-  tooDifferent: 'changes that are too many to compare',
 } as const
 
 const templateGapOf = ({ dependsOn }: Coverage) => dependsOn.find(gap => gap.startsWith(GAPS.template))
@@ -54,8 +51,6 @@ const coverageRows = (requests: readonly RecordedRequest[]): CoverageTableRow[] 
     })
   })
 
-export { decidingRuleInWords, levelInWords } from '../../analyzers/recordings.ts'
-
 /** What the answers leave out, if anything. */
 export function limitsInWords(found: Coverage): string | undefined {
   const template = templateGapOf(found)
@@ -66,21 +61,4 @@ export function limitsInWords(found: Coverage): string | undefined {
       `The policy is a template. The answers leave out what depends on ${template}. To be certain, render it first.`,
   ]
   return notes.filter(Boolean).join(' ') || undefined
-}
-
-/** A sentence about what an earlier version recorded differently, and an example for each difference. */
-export function changesInWords({ changes, dependsOn }: Coverage): { title: string; examples: string[] } | undefined {
-  if (dependsOn.includes(GAPS.tooDifferent)) {
-    const title = 'The policies are too different to find all requests that are logged differently.'
-    return { title, examples: [] }
-  }
-  if (!changes) return undefined
-  const isPartlyCompared = dependsOn.includes(GAPS.notCompared)
-  const limit = isPartlyCompared ? 'Template code and further policies in the file were not compared. ' : ''
-  const same = isPartlyCompared ? `${limit}The rest has no differences.` : 'All requests are logged as before.'
-  if (changes.length === 0) return { title: same, examples: [] }
-  return {
-    title: `${limit}Logged differently than before (one example for each pair of old and new rule):`,
-    examples: changes.map(changeInWords),
-  }
 }

@@ -1,4 +1,3 @@
-import { changeDetail, outcomeChanges, withExamples } from '../../analyzers/audit-policy/compare/changes.ts'
 import {
   type Operation,
   operations,
@@ -19,15 +18,14 @@ import { numbersOf } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { sourceDocuments } from '../../objects/source-documents.ts'
-import { normalizeRequest, toApiRequest } from '../../request/normalize.ts'
+import { normalizeRequest } from '../../request/normalize.ts'
 import { mainRequest, parseRequest } from '../../request/parse-request.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { supportedObjects } from '../../workspace/supported-objects.ts'
 import { GAPS } from './coverage-rows.ts'
 
 /**
- * Lists the level at which the first audit policy in a file logs each operation that matters for security. With a
- * `baseline`, it also compares the two policies for all possible requests.
+ * Lists the level at which the first audit policy in a file logs each operation that matters for security.
  *
  * Rule numbers are 0-based, and -1 means that no rule matches. Returns undefined if the file has no audit policy that
  * kube-apiserver accepts; `check` shows why. Never throws, and ignores lines in `operations` that are not requests.
@@ -38,37 +36,29 @@ import { GAPS } from './coverage-rows.ts'
  * found?.operations.find(({ id }) => id === 'read-secret') // { level: 'Metadata', rule: 0, contains: 'metadata', … }
  * found?.dependsOn // []
  */
-export function coverage(file: SourceText, { baseline, ...options }: CoverageOptions = {}): Coverage | undefined {
-  return coverageOf(policiesIn(file), options, baseline && policiesIn(baseline))
+export function coverage(file: SourceText, options: CoverageOptions = {}): Coverage | undefined {
+  return coverageOf(policiesIn(file), options)
 }
 
 /** The first audit policy in a file. */
 export const policyIn = (file: SourceText): KubernetesObject | undefined => policiesIn(file)[0]
 
-export const policiesIn = (file: SourceText): KubernetesObject[] =>
+const policiesIn = (file: SourceText): KubernetesObject[] =>
   sourceDocuments([file])
     .flatMap(({ uri, document }) => supportedObjects(uri, document))
     .flatMap(({ analyzer, object }) => (analyzer.id === 'audit-policy' ? [object] : []))
 
-/** The same for the policies of a file that is already parsed, and for those that it had. */
+/** The same for the policies of a file that is already parsed. */
 export function coverageOf(
   [object, ...others]: readonly KubernetesObject[],
-  { kubernetesVersion, operations: own = {} }: Omit<CoverageOptions, 'baseline'>,
-  [old, ...oldOthers]: readonly KubernetesObject[] = [],
+  { kubernetesVersion, operations: own = {} }: CoverageOptions,
 ): Coverage | undefined {
   if (!object) return undefined
   const version = versionsOf(kubernetesVersion, object).to
   const policy = acceptedPolicy(object, version)
   if (!policy) return undefined
   const dependsOn = [...templateGap(object, version), ...(others.length > 0 ? [GAPS.otherPolicies] : [])]
-  const found = { ...recordedBy(policy, version, own), dependsOn, deployments: [] }
-  const before = old && acceptedPolicy(old, version)
-  if (!before) return found
-  const changes = changesBetween(before, policy, version)
-  if (!changes) return { ...found, dependsOn: [...dependsOn, GAPS.tooDifferent] }
-  const hasTemplate = [object, old].some(({ document }) => document.template)
-  const isPart = textOf(others) !== textOf(oldOthers) || (hasTemplate && textOf([object]) !== textOf([old]))
-  return { ...found, changes, dependsOn: isPart ? [...dependsOn, GAPS.notCompared] : dependsOn }
+  return { ...recordedBy(policy, version, own), dependsOn, deployments: [] }
 }
 
 function recordedBy(
@@ -98,20 +88,7 @@ function recordedBy(
   return { operations: [...typical, ...further], exceptions: [...varied, ...named] }
 }
 
-function changesBetween(old: AuditPolicy, policy: AuditPolicy, version: Minor): Coverage['changes'] {
-  const changes = outcomeChanges(old, policy, version)
-  if (!changes) return undefined
-  return withExamples(changes, [old, policy], version).map(change => {
-    const detail = changeDetail(change)
-    const [before, after] = [recordingOf(change.before), recordingOf(change.after)]
-    return { request: toApiRequest(change.request), before, after, ...(detail && { detail }) }
-  })
-}
-
 type OwnOperations = NonNullable<CoverageOptions['operations']>
-
-const textOf = (objects: readonly KubernetesObject[]): string =>
-  [...new Set(objects.map(({ document }) => document.text)), objects.length].join('\n')
 
 const requestsOf = (own: OwnOperations) =>
   Object.entries(own).flatMap(([title, requests]) =>
@@ -141,7 +118,7 @@ export interface AcceptedPolicy {
 /** An audit policy, unless kube-apiserver of this version rejects it. */
 export function acceptedPolicyOf(
   object: KubernetesObject | undefined,
-  { kubernetesVersion, operations = {} }: Omit<CoverageOptions, 'baseline'> = {},
+  { kubernetesVersion, operations = {} }: CoverageOptions = {},
 ): AcceptedPolicy | undefined {
   const version = versionsOf(kubernetesVersion, object).to
   const policy = object && acceptedPolicy(object, version)

@@ -1,6 +1,6 @@
+import { decidingRuleInWords, levelInWords } from '../../analyzers/recordings.ts'
 import type { LogCoverage, LogSuggestion, LogVolume } from '../../api/coverage.ts'
 import { numbersOf } from '../../base/wording.ts'
-import { decidingRuleInWords, levelInWords } from '../../features/query/coverage-rows.ts'
 import { isLoggedSource } from './tally.ts'
 
 /** Smaller sources are left out. */
