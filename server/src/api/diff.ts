@@ -1,6 +1,6 @@
-import type { RecordingChange } from './coverage.ts'
+import type { Recording } from './coverage.ts'
 import type { ExplainOptions, PortRange } from './explanation.ts'
-import type { GrantedRule } from './request.ts'
+import type { ApiRequest, GrantedRule } from './request.ts'
 import type { Range } from './text.ts'
 
 export type DiffOptions = Omit<ExplainOptions, 'openFile'>
@@ -49,7 +49,7 @@ export interface PermissionChange extends DiffEntry {
   namespace: string
   /** As in a Role. It has no verbs if the rules of the role are unknown; `dependsOn` then names the role. */
   rule: GrantedRule
-  /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. */
+  /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. Empty: only objects without the label. */
   buckets?: string[]
 }
 
@@ -84,7 +84,12 @@ export interface AllowedPeers {
 }
 
 /** One request for each pair of an old and a new rule that log requests differently. Lost events come first. */
-export interface AuditChange extends DiffEntry, RecordingChange {
+export interface AuditChange extends DiffEntry {
+  request: ApiRequest
+  before: Recording
+  after: Recording
+  /** What the levels do not show: "no event at RequestReceived". */
+  detail?: string
   /** By the level, then by the number of events, then by the managed fields. */
   logs: 'less' | 'more' | 'other stages'
 }

@@ -1,7 +1,7 @@
 /** The entries of a diff in words. */
 import { permissionsInWords } from '../../analyzers/granted-rule.ts'
 import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
-import { formatShortList, quoteIfNeeded } from '../../analyzers/quoting.ts'
+import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import { changeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
@@ -37,7 +37,7 @@ export const describeEntries = ({ permissions, connections, audit, drivers }: Di
 function lineOf(sign: Sign, text: string, { danger, dependsOn }: Pick<DiffEntry, 'danger' | 'dependsOn'>): Line {
   const warning = danger !== undefined && sign !== '-' && { danger: `can ${danger}` }
   if (!dependsOn) return { sign, text, ...warning }
-  const gap = `depends on ${formatShortList(dependsOn, reason => reason)}`
+  const gap = `depends on ${dependsOn[0]}${dependsOn.length > 1 ? ' and other gaps' : ''}`
   return { sign: '?', text: `${MAYBE[sign]}${text}`, ...warning, gap }
 }
 
@@ -50,10 +50,15 @@ export const subjectName = ({ name, namespace }: PermissionChange['subject']): s
 function describePermission(entry: PermissionChange): Described {
   const { change, subject, namespace, rule, buckets } = entry
   const place = namespace === '' ? ', in all namespaces' : namespace === FILES_NAMESPACE ? '' : `, in ${namespace}`
-  const text = `${permissionsInWords(rule)}${buckets ? `, in the buckets ${listAnd(buckets.map(quoteIfNeeded))}` : ''}`
+  const text = `${permissionsInWords(rule)}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
   const title = `${subject.kind} ${subjectName(subject)}${place}`
   return { entry, title, lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
 }
+
+const bucketsInWords = (buckets: readonly string[]): string =>
+  buckets.length === 0
+    ? 'only without a bucket'
+    : `in the bucket${buckets.length > 1 ? 's' : ''} ${listAnd(buckets.map(quoteIfNeeded))}`
 
 function describeConnection(entry: ConnectionChange): Described {
   const { from, to, side, before, after, workload } = entry

@@ -2,6 +2,7 @@
  * The permissions that each subject gains and loses. Rules are broken down and compared as in the escalation check of
  * kube-apiserver, so a wildcard is only covered by a wildcard.
  */
+
 import type { PermissionChange } from '../../../api/diff.ts'
 import type { GrantedRule } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -9,30 +10,35 @@ import { INPUT_LIMITS } from '../../../base/limits.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
-import { forVersions, type ObjectChanges, otherVersion, type Suspect, type Version } from '../../../objects/changes.ts'
+import { forVersions, type ObjectChanges, type Suspect, type Version } from '../../../objects/changes.ts'
 import { canDiffer } from '../../../objects/object.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import { countPermissions } from '../../granted-rule.ts'
+import { formatShortList, identity } from '../../quoting.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
 import { missingPermissions } from '../allow/needed.ts'
+import { aggregatedInto } from '../default-roles.ts'
 import { indexUnguarded } from '../deployed-index.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { RbacIndex } from '../rbac-index.ts'
-import { type Holding, holdingsIn, subjectOf, withGroups } from './holdings.ts'
+import { type BucketNames, bucketNames } from '../sdewan/names.ts'
+import { type BucketGrant, bucketGrants, bucketsOf, changedBuckets } from './buckets.ts'
+import { appliesIn, type Holding, holdingsIn, rulesIn, subjectOf, withGroups } from './holdings.ts'
 import { joinRules } from './join-rules.ts'
 import { dangerOf, singleRule, uncoveredParts } from './single-permissions.ts'
 
 type Entry = EntryDraft<PermissionChange>
 
-/** What one holder has in one version, with what it has there and in the other version through its groups too. */
+/** What one holder has in one version. */
 interface Holder {
   version: Version
   index: RbacIndex
   own: readonly Holding[]
+  /** Also through its groups. */
   all: readonly Holding[]
-  inOther: readonly Holding[]
+  grants: readonly BucketGrant[]
   /** What it is meant to gain in a namespace. */
   wanted(namespace: string): readonly PolicyRule[]
 }
@@ -44,28 +50,37 @@ export function* permissionChanges(compared: Compared): Task<DiffDraft> {
   const needed = compared.except.flatMap(one =>
     'verb' in one ? missingPermissions(one, indexes.before, compared.before.context) : [],
   )
+  const names = bucketNames(compared.after.context.bucketPermission)
   const permissions = yield* flatMapTask(holders, name => {
-    const all = forVersions(version => withGroups(name).flatMap(one => holdings[version].get(one) ?? []))
     const wanted = (namespace: string) =>
       needed.flatMap(one =>
         `User ${one.user}` === name && one.namespace === namespace
           ? toPolicyRule(singleRule(one, one.name !== ''))
           : [],
       )
-    return (['after', 'before'] as const).flatMap(version => {
-      const own = holdings[version].get(name) ?? []
-      const holder = {
-        version,
-        index: indexes[version],
-        own,
-        all: all[version],
-        inOther: all[otherVersion(version)],
-        wanted,
-      }
-      return entriesOf(holder, compared.changes)
+    const { before, after } = forVersions((version): Holder => {
+      const [index, own] = [indexes[version], holdings[version].get(name) ?? []]
+      const all = withGroups(name).flatMap(one => holdings[version].get(one) ?? [])
+      return { version, index, own, all, wanted, grants: bucketGrants(own, version, index, names) }
     })
+    return [...entriesOf(after, before, compared.changes, names), ...entriesOf(before, after, compared.changes, names)]
   })
-  return { permissions }
+  return { permissions, notes: unboundRoles(indexes.after, holdings.after, compared.changes) }
+}
+
+/** Bindings that no file shows can grant them, above all if they are a part of view, edit or admin. */
+function unboundRoles(index: RbacIndex, holdings: ReadonlyMap<string, Holding[]>, changes: ObjectChanges): string[] {
+  const changed = index.roles.filter(
+    ({ object, model }) => changes.isChanged('after', object) && model.rules.length > 0,
+  )
+  const granted = new Set(changed.length > 0 ? [...holdings.values()].flat().map(({ given }) => given.rules) : [])
+  const used = new Set([...granted].flat().map(({ from }) => from))
+  const titles = changed
+    .filter(role => index.bindingsOf(role).length === 0 && !used.has(role))
+    .map(({ title, model }) => (aggregatedInto(model) ? `${title} (a part of ${aggregatedInto(model)})` : title))
+  return titles.length > 0
+    ? [`Changed, but no binding in these files grants it: ${formatShortList(titles, identity)}.`]
+    : []
 }
 
 const ruleKey = memoizeByObject(serializeRoleRule)
@@ -73,34 +88,42 @@ const ruleKey = memoizeByObject(serializeRoleRule)
 const ruleKeys = memoizeByObject((rules: readonly EffectiveRule[]) => new Set(rules.map(({ rule }) => ruleKey(rule))))
 
 /** What only this version gives to the holder. */
-function entriesOf(holder: Holder, changes: ObjectChanges): Entry[] {
-  const { version, own, inOther } = holder
-  const othersIn = memoize((namespace: string) => inOther.filter(one => ['', namespace].includes(one.namespace)))
-  const seen = new Set<string>()
-  const found = own.flatMap(holding => {
+function entriesOf(holder: Holder, other: Holder, changes: ObjectChanges, names: BucketNames): Entry[] {
+  const { version, own, grants } = holder
+  const othersIn = memoize((namespace: string) => other.all.filter(one => appliesIn(one, namespace)))
+  const granted = own.flatMap(holding => {
     const { given, namespace } = holding
     const others = othersIn(namespace)
     const parts = given.rules
       .filter(({ rule }) => !others.some(one => ruleKeys(one.given.rules).has(ruleKey(rule))))
       .flatMap(effective => partsOf(effective, holding, others, holder))
-    return [...parts, ...unknownPart(holding, others)].flatMap(({ effective, rule, danger, dependsOn }) => {
-      const key = JSON.stringify([namespace, rule, dependsOn])
-      const [suspect, ...more] = seen.has(key) ? [] : suspectsOf(holding, effective, version)
-      seen.add(key)
-      return suspect ? [{ holding, rule, danger, dependsOn, causes: changes.causes([suspect, ...more]) }] : []
-    })
+    return [...parts, ...unknownPart(holding, others)].map(part => ({
+      ...part,
+      holding,
+      buckets: bucketsOf(part.rule, holding, grants, names),
+    }))
+  })
+  const seen = new Set<string>()
+  const found = [...granted, ...changedBuckets(holder, other, names)].flatMap((one: HeldPart) => {
+    const key = JSON.stringify([one.holding.namespace, one.rule, one.dependsOn, one.buckets])
+    const [suspect, ...more] = seen.has(key)
+      ? []
+      : [...(one.suspects ?? []), ...suspectsOf(one.holding, one.effective, version)]
+    seen.add(key)
+    return suspect ? { ...one, causes: changes.causes([suspect, ...more]) } : []
   })
   return [...groupBy(found, ({ causes }) => causes[0]).values()]
     .flatMap(same => [
-      ...groupBy(same, one => JSON.stringify([one.holding.namespace, one.danger, one.dependsOn])).values(),
+      ...groupBy(same, one => JSON.stringify([one.holding.namespace, one.danger, one.dependsOn, one.buckets])).values(),
     ])
     .flatMap(same => {
-      const [{ holding, causes, danger, dependsOn }] = same as [(typeof same)[number]]
+      const [{ holding, causes, danger, dependsOn, buckets }] = same as [(typeof same)[number]]
       return joinRules(same.map(({ rule }) => rule)).map(rule => ({
         change: version === 'after' ? 'gained' : 'lost',
         subject: subjectOf(holding.holder),
         namespace: holding.namespace,
         rule,
+        ...(buckets && { buckets }),
         ...(danger !== undefined && { danger }),
         ...(dependsOn.length > 0 && { dependsOn }),
         causes,
@@ -115,6 +138,8 @@ interface Part {
   danger?: string | undefined
   dependsOn: string[]
 }
+
+type HeldPart = Part & { holding: Holding; buckets: string[] | undefined; suspects?: Suspect[] }
 
 const TOO_MANY = `permissions that are not compared, because the rule grants more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
 
@@ -133,10 +158,6 @@ function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Ho
     dependsOn,
   }))
 }
-
-const rulesIn = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] =>
-  holdings.flatMap(({ given }) => given.rules.map(({ rule }) => rule)),
-)
 
 const unknownIn = ({ given, bound }: Holding): string[] =>
   bound && !given.complete ? [unknownGrantReason({ ...bound, given })] : []
