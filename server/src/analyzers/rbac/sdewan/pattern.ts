@@ -28,7 +28,7 @@ export function matches(pattern: string, text: string): boolean {
   return at === runes.length
 }
 
-/** Whether a pattern matches all that another one does. A `?` cannot stand for a star of the other. */
+/** Whether a pattern matches all that another one does. A `?` cannot cover a star of the other. */
 export const covers = (pattern: string, other: string): boolean =>
   pattern.includes('?') && other.includes('*') ? pattern === other : matches(pattern, other)
 
