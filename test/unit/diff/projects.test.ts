@@ -171,3 +171,13 @@ it('one changed policy among 1,000 fits on a screen', () => {
   ])
   assert.equal(totalsOf(found), '+3 connections, 1 dangerous')
 })
+
+it('does not take the objects of a repaired template for certain gains', () => {
+  const chart = { 'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' }
+  const access = `${role()}---\n${binding()}`
+  const { permissions } = diffAfter(
+    { ...chart, 'chart/templates/access.yaml': `{{ fail "no" }}\n${access}` },
+    { 'chart/templates/access.yaml': access },
+  )
+  expect(permissions.map(({ change, dependsOn }) => [change, dependsOn?.length])).toEqual([['gained', 1]])
+})

@@ -1,6 +1,7 @@
 /** Changes that are not evaluated. Without them, a diff could say "No change" for a new version of a remote chart. */
 
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
+import type { DiffEntry } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import {
@@ -9,6 +10,7 @@ import {
   type ObjectChanges,
   otherVersion,
   VERSIONS,
+  type Version,
   type Versions,
 } from '../../objects/changes.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
@@ -21,6 +23,8 @@ interface ChangedGap {
   deployment: string
   reason: string
   cause: Cause | undefined
+  /** The version that cannot be built completely, while the other one can. */
+  failsIn?: Version | undefined
 }
 
 /** The gaps that only one version has, or whose source has changed. */
@@ -48,7 +52,10 @@ export function changedGaps(
       if (version === 'before' && (seen.has(reason) || (object && seen.has(object.uri)))) return []
       seen.add(reason).add(object?.uri)
       const cause = object && changes.causes([{ version, object, path: [...object.path, 'spec'] }])[0]
-      return { deployment: snapshots.after.nameOf(one.path), reason, cause }
+      const isFailure = gap.isError || (gap.template ?? gap.dependency ?? gap.missing) !== undefined
+      const failsIn =
+        isFailure && !all[otherVersion(version)].some(other => other.gap.reason === reason) ? version : undefined
+      return { deployment: snapshots.after.nameOf(one.path), reason, cause, failsIn }
     }),
   )
 }
@@ -63,4 +70,18 @@ export function* notDeployed(snapshots: Versions<Snapshot>): Task<string[]> {
     .filter(file => file.objects().some(object => after.reader.policyOf(object)?.analyzer.applyDefaults))
     .map(({ path }) => after.nameOf(path))
   return paths.length > 0 ? [`Changed, but not reached by Flux or Argo CD: ${formatShortList(paths, identity)}.`] : []
+}
+
+/** An object that only one version has may be in the part of the other one that cannot be built. */
+export function withFailures<Entry extends DiffEntry>(
+  entry: Entry,
+  cause: Cause,
+  gaps: readonly ChangedGap[],
+  changes: ObjectChanges,
+): Entry {
+  const hiding = gaps.filter(
+    ({ deployment, failsIn }) => deployment === entry.deployment && failsIn === otherVersion(cause.version),
+  )
+  if (hiding.length === 0 || changes.counterpart(cause.version, cause.object)) return entry
+  return { ...entry, dependsOn: [...new Set([...hiding.map(({ reason }) => reason), ...(entry.dependsOn ?? [])])] }
 }

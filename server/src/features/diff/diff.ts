@@ -26,7 +26,7 @@ import { type Selection, select, snapshotFor } from '../../workspace/scenarios/s
 import { latestObjects, storedIn } from '../../workspace/scenarios/stored.ts'
 import { isChart } from '../../workspace/scenarios/switches.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { changedGaps, notDeployed } from './changed-gaps.ts'
+import { changedGaps, notDeployed, withFailures } from './changed-gaps.ts'
 import { clusterPairs } from './cluster-pairs.ts'
 import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
 
@@ -83,10 +83,11 @@ function* diffCluster(
   const drafts: DiffDraft[] = compared.map(({ draft }) => draft)
   const { toEntry, deploymentOf, locationOf, assumptions } = createPlacer(snapshots, selections, settings)
   const gaps = changedGaps(snapshots, pair, changes)
+  const place = <Entry>(draft: EntryDraft<Entry>) => withFailures(toEntry(draft), draft.causes[0], gaps, changes)
   return {
-    permissions: drafts.flatMap(one => one.permissions ?? []).map(toEntry),
-    connections: drafts.flatMap(one => one.connections ?? []).map(toEntry),
-    drivers: drafts.flatMap(one => one.drivers ?? []).map(toEntry),
+    permissions: drafts.flatMap(one => one.permissions ?? []).map(place),
+    connections: drafts.flatMap(one => one.connections ?? []).map(place),
+    drivers: drafts.flatMap(one => one.drivers ?? []).map(place),
     notCompared: [
       ...drafts
         .flatMap(one => one.notCompared ?? [])
