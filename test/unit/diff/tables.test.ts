@@ -27,7 +27,7 @@ interface Project {
 describe('projects before and after a change', () => {
   it.each<Project>(table('diff-projects').cases)('$id', ({ before, after, deployments, failOn = {}, expect }) => {
     const chart = deployments?.find(one => one.helm)
-    const found = diffAfter(before, after, { deployment: chart && { ...chart, helm: `/project/${chart.helm}` } })
+    const found = diffAfter(before, after, { deployment: chart && { ...chart, helm: `file:///project/${chart.helm}` } })
     assert.deepEqual(singlePermissions(found.permissions), singlePermissions(expect.permissions))
     const edges = edgesOf([...found.connections, ...expect.connections])
     assert.deepEqual(singleConnections(found.connections, edges), singleConnections(expect.connections, edges))
