@@ -9,6 +9,7 @@ import type { IpRange } from '../../../kubernetes/ip-ranges.ts'
 import { type Cause, forVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
+import type { SideDecision } from '../evaluate/evaluator.ts'
 import { namespaceIn } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
@@ -95,9 +96,24 @@ function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, 
       return row
     }),
   )
-  for (const from of all) {
-    for (const to of touched.has(from) ? all : touched) {
-      const change = changeBetween(from, to, comparison)
+  // The touched ends come first, because the others are only compared with these.
+  const ordered = [...touched, ...all.filter(one => !touched.has(one))]
+  const pods = forVersions(version => ordered.map(one => one[version]))
+  // Evaluating the policies of one pod for all others is several times faster than changing the policies for each pair.
+  const decisionsOf = (side: TrafficSide, own: EndClass) =>
+    forVersions(version => {
+      const [{ evaluator }, pod] = [comparison[version], own[version]]
+      return pods[version]
+        .slice(0, touched.has(own) ? undefined : touched.size)
+        .map(other => (side === 'egress' ? evaluator.side(side, pod, other) : evaluator.side(side, other, pod)))
+    })
+  const at = ({ before, after }: Versions<SideDecision[]>, i: number) =>
+    ({ before: before[i], after: after[i] }) as Versions<SideDecision>
+  const columns = yield* flatMapTask(ordered, to => [{ to, ingress: decisionsOf('ingress', to) }])
+  for (const [i, from] of ordered.entries()) {
+    const egress = decisionsOf('egress', from)
+    for (const [k, { to, ingress }] of columns.slice(0, egress.after.length).entries()) {
+      const change = portChange(at(egress, k), at(ingress, i))
       if (!change) continue
       const [own, other] = change.side === 'egress' ? [from, to] : [to, from]
       // Pods that have changed themselves are a cause of their own.

@@ -1,7 +1,14 @@
 /** Compares what the evaluators of two versions decide about one connection. */
 import type { PortRange } from '../../../api/explanation.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
-import { otherVersion, type Suspect, VERSIONS, type Version, type Versions } from '../../../objects/changes.ts'
+import {
+  forVersions,
+  otherVersion,
+  type Suspect,
+  VERSIONS,
+  type Version,
+  type Versions,
+} from '../../../objects/changes.ts'
 import { joinPorts } from '../../port-ranges.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import { differenceOf, EVERY_PORT, intersectionOf, type PortSet } from '../evaluate/port-set.ts'
@@ -45,12 +52,11 @@ export const portChange = (egress: Versions<SideDecision>, ingress: Versions<Sid
 const SIDES = ['ingress', 'egress'] as const
 
 function compare(decisions: Decisions, portsOf: typeof portsAsWritten): PortChange | undefined {
-  const allowed = (version: Version) =>
-    intersectionOf(portsOf(decisions.egress[version]), portsOf(decisions.ingress[version]))
-  const only = {
-    before: differenceOf(allowed('before'), allowed('after')),
-    after: differenceOf(allowed('after'), allowed('before')),
-  }
+  const allowed = forVersions(version =>
+    intersectionOf(portsOf(decisions.egress[version]), portsOf(decisions.ingress[version])),
+  )
+  if (allowed.before.length + allowed.after.length === 0) return undefined
+  const only = forVersions(version => differenceOf(allowed[version], allowed[otherVersion(version)]))
   const differing = VERSIONS.toReversed().flatMap(version =>
     SIDES.flatMap(side => {
       const [open, shut] = [decisions[side][version], decisions[side][otherVersion(version)]]
