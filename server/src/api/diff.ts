@@ -49,6 +49,8 @@ export interface PermissionChange extends DiffEntry {
   namespace: string
   /** As in a Role. It has no verbs if the rules of the role are unknown; `dependsOn` then names the role. */
   rule: GrantedRule
+  /** For a loss: the names of the objects for which the subject keeps it. */
+  keptFor?: string[]
   /** If the permission annotation limits the rule: the patterns of the buckets that are gained or lost. Empty: only objects without the label. */
   buckets?: string[]
 }
@@ -110,4 +112,6 @@ export interface NotCompared {
   /** "the objects from https://example.com/app.yaml", "CiliumNetworkPolicy shop/web" */
   reason: string
   location?: DiffLocation
+  /** The change has made the files invalid, so the entries can be wrong too. */
+  isError?: true
 }

@@ -84,5 +84,6 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   // The objects of a file that cannot be read would look removed, or unchanged.
   if (terminal.hasFailed()) return 2
   await terminal.out(formatDiff(diff, format, terminal.color), format)
+  if (diff.notCompared.some(({ isError }) => isError)) return 2
   return FAILS[failOn](diff) ? 1 : 0
 }

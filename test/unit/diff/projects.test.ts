@@ -117,7 +117,7 @@ it.each<[string, Files, Files, string[]]>([
     },
     { 'a.yaml': role('get, list', ''), 'c.yaml': policy(81, '') },
     [
-      'a.yaml:4 ServiceAccount web + list on pods',
+      'a.yaml:4 ServiceAccount web, in the namespace of these files + list on pods',
       'c.yaml:6 db + from web on TCP 81',
       'c.yaml:6 db - from web on TCP 80',
     ],
@@ -180,4 +180,65 @@ it('does not take the objects of a repaired template for certain gains', () => {
     { 'chart/templates/access.yaml': access },
   )
   expect(permissions.map(({ change, dependsOn }) => [change, dependsOn?.length])).toEqual([['gained', 1]])
+})
+
+const CHART = {
+  'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+  'chart/values.yaml': 'rbac: false\n',
+}
+const guarded = (text: string) => `{{- if .Values.rbac }}\n${text}{{- end }}\n`
+
+it('compares a template that is switched off with the value that switches it on', () => {
+  const access = (verbs: string) => ({ 'chart/templates/access.yaml': guarded(`${role(verbs)}---\n${binding()}`) })
+  const { permissions } = diffAfter({ ...CHART, ...access('get') }, access('get, list'))
+  expect(permissions).toMatchObject([{ rule: { verbs: ['list'] }, dependsOn: ['whether rbac=true is set'] }])
+})
+
+it('names a template whose changed lines the values leave out', () => {
+  const template = (verb: string) => ({ 'chart/templates/role.yaml': role() + guarded(`aggregationRule: ${verb}\n`) })
+  expect(diffAfter({ ...CHART, ...template('{}') }, template('null')).notes).toEqual([
+    'Changed, but other values decide whether that has an effect: chart/templates/role.yaml.',
+  ])
+})
+
+it('says which names a subject keeps', () => {
+  const narrowed = role().replace('verbs:', 'resourceNames: [web-0], verbs:')
+  expect(linesOf(diffAfter(ACCESS, { 'a/role.yaml': narrowed })).join()).toContain(
+    '- get on pods, except those named web-0',
+  )
+})
+
+it('takes each gain of anonymous users for dangerous', () => {
+  const open = binding().replace('kind: ServiceAccount, name: web', 'kind: Group, name: "system:unauthenticated"')
+  expect(diffAfter(ACCESS, { 'a/binding.yaml': open }).permissions[0]?.danger).toBe('do this without logging in')
+})
+
+const viewPart = (resource: string, version: string) => `${RBAC}
+kind: ClusterRole
+metadata: { name: part, labels: { rbac.authorization.k8s.io/aggregate-to-view: "true", version: ${version} } }
+rules: [{ apiGroups: [""], resources: [${resource}], verbs: [get] }]
+`
+
+it.each<[string, Files, Files, object[]]>([
+  [
+    'a new permission of the role view',
+    { 'part.yaml': viewPart('pods', 'v1') },
+    { 'part.yaml': viewPart('secrets', 'v1') },
+    [{ reason: expect.stringContaining('who has the default role view: they gain get on secrets, and can read') }],
+  ],
+  [
+    'another label of a part of view',
+    { 'part.yaml': viewPart('secrets', 'v1') },
+    { 'part.yaml': viewPart('secrets', 'v2') },
+    [],
+  ],
+  [
+    'another account of a workload',
+    NETWORK,
+    { 'web.yaml': pod('web').replace('spec: {', 'spec: { serviceAccountName: admin,') },
+    [{ reason: 'what Pod shop/web can do as ServiceAccount admin instead of default' }],
+  ],
+  ['a syntax error', ACCESS, { 'a/binding.yaml': `${binding()}\t- "a\n` }, [{ isError: true }]],
+])('lists what is not compared for %s', (_, before, edits, notCompared) => {
+  expect(diffAfter(before, edits)).toMatchObject({ notCompared, notes: [] })
 })

@@ -38,9 +38,9 @@ function linesOf({ location, deployments, lines }: Block, paint: Paint): string[
     deployments.length === 1 &&
     deployments.every(one => ['', '.'].includes(one) || `${location?.uri}/`.startsWith(`${one}/`))
   const cause = [place, !isEvident && `for ${formatShortList(deployments, identity)}`].filter(Boolean).join(', ')
-  const lineText = ({ sign, text, danger, gap }: Line) =>
+  const lineText = ({ sign, text, danger, gap }: Line, i: number) =>
     `  ${paint.result(RESULTS[sign], `${sign} ${printable(text)}`)}` +
     (danger ? `  ${paint.bold(paint.severity('error', `! ${printable(danger)}`))}` : '') +
-    (gap ? `  ${paint.dim(`(${printable(gap)})`)}` : '')
+    (gap && gap !== lines[i - 1]?.gap ? `  ${paint.dim(`(${printable(gap)})`)}` : '')
   return [...lines.map(lineText), ...(cause ? [paint.dim(`    ${printable(cause)}`)] : [])]
 }

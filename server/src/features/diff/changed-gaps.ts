@@ -1,7 +1,7 @@
 /** Changes that are not evaluated. Without them, a diff could say "No change" for a new version of a remote chart. */
 
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
-import type { DiffEntry } from '../../api/diff.ts'
+import type { DiffEntry, NotCompared } from '../../api/diff.ts'
 import type { Task } from '../../base/task.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import {
@@ -25,6 +25,7 @@ interface ChangedGap {
   cause: Cause | undefined
   /** The version that cannot be built completely, while the other one can. */
   failsIn?: Version | undefined
+  isError?: boolean
 }
 
 /** The gaps that only one version has, or whose source has changed. */
@@ -55,7 +56,13 @@ export function changedGaps(
       const isFailure = gap.isError || (gap.template ?? gap.dependency ?? gap.missing) !== undefined
       const failsIn =
         isFailure && !all[otherVersion(version)].some(other => other.gap.reason === reason) ? version : undefined
-      return { deployment: snapshots.after.nameOf(one.path), reason, cause, failsIn }
+      return {
+        deployment: snapshots.after.nameOf(one.path),
+        reason,
+        cause,
+        failsIn,
+        isError: failsIn === 'after' && gap.dependency === undefined,
+      }
     }),
   )
 }
@@ -85,3 +92,15 @@ export function withFailures<Entry extends DiffEntry>(
   if (hiding.length === 0 || changes.counterpart(cause.version, cause.object)) return entry
   return { ...entry, dependsOn: [...new Set([...hiding.map(({ reason }) => reason), ...(entry.dependsOn ?? [])])] }
 }
+
+/** The changed manifests that are now invalid YAML. Templates are judged by their output. */
+export const invalidFiles = (snapshots: Versions<Snapshot>): NotCompared[] =>
+  [...snapshots.after.files.values()].flatMap(file => {
+    const { uri, path } = file
+    if (isUnchanged(path, snapshots) || snapshots.after.project().charts.isOfChart(path)) return []
+    const isManifest = [file, snapshots.before.files.get(uri)].some(one => one && one.objects().length > 0)
+    const isInvalid =
+      isManifest && file.stream().documents.some(({ document }) => !document.template && document.problems.length > 0)
+    const name = snapshots.after.nameOf(path)
+    return isInvalid ? { deployment: name, reason: `${name}, which is invalid YAML`, isError: true } : []
+  })

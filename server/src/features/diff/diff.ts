@@ -1,10 +1,12 @@
 /** What a change opens and closes: each analyzer compares two versions of each cluster. */
+
 import type { Analyzer } from '../../analyzers/analyzer.ts'
 import type { DiffDraft, EntryDraft } from '../../analyzers/diff.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { Diff, DiffEntry, DiffLocation, DiffOptions } from '../../api/diff.ts'
 import { memoize } from '../../base/memoize.ts'
 import { mapTask, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
 import { EMPTY_CLUSTER } from '../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import {
@@ -20,13 +22,15 @@ import { type KubernetesObject, type Locate, sourceOf } from '../../objects/obje
 import { rangeFinder } from '../../objects/ranges.ts'
 import { inNamespace } from '../../workspace/cluster.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { versionsOf } from '../../workspace/options.ts'
 import { sourcesOf } from '../../workspace/scenarios/alternatives.ts'
 import { type Selection, select, snapshotFor } from '../../workspace/scenarios/selections.ts'
 import { latestObjects, storedIn } from '../../workspace/scenarios/stored.ts'
 import { isChart } from '../../workspace/scenarios/switches.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { changedGaps, notDeployed, withFailures } from './changed-gaps.ts'
+import { changedGaps, invalidFiles, notDeployed, withFailures } from './changed-gaps.ts'
+import { changedTemplates } from './changed-templates.ts'
 import { clusterPairs } from './cluster-pairs.ts'
 import { type StandalonePair, standalonePairs } from './standalone-pairs.ts'
 
@@ -41,6 +45,8 @@ export function* diffSnapshots(given: Versions<Snapshot>, settings: DiffSettings
   const diffs: Partial<Diff>[] = [
     ...(yield* mapTask(pairs, pair => diffCluster(snapshots, pair, settings))),
     ...(yield* mapTask(standalonePairs(snapshots, pairs, settings), pair => diffStandalone(pair, settings))),
+    ...(yield* mapTask(pairs, pair => diffSwitchedOff(snapshots, pair, settings))).flat(),
+    { notCompared: invalidFiles(snapshots) },
   ]
   const joined = <List extends keyof Diff>(list: List) =>
     distinct<Diff[List][number]>(diffs.flatMap<Diff[List][number]>(one => one[list] ?? []))
@@ -93,7 +99,12 @@ function* diffCluster(
         .flatMap(one => one.notCompared ?? [])
         .map(one => ({ ...one, deployment: deploymentOf(one.cause.object) })),
       ...gaps,
-    ].map(({ deployment, reason, cause }) => ({ deployment, reason, ...(cause && { location: locationOf(cause) }) })),
+    ].map(({ deployment, reason, cause, ...gap }) => ({
+      deployment,
+      reason,
+      ...(cause && { location: locationOf(cause) }),
+      ...('isError' in gap && gap.isError && { isError: true as const }),
+    })),
     assumptions: assumptions(),
     notes: compared
       .flatMap(({ rejected }) => rejected.filter(one => changes.isChanged('after', inNamespace(one, namespace))))
@@ -117,6 +128,26 @@ function* compare(
     return { objects: cluster.memo(latestObjects), context: { ...server, cluster: cluster.manifests } }
   })
   return { draft: yield* analyzer.diff({ ...versions, changes }), rejected: stored.after.rejected }
+}
+
+/** What the changed templates of a chart open once their values switch them on. */
+function* diffSwitchedOff(
+  snapshots: Versions<Snapshot>,
+  pair: Versions<readonly Deployment[]>,
+  settings: DiffSettings,
+): Task<Partial<Diff>[]> {
+  const { switched, notes, assumptions } = yield* changedTemplates(snapshots, pair)
+  const diffs = yield* mapTask(switched, function* ({ set, template, ...versions }) {
+    const { permissions = [], connections = [], drivers = [] } = yield* diffCluster(snapshots, versions, settings)
+    const own = <Entry extends DiffEntry>(entries: readonly Entry[]) =>
+      entries
+        .filter(({ location, relatedLocations }) =>
+          [location, ...relatedLocations].some(({ uri }) => pathOf(uri) === template),
+        )
+        .map(entry => ({ ...entry, dependsOn: [`whether ${listAnd(set)} is set`, ...(entry.dependsOn ?? [])] }))
+    return { permissions: own(permissions), connections: own(connections), drivers: own(drivers) }
+  })
+  return [...diffs, { notes, assumptions }]
 }
 
 function* diffStandalone(

@@ -1,11 +1,12 @@
 /** The entries of a diff in words. */
+import { permissionsInWords } from '../../analyzers/granted-rule.ts'
 import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
 import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import { changeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { listAnd } from '../../base/wording.ts'
-import { FILES_NAMESPACE, titleIn } from '../../objects/applied-to.ts'
+import { titleIn } from '../../objects/applied-to.ts'
 
 /** Opens, closes, changes in another way, or depends on a gap. */
 export type Sign = '+' | '-' | '~' | '?'
@@ -47,29 +48,18 @@ export const subjectName = ({ name, namespace }: PermissionChange['subject']): s
   namespace === undefined ? quoteIfNeeded(name) : titleIn(namespace, name)
 
 function describePermission(entry: PermissionChange): Described {
-  const { change, subject, namespace, rule, buckets } = entry
-  const place = namespace === '' ? ', in all namespaces' : namespace === FILES_NAMESPACE ? '' : `, in ${namespace}`
-  const text = `${permissionsInWords(rule)}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
+  const { change, subject, namespace, rule, buckets, keptFor } = entry
+  const place = namespace === '' ? ', in all namespaces' : `, in ${namespace}`
+  const kept = keptFor ? `, except those named ${listAnd(keptFor.map(quoteIfNeeded))}` : ''
+  const text = `${permissionsInWords(rule)}${kept}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
   const title = `${subject.kind} ${subjectName(subject)}${place}`
   return { entry, title, lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
 }
 
 const bucketsInWords = (buckets: readonly string[]): string =>
-  buckets.length === 0 ? 'only without a bucket' : `in the bucket${buckets.length > 1 ? 's' : ''} ${all(buckets)}`
-
-/** A reviewer has to see each item, so no list is shortened. */
-const all = (items: readonly string[]): string => listAnd(items.map(quoteIfNeeded))
-
-/** "get and list on deployments and replicasets (apps) named web" */
-export function permissionsInWords(rule: PermissionChange['rule']): string {
-  const { verbs = [], apiGroups: [group = ''] = [], resources = [], resourceNames, nonResourceURLs } = rule
-  if (verbs.length === 0) return 'unknown permissions'
-  const action = verbs.includes('*') ? 'every verb' : all(verbs)
-  if (nonResourceURLs) return `${action} on the URL${nonResourceURLs.length > 1 ? 's' : ''} ${all(nonResourceURLs)}`
-  const isAll = resources.includes('*')
-  const of = group === '*' ? ' (any group)' : group !== '' ? ` (${quoteIfNeeded(group)})` : isAll ? ' (core)' : ''
-  return `${action} on ${isAll ? 'every resource' : all(resources)}${of}${resourceNames ? ` named ${all(resourceNames)}` : ''}`
-}
+  buckets.length === 0
+    ? 'only without a bucket'
+    : `in the bucket${buckets.length > 1 ? 's' : ''} ${listAnd(buckets.map(quoteIfNeeded))}`
 
 function describeConnection(entry: ConnectionChange): Described {
   const { from, to, side, before, after, workload } = entry

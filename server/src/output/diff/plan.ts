@@ -1,5 +1,5 @@
 /** A diff as people read it: in blocks, each for one changed line and all that it affects alike. */
-import { countPermissions } from '../../analyzers/count-permissions.ts'
+import { countPermissions } from '../../analyzers/granted-rule.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
@@ -108,6 +108,7 @@ export function totalsOf(given: Diff): string {
     audit.length > 0 && `${counted(audit.length, 'change')} of the audit log`,
     drivers.length > 0 && `${counted(drivers.length, 'change')} of mounts`,
     dangerous > 0 && `${dangerous} dangerous`,
+    entriesOf(diff).some(({ dependsOn }) => dependsOn) && 'partly uncertain',
     given.notCompared.length > 0 &&
       `${counted(distinct(given.notCompared.map(one => one.reason)).length, 'change')} not compared`,
   ]

@@ -40,6 +40,8 @@ export interface ChartDeployment extends Deployment {
   namespace: string
   /** The templates that print nothing. */
   silent: readonly ChartFile[]
+  /** The same with further arguments of --set. */
+  withValues(set: readonly string[]): Task<ChartDeployment>
   /** The same with the values that make one of these print something; undefined if none are found. */
   withTemplate(template: ChartFile): Task<{ set: readonly string[]; deployment: ChartDeployment } | undefined>
 }
@@ -94,6 +96,7 @@ function createInstallable(
     const set = [...(definition.set ?? []), ...added]
     const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
     const built = yield* install(chart, release, path => files.get(path))
+    const withValues = (more: readonly string[]) => deploy({ ...choice, set: [...added, ...more] })
     const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
     return {
       ...built,
@@ -104,9 +107,10 @@ function createInstallable(
       namespace,
       gaps: [...gaps, ...built.gaps],
       assumptions: [assumptionOf(chart, paths, set, release), ...built.assumptions],
+      withValues,
       *withTemplate(template) {
         const set = yield* switches(template)()
-        return set && { set, deployment: yield* deploy({ ...choice, set: [...added, ...set] }) }
+        return set && { set, deployment: yield* withValues(set) }
       },
     }
   }

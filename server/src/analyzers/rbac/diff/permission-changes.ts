@@ -12,20 +12,20 @@ import { flatMapTask, type Task } from '../../../base/task.ts'
 import { formatCount } from '../../../base/wording.ts'
 import { forVersions, type ObjectChanges, type Suspect, type Version } from '../../../objects/changes.ts'
 import { canDiffer } from '../../../objects/object.ts'
-import { countPermissions } from '../../count-permissions.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
-import { formatShortList, identity } from '../../quoting.ts'
+import { countPermissions } from '../../granted-rule.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
-import { aggregatedInto } from '../default-roles.ts'
 import { indexUnguarded } from '../deployed-index.ts'
+import { EVERYBODY } from '../lint/escalating-grants.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { type BucketNames, bucketNames } from '../sdewan/names.ts'
+import { beyondSubjects } from './beyond-subjects.ts'
 import { type BucketGrant, bucketGrants, bucketsOf, changedBuckets } from './buckets.ts'
 import { appliesIn, type Holding, holdingsIn, rulesIn, subjectOf, withGroups } from './holdings.ts'
 import { joinRules } from './join-rules.ts'
-import { dangerOf, uncoveredParts } from './single-permissions.ts'
+import { dangerOf, namesAllowedBy, uncoveredParts } from './single-permissions.ts'
 
 type Entry = EntryDraft<PermissionChange>
 
@@ -52,22 +52,7 @@ export function* permissionChanges(compared: Compared): Task<DiffDraft> {
     })
     return [...entriesOf(after, before, compared.changes, names), ...entriesOf(before, after, compared.changes, names)]
   })
-  return { permissions, notes: unboundRoles(indexes.after, holdings.after, compared.changes) }
-}
-
-/** Bindings that no file shows can grant them, above all if they are a part of view, edit or admin. */
-function unboundRoles(index: RbacIndex, holdings: ReadonlyMap<string, Holding[]>, changes: ObjectChanges): string[] {
-  const changed = index.roles.filter(
-    ({ object, model }) => changes.isChanged('after', object) && model.rules.length > 0,
-  )
-  const granted = new Set(changed.length > 0 ? [...holdings.values()].flat().map(({ given }) => given.rules) : [])
-  const used = new Set([...granted].flat().map(({ from }) => from))
-  const titles = changed
-    .filter(role => index.bindingsOf(role).length === 0 && !used.has(role))
-    .map(({ title, model }) => (aggregatedInto(model) ? `${title} (a part of ${aggregatedInto(model)})` : title))
-  return titles.length > 0
-    ? [`Changed, but no binding in these files grants it: ${formatShortList(titles, identity)}.`]
-    : []
+  return { permissions, ...beyondSubjects(indexes, holdings.after, compared) }
 }
 
 const ruleKey = memoizeByObject(serializeRoleRule)
@@ -101,16 +86,19 @@ function entriesOf(holder: Holder, other: Holder, changes: ObjectChanges, names:
   })
   return [...groupBy(found, ({ causes }) => causes[0]).values()]
     .flatMap(same => [
-      ...groupBy(same, one => JSON.stringify([one.holding.namespace, one.danger, one.dependsOn, one.buckets])).values(),
+      ...groupBy(same, one =>
+        JSON.stringify([one.holding.namespace, one.danger, one.keptFor, one.dependsOn, one.buckets]),
+      ).values(),
     ])
     .flatMap(same => {
-      const [{ holding, causes, danger, dependsOn, buckets }] = same as [(typeof same)[number]]
+      const [{ holding, causes, danger, keptFor = [], dependsOn, buckets }] = same as [(typeof same)[number]]
       return joinRules(same.map(({ rule }) => rule)).map(rule => ({
         change: version === 'after' ? 'gained' : 'lost',
         subject: subjectOf(holding.holder),
         namespace: holding.namespace,
         rule,
         ...(buckets && { buckets }),
+        ...(keptFor.length > 0 && { keptFor }),
         ...(danger !== undefined && { danger }),
         ...(dependsOn.length > 0 && { dependsOn }),
         causes,
@@ -123,6 +111,7 @@ interface Part {
   effective?: EffectiveRule
   rule: GrantedRule
   danger?: string | undefined
+  keptFor?: string[]
   dependsOn: string[]
 }
 
@@ -138,10 +127,13 @@ function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Ho
   // What is granted now is certain, but a role that no file shows may still grant what is lost.
   const unknown = holder.version === 'before' ? others.flatMap(unknownIn) : []
   const dependsOn = [...new Set([...(isTemplate ? [FILLED_IN.on] : []), ...unknown])]
+  const anonymous = EVERYBODY.get(holding.holder) === 'anonymous' ? 'do this without logging in' : undefined
   return uncoveredParts(effective.rule, namespace, rulesIn(others)).map(rule => ({
     effective,
     rule,
-    danger: holder.version === 'after' ? dangerOf(rule, namespace, () => rulesIn(holder.all), holder.index) : undefined,
+    ...(holder.version === 'after'
+      ? { danger: dangerOf(rule, namespace, () => rulesIn(holder.all), holder.index) ?? anonymous }
+      : { keptFor: namesAllowedBy(rulesIn(others), rule) }),
     dependsOn,
   }))
 }

@@ -1,4 +1,5 @@
 /** Rules with one verb, and one resource or URL. */
+
 import type { GrantedRule } from '../../../api/request.ts'
 import { isBuiltInGroup, resourceIn, resourcesNamed } from '../../../kubernetes/resources.ts'
 import { virtualResource } from '../../../kubernetes/well-known.ts'
@@ -7,6 +8,7 @@ import { plainName } from '../../access-lists/access-lists.ts'
 import { breakDown, EVERY_NAME } from '../evaluate/escalation.ts'
 import { combined, ruleAllows } from '../evaluate/match.ts'
 import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
+import { roleRuleCovers } from '../lint/covers.ts'
 import { canGrant, ESCALATIONS, escalatingIn } from '../lint/escalations.ts'
 import { limitToName } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
@@ -53,4 +55,12 @@ export function dangerOf(
   return escalatingIn([rule, ...(needsOthers ? held() : [])], limitToName(index)).find(
     one => one.rule === rule && canGrant(namespace, one.escalation),
   )?.escalation.what
+}
+
+/** The names for which some rules allow a permission that is for all names. */
+export function namesAllowedBy(rules: readonly PolicyRule[], single: GrantedRule): string[] {
+  const named =
+    single.resources && !single.resourceNames ? rules.filter(({ resourceNames }) => resourceNames.length > 0) : []
+  const covering = named.filter(rule => roleRuleCovers({ ...rule, resourceNames: [] }, toPolicyRule(single)))
+  return [...new Set(covering.flatMap(({ resourceNames }) => resourceNames))]
 }
