@@ -14,7 +14,7 @@ import {
   type Versions,
 } from '../../objects/changes.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
-import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import { isKustomization, pathOf } from '../../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { allGapsOf } from '../query/deployments.ts'
 import { isUnchanged } from './cluster-pairs.ts'
@@ -93,11 +93,12 @@ export function withFailures<Entry extends DiffEntry>(
   return { ...entry, dependsOn: [...new Set([...hiding.map(({ reason }) => reason), ...(entry.dependsOn ?? [])])] }
 }
 
-/** The changed manifests that are now invalid YAML. Templates are judged by their output. */
+/** The changed manifests that are now invalid YAML. An invalid template or kustomization is a gap. */
 export const invalidFiles = (snapshots: Versions<Snapshot>): NotCompared[] =>
   [...snapshots.after.files.values()].flatMap(file => {
     const { uri, path } = file
-    if (isUnchanged(path, snapshots) || snapshots.after.project().charts.isOfChart(path)) return []
+    if (isUnchanged(path, snapshots) || snapshots.after.project().charts.isOfChart(path) || isKustomization(path))
+      return []
     const isManifest = [file, snapshots.before.files.get(uri)].some(one => one && one.objects().length > 0)
     const isInvalid =
       isManifest && file.stream().documents.some(({ document }) => !document.template && document.problems.length > 0)

@@ -63,7 +63,7 @@ const bucketsInWords = (buckets: readonly string[]): string =>
 
 function describeConnection(entry: ConnectionChange): Described {
   const { from, to, side, before, after, workload } = entry
-  if (workload?.change === 'removed') return { entry, title: from.name, lines: [lineOf('-', 'the workload', {})] }
+  if (workload?.change === 'removed') return { entry, title: from.name, lines: [lineOf('-', 'the workload', entry)] }
   if (workload) {
     const peers = [
       ...workload.isReachedBy.map(({ name, ports }) => `from ${name} (${changedPorts(ports)})`),
