@@ -127,7 +127,7 @@ it.each<[string, Files, Files, string[]]>([
   expect([...linesOf(found), ...found.notes]).toEqual(lines)
 })
 
-const words = (prefix: string) => Array.from({ length: 2000 }, (_, i) => prefix + i).join(', ')
+const words = (prefix: string, length = 2000) => Array.from({ length }, (_, i) => prefix + i).join(', ')
 const ALIASES = Array.from({ length: 30 }, (_, i) => `x${i + 1}: &x${i + 1} [*x${i}, *x${i}, *x${i}]`)
 
 const HOSTILE = {
@@ -156,7 +156,22 @@ it.each(Object.entries(HOSTILE))('%s in each kind of object', (_, extra) => {
 
 it('a rule with millions of permissions is not broken down', () => {
   const found = diffAfter(ACCESS, { 'a/role.yaml': role(words('v'), IN_SHOP, words('r')) })
-  assert.match(found.permissions[0]?.dependsOn?.[0] ?? '', /not compared, because the rule grants more than/)
+  assert.match(
+    found.permissions[0]?.dependsOn?.[0] ?? '',
+    /not compared, because the changed rules of the role grant more than/,
+  )
+})
+
+it('many rules with millions of permissions together are not broken down', () => {
+  const rules = Array.from(
+    { length: 200 },
+    (_, i) => `{ apiGroups: [g${i}], resources: [${words('r', 110)}], verbs: [${words('v', 110)}] }`,
+  )
+  const found = diffAfter(ACCESS, { 'a/role.yaml': role().replace('rules: [', `rules: [${rules}, `) })
+  assert.deepEqual(
+    found.permissions.map(one => one.dependsOn?.length),
+    [undefined, 1],
+  )
 })
 
 it('one changed policy among 1,000 fits on a screen', () => {

@@ -63,9 +63,14 @@ function entriesOf(holder: Holder, other: Holder, changes: ObjectChanges, names:
   const granted = own.flatMap(holding => {
     const { given, namespace } = holding
     const others = othersIn(namespace)
+    let count = 0
     const parts = given.rules
       .filter(({ rule }) => !others.some(one => ruleKeys(one.given.rules).has(ruleKey(rule))))
-      .flatMap(effective => partsOf(effective, holding, others, holder))
+      .flatMap((effective): Part[] => {
+        count += countPermissions(effective.rule)
+        if (count > INPUT_LIMITS.listedPermissions) return [{ effective, rule: { verbs: [] }, dependsOn: [TOO_MANY] }]
+        return partsOf(effective, holding, others, holder)
+      })
     return [...parts, ...unknownPart(holding, others)].map(part => ({
       ...part,
       holding,
@@ -110,12 +115,10 @@ interface Part {
 
 type HeldPart = Part & { holding: Holding; buckets: string[] | undefined; suspects?: Suspect[] }
 
-const TOO_MANY = `permissions that are not compared, because the rule grants more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
+const TOO_MANY = `permissions that are not compared, because the changed rules of the role grant more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
 
 function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Holding[], holder: Holder): Part[] {
   const { given, namespace, bound } = holding
-  if (countPermissions(effective.rule) > INPUT_LIMITS.listedPermissions)
-    return [{ effective, rule: { verbs: [] }, dependsOn: [TOO_MANY] }]
   const isTemplate = [effective.from ?? given.role, bound?.binding].some(one => one && canDiffer(one.object))
   // What is granted now is certain, but a role that no file shows may still grant what is lost.
   const unknown = holder.version === 'before' ? others.flatMap(unknownIn) : []
