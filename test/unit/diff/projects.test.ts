@@ -117,7 +117,7 @@ it.each<[string, Files, Files, string[]]>([
     },
     { 'a.yaml': role('get, list', ''), 'c.yaml': policy(81, '') },
     [
-      'a.yaml:4 ServiceAccount web + list on pods',
+      'a.yaml:4 ServiceAccount web, in the namespace of these files + list on pods',
       'c.yaml:6 db + from web on TCP 81',
       'c.yaml:6 db - from web on TCP 80',
     ],
@@ -127,7 +127,7 @@ it.each<[string, Files, Files, string[]]>([
   expect([...linesOf(found), ...found.notes]).toEqual(lines)
 })
 
-const words = (prefix: string) => Array.from({ length: 2000 }, (_, i) => prefix + i).join(', ')
+const words = (prefix: string, length = 2000) => Array.from({ length }, (_, i) => prefix + i).join(', ')
 const ALIASES = Array.from({ length: 30 }, (_, i) => `x${i + 1}: &x${i + 1} [*x${i}, *x${i}, *x${i}]`)
 
 const HOSTILE = {
@@ -156,7 +156,22 @@ it.each(Object.entries(HOSTILE))('%s in each kind of object', (_, extra) => {
 
 it('a rule with millions of permissions is not broken down', () => {
   const found = diffAfter(ACCESS, { 'a/role.yaml': role(words('v'), IN_SHOP, words('r')) })
-  assert.match(found.permissions[0]?.dependsOn?.[0] ?? '', /not compared, because the rule grants more than/)
+  assert.match(
+    found.permissions[0]?.dependsOn?.[0] ?? '',
+    /not compared, because the changed rules of the role grant more than/,
+  )
+})
+
+it('many rules with millions of permissions together are not broken down', () => {
+  const rules = Array.from(
+    { length: 200 },
+    (_, i) => `{ apiGroups: [g${i}], resources: [${words('r', 110)}], verbs: [${words('v', 110)}] }`,
+  )
+  const found = diffAfter(ACCESS, { 'a/role.yaml': role().replace('rules: [', `rules: [${rules}, `) })
+  assert.deepEqual(
+    found.permissions.map(one => one.dependsOn?.length),
+    [undefined, 1],
+  )
 })
 
 it('one changed policy among 1,000 fits on a screen', () => {
@@ -170,4 +185,75 @@ it('one changed policy among 1,000 fits on a screen', () => {
     '+ from team-7/app-27 on every port but TCP 80',
   ])
   assert.equal(totalsOf(found), '+3 connections, 1 dangerous')
+})
+
+it('does not take the objects of a repaired template for certain gains', () => {
+  const chart = { 'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n' }
+  const access = `${role()}---\n${binding()}`
+  const { permissions } = diffAfter(
+    { ...chart, 'chart/templates/access.yaml': `{{ fail "no" }}\n${access}` },
+    { 'chart/templates/access.yaml': access },
+  )
+  expect(permissions.map(({ change, dependsOn }) => [change, dependsOn?.length])).toEqual([['gained', 1]])
+})
+
+const CHART = {
+  'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+  'chart/values.yaml': 'rbac: false\n',
+}
+const guarded = (text: string) => `{{- if .Values.rbac }}\n${text}{{- end }}\n`
+
+it('compares a template that is switched off with the value that switches it on', () => {
+  const access = (verbs: string) => ({ 'chart/templates/access.yaml': guarded(`${role(verbs)}---\n${binding()}`) })
+  const { permissions } = diffAfter({ ...CHART, ...access('get') }, access('get, list'))
+  expect(permissions).toMatchObject([{ rule: { verbs: ['list'] }, dependsOn: ['whether rbac=true is set'] }])
+})
+
+it('names a template whose changed lines the values leave out', () => {
+  const template = (verb: string) => ({ 'chart/templates/role.yaml': role() + guarded(`aggregationRule: ${verb}\n`) })
+  expect(diffAfter({ ...CHART, ...template('{}') }, template('null')).notes).toEqual([
+    'Changed, but other values decide whether that has an effect: chart/templates/role.yaml.',
+  ])
+})
+
+it('says which names a subject keeps', () => {
+  const narrowed = role().replace('verbs:', 'resourceNames: [web-0], verbs:')
+  expect(linesOf(diffAfter(ACCESS, { 'a/role.yaml': narrowed })).join()).toContain(
+    '- get on pods, except those named web-0',
+  )
+})
+
+it('takes each gain of anonymous users for dangerous', () => {
+  const open = binding().replace('kind: ServiceAccount, name: web', 'kind: Group, name: "system:unauthenticated"')
+  expect(diffAfter(ACCESS, { 'a/binding.yaml': open }).permissions[0]?.danger).toBe('do this without logging in')
+})
+
+const viewPart = (resource: string, version: string) => `${RBAC}
+kind: ClusterRole
+metadata: { name: part, labels: { rbac.authorization.k8s.io/aggregate-to-view: "true", version: ${version} } }
+rules: [{ apiGroups: [""], resources: [${resource}], verbs: [get] }]
+`
+
+it.each<[string, Files, Files, object[]]>([
+  [
+    'a new permission of the role view',
+    { 'part.yaml': viewPart('pods', 'v1') },
+    { 'part.yaml': viewPart('secrets', 'v1') },
+    [{ reason: expect.stringContaining('who has the default role view: they gain get on secrets, and can read') }],
+  ],
+  [
+    'another label of a part of view',
+    { 'part.yaml': viewPart('secrets', 'v1') },
+    { 'part.yaml': viewPart('secrets', 'v2') },
+    [],
+  ],
+  [
+    'another account of a workload',
+    NETWORK,
+    { 'web.yaml': pod('web').replace('spec: {', 'spec: { serviceAccountName: admin,') },
+    [{ reason: 'what Pod shop/web can do as ServiceAccount admin instead of default' }],
+  ],
+  ['a syntax error', ACCESS, { 'a/binding.yaml': `${binding()}\t- "a\n` }, [{ isError: true }]],
+])('lists what is not compared for %s', (_, before, edits, notCompared) => {
+  expect(diffAfter(before, edits)).toMatchObject({ notCompared, notes: [] })
 })

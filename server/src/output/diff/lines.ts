@@ -6,7 +6,7 @@ import { changeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { listAnd } from '../../base/wording.ts'
-import { FILES_NAMESPACE, titleIn } from '../../objects/applied-to.ts'
+import { titleIn } from '../../objects/applied-to.ts'
 
 /** Opens, closes, changes in another way, or depends on a gap. */
 export type Sign = '+' | '-' | '~' | '?'
@@ -48,9 +48,10 @@ export const subjectName = ({ name, namespace }: PermissionChange['subject']): s
   namespace === undefined ? quoteIfNeeded(name) : titleIn(namespace, name)
 
 function describePermission(entry: PermissionChange): Described {
-  const { change, subject, namespace, rule, buckets } = entry
-  const place = namespace === '' ? ', in all namespaces' : namespace === FILES_NAMESPACE ? '' : `, in ${namespace}`
-  const text = `${permissionsInWords(rule)}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
+  const { change, subject, namespace, rule, buckets, keptFor } = entry
+  const place = namespace === '' ? ', in all namespaces' : `, in ${namespace}`
+  const kept = keptFor ? `, except those named ${listAnd(keptFor.map(quoteIfNeeded))}` : ''
+  const text = `${permissionsInWords(rule)}${kept}${buckets ? `, ${bucketsInWords(buckets)}` : ''}`
   const title = `${subject.kind} ${subjectName(subject)}${place}`
   return { entry, title, lines: [lineOf(change === 'gained' ? '+' : '-', text, entry)] }
 }
@@ -62,7 +63,7 @@ const bucketsInWords = (buckets: readonly string[]): string =>
 
 function describeConnection(entry: ConnectionChange): Described {
   const { from, to, side, before, after, workload } = entry
-  if (workload?.change === 'removed') return { entry, title: from.name, lines: [lineOf('-', 'the workload', {})] }
+  if (workload?.change === 'removed') return { entry, title: from.name, lines: [lineOf('-', 'the workload', entry)] }
   if (workload) {
     const peers = [
       ...workload.isReachedBy.map(({ name, ports }) => `from ${name} (${changedPorts(ports)})`),

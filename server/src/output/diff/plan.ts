@@ -108,6 +108,7 @@ export function totalsOf(given: Diff): string {
     audit.length > 0 && `${counted(audit.length, 'change')} of the audit log`,
     drivers.length > 0 && `${counted(drivers.length, 'change')} of mounts`,
     dangerous > 0 && `${dangerous} dangerous`,
+    entriesOf(diff).some(({ dependsOn }) => dependsOn) && 'partly uncertain',
     given.notCompared.length > 0 &&
       `${counted(distinct(given.notCompared.map(one => one.reason)).length, 'change')} not compared`,
   ]
