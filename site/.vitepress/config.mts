@@ -5,6 +5,7 @@ const SECTIONS = {
   Tasks: {
     'Which policy blocks this connection?': 'blocked-connection',
     'What does my audit policy miss?': 'audit-coverage',
+    'How do I allow this?': 'allow',
     'What does this change open?': 'diff',
     'Who can read this Secret?': 'secret-readers',
     'Set up audit logging': 'kube-apiserver',

@@ -66,7 +66,7 @@ test('output has colors only on request', () => {
 })
 
 test('a reader that stops early, as head does, is not an error', () => {
-  const requests = 'GET /healthz as alice\n'.repeat(20_000)
+  const requests = Array.from({ length: 20_000 }, (_, i) => `GET /healthz as alice groups g${i}\n`).join('')
   write('many.jsonl', requests)
   write('head.yaml', POLICY.replace('metadata', 'Metadata'))
   const script = `"$NODE" "$CLI" explain --requests many.jsonl head.yaml | head -n 1`
@@ -75,7 +75,7 @@ test('a reader that stops early, as head does, is not an error', () => {
     env: { PATH: process.env.PATH, NODE: process.execPath, CLI },
     encoding: 'utf8',
   })
-  assert.deepEqual([stdout, stderr], ['get /healthz \u00b7 alice\n', ''])
+  assert.deepEqual([stdout, stderr], ['get /healthz \u00b7 alice (g0)\n', ''])
 })
 
 test('the last line of a request file needs no line break', () => {

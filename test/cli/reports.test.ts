@@ -15,7 +15,7 @@ for (const { id, why, files, args, expect } of reports) {
     for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text)
     const { stdout, stderr, status } = spawnSync(process.execPath, [CLI, ...args], { cwd, encoding: 'utf8' })
     if (expect.exit !== undefined) assert.equal(status, expect.exit)
-    for (const pattern of expect.contains) assert.match(stdout + stderr, new RegExp(pattern))
+    for (const pattern of expect.contains ?? []) assert.match(stdout + stderr, new RegExp(pattern))
     for (const pattern of expect.lacks ?? []) assert.doesNotMatch(stdout + stderr, new RegExp(pattern))
   })
 }

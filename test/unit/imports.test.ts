@@ -24,7 +24,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
   output: 'api base objects analyzers @dagrejs',
   node: 'api base yaml helm kubernetes objects request analyzers rules config workspace features node:',
-  cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node:',
+  cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: diff',
   lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver',
   generated: 'ajv',
   client: 'api base kubernetes lsp vscode vscode-languageclient',

@@ -11,12 +11,14 @@ const UNPRINTABLE = /(?![\n\t])([\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}])((?:\[\d\d?
 
 /**
  * A command's output without the characters that control a terminal, except line breaks, tabs and, if `colored`, the
- * program's own colors. Formats with escape sequences keep such characters as escapes.
+ * program's own colors. Formats with escape sequences keep such characters as escapes. A patch keeps CRLF, or it would not apply.
  */
 export function printableOutput(output: string, format: string, colored: boolean): string {
   const escaped = ESCAPES[format] ?? (() => REPLACEMENT)
-  return output.replace(UNPRINTABLE, (found: string, char: string, rest: string) =>
-    colored && COLOUR_CODES.has(found) ? found : escaped(char.charCodeAt(0)) + rest,
+  return output.replace(UNPRINTABLE, (found: string, char: string, rest: string, at: number) =>
+    (colored && COLOUR_CODES.has(found)) || (format === 'patch' && output.startsWith('\r\n', at))
+      ? found
+      : escaped(char.charCodeAt(0)) + rest,
   )
 }
 

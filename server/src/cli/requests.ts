@@ -1,26 +1,22 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import type { Request, RequestProblem } from '../api/request.ts'
+import type { ParsedRequest } from '../api/request.ts'
+import { counted } from '../base/wording.ts'
 import { analyzersFor } from '../features/query/answers.ts'
 import { isDns1123Label } from '../kubernetes/names.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { openRegularFile, systemReason } from '../node/files/read-file.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
 import { parseRequest } from '../request/parse-request.ts'
+import { isPodError } from '../request/pod-errors.ts'
 import { namespacesIn } from '../workspace/scenarios/target-namespaces.ts'
 import { CommandError } from './command.ts'
 import { descriptorOf } from './files.ts'
 import type { Terminal } from './terminal.ts'
 import { streamOf } from './text-file.ts'
 
-/** A line of a request file: its number, from 1, and its text. */
-export interface RequestLine {
-  number: number
-  requests: Request[]
-  /** The index of the request that a kubectl command is for, if it is not the first one. */
-  main: number | undefined
-  problem: RequestProblem | undefined
-}
+/** The requests of one text. */
+export type RequestLine = Exclude<ParsedRequest, { problem: unknown }>
 
 /** What the meaning of a request can depend on. */
 export interface RequestContext {
@@ -36,23 +32,42 @@ export function splitRequest(words: readonly string[], cwd: string): { request?:
   return /\s|->|→|^\{"/.test(first) && !existsSync(resolve(cwd, first)) ? { request: first, paths } : { paths: words }
 }
 
-/** Reads `--requests`: one request per line, in any form. Skips empty lines and lines that start with #. */
-export async function* requestLines(
+/** Reads `--requests`, without repeats. Other lines are only counted, because most lines of a log are not requests. */
+export async function* distinctRequests(
   source: string,
-  terminal: Pick<Terminal, 'cwd' | 'stdin'>,
+  terminal: Terminal,
   { files, namespace, kubernetesVersion }: RequestContext,
 ): AsyncGenerator<RequestLine> {
+  const seen = new Set<string>()
+  let skipped = 0
+  let example = { text: '', isError: false }
+  for await (const { number, text } of textLines(source, terminal)) {
+    const parsed = parseRequest(text, files, namespace, kubernetesVersion)
+    if ('problem' in parsed) {
+      // An error whose pod is unknown matters more than the first line of a log.
+      const isError = isPodError(text)
+      if (skipped++ === 0 || (isError && !example.isError))
+        example = { text: `Line ${number}: ${parsed.problem.message}`, isError }
+      continue
+    }
+    const key = JSON.stringify(parsed.requests)
+    if (!seen.has(key)) yield parsed
+    seen.add(key)
+  }
+  if (skipped === 0) return
+  if (seen.size === 0) throw new CommandError(`${source} has no request. ${example.text}`)
+  terminal.err(`whichrule: skipped ${counted(skipped, 'line')} without a request. ${example.text}`)
+}
+
+/** Without empty lines and lines that start with #. Numbers start at 1. */
+async function* textLines(source: string, terminal: Terminal): AsyncGenerator<{ number: number; text: string }> {
   let number = 0
   try {
     const stream = streamOf(descriptorOf(source) ?? openRegularFile(resolve(terminal.cwd, source)), terminal.stdin)
     for await (const line of readRequestLines(stream)) {
       number++
       const text = line.trim()
-      if (text === '' || text.startsWith('#')) continue
-      const parsed = parseRequest(unquoted(text), files, namespace, kubernetesVersion)
-      yield 'problem' in parsed
-        ? { number, requests: [], main: undefined, problem: parsed.problem }
-        : { number, main: undefined, ...parsed, problem: undefined }
+      if (text !== '' && !text.startsWith('#')) yield { number, text: unquoted(text) }
     }
   } catch (error) {
     throw new CommandError(`${source} cannot be read: ${systemReason(error)}.`)
@@ -88,29 +103,24 @@ async function* readRequestLines(stream: AsyncIterable<Buffer | string>): AsyncG
 }
 
 /** What these requests need of a cluster. */
-export const questionOf = (texts: readonly string[]): ClusterQuestion =>
-  texts
-    .map(text => parseRequest(text, undefined, ''))
-    .map(one => ('requests' in one ? one.requests : []))
-    .reduce(withNeedsOf, NOTHING)
+export const questionOf = (texts: readonly string[]): ClusterQuestion => texts.reduce(withNeedsOf, NOTHING)
 
 /** The same for `--requests`. A pipe can only be read once, and its answers do not wait for its end, so it needs everything. */
 export async function questionOfFile(source: string, terminal: Terminal): Promise<ClusterQuestion> {
   if (descriptorOf(source) !== undefined) return {}
   let question = NOTHING
-  for await (const { requests } of requestLines(source, terminal, { namespace: '' }))
-    question = withNeedsOf(question, requests)
+  for await (const { text } of textLines(source, terminal)) question = withNeedsOf(question, text)
   return question === NOTHING ? {} : question
 }
 
 const NOTHING: ClusterQuestion = { analyzers: [] }
 
-/** A text that cannot be parsed without the cluster has no requests. It names a custom resource or a file. */
-function withNeedsOf(
-  { analyzers = [], namespaces = [] }: ClusterQuestion,
-  requests: readonly Request[],
-): ClusterQuestion {
-  const needed = requests.length > 0 ? requests.flatMap(analyzersFor) : ['rbac' as const]
+/** A text that cannot be parsed without the cluster has no requests. It names a custom resource or a file, or lacks its pod. */
+function withNeedsOf({ analyzers = [], namespaces = [] }: ClusterQuestion, text: string): ClusterQuestion {
+  const parsed = parseRequest(text, undefined, '')
+  const requests = 'requests' in parsed ? parsed.requests : []
+  const likely = isPodError(text) ? (['network-policy', 'csi-driver'] as const) : (['rbac'] as const)
+  const needed = requests.length > 0 ? requests.flatMap(analyzersFor) : likely
   return {
     analyzers: [...new Set([...analyzers, ...needed])],
     // Each one costs a call for each resource, and a log can name hundreds.

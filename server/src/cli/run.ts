@@ -1,4 +1,5 @@
 import { nearest } from '../kubernetes/nearest.ts'
+import { allowCommand } from './allow.ts'
 import { checkCommand } from './check.ts'
 import { type Command, CommandError, type ExitStatus } from './command.ts'
 import { coverageCommand } from './coverage.ts'
@@ -16,6 +17,7 @@ import { VERSION } from './version.ts'
 const COMMANDS: readonly Command[] = [
   checkCommand,
   explainCommand,
+  allowCommand,
   diffCommand,
   permissionsCommand,
   reachCommand,

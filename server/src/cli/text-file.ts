@@ -3,7 +3,7 @@ import { groupBy } from '../base/group-by.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/decode.ts'
 import { readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
-import { replaceFile } from '../node/files/replace-file.ts'
+import { createFile, replaceFile } from '../node/files/replace-file.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
 import { OutsideError } from '../node/files/walk.ts'
 import { createManifestRoom } from '../workspace/manifest-room.ts'
@@ -16,6 +16,8 @@ export interface TextFile extends DecodedText {
   uri: string
   /** undefined for standard input and rendered manifests. */
   path: string | undefined
+  /** It does not exist yet. */
+  isNew?: boolean
   cluster?: StoredCluster | undefined
 }
 
@@ -80,7 +82,9 @@ export async function writeText(file: TextFile, text: string): Promise<string | 
   try {
     const { path } = file
     if (path === undefined || !file.writable) throw new Error('it is not a file in UTF-8')
-    await uninterrupted(() => replaceFile(path, bytesOf(file.text), bytesOf(text)))
+    await uninterrupted(() =>
+      file.isNew ? createFile(path, bytesOf(text)) : replaceFile(path, bytesOf(file.text), bytesOf(text)),
+    )
     return undefined
   } catch (error) {
     return systemReason(error)

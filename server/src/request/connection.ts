@@ -15,7 +15,7 @@ export const isConnectionLine = (words: readonly Word[]): boolean =>
 /**
  * "FROM -> TO [TCP|UDP|SCTP] [PORT]", or the protocol after the port. An end is an address, NAMESPACE/POD,
  * NAMESPACE/KIND/NAME for a workload's pods, SERVICE.NAMESPACE.svc, or NAMESPACE/(key=value,…) for pods with these
- * labels. A pod, and labels, can be without a namespace.
+ * labels. A pod, and labels, can be without a namespace. The destination and its port can also be a URL.
  */
 export function parseConnectionLine(words: readonly Word[]): { requests: [Connection] } | Rejected {
   const [from, arrow, to, ...behind] = words
@@ -24,11 +24,36 @@ export function parseConnectionLine(words: readonly Word[]): { requests: [Connec
   }
   const source = readEnd(from)
   if ('problem' in source) return source
+  const address = behind.length === 0 ? addressOf(to.text) : undefined
+  const toUrl = address && connectionTo(address, source, to.offset)
+  if (toUrl) return 'problem' in toUrl ? toUrl : { requests: [toUrl] }
   const target = readEnd(to)
   if ('problem' in target) return target
   const service = readService(behind)
   if ('problem' in service) return service
   return { requests: [{ from: source, to: target, ...service }] }
+}
+
+export interface Address {
+  host: string
+  port?: number | undefined
+}
+
+/** undefined if the text is not a URL. */
+export function addressOf(url = ''): Address | undefined {
+  const [, scheme, host, port] = /^([a-z][\w+.-]*):\/\/(?:[^/@]*@)?(\[[^\]]*\]|[\w.-]+)(?::(\d+))?/i.exec(url) ?? []
+  if (host === undefined) return undefined
+  const usual = scheme === 'https' ? 443 : scheme === 'http' ? 80 : undefined
+  return { host: host.toLowerCase().replace(/\.$/, ''), port: port === undefined ? usual : Number(port) }
+}
+
+/** As DNS resolves it, a host without a dot is a Service in the namespace of the source. */
+export function connectionTo({ host, port }: Address, from: End, offset: number): Connection | Rejected {
+  const namespace = 'namespace' in from && isDns1123Label(host) ? from.namespace : undefined
+  const to = namespace === undefined ? readEnd({ text: host, offset, quoted: false }) : { namespace, service: host }
+  if ('problem' in to) return to
+  const service = readService([{ text: `${port ?? 'TCP'}`, offset, quoted: false }])
+  return 'problem' in service ? service : { from, to, ...service }
 }
 
 function readService(words: readonly Word[]): Pick<Connection, 'protocol' | 'port'> | Rejected {

@@ -9,11 +9,20 @@ import { userNamed } from './user.ts'
  * quotes are escaped.
  */
 const FORBIDDEN =
-  /(?:"([^"\\]*)\\*"\s+is\s+forbidden:\s+)?User\s+\\*"((?:[^"\\]|\\+[^"\\])*)\\*"\s+cannot\s+(\S+)\s+(?:path\s+\\*"([^"\\]*)\\*"|resource\s+\\*"([^"\\]*)\\*"\s+in\s+API\s+group\s+\\*"([^"\\]*)\\*"(?:\s+in\s+the\s+namespace\s+\\*"([^"\\]*)\\*")?)/g
+  /(?:"([^"\\]*)\\*"\s*is\s*forbidden:\s*)?User\s*\\*"((?:[^"\\]|\\+[^"\\])*)\\*"\s*cannot\s*([^\s"\\]+)\s*(?:path\s*\\*"([^"\\]*)\\*"|resource\s*\\*"([^"\\]*)\\*"\s*in\s*API\s*group\s*\\*"([^"\\]*)\\*"\s*(?:in\s*the\s*namespace\s*\\*"([^"\\]*)\\*"|at\s*the\s*cluster))/g
 
-/** The requests that the errors in a text are about, each once. */
-export function forbiddenRequests(text: string): ApiRequest[] {
-  return withoutRepetition(Array.from(text.matchAll(FORBIDDEN), requestOf))
+/** The same after a shell has removed the quotes. The word before "is forbidden" is the object's name, or else the resource. */
+const UNQUOTED =
+  /(?:(?<!\S)(\S+) is forbidden: )?User ([^\s"]+) cannot (\S+) (?:path (\/\S*)|resource (\S+) in API group +(?:([a-z0-9.-]+) )?(?:in the namespace ([a-z0-9-]+)|at the cluster))/g
+
+/** The requests that the errors in a text are about, each once. A terminal breaks lines anywhere, also in a name. */
+export function forbiddenRequests(lines: readonly string[]): ApiRequest[] {
+  const unquoted = Array.from(lines.join(' ').matchAll(UNQUOTED), match => {
+    const request = requestOf(match)
+    const { name, resource, apiGroup } = request
+    return name && name === (apiGroup ? `${resource}.${apiGroup}` : resource) ? { ...request, name: '' } : request
+  })
+  return withoutRepetition([...Array.from(lines.join('').matchAll(FORBIDDEN), requestOf), ...unquoted])
 }
 
 const withoutRepetition = (requests: readonly ApiRequest[]): ApiRequest[] => [
@@ -80,8 +89,8 @@ const REJECTIONS: readonly [RegExp, string][] = [
     'No SecurityContextConstraints that the pod can use allow it. Change the pod, or grant its service account "use" on securitycontextconstraints.',
   ],
   [
-    /\bUser \S+ cannot \S+ (?:resource|path) /,
-    'This error has lost its double quotes. In a shell, put it between single quotes.',
+    /\bUser \S+ cannot \S+ (?:resource|path)\b/,
+    'This error is incomplete. Paste all of it, up to its namespace or "at the cluster scope".',
   ],
   [
     /violates PodSecurity/,
@@ -114,7 +123,7 @@ function requestOf([
   verb = '',
   path,
   what = '',
-  apiGroup,
+  apiGroup = '',
   namespace = '',
 ]: string[]): ApiRequest {
   const sender = { ...userNamed(user.replace(/\\+/g, '\\')), ...(!hasFixedGroups(user) && { hasUnknownGroups: true }) }

@@ -9,13 +9,14 @@ import { parseKubectlLine } from './kubectl/kubectl-line.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
 import { parseMountLine } from './mount.ts'
 import { ANY_NAMESPACE } from './normalize.ts'
-import { EXAMPLES, requestProblem } from './problem.ts'
+import { readPodError } from './pod-errors.ts'
+import { FORMS, requestProblem } from './problem.ts'
 import { isDefaultUser, userNamed } from './user.ts'
 import { parseVerbLine } from './verb-line.ts'
 import { type Word, wordsOf } from './words.ts'
 
 /**
- * Parses a request in any form: an HTTP line, verb and resource, a kubectl command, the text of a 403 error, a connection,
+ * Parses a request in any form: an HTTP line, verb and resource, a kubectl command, the text of an error, a connection,
  * a mount, a document or fields. `files` have the objects that a kubectl command can name with -f, and custom resources, `namespace` is that of
  * commands without one, by default that of the context. kubectl has the version `kubernetesVersion`, by default the newest.
  */
@@ -27,21 +28,32 @@ export function parseRequest(
 ): ParsedRequest {
   const document = isDocument(text) ? parseRequestDocuments(text) : undefined
   if (document && 'requests' in document) return document
-  const requests = forbiddenRequests(text)
+  const lines = withoutBorders(text)
+  const requests = forbiddenRequests(lines)
   if (requests.length > 0) return { requests }
   // "default" is only kubectl's default, and says nothing about the client that got the error.
-  const writes = escalatingRequests(
-    text,
-    namespace === 'default' || namespace === ANY_NAMESPACE ? '' : (namespace ?? ''),
-  )
+  const known = namespace === 'default' || namespace === ANY_NAMESPACE ? undefined : namespace
+  const writes = escalatingRequests(lines.join(' '), known ?? '')
   if (writes.length > 0) return { requests: writes }
-  const rejection = rejectionIn(text)
-  if (rejection) return rejection
+  const error = readPodError(lines.join(''), files, known) ?? rejectionIn(text)
+  if (error) return error
   if (document) return document
   const current = namespace ?? files?.namespace ?? 'default'
   const parsed = parseLine(text, files, current, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
   return ('problem' in parsed && laterLine(text, parsed.problem.offset)) || parsed
 }
+
+/** The lines of a pasted text, without the frame and padding of a terminal. An input box has removed the line breaks. */
+const withoutBorders = (text: string): string[] =>
+  text
+    .split(/[\n│┃║]/)
+    .map(line =>
+      line
+        .trim()
+        .replace(/^\||\|$/g, '')
+        .trim(),
+    )
+    .filter(line => line !== '')
 
 /** The request that a text is for: of several, the main one. undefined if it is not for the API server. */
 export function mainRequest(parsed: ParsedRequest): ApiRequest | undefined {
@@ -73,7 +85,7 @@ function parseWords(
   version: Minor,
 ): ParsedRequest {
   const [first] = words
-  if (!first) return requestProblem(0, `Enter a request, for example "${EXAMPLES.verb}" or "${EXAMPLES.http}".`)
+  if (!first) return requestProblem(0, FORMS)
   const ofKubectl = namespace === ANY_NAMESPACE ? (files?.namespace ?? namespace) : namespace
   if (first.text === 'kubectl') return parseKubectlLine(line, words.slice(1), files, ofKubectl, version)
   const ends = connectionWords(words)

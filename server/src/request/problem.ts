@@ -20,4 +20,7 @@ export const EXAMPLES = {
   mount: 'mount shop/web-0 volume data',
 } as const
 
+/** For a text that is in none of the forms. */
+export const FORMS = `Enter a request such as "get pods web-0 -n shop --as alice", "${EXAMPLES.connection}" or "${EXAMPLES.mount}", or paste an error.`
+
 export type RequestForm = keyof typeof EXAMPLES

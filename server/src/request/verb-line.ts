@@ -4,7 +4,7 @@ import { nearest } from '../kubernetes/nearest.ts'
 import { resourceVerbs, specialVerbs, suggestVerb, urlVerbs } from '../kubernetes/well-known.ts'
 import { type Arguments, flagSet, flagTable, flagValue, readFlags } from './flags.ts'
 import { asReviewed } from './normalize.ts'
-import { EXAMPLES, type Rejected, requestProblem } from './problem.ts'
+import { EXAMPLES, FORMS, type Rejected, requestProblem } from './problem.ts'
 import {
   type FindResource,
   isVirtual,
@@ -212,10 +212,9 @@ function unknownVerb(line: string, verb: Word | undefined, next: Word | undefine
     )
   }
   const guess = nearest(text, [...LINE_VERBS, 'kubectl'])
-  const forms = `Enter a request such as "${EXAMPLES.verb}", "${EXAMPLES.http}" or "${EXAMPLES.kubectl}".`
   return requestProblem(
     offset,
-    guess === undefined ? forms : `"${text}" is not a verb. Did you mean "${repaired(line, offset, text, guess)}"?`,
+    guess === undefined ? FORMS : `"${text}" is not a verb. Did you mean "${repaired(line, offset, text, guess)}"?`,
   )
 }
 

@@ -3,19 +3,24 @@ import { objectsOf } from '../analyzers/objects.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
 import { once } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
+import { isNameFrom } from '../cluster/find-workload.ts'
 import { readAccess } from '../cluster/read-access.ts'
+import { podTexts } from '../cluster/read-containers.ts'
 import type { Definition } from '../cluster/read-definition.ts'
+import { podStorage } from '../cluster/read-pod-storage.ts'
 import { isBuiltInGroup, resourceIn } from '../kubernetes/resources.ts'
+import { FILES_NAMESPACE } from '../objects/applied-to.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { readObjectMeta } from '../objects/object-meta.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 import { SIGNING_REQUEST } from '../request/body.ts'
-import type { FileObject, RequestFiles } from '../request/kubectl/objects.ts'
+import type { FileObject, FilePod, RequestFiles } from '../request/kubectl/objects.ts'
 import { type FindResource, pluralOf } from '../request/resource-words.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { meantUser } from './account-names.ts'
+import type { Cluster } from './cluster.ts'
 import { versionsOf } from './options.ts'
-import { openDeployment } from './scenarios/open-deployment.ts'
+import { deploymentWithNames, openDeployment } from './scenarios/open-deployment.ts'
 import type { Snapshot } from './snapshot.ts'
 import { type SourceFile, storedClusterOf } from './source-file.ts'
 
@@ -45,11 +50,21 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
       [...files.values()]
         .filter(file => file.text().includes(kind))
         .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && fileObject(object)) || [])),
+    pods: once(() => podsIn(runSync(deploymentWithNames(snapshot, {})).cluster())),
     resource: Object.assign(resource, { version: cluster && versionsOf(cluster.version).to }),
     namespace: cluster?.namespace,
     user: (name, namespace) => meantUser(name, snapshot, namespace),
   }
 }
+
+const podsIn = (cluster: Cluster): FilePod[] =>
+  cluster.appliedTo(FILES_NAMESPACE).manifests.workloads.map(workload => ({
+    namespace: workload.namespace === FILES_NAMESPACE ? undefined : workload.namespace,
+    name: workload.name,
+    isNamed: name => name === workload.name || isNameFrom(name, workload),
+    texts: once(() => podTexts(workload).containers.flatMap(({ texts }) => texts.map(({ text }) => text))),
+    volumes: once(() => podStorage(workload).volumes.map(({ name }) => name)),
+  }))
 
 function objectsAt<T extends { uri: string }>(
   path: string,

@@ -144,7 +144,7 @@ const wrong: [name: string, text: string, said: string[], config?: Config][] = [
     [
       '2:20-39 config/invalid-value: Unknown flag "--name".',
       '3:12-26 config/invalid-value: Audit policies only log requests to the API server.',
-      '4:9-11 config/invalid-value: Enter a request, for example "get pods/log web-0 -n shop --as alice --as-group dev" or "GET /api/v1/namespaces/shop/pods as alice groups dev".',
+      '4:9-11 config/invalid-value: Enter a request such as "get pods web-0 -n shop --as alice", "shop/web -> db/postgres TCP 5432" or "mount shop/web-0 volume data", or paste an error.',
     ],
     { operations: { Read: ['get pods'], Connect: [], None: [] } },
   ],

@@ -63,7 +63,7 @@ const rejections: [error: string, says: RegExp][] = [
   ['configmaps "a" is forbidden: cannot set an ownerRef on a resource', /"delete"/],
   ['csr "a" is forbidden: user not permitted to approve requests with signerName "a.io/b"', /"approve" on signers/],
   ['pods "web" is forbidden: unable to validate against any security context constraint: []', /"use"/],
-  ['pods is forbidden: User alice cannot list resource pods in API group  in the namespace shop', /single quotes/],
+  ['pods is forbidden: User alice cannot list resource pods in API group', /incomplete/],
   ['pods "web" is forbidden: exceeded quota: compute, requested: cpu=2, used: cpu=3, limited: cpu=4', /ResourceQuota/],
   ['admission webhook "validate.kyverno.svc" denied the request: no latest tag', /webhook/],
   ['pods "web" is forbidden: maximum cpu usage per Container is 1, but limit is 2', /Admission control/],

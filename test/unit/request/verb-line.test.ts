@@ -81,7 +81,7 @@ const odd: [line: string, start: string][] = [
   ['kubctl get pods', '0: "kubctl" is not a verb. Did you mean "kubectl get pods"?'],
   [
     'something else',
-    '0: Enter a request such as "get pods/log web-0 -n shop --as alice --as-group dev", "GET /api/v1/',
+    '0: Enter a request such as "get pods web-0 -n shop --as alice", "shop/web -> db/postgres TCP 5432" or "mount ',
   ],
   ['GET api/v1/pods', '4: "api/v1/pods" is not a URL path, which starts with "/".'],
   ['get', '3: A resource is missing after "get"'],
@@ -104,8 +104,11 @@ const odd: [line: string, start: string][] = [
     '20: Unexpected "grups". Did you mean "groups"? Put the user at the end: as alice groups dev,ops.',
   ],
   ['get pods "x', '9: The quote " is not closed.'],
-  ['', '0: Enter a request, for example "get pods/log web-0 -n shop --as alice --as-group dev" or "GET /api/v1/'],
-  ['   ', '0: Enter a request, for example "get pods/log web-0 -n shop --as alice --as-group dev" or "GET /api/v1/'],
+  ['', '0: Enter a request such as "get pods web-0 -n shop --as alice", "shop/web -> db/postgres TCP 5432" or "mount '],
+  [
+    '   ',
+    '0: Enter a request such as "get pods web-0 -n shop --as alice", "shop/web -> db/postgres TCP 5432" or "mount ',
+  ],
 ]
 for (const [line, start] of odd) {
   test(`"${line}" is rejected: ${start}`, () => {

@@ -45,6 +45,19 @@ export function replaceFile(path: string, before: Buffer, after: Buffer): void {
   }
 }
 
+/** Throws if anything is at this path, also a link that leads nowhere. A failure leaves no part of the file. */
+export function createFile(path: string, content: Buffer): void {
+  const descriptor = openSync(path, 'wx')
+  try {
+    writeFileSync(descriptor, content)
+  } catch (error) {
+    rmSync(path)
+    throw error
+  } finally {
+    closeSync(descriptor)
+  }
+}
+
 function writeNew(path: string, content: Buffer, { mode, uid, gid }: Stats): void {
   const descriptor = attempt('no file can be created next to it', () => openSync(path, 'wx', 0o600))
   try {

@@ -25,11 +25,23 @@ export interface RequestFiles {
   objectsAt(path: string): readonly FileObject[] | undefined
   /** The objects of a kind in all files. */
   objectsOfKind?(kind: string): readonly FileObject[]
+  /** The workloads, for errors that do not name their pod. */
+  pods?(): readonly FilePod[]
   resource: FindResource
   /** That of kubectl's context, if the objects are those of a running cluster. */
   namespace?: string | undefined
   /** Resolves the short name of a service account. `namespace` is that of the request. */
   user(name: string, namespace: string | undefined): MeantUser
+}
+
+export interface FilePod {
+  /** undefined: the one that the files are applied to. */
+  namespace: string | undefined
+  name: string
+  isNamed(podName: string): boolean
+  /** The commands, arguments and environment values of its containers. */
+  texts(): string[]
+  volumes(): string[]
 }
 
 /** An object that a line names, or all or selected objects of a type. */

@@ -1,0 +1,106 @@
+import { resolve } from 'node:path'
+import type { Request } from '../api/request.ts'
+import { INPUT_LIMITS } from '../base/limits.ts'
+import { runSync } from '../base/task.ts'
+import { allowRequests } from '../features/allow/allow.ts'
+import { decodeText } from '../node/files/decode.ts'
+import { systemReason } from '../node/files/read-file.ts'
+import { readArguments } from './arguments.ts'
+import { type Command, CommandError, type ExitStatus } from './command.ts'
+import { isExternal, withDeployment } from './deployment.ts'
+import { descriptorOf, PATHS_HELP } from './files.ts'
+import { ALLOW_FORMATS, type FileChange, formatAllowance } from './formats/allow.ts'
+import { reportOtherGaps } from './gaps.ts'
+import type { OpenGroup } from './group.ts'
+import { choiceOption } from './options.ts'
+import { openQuestions, QUESTION_OPTIONS, questionHelp } from './questions.ts'
+import type { Terminal } from './terminal.ts'
+import { type TextFile, writeText } from './text-file.ts'
+
+const HELP = `whichrule allow: find the smallest edit that allows a request, and print it as a patch.
+
+Usage: whichrule allow REQUEST [OPTIONS] [PATH…]
+       whichrule allow --requests FILE|- [OPTIONS] [PATH…]
+
+${PATHS_HELP}
+
+${questionHelp(`  --write                    Apply the first edit to the files.
+  --format FORMAT            ${ALLOW_FORMATS.join(', ')}. Default: text.`)}
+
+A request has the same forms as for "whichrule explain". Several requests get one edit.
+
+Exit status: 0 the edit allows every request, or none is needed, 1 no edit allows at least one of them,
+2 the command failed, or a file could not be read or written.
+
+Examples:
+  whichrule allow 'shop/web -> db/postgres 5432'
+  kubectl logs deploy/web | whichrule allow --requests - --write
+`
+
+const OPTIONS = { ...QUESTION_OPTIONS, write: { type: 'boolean' } } as const
+
+export const allowCommand: Command = {
+  name: 'allow',
+  summary: 'find the smallest edit that allows a request',
+  help: HELP,
+  run,
+}
+
+async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
+  const parsed = readArguments(args, OPTIONS)
+  const { values, positionals } = parsed
+  const format = choiceOption('format', values.format, ALLOW_FORMATS) ?? 'text'
+  const isPiped = positionals.some(word => descriptorOf(word) !== undefined)
+  if (values.write && (isPiped || isExternal(withDeployment(values, terminal))))
+    throw new CommandError('--write cannot be used with objects from standard input, --external or --context.')
+  const { lines, chosen, together } = await openQuestions('allow', parsed, terminal)
+  const requests: Request[] = []
+  for await (const line of lines) requests.push(...line.requests)
+  if (requests.length === 0) throw new CommandError(`${values.requests} has no request.`)
+  const broken = chosen.find(({ group }) => group.config?.isComplete === false)?.group.config
+  if (broken && values.write) throw new CommandError(`correct ${broken.uri} first, because it can exclude files.`)
+  // A file that cannot be read can change what an edit opens.
+  if (terminal.hasFailed()) return 2
+  const { snapshot, options, deployment } = together
+  const allowance = runSync(allowRequests(requests, snapshot, { ...options, deployment }))
+  const changes = (allowance.edits[0]?.files ?? []).map(({ uri, text }) => ({
+    file: fileAt(uri, together, terminal),
+    text,
+  }))
+  if (values.write) await write(changes, terminal)
+  if (format === 'json') await terminal.out(`${JSON.stringify(allowance)}\n`, format)
+  else await terminal.out(formatAllowance(allowance, changes, terminal), 'patch')
+  if (allowance.remaining.length === 0) return 0
+  reportOtherGaps(chosen, terminal)
+  return 1
+}
+
+/** The file as the edit has seen it. Of one that only a build has read, the encoding is not known yet. */
+function fileAt(uri: string, { group, snapshot }: OpenGroup, { cwd, tree }: Terminal): TextFile {
+  const known = group.files.find(file => file.uri === uri)
+  if (known) return known
+  const path = resolve(cwd, uri)
+  const text = snapshot.files.get(uri)?.text()
+  if (text === undefined) return { uri, path, text: '', byteOrderMark: false, writable: true, isNew: true }
+  try {
+    return { ...decodeText(tree.read(path, INPUT_LIMITS.namedFileBytes)), uri, path, text }
+  } catch (error) {
+    throw new CommandError(`${uri} cannot be read: ${systemReason(error)}.`)
+  }
+}
+
+/** Only the whole edit is proved, so a failure undoes the changed files. New files come last, and are never deleted. */
+async function write(changes: readonly FileChange[], terminal: Terminal): Promise<void> {
+  const written: FileChange[] = []
+  for (const change of changes.toSorted((a, b) => Number(!!a.file.isNew) - Number(!!b.file.isNew))) {
+    const problem = await writeText(change.file, change.text)
+    if (problem !== undefined) {
+      for (const { file, text } of written) {
+        if (file.isNew || (await writeText({ ...file, text }, file.text))) terminal.err(`wrote ${file.uri}`)
+      }
+      throw new CommandError(`${change.file.uri} was not written: ${problem}.`)
+    }
+    written.push(change)
+  }
+  for (const { file } of written) terminal.err(`wrote ${file.uri}`)
+}

@@ -1,0 +1,105 @@
+/** What explain and allow share: their options, and reading the requests and the files. */
+import type { RequestProblem } from '../api/request.ts'
+import { parseRequest } from '../request/parse-request.ts'
+import { requestFilesOf } from '../workspace/request-files.ts'
+import type { readArguments } from './arguments.ts'
+import { CommandError } from './command.ts'
+import { chooseDeployment, DEPLOYMENT_HELP, DEPLOYMENT_OPTIONS, pathsOrDefault, withDeployment } from './deployment.ts'
+import { readFilesToCheck } from './files-to-check.ts'
+import { reportMissingBases } from './gaps.ts'
+import { openGroup, openTogether } from './group.ts'
+import {
+  BUCKET_HELP,
+  BUCKET_OPTIONS,
+  bucketOption,
+  CLUSTER_OPTIONS,
+  GATES_HELP,
+  gatesOption,
+  NAMESPACE_HELP,
+  namespaceOption,
+  oneVersion,
+  VERSION_HELP,
+} from './options.ts'
+import {
+  distinctRequests,
+  questionOf,
+  questionOfFile,
+  type RequestContext,
+  type RequestLine,
+  splitRequest,
+} from './requests.ts'
+import type { Terminal } from './terminal.ts'
+
+export const QUESTION_OPTIONS = {
+  ...CLUSTER_OPTIONS,
+  ...BUCKET_OPTIONS,
+  ...DEPLOYMENT_OPTIONS,
+  format: { type: 'string' },
+  request: { type: 'string', multiple: true },
+  requests: { type: 'string' },
+} as const
+
+/** `own`: the lines of the command's other options. */
+export const questionHelp = (own: string): string => `Options:
+  --request TEXT             The same as REQUEST: one line in quotes, or a document. Can be repeated.
+  --requests FILE|-          A log, or a file with one request per line; - for standard input. Other lines
+                             and repeats are skipped.
+${own}
+${NAMESPACE_HELP}
+${DEPLOYMENT_HELP}
+${VERSION_HELP}
+${GATES_HELP}
+${BUCKET_HELP}
+  --help                     Show this help.`
+
+type Arguments = ReturnType<typeof readArguments<typeof QUESTION_OPTIONS>>
+
+/** The requests, and everything in the files that can answer them: by configuration (`chosen`), and as one cluster. */
+export async function openQuestions(command: string, { values: typed, positionals }: Arguments, terminal: Terminal) {
+  const isAsked = (typed.request ?? typed.requests) !== undefined
+  const { request: first, paths } = isAsked ? { paths: positionals } : splitRequest(positionals, terminal.cwd)
+  const values = withDeployment(typed, terminal)
+  const { request = first === undefined ? [] : [first], requests } = values
+  const given = {
+    kubernetesVersion: oneVersion(values['kubernetes-version'], command),
+    featureGates: gatesOption(values['feature-gates']),
+    bucketPermission: bucketOption(values['bucket-permission']),
+    namespace: namespaceOption(values.namespace),
+  }
+  if ((request.length === 0) === (requests === undefined)) {
+    const message = `${command} needs either a request in quotes, such as 'get pods -n shop', or --requests FILE.`
+    throw new CommandError(message)
+  }
+  if (requests === '-' && paths.includes('-')) throw new CommandError('only one input can be "-" (standard input).')
+  const question =
+    values.context === undefined || requests === undefined
+      ? questionOf(request)
+      : await questionOfFile(requests, terminal)
+  const { groups } = await readFilesToCheck(pathsOrDefault(paths, values), terminal, values, given, question)
+  const opened = groups.map(group => openGroup(group, given))
+  const chosen = chooseDeployment(opened, values.deployment)
+  reportMissingBases(chosen, terminal)
+  const together = chosen.length === 1 && chosen[0] ? chosen[0] : openTogether(groups, given, values.deployment)
+  const { namespace, kubernetesVersion } = chosen[0]?.options ?? {}
+  const context = { files: requestFilesOf(together.snapshot), namespace, kubernetesVersion }
+  const lines =
+    requests === undefined
+      ? request.map(text => readRequest(text, context))
+      : distinctRequests(requests, terminal, context)
+  return { lines, chosen, together }
+}
+
+function readRequest(text: string, { files, namespace, kubernetesVersion }: RequestContext): RequestLine {
+  const parsed = parseRequest(text, files, namespace, kubernetesVersion)
+  if ('problem' in parsed) {
+    throw new CommandError(parsed.problem.message, requestExcerpt(text, parsed.problem))
+  }
+  return parsed
+}
+
+/** The line of the text with a caret at the odd word. */
+function requestExcerpt(text: string, { offset }: RequestProblem): string {
+  const start = text.lastIndexOf('\n', offset - 1) + 1
+  const line = text.slice(start).split('\n', 1)[0] ?? ''
+  return line.trim() === '' ? '' : `  ${line}\n  ${' '.repeat(offset - start)}^`
+}

@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict'
+import { existsSync, readFileSync, symlinkSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { test } from 'vitest'
+import table from '../cases/changes/allow.json' with { type: 'json' }
+import { watchWorkspace } from './workspace.ts'
+
+interface Row {
+  id: string
+  files: Record<string, string | undefined>
+  request?: string
+  log?: string[]
+  args?: string[]
+}
+
+function project(id: string, change = (text: string): string | Buffer => text) {
+  const { files, request = '', log, args = [] } = (table.cases as Row[]).find(row => row.id === id) as Row
+  const workspace = watchWorkspace()
+  workspace.run(`mkdir -p ${Object.keys(files).map(dirname).join(' ')}`)
+  for (const [name, text = ''] of Object.entries(files)) workspace.write(name, change(text))
+  workspace.write('asked.txt', log?.join('\n') ?? request)
+  const asked = `${log ? '--requests - <asked.txt' : '"$(cat asked.txt)"'} ${args.join(' ')}`
+  const read = (name: string) => readFileSync(workspace.path(name), 'utf8')
+  const allow = (options = '') => workspace.run(`whichrule allow ${asked} ${options}`)
+  const edited = (options = ''): { uri: string; text: string }[] =>
+    JSON.parse(allow(`--format json ${options}`).stdout).edits[0].files
+  return { ...workspace, files, read, allow, edited }
+}
+
+const ALLOWED = '# Already allowed. No edit is needed.\n'
+const ROWS = ['verb-in-place', 'log-of-a-pod', 'base-of-two-overlays', 'role-in-a-chart', 'all-labels-are-shared']
+
+for (const id of ROWS) {
+  for (const how of ['--write', '| git apply']) {
+    test(`allow ${how} makes the first edit: ${id}`, () => {
+      const { allow, edited, read } = project(id)
+      const files = edited()
+      assert.equal(allow(how).status, 0)
+      for (const { uri, text } of files) assert.equal(read(uri), text)
+      const { stdout, status } = allow()
+      assert.deepEqual([stdout, status], [ALLOWED, 0])
+    })
+  }
+}
+
+for (const how of ['--write', '| git apply']) {
+  for (const id of ['verb-in-place', 'role-in-a-chart']) {
+    test(`allow ${how} keeps CRLF and a byte order mark: ${id}`, () => {
+      const { allow, edited, read } = project(id, text => `\ufeff${text.replaceAll('\n', '\r\n')}`)
+      const files = edited()
+      assert.equal(allow(how).status, 0)
+      for (const { uri, text } of files) assert.equal(read(uri), `\ufeff${text}`)
+    })
+  }
+}
+
+test('allow --write does not change UTF-16', () => {
+  const { allow } = project('verb-in-place', text => Buffer.from(`\ufeff${text}`, 'utf16le'))
+  const { stdout, stderr, status } = allow('--write')
+  assert.match(stderr, /was not written: it is not a file in UTF-8/)
+  assert.deepEqual([stdout, status], ['', 2])
+})
+
+test('allow --write changes nothing if a file that it has not read is in the way', () => {
+  const { allow, edited, files, read, path } = project('base-of-two-overlays')
+  const options = '--kustomize overlays/dev --kustomize overlays/prod'
+  const added = edited(options).find(({ uri }) => !(uri in files))
+  assert.ok(added)
+  symlinkSync(path('elsewhere.yaml'), path(added.uri))
+  const { stderr, status } = allow(`${options} --write`)
+  assert.deepEqual([stderr, status], [`whichrule: ${added.uri} was not written: file already exists.\n`, 2])
+  for (const [name, text] of Object.entries(files)) assert.equal(read(name), text)
+  assert.equal(existsSync(path('elsewhere.yaml')), false)
+})
+
+test('allow has status 1 and says why if there is no edit', () => {
+  const { run } = project('verb-in-place')
+  const { stdout, status } = run(`whichrule allow 'mount shop/none volume data'`)
+  assert.match(stdout, /^# No edit allows:\n# {3}mount /)
+  assert.equal(status, 1)
+})
+
+test('allow has status 2 for a log without requests, and for --write without files', () => {
+  const { run } = project('verb-in-place')
+  const log = run('echo Starting | whichrule allow --requests -')
+  assert.match(log.stderr, /has no request\. Line 1: Enter a request .* -> .*"mount /)
+  const piped = run(`cat *.yaml | whichrule allow 'get pods' --write -`)
+  assert.deepEqual([log.status, piped.status], [2, 2])
+})

@@ -1,0 +1,71 @@
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import { requestTitle } from '../../../server/src/request/format-request.ts'
+import { parseRequest } from '../../../server/src/request/parse-request.ts'
+import { requestFilesOf } from '../../../server/src/workspace/request-files.ts'
+import { createSnapshot } from '../../../server/src/workspace/snapshot.ts'
+import { fileOfText } from '../../../server/src/workspace/source-file.ts'
+
+const workload = (metadata: string, arg: string, volume: string) =>
+  `apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {${metadata}}\nspec: {template: {spec: {containers: [{name: c, args: ["${arg}"]}], volumes: [{name: ${volume}}]}}}\n`
+
+const text = [
+  workload('name: web, namespace: shop', '--url=http://api:8080/v1', 'creds'),
+  workload('name: api, namespace: shop', 'api', 'creds'),
+  workload('name: probe, namespace: ops', 'api:8080', 'data'),
+  workload('name: job', 'db.data.svc.cluster.local', 'cache'),
+].join('---\n')
+const files = requestFilesOf(createSnapshot([fileOfText({ uri: 'a.yaml', text })], {}))
+
+function read(error: string): string {
+  const parsed = parseRequest(error, files)
+  return 'problem' in parsed ? parsed.problem.message : parsed.requests.map(requestTitle).join('; ')
+}
+
+const ERRORS = [
+  'pods "web" is forbidden: User "system:serviceaccount:shop:web" cannot get resource "pods/log" in API group "" in the namespace "shop"',
+  'deployments.apps is forbidden: User "alice" cannot list resource "deployments" in API group "apps" at the cluster scope',
+  'Error from server (Forbidden): pods is forbidden: User "alice" cannot list resource "pods" in API group "" in the namespace "shop"',
+  'forbidden: User "system:anonymous" cannot get path "/metrics"',
+]
+
+for (const error of ERRORS) {
+  test(`wrapped at any width, or without quotes: ${error}`, () => {
+    const whole = parseRequest(error)
+    assert.ok('requests' in whole)
+    assert.deepEqual(parseRequest(error.replaceAll('"', '')), whole)
+    for (let width = 10; width < error.length; width++) {
+      const lines = error.match(new RegExp(`.{1,${width}}`, 'g')) ?? []
+      const framed = (side: string) => lines.map(line => `${side} ${line.padEnd(width)} ${side}`)
+      for (const pasted of [lines.join('\r\n'), framed('│').join(' '), framed('|').join('\n')])
+        assert.deepEqual(parseRequest(pasted), whole, pasted)
+    }
+  })
+}
+
+const CASES: [string, string | RegExp][] = [
+  ['User "alice" cannot list resource "pods" in API group "" in the names', /^This error is incomplete/],
+  ['shop/web -> http://api:8081/path', 'shop/web → api.shop.svc TCP 8081'],
+  ['web -> https://example.com/a?b', 'web → example.com TCP 443'],
+  ['web -> postgres://user@[2001:db8::7]:5432/db', 'web → 2001:db8::7 TCP 5432'],
+  ['web -> http://api:99999', /not a port number/],
+  [
+    'failed calling webhook \\"a.example.com\\": Post \\"https://hook.ops.svc:443/mutate?timeout=10s\\": EOF',
+    'kube-apiserver → hook.ops.svc TCP 443',
+  ],
+  ['Get "http://api.shop.svc:8080/": dial tcp 10.96.0.7:8080: i/o timeout', 'shop/web → api.shop.svc TCP 8080'],
+  ['Get http://api.shop.svc:8080/: context deadline exceeded', 'shop/web → api.shop.svc TCP 8080'],
+  ['dial tcp db.data.svc:5432: i/o timeout', 'job → db.data.svc TCP 5432'],
+  ['dial tcp: lookup db.data.svc on 10.96.0.10:53: read udp: i/o timeout', 'job → kube-system/kube-dns UDP 53'],
+  ['dial tcp 10.96.0.7:80: i/o timeout', /Enter "NAMESPACE\/POD -> 10.96.0.7 80"/],
+  ['MountVolume.SetUp failed for volume "creds" : x', 'mount shop/web volume creds; mount shop/api volume creds'],
+  ['Warning FailedMount pod/web-0 MountVolume.SetUp failed for volume creds : x', 'mount shop/web-0 volume creds'],
+  ['MountVolume.SetUp failed for volume "cache" : x', 'mount default/job volume cache'],
+  ['MountVolume.MountDevice failed for volume "pvc-1" : x', /"mount shop\/web-0 volume data"/],
+  ['Something went wrong', /"get pods .* -> .*"mount /],
+]
+
+for (const [error, expected] of CASES)
+  test(error, () =>
+    typeof expected === 'string' ? assert.equal(read(error), expected) : assert.match(read(error), expected),
+  )
