@@ -5,13 +5,11 @@ import {
   env,
   l10n,
   type Position,
-  Range,
   Uri,
   WorkspaceEdit,
   window,
   workspace,
 } from 'vscode'
-import type { ProposedFix } from '../../../server/src/api/problem.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
 import { completeSteps } from '../first-steps.ts'
 import type { Policies } from '../policies.ts'
@@ -58,7 +56,6 @@ export function createExplaining(context: ExtensionContext, server: Server, poli
     ),
     registerCommand('whichrule.dismiss', () => session.dismiss()),
     registerCommand('whichrule.reveal', reveal),
-    registerCommand('whichrule.applyFix', applyNearMissFix),
   )
 }
 
@@ -99,17 +96,5 @@ async function pin({ uri, request, kind, document }: Explained, server: Server):
     line.range.start,
     pinComment(request, line.text, target.eol === EndOfLine.CRLF ? '\r\n' : '\n'),
   )
-  await workspace.applyEdit(edit)
-}
-
-/** Applies the fix of a near miss, and shows the rule. The fix belongs to the current version of the files. */
-async function applyNearMissFix({ edits }: ProposedFix): Promise<void> {
-  const edit = new WorkspaceEdit()
-  for (const { uri, range, newText } of edits) {
-    const { start, end } = range
-    edit.replace(Uri.parse(uri, true), new Range(start.line, start.character, end.line, end.character), newText)
-  }
-  const [first] = edits
-  if (first) await reveal(first.uri, { start: first.range.start, end: first.range.start })
   await workspace.applyEdit(edit)
 }

@@ -46,10 +46,9 @@ export const visibleExplanations = ({ result }: Explained): readonly Explanation
 
 /** Rewrites every URI, because the server may encode URIs differently than the editor. */
 export function withUris(said: Answers, rewritten: (uri: string) => string): Answers {
-  const step = ({ uri, fix, steps, ...rest }: TraceStep): TraceStep => ({
+  const step = ({ uri, steps, ...rest }: TraceStep): TraceStep => ({
     ...rest,
     uri: rewritten(uri),
-    ...(fix && { fix: { ...fix, edits: fix.edits.map(edit => ({ ...edit, uri: rewritten(edit.uri) })) } }),
     ...(steps && { steps: steps.map(step) }),
   })
   const explanation = (one: TitledExplanation) => ({ ...one, uri: rewritten(one.uri), trace: one.trace.map(step) })

@@ -1,6 +1,5 @@
 import { deploymentLines } from '../../../server/src/api/answer-notes.ts'
 import type { TraceStep } from '../../../server/src/api/explanation.ts'
-import type { ProposedFix } from '../../../server/src/api/problem.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import type { Answered, Explained } from './explained.ts'
 import { fileNames } from './file-names.ts'
@@ -15,8 +14,6 @@ export interface TreeRow {
   place?: { uri: string; range: Range }
   children: TreeRow[]
   open: boolean
-  /** The fix that a click applies, instead of opening a place. */
-  fix?: ProposedFix
   /** The request that a click asks. */
   request?: string
   /** For requests: the index of the answer. */
@@ -73,7 +70,7 @@ interface Around {
 
 /** A row names its file if it differs from the one above. Rows that only group others do not. */
 function stepNode(step: TraceStep, around: Around): TreeRow {
-  const { role, label, reason, result, near, fix, uri, range, steps = [] } = step
+  const { role, label, reason, result, near, uri, range, steps = [] } = step
   const isNamed = uri !== around.uri && role !== 'group' && role !== 'note'
   const inner: Around = { ...around, isTop: false, ...(isNamed && { uri }) }
   return {
@@ -82,7 +79,7 @@ function stepNode(step: TraceStep, around: Around): TreeRow {
     icon: near ? 'near' : result,
     ...(role !== 'note' && { place: { uri, range } }),
     open: isExpanded(step, around),
-    children: [...steps.map(one => stepNode(one, inner)), ...(fix ? [fixNode(fix)] : [])],
+    children: steps.map(one => stepNode(one, inner)),
     spoken: `${label}, ${near ? 'almost matches' : SPOKEN[result]}: ${reason}`,
   }
 }
@@ -103,8 +100,6 @@ const SPOKEN: Record<TraceStep['result'], string> = {
   'not-reached': 'not reached',
   depends: 'depends',
 }
-
-const fixNode = (fix: ProposedFix): TreeRow => ({ ...leaf(fix.title, 'fix'), fix })
 
 const leaf = (label: string, icon: Icon): TreeRow => ({ label, icon, open: false, children: [] })
 

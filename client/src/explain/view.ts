@@ -88,7 +88,7 @@ const linksBelow = (parent: TreeRow): [TreeRow, TreeRow][] =>
   parent.children.flatMap(child => [[child, parent] as [TreeRow, TreeRow], ...linksBelow(child)])
 
 function itemOf(node: TreeRow, id: string | undefined): TreeItem {
-  const { label, description, icon, place, fix, children, open, spoken } = node
+  const { label, description, icon, place, children, open, spoken } = node
   const state = open ? TreeItemCollapsibleState.Expanded : TreeItemCollapsibleState.Collapsed
   const item = new TreeItem(label, children.length > 0 ? state : TreeItemCollapsibleState.None)
   if (id !== undefined) item.id = id
@@ -97,7 +97,6 @@ function itemOf(node: TreeRow, id: string | undefined): TreeItem {
   item.tooltip = description === undefined ? label : `${label}: ${description}`
   if (spoken !== undefined) item.accessibilityInformation = { label: spoken }
   if (place) item.command = { command: 'whichrule.reveal', title: '', arguments: [place.uri, place.range] }
-  if (fix) item.command = { command: 'whichrule.applyFix', title: '', arguments: [fix] }
   if (node.request) item.command = { command: 'whichrule.followUp', title: '', arguments: [node.request] }
   return item
 }

@@ -1,6 +1,5 @@
 import type { Explanation, StepRole } from '../api/explanation.ts'
 import type { KubernetesObject } from '../objects/object.ts'
-import type { FixPlan } from '../yaml/change.ts'
 import type { Place } from '../yaml/path.ts'
 import { hasConditions, type Truth } from './truth.ts'
 
@@ -23,8 +22,6 @@ export interface StepDraft {
   at: Place
   /** Only one condition is not met. */
   near?: true
-  /** For a near miss: the change that makes it match. */
-  fix?: FixPlan
   /** Its object, if it is not that of the parent step. */
   object?: KubernetesObject
   steps?: StepDraft[]

@@ -1,6 +1,5 @@
 import type { BucketPermission } from './bucket-permission.ts'
 import type { AboutDeployments, DeploymentDefinition } from './deployment.ts'
-import type { ProposedFix } from './problem.ts'
 import type { RequestProblem } from './request.ts'
 import type { Range } from './text.ts'
 
@@ -60,8 +59,6 @@ export interface TraceStep {
   path: string
   /** Only one condition is not met. */
   near?: true
-  /** For a near miss: the change that makes it match. */
-  fix?: ProposedFix
   steps?: TraceStep[]
 }
 

@@ -71,7 +71,6 @@ test('a connection has two branches, whose policies name their files; the one th
     '    v near rule 2: matches the peer, but allows TCP 5433, not TCP 5432 (near miss)',
     '        match peer 1: selects shop/web',
     '        no-match port 1: TCP 5433, not TCP 5432',
-    '        fix Also allow TCP 5432 in rule 2',
   ])
 })
 

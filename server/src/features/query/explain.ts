@@ -2,7 +2,6 @@ import type { StepDraft } from '../../analyzers/explanation.ts'
 import { analyzers } from '../../analyzers/index.ts'
 import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
-import type { ProposedFix } from '../../api/problem.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { shorten, type TreeShape } from '../../base/shorten.ts'
@@ -17,9 +16,7 @@ import { requestProblem } from '../../request/problem.ts'
 import { requestFilesOf } from '../../workspace/request-files.ts'
 import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { FixPlan } from '../../yaml/change.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
-import { toFix } from '../check/problems.ts'
 import { type AnswerOptions, answersTo, type DeployedAnswer } from './answers.ts'
 import { underSentRequests } from './command-answers.ts'
 
@@ -105,8 +102,7 @@ function toExplanation(
     known.set(one, located)
     return located
   }
-  const fixOf = (object: KubernetesObject, plan: FixPlan) => toFix(locatedOf(object).object, plan)[0]
-  const steps = trace().map(step => toStep(object, step, { locatedOf, fixOf }))
+  const steps = trace().map(step => toStep(object, step, locatedOf))
   return {
     ...answer,
     ...about,
@@ -122,16 +118,13 @@ interface ObjectWithRanges {
   rangeOf(place: Place): Range
 }
 
-interface Finders {
-  locatedOf(object: KubernetesObject): ObjectWithRanges
-  fixOf(object: KubernetesObject, plan: FixPlan): ProposedFix | undefined
-}
-
-function toStep(around: KubernetesObject, step: StepDraft, finders: Finders): TraceStep {
-  const { role = 'condition', label, result, reason, subject, brief, at, near, fix, steps, object = around } = step
+function toStep(
+  around: KubernetesObject,
+  step: StepDraft,
+  locatedOf: (object: KubernetesObject) => ObjectWithRanges,
+): TraceStep {
+  const { role = 'condition', label, result, reason, subject, brief, at, near, steps, object = around } = step
   const written = sourceOf(object, at)
-  // The paths of a patched or rendered object are not those of its file.
-  const proposed = fix && !object.patches && !object.rendered && finders.fixOf(object, fix)
   return {
     role: at.path.length <= object.path.length && !at.span ? 'note' : role,
     label,
@@ -140,10 +133,9 @@ function toStep(around: KubernetesObject, step: StepDraft, finders: Finders): Tr
     ...(subject !== undefined && { subject }),
     ...(brief !== undefined && { brief }),
     uri: written.object.uri,
-    range: finders.locatedOf(written.object).rangeOf(written.at),
+    range: locatedOf(written.object).rangeOf(written.at),
     path: formatPlace(object.outerPath, at),
     ...(near && { near }),
-    ...(proposed && { fix: proposed }),
-    ...(steps && { steps: steps.map(inner => toStep(object, inner, finders)) }),
+    ...(steps && { steps: steps.map(inner => toStep(object, inner, locatedOf)) }),
   }
 }

@@ -2,9 +2,8 @@ import type { AuditOutcome } from '../../../api/explanation.ts'
 import type { Minor } from '../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
-import type { FixPlan } from '../../../yaml/change.ts'
 import { spanOf } from '../../../yaml/locate.ts'
-import { atEntry, atValue, type Path } from '../../../yaml/path.ts'
+import { atEntry, atValue } from '../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import type { StepDraft } from '../../explanation.ts'
 import { stepResult } from '../../explanation.ts'
@@ -14,7 +13,7 @@ import { isScopeMismatch, ruleAnswer } from '../evaluate/answer.ts'
 import { levelOf } from '../evaluate/evaluate.ts'
 import { LEVELS } from '../levels.ts'
 import type { AuditRule } from '../model.ts'
-import type { ConditionResult, Failed, FailureCause } from './condition-result.ts'
+import type { ConditionResult, Failed } from './condition-result.ts'
 import { evaluateConditions } from './conditions.ts'
 import { causeInWords, failureInWords, failureLabel, matchInWords } from './reasons.ts'
 import { eventsInWords } from './writes.ts'
@@ -44,8 +43,7 @@ export function otherStep(rule: AuditRule, request: RequestAttributes, version: 
   }
   if (!isNearMiss(failures, evaluations, request)) return step
   const steps = evaluations.length > 1 ? { steps: evaluations.map(conditionStep) } : {}
-  const fix = fixForNearMiss(rule, failed)
-  return { ...step, reason: `${step.reason} (near miss)`, near: true, ...(fix && { fix }), ...steps }
+  return { ...step, reason: `${step.reason} (near miss)`, near: true, ...steps }
 }
 
 /** The step of the rule that decides: why each condition matches, and what is logged. */
@@ -119,29 +117,3 @@ function isNear({ condition, cause }: Failed): boolean {
     return cause.wanted.some(url => url.split('/')[1] === cause.had.split('/')[1])
   return cause.type === 'name' || ('near' in cause && cause.near)
 }
-
-/** Makes a rule match that fails only one condition; undefined if no single list entry can do that. */
-function fixForNearMiss(rule: AuditRule, { at, cause }: Failed): FixPlan | undefined {
-  const value = missing(cause)
-  const list = typeof at.at(-1) === 'number' ? at.slice(0, -1) : at
-  if (value === undefined || value === '' || holdsEntries(list, rule)) return undefined
-  return { title: `Add "${value}" to rule ${rule.index + 1}`, changes: [{ op: 'append', path: list, value }] }
-}
-
-function missing(cause: FailureCause): string | undefined {
-  switch (cause.type) {
-    case 'not-listed':
-    case 'resource':
-    case 'name':
-      return cause.had
-    case 'none-listed':
-      // System groups contain many more users than the one of the request.
-      return cause.had.find(group => !group.startsWith('system:'))
-    default:
-      return undefined
-  }
-}
-
-/** `resources` of the rule is a list of groups, each with its own list. */
-const holdsEntries = (list: Path, { path }: AuditRule): boolean =>
-  list.length === path.length + 1 && list.at(-1) === 'resources'

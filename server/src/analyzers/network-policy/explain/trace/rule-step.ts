@@ -1,4 +1,3 @@
-import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { formatShortList, identity } from '../../../quoting.ts'
@@ -25,10 +24,10 @@ export function ruleStep(evaluation: NetworkPolicyRuleResult, side: SideResult, 
   }
 }
 
-type StepDetails = Pick<StepDraft, 'reason' | 'at' | 'near' | 'fix'>
+type StepDetails = Pick<StepDraft, 'reason' | 'at' | 'near'>
 
-const marked = ({ reason, near, at, fix }: RuleFailure): StepDetails =>
-  near ? { reason: `${reason} (near miss)`, at, near, ...(fix && { fix }) } : { reason, at }
+const marked = ({ reason, near, at }: RuleFailure): StepDetails =>
+  near ? { reason: `${reason} (near miss)`, at, near } : { reason, at }
 
 function matchOf(
   { rule, peers, ports }: NetworkPolicyRuleResult,
@@ -50,8 +49,6 @@ export interface RuleFailure {
   reason: string
   near: boolean
   at: Place
-  /** Makes the rule allow it. */
-  fix?: FixPlan
 }
 
 /** Expects a rule that does not match. */
@@ -64,7 +61,7 @@ export function failureOf(
   if (peerMatches !== false) {
     const who = peers.length > 0 ? 'matches the peer' : `is for ${anyone(side)}`
     const at = atValue(placeOfPorts(evaluation))
-    return { reason: `${who}, but ${portsMissed(ports, asking)}`, near: true, at, fix: portAdded(evaluation, asking) }
+    return { reason: `${who}, but ${portsMissed(ports, asking)}`, near: true, at }
   }
   if (portMatches === false)
     return { reason: 'matches neither the peer nor the port', near: false, at: atEntry(rule.path) }
@@ -72,11 +69,6 @@ export function failureOf(
   const told = near ?? (peers.length === 1 ? peers[0] : undefined)
   if (!told) return { reason: `none of its ${peers.length} peers matches`, near: false, at: atEntry(rule.path) }
   return { reason: peerMatchInWords(told, side.other), near: near !== undefined, at: atValue(told.at) }
-}
-
-function portAdded({ rule }: NetworkPolicyRuleResult, { connection: { protocol, port } }: ResolvedConnection): FixPlan {
-  const changes: FixPlan['changes'] = [{ op: 'append', path: [...rule.path, 'ports'], value: { protocol, port } }]
-  return { title: `Also allow ${protocol} ${port} in rule ${rule.index + 1}`, changes }
 }
 
 /** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve. */
