@@ -14,7 +14,7 @@ const SLOW = [
 
 /** One window for each kind of policy and each page. What they show is also tested over the protocol, and a window takes long. */
 const TOURS =
-  'test/editor/{audit-log,connection,deployment,diff,label-permission,mount,overlay,permission,reach,status,walkthrough}.test.ts'
+  'test/editor/{allow,audit-log,connection,deployment,diff,label-permission,mount,overlay,permission,reach,status,walkthrough}.test.ts'
 
 /** They run the built command line, language server or package. */
 const BUILT = [

@@ -256,6 +256,7 @@ test('Only the extension gets a command that shows why an expectation is not met
     const { actions } = await offered(await startClient({ initializationOptions }), text)
     return actions.map(({ title, command }) => [title, ...(command?.arguments ?? [])])
   }
-  assert.deepEqual(await titles({}), [['Accept the new answer']])
-  assert.deepEqual(await titles({ commands: true }), [['Accept the new answer'], ['Show why', URI, 'get pods', 0]])
+  const log = 'Log this request at level None'
+  assert.deepEqual(await titles({}), [[log], ['Accept the new answer']])
+  assert.deepEqual(await titles({ commands: true }), [[log, { uri: URI, request: 'get pods', document: 0 }, 'None'], ['Accept the new answer'], ['Show why', URI, 'get pods', 0]])
 })

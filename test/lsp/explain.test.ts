@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { Answers, DocumentInfo, ExplainResult } from '../../server/src/lsp/protocol.ts'
 import { parseRequest } from '../../server/src/request/parse-request.ts'
-import { withEdits } from '../unit/ranges.ts'
 import { startClient, type TestClient, URI, VSCODE } from './client.ts'
 
 const POLICY = `apiVersion: audit.k8s.io/v1
@@ -142,19 +141,6 @@ test('Examples for a policy are requests, those that its rules decide about', as
   })
   assert.ok(examples.length > 0)
   for (const example of examples) assert.ok('requests' in parseRequest(example), example)
-})
-
-test('What would make a rule match is written into a policy in a string, wherever its document begins', async () => {
-  const client = await startClient()
-  const policy = POLICY.replace('level: None', 'level: None\n  namespaces: [ä😀]').replaceAll(/^/gm, '    ').trimEnd()
-  const text = `kind: Secret\n---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: audit}\ndata:\n  policy: |\n${policy}\n`
-  client.open(text)
-  const { answers } = await answered(client, { request: 'get pods -n shop --as ä😀' })
-  const fixes = answers[0]?.explanations[0]?.trace.flatMap(({ fix }) => fix ?? []) ?? []
-  assert.deepEqual(
-    fixes.map(({ edits }) => withEdits(text, edits)),
-    [text.replace('namespaces: [ä😀]', 'namespaces: [ä😀, shop]')],
-  )
 })
 
 const DEFINITION = `apiVersion: apiextensions.k8s.io/v1

@@ -25,7 +25,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   output: 'api base objects analyzers @dagrejs',
   node: 'api base yaml helm kubernetes objects request analyzers rules config workspace features node:',
   cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node:',
-  lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver',
+  lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver diff',
   generated: 'ajv',
   client: 'api base kubernetes lsp vscode vscode-languageclient',
 }

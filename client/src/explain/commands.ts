@@ -10,7 +10,9 @@ import {
   window,
   workspace,
 } from 'vscode'
+import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
+import { offerEdits } from '../allow/commands.ts'
 import { completeSteps } from '../first-steps.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
@@ -26,6 +28,7 @@ import { openView } from './view.ts'
 export function createExplaining(context: ExtensionContext, server: Server, policies: Policies): void {
   const session = createSession(context, server, policies)
   decorate(context, session)
+  offerEdits(context, server, session)
   const show = createShowing(context, session)
   const ask = createAsking(context, server, show)
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
@@ -76,7 +79,12 @@ function setContexts(explained: Explained | undefined): void {
   const language = workspace.textDocuments.find(({ uri }) => uri.toString() === explained?.uri)?.languageId
   commands.executeCommand('setContext', 'whichrule.explaining', explained !== undefined)
   commands.executeCommand('setContext', 'whichrule.canPin', language === 'yaml' || language === 'helm')
-  if (explained) completeSteps(visibleExplanations(explained))
+  const shown = explained ? visibleExplanations(explained) : []
+  const isOpen = ({ outcome }: Explanation) =>
+    'level' in outcome || ('allowed' in outcome ? outcome.allowed : outcome.published) === true
+  commands.executeCommand('setContext', 'whichrule.canAllow', !shown.every(isOpen))
+  commands.executeCommand('setContext', 'whichrule.canLog', shown.some(({ kind }) => kind === 'audit-policy'))
+  if (explained) completeSteps(shown)
 }
 
 /** Writes the request above the policy that was asked, or above the file's first policy if all were asked. */

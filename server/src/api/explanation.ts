@@ -62,7 +62,10 @@ export interface TraceStep {
   steps?: TraceStep[]
 }
 
-export type AuditLevel = 'None' | 'Metadata' | 'Request' | 'RequestResponse'
+/** From the least to the most detailed. */
+export const AUDIT_LEVELS = ['None', 'Metadata', 'Request', 'RequestResponse'] as const
+
+export type AuditLevel = (typeof AUDIT_LEVELS)[number]
 
 export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete' | 'Panic'
 

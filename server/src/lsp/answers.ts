@@ -17,6 +17,7 @@ import {
   ReferencesRequest,
   RenameRequest,
 } from 'vscode-languageserver'
+import { allowRequest } from './allow.ts'
 import { auditLogRequest } from './audit-log.ts'
 import { resolveChangeLens } from './change-lens.ts'
 import { actionUri, codeActions, resolveAction } from './code-actions.ts'
@@ -33,6 +34,7 @@ import { inlayHints } from './inlay-hints.ts'
 import { definition, highlights, prepareRename, references, rename } from './navigation.ts'
 import { holders, permissions } from './permissions.ts'
 import {
+  AllowRequest,
   AuditLogRequest,
   CoverageRequest,
   DiffRequest,
@@ -78,6 +80,7 @@ export function answerRequests({ answer, answerText, answerItem }: Requests, ses
   )
   answerText(InlayHintRequest.type, [], inlayHints)
   answerText(ExplainRequest, null, explainRequest)
+  answerText(AllowRequest, null, allowRequest)
   answerText(PermissionsRequest, null, permissions)
   answerText(HoldersRequest, null, holders)
   answerText(ReachRequest, null, reachRequest)

@@ -14,6 +14,7 @@ export interface Client {
   codeActions: CodeActionFeatures
   /** Edits can name the version of the document that they are for. */
   versionedEdits: boolean
+  createsFiles: boolean
   completion: CompletionFeatures
   markdownHover: boolean
   nestedSymbols: boolean
@@ -55,6 +56,7 @@ export function readClient({ capabilities }: Pick<InitializeParams, 'capabilitie
     diagnostics: diagnosticFeatures(textDocument),
     codeActions: codeActionFeatures(textDocument?.codeAction),
     versionedEdits: workspace?.workspaceEdit?.documentChanges === true,
+    createsFiles: workspace?.workspaceEdit?.resourceOperations?.includes('create') === true,
     completion: completionFeatures(textDocument?.completion),
     markdownHover: textDocument?.hover?.contentFormat?.includes('markdown') === true,
     nestedSymbols: textDocument?.documentSymbol?.hierarchicalDocumentSymbolSupport === true,

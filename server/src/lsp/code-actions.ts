@@ -9,6 +9,9 @@ import type { Range, TextEdit } from '../api/text.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
 import { refactoringsAt } from '../features/editor/refactorings.ts'
+import { bestEdit } from './allow.ts'
+import { lineText } from './convert.ts'
+import { AUDIT_LEVELS } from '../api/explanation.ts'
 import { FIX_ALL } from './capabilities.ts'
 import { isCount, isObject, range, rangeIn } from './params.ts'
 import { type LocatedProblem, problemsAt } from './problems-at.ts'
@@ -25,7 +28,9 @@ interface PendingAction {
   preferred: boolean
   /** What the client runs instead of edits. */
   command?: Command
-  edits(): Task<TextEdit[]>
+  edits?(): Task<TextEdit[]>
+  /** For an edit of any files, which may not exist. */
+  search?(): Task<WorkspaceEdit | Error>
 }
 
 /** The data that the client returns to get the edits of an action. */
@@ -48,16 +53,14 @@ export function* codeActions(text: OpenText, params: CodeActionParams): Task<Cod
   for (const offer of offers) {
     const { title, kind, problem, preferred, command } = offer
     const data: ActionData = { uri: text.uri, revision: document.revision, range: asked, rule: problem?.problem.rule }
+    const edit = command || session.client.codeActions.resolvesEdits ? undefined : yield* editOf(text, offer)
+    if (edit instanceof Error) continue
     actions.push({
       title,
       kind,
       ...(problem && { diagnostics: [problem.diagnostic] }),
       ...(preferred && { isPreferred: true }),
-      ...(command
-        ? { command }
-        : session.client.codeActions.resolvesEdits
-          ? { data }
-          : { edit: workspaceEdit(text, yield* offer.edits()) }),
+      ...(command ? { command } : edit ? { edit } : { data }),
     })
   }
   return actions
@@ -69,7 +72,13 @@ export function* resolveAction(text: OpenText, action: CodeAction): Task<CodeAct
   if (data?.revision !== text.document.revision) return action
   const offers = yield* offersFor(text, data.range, kind => kind === action.kind)
   const offer = offers.find(({ title, problem }) => title === action.title && problem?.problem.rule === data.rule)
-  return offer ? { ...action, edit: workspaceEdit(text, yield* offer.edits()) } : action
+  const edit = offer && (yield* editOf(text, offer))
+  if (edit instanceof Error) throw edit
+  return edit ? { ...action, edit } : action
+}
+
+function* editOf(text: OpenText, { search, edits }: PendingAction): Task<WorkspaceEdit | Error> {
+  return search ? yield* search() : workspaceEdit(text, edits ? yield* edits() : [])
 }
 
 export const actionUri = (action: CodeAction): string | undefined => dataOf(action)?.uri
@@ -120,7 +129,7 @@ const refactorings = ({ uri, stream, features }: OpenText, { start }: Range): Pe
 
 function* quickFixes(text: OpenText, at: Range): Task<PendingAction[]> {
   const problems = (yield* problemsAt(text, at)).slice(0, DISPLAY_LIMITS.rows)
-  const fixes = problems.flatMap(problem => [...fixesOf(problem), ...explanationOf(text, problem)])
+  const fixes = problems.flatMap(problem => [...remedyOf(text, problem), ...fixesOf(problem), ...explanationOf(text, problem)])
   const first = fixes.findIndex(({ preferred }) => preferred)
   return [...fixes.map((offer, i) => ({ ...offer, preferred: i === first })), ...suppressions(problems)]
 }
@@ -140,16 +149,22 @@ function explanationOf({ session, uri }: OpenText, problem: LocatedProblem): Pen
   if (request === undefined || !session.hasCommands) return []
   const title = 'Show why'
   const command = { title, command: 'whichrule.showWhy', arguments: [uri, request, problem.at.index] }
-  return [
-    {
-      title,
-      kind: CodeActionKind.QuickFix,
-      problem,
-      preferred: false,
-      command,
-      edits: () => flatMapTask([], () => []),
-    },
-  ]
+  return [{ title, kind: CodeActionKind.QuickFix, problem, preferred: false, command }]
+}
+
+/** Changes the policies so that an expectation is met. The extension previews the edit, because it can be dangerous. */
+function remedyOf(text: OpenText, problem: LocatedProblem): PendingAction[] {
+  const { request, range } = problem.problem
+  if (request === undefined) return []
+  const expected = lineText(text.stream, problem.at.line + range.start.line).slice(range.start.character, range.end.character)
+  const level = AUDIT_LEVELS.find(one => one === expected)
+  if (!level && expected !== 'allowed' && expected !== 'mounted') return []
+  const title = level ? `Log this request at level ${level}` : 'Allow this request'
+  const asked = { uri: text.uri, request, document: problem.at.index }
+  const action = { title, kind: CodeActionKind.QuickFix, problem, preferred: false }
+  return text.session.hasCommands
+    ? [{ ...action, command: { title, command: 'whichrule.meetExpectation', arguments: level ? [asked, level] : [asked] } }]
+    : [{ ...action, search: () => bestEdit(text, { ...asked, level }) }]
 }
 
 /** From the lines of a problem's document to those of the file. */

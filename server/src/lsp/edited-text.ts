@@ -61,7 +61,7 @@ export function editText(text: string, units: ToUnits) {
 }
 
 /** Each line with its break. The last one has none, and can be empty. */
-const splitText = (text: string): string[] =>
+export const splitText = (text: string): string[] =>
   lineStartsOf(text).map((start, line, starts) => text.slice(start, starts[line + 1]))
 
 const isBefore = (a: Position, b: Position): boolean =>

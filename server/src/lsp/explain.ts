@@ -103,7 +103,7 @@ function* examplesFrom({ snapshot, options }: Asked, { uri, stream }: OpenText, 
 }
 
 /** Each is evaluated alone, whatever other files contain. The ranges count from its document's first line. */
-const loneObjects = (uri: string, stream: YamlStream, params: unknown): SupportedObject[] =>
+export const loneObjects = (uri: string, stream: YamlStream, params: unknown): SupportedObject[] =>
   objectsIn(
     uri,
     documentsAsked(stream, params).map(at => ({ ...at, offset: 0, line: 0 })),

@@ -8,7 +8,7 @@ import type { OpenDocuments } from './documents.ts'
 import { createGroup, type FileGroup } from './file-groups.ts'
 import { chartFoldersIn, isSkippedFolder } from './file-kinds.ts'
 import { type Content, fileOfContent, type ListedFiles } from './file-source.ts'
-import { RENDERED_SCHEME } from './protocol.ts'
+import { PREVIEW_SCHEME, RENDERED_SCHEME } from './protocol.ts'
 
 export interface FileStore {
   folders: readonly string[]
@@ -49,8 +49,8 @@ export function createStore(folders: readonly string[], find: FindConfiguration,
   const isWanted = (uri: string): boolean => !isIgnored(uri) || !isIgnored(files.charts.chartFileOf(uri) ?? uri)
 
   function groupNameOf(uri: string): string {
-    // What a cluster or a commit has is another state of the same objects.
-    if (uri.startsWith(`${RENDERED_SCHEME}:`) || uri.startsWith('git:')) return uri
+    // What a cluster, a commit or a preview has is another state of the same objects.
+    if ([RENDERED_SCHEME, PREVIEW_SCHEME, 'git'].some(scheme => uri.startsWith(`${scheme}:`))) return uri
     return configurationFor(uri)?.uri ?? `${tops.findLast(top => uri.startsWith(top)) ?? tops[0] ?? '/'}${CONFIG_FILE}`
   }
 

@@ -3,7 +3,7 @@ import type { DeploymentDefinition, DeploymentSummary } from '../api/deployment.
 import type { Explanation } from '../api/explanation.ts'
 import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
-import type { Position, Range } from '../api/text.ts'
+import type { Position, Range, TextEdit } from '../api/text.ts'
 import type { Questions } from '../features/editor/questions/at-position.ts'
 import type { FollowUp } from '../features/editor/questions/follow-ups.ts'
 import type { Overall } from '../features/query/overall.ts'
@@ -56,6 +56,28 @@ export interface RequestExamplesParams {
 }
 
 export const ExplainRequest = new RequestType<ExplainParams, ExplainResult, void>('whichrule/explain')
+
+/** `before` is the text that the edits are for. A new file has none. */
+export interface EditedFile {
+  uri: string
+  before: string | undefined
+  after: string
+  edits: TextEdit[]
+}
+
+/** The best edit comes first. `reason`: why there is none, or none for some of a command's requests. */
+export interface AllowResult {
+  edits: { title: string; files: EditedFile[]; objects: string | undefined }[]
+  reason: string | undefined
+}
+
+/** The edits that allow a request. With `level`, those after which the file's audit policy logs it at that level. */
+export const AllowRequest = new RequestType<ExplainParams & { level?: string }, AllowResult | null, void>(
+  'whichrule/allow',
+)
+
+/** The scheme of the URIs of texts before and after an edit, which the client shows. */
+export const PREVIEW_SCHEME = 'whichrule-preview'
 
 /** Example requests for the file. */
 export const RequestExamplesRequest = new RequestType<RequestExamplesParams, string[], void>(

@@ -47,7 +47,7 @@ test('every command in VS Code exists, and all except those of rows in views and
   const registered = all(/registerCommand\(\s*'(whichrule\.[^']+)'/g, sources)
   assert.deepEqual(
     sorted(registered),
-    sorted([...activating, 'whichrule.followUp', 'whichrule.reveal', 'whichrule.showWhy']),
+    sorted([...activating, 'whichrule.followUp', 'whichrule.reveal', 'whichrule.showWhy', 'whichrule.meetExpectation']),
   )
 })
 

@@ -1,7 +1,6 @@
-import type { AuditLevel, AuditStage } from '../../api/explanation.ts'
+import { AUDIT_LEVELS, type AuditLevel, type AuditStage } from '../../api/explanation.ts'
 
-/** From the least to the most detailed. */
-export const LEVELS: readonly AuditLevel[] = ['None', 'Metadata', 'Request', 'RequestResponse']
+export const LEVELS: readonly AuditLevel[] = AUDIT_LEVELS
 
 /** In the order of a request. */
 export const STAGES: readonly AuditStage[] = ['RequestReceived', 'ResponseStarted', 'ResponseComplete', 'Panic']

@@ -1,0 +1,38 @@
+import { commands, type ExtensionContext, l10n, ProgressLocation, window, workspace } from 'vscode'
+import { AUDIT_LEVELS } from '../../../server/src/api/explanation.ts'
+import type { AllowResult } from '../../../server/src/lsp/protocol.ts'
+import type { ExplainedRequest } from '../explain/explained.ts'
+import type { ExplainSession } from '../explain/session.ts'
+import type { Server } from '../server.ts'
+import { applyFiles, createPreview, itemOf } from './preview.ts'
+
+/** "Allow This" and "Log This Request at Level...", for the current answer or for an expectation. */
+export function offerEdits(context: ExtensionContext, server: Server, session: ExplainSession): void {
+  const confirm = createPreview(context)
+
+  async function edit({ uri, request, document }: ExplainedRequest, level?: string): Promise<void> {
+    const result = await window.withProgress(
+      { location: ProgressLocation.Notification, title: l10n.t('Looking for the smallest edit'), cancellable: true },
+      (_, token) =>
+        server.ask<AllowResult>('whichrule/allow', { textDocument: { uri }, request, document, level }, token),
+    )
+    if (result?.reason) window.showWarningMessage(result.reason)
+    const items = (result?.edits ?? []).map(one => ({ ...one, ...itemOf(one.title) }))
+    const chosen = items.length > 1 ? await window.showQuickPick(items, { title: l10n.t('Select an Edit') }) : items[0]
+    if (!chosen) return
+    const { files, objects: content, title } = chosen
+    if (files.length > 0 && !((await confirm(title, files)) && (await applyFiles(files)))) return
+    if (content === undefined) return
+    await window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content }))
+    window.showInformationMessage(l10n.t('These objects have no place in the files. Apply them yourself: {0}', title))
+  }
+
+  context.subscriptions.push(
+    commands.registerCommand('whichrule.allow', () => session.current && edit(session.current)),
+    commands.registerCommand('whichrule.logAtLevel', async () => {
+      const level = await window.showQuickPick(AUDIT_LEVELS, { title: l10n.t('Log This Request at Level') })
+      if (level && session.current) await edit(session.current, level)
+    }),
+    commands.registerCommand('whichrule.meetExpectation', edit),
+  )
+}

@@ -1,0 +1,109 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'vitest'
+import type { CodeAction } from 'vscode-languageserver'
+import { AllowRequest, ExplainRequest } from '../../server/src/lsp/protocol.ts'
+import { withEdits } from '../unit/ranges.ts'
+import { applyEdit } from './apply.ts'
+import { type Setup, startClient, URI, VSCODE } from './client.ts'
+
+const RBAC = readFileSync(new URL('../editor/allow/rbac.yaml', import.meta.url), 'utf8')
+const AUDIT = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: Metadata\n'
+const LIST = 'list configmaps -n shop --as system:serviceaccount:shop:web'
+const textDocument = { uri: URI }
+
+async function allow(text: string, request: string, more: { level?: string } = {}) {
+  const client = await startClient()
+  client.open(text)
+  const result = await client.connection.sendRequest(AllowRequest, { textDocument, request, ...more })
+  assert.ok(result)
+  return { client, ...result }
+}
+
+test('An edit only replaces the lines that change, also in a later document of an edited file', async () => {
+  const text = `kind: Other # ä😀\n---\n${RBAC}`.replaceAll('\n', '\r\n')
+  const { edits, reason } = await allow(text, LIST)
+  assert.equal(reason, undefined)
+  const range = { start: { line: 10, character: 0 }, end: { line: 11, character: 0 } }
+  assert.deepEqual(edits[0]?.files, [
+    {
+      uri: URI,
+      before: text,
+      after: text.replace('[get]', '[get, list]'),
+      edits: [{ range, newText: '    verbs: [get, list] # for the settings\r\n' }],
+    },
+  ])
+})
+
+test.each([RBAC, RBAC.trimEnd()])('After an edit that adds objects, the request is allowed: %#', async text => {
+  const request = 'delete pods -n shop --as ada'
+  const { client, edits } = await allow(text, request)
+  assert.ok(edits[0])
+  for (const { uri, before, after, edits: own } of edits[0].files) {
+    assert.equal(withEdits(before ?? '', own), after)
+    client.open(after, uri, 2)
+  }
+  const answer = await client.connection.sendRequest(ExplainRequest, { textDocument, request })
+  assert.match(JSON.stringify(answer), /"allowed":true/)
+})
+
+test('Without an edit, there is a reason', async () => {
+  const { edits, reason } = await allow(RBAC, LIST.replace('list', 'get'))
+  assert.deepEqual([edits, reason], [[], 'Nothing in the files denies the request.'])
+  assert.ok((await allow(RBAC, '')).reason)
+})
+
+test('A preview is not a related file', async () => {
+  const client = await startClient()
+  client.open(RBAC)
+  client.open(RBAC.replace('[get]', '[list]'), 'whichrule-preview:/work/policy.yaml?1')
+  const result = await client.connection.sendRequest(AllowRequest, { textDocument, request: LIST })
+  assert.ok(result?.edits[0])
+})
+
+test('A level edits the audit policy in the file', async () => {
+  const { edits } = await allow(`kind: Other\n---\n${AUDIT}`, 'get pods -n shop', { level: 'Request' })
+  assert.match(edits[0]?.files[0]?.after ?? '', /level: Request\n[\s\S]*level: Metadata\n$/)
+})
+
+async function actionsOf(text: string, setup: Setup = {}, only = 'quickfix') {
+  const client = await startClient(setup)
+  client.open(text)
+  await client.connection.sendRequest(ExplainRequest, { textDocument, request: LIST })
+  const actions = await client.connection.sendRequest<CodeAction[]>('textDocument/codeAction', {
+    textDocument,
+    range: { start: { line: 0, character: 0 }, end: { line: 1, character: 0 } },
+    context: { diagnostics: [], only: [only] },
+  })
+  const [first] = actions
+  return { first, resolve: () => client.connection.sendRequest<CodeAction>('codeAction/resolve', first) }
+}
+
+const EXPECTING = `# expect: ${LIST} => allowed\n${RBAC}`
+const MET = EXPECTING.replace('[get]', '[get, list]')
+
+test('The first quick fix of an unmet expectation changes the policy, when it is selected', async () => {
+  const { first, resolve } = await actionsOf(EXPECTING)
+  assert.deepEqual([first?.title, first?.edit, first?.isPreferred], ['Allow this request', undefined, undefined])
+  assert.equal(applyEdit(EXPECTING, (await resolve()).edit), MET)
+})
+
+test('A client that cannot resolve gets the edit at once, and the extension gets its command', async () => {
+  const codeAction = { ...VSCODE.textDocument?.codeAction, dataSupport: false }
+  const { first } = await actionsOf(EXPECTING, { capabilities: { textDocument: { codeAction } } })
+  assert.equal(applyEdit(EXPECTING, first?.edit), MET)
+  const own = await actionsOf(EXPECTING, { initializationOptions: { commands: true } })
+  assert.deepEqual(own.first?.command?.arguments, [{ uri: URI, request: LIST, document: 0 }])
+})
+
+test('Fix All allows nothing', async () => {
+  const { resolve } = await actionsOf(EXPECTING, {}, 'source.fixAll')
+  assert.equal(applyEdit(EXPECTING, (await resolve()).edit), EXPECTING)
+})
+
+test('The first quick fix of an unmet audit expectation logs the request', async () => {
+  const text = `# expect: get pods -n shop => Request\n${AUDIT}`
+  const { first, resolve } = await actionsOf(text)
+  assert.equal(first?.title, 'Log this request at level Request')
+  assert.match(applyEdit(text, (await resolve()).edit), /- level: Request\n/)
+})
