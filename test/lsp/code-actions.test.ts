@@ -258,5 +258,9 @@ test('Only the extension gets a command that shows why an expectation is not met
   }
   const log = 'Log this request at level None'
   assert.deepEqual(await titles({}), [[log], ['Accept the new answer']])
-  assert.deepEqual(await titles({ commands: true }), [[log, { uri: URI, request: 'get pods', document: 0 }, 'None'], ['Accept the new answer'], ['Show why', URI, 'get pods', 0]])
+  assert.deepEqual(await titles({ commands: true }), [
+    [log, { uri: URI, request: 'get pods', document: 0 }, 'None'],
+    ['Accept the new answer'],
+    ['Show why', URI, 'get pods', 0],
+  ])
 })

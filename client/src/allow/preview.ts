@@ -1,4 +1,14 @@
-import { commands, type ExtensionContext, l10n, type QuickPickItem, Range, Uri, WorkspaceEdit, window, workspace } from 'vscode'
+import {
+  commands,
+  type ExtensionContext,
+  l10n,
+  type QuickPickItem,
+  Range,
+  Uri,
+  WorkspaceEdit,
+  window,
+  workspace,
+} from 'vscode'
 import { type EditedFile, PREVIEW_SCHEME } from '../../../server/src/lsp/protocol.ts'
 
 /** A row cuts off long text, so the side effects and the danger have their own line. */
@@ -12,7 +22,9 @@ export function createPreview(context: ExtensionContext): (title: string, files:
   const texts = new Map<string, string>()
   let count = 0
   const provideTextDocumentContent = ({ query }: Uri) => texts.get(query) ?? ''
-  context.subscriptions.push(workspace.registerTextDocumentContentProvider(PREVIEW_SCHEME, { provideTextDocumentContent }))
+  context.subscriptions.push(
+    workspace.registerTextDocumentContentProvider(PREVIEW_SCHEME, { provideTextDocumentContent }),
+  )
   const uriOf = (file: string, text: string) => {
     texts.set(`${++count}`, text)
     return Uri.parse(file).with({ scheme: PREVIEW_SCHEME, query: `${count}` })
@@ -40,7 +52,10 @@ export async function applyFiles(files: readonly EditedFile[]): Promise<boolean>
   for (const { uri, before, edits } of files) {
     const target = Uri.parse(uri)
     if (before === undefined) edit.createFile(target)
-    for (const { range: { start, end }, newText } of edits)
+    for (const {
+      range: { start, end },
+      newText,
+    } of edits)
       edit.replace(target, new Range(start.line, start.character, end.line, end.character), newText)
   }
   const isApplied = (await Promise.all(files.map(isUnchanged))).every(Boolean) && (await workspace.applyEdit(edit))
@@ -55,6 +70,9 @@ export async function applyFiles(files: readonly EditedFile[]): Promise<boolean>
 
 /** VS Code gives all lines of a file the same break. */
 async function isUnchanged({ uri, before }: EditedFile): Promise<boolean> {
-  const now = await workspace.openTextDocument(Uri.parse(uri)).then(one => one.getText(), () => undefined)
+  const now = await workspace.openTextDocument(Uri.parse(uri)).then(
+    one => one.getText(),
+    () => undefined,
+  )
   return now?.replaceAll('\r', '') === before?.replaceAll('\r', '')
 }

@@ -11,7 +11,7 @@ import { type Asked, askedIn, askedNow } from './asked.ts'
 import { splitText } from './edited-text.ts'
 import { loneObjects } from './explain.ts'
 import { optionalTextIn, textParam } from './params.ts'
-import { type AllowResult, type EditedFile } from './protocol.ts'
+import type { AllowResult, EditedFile } from './protocol.ts'
 import { rejection } from './requests.ts'
 import type { OpenText } from './session.ts'
 

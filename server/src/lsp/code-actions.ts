@@ -5,14 +5,14 @@ import {
   type Command,
   type WorkspaceEdit,
 } from 'vscode-languageserver'
+import { AUDIT_LEVELS } from '../api/explanation.ts'
 import type { Range, TextEdit } from '../api/text.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
 import { refactoringsAt } from '../features/editor/refactorings.ts'
 import { bestEdit } from './allow.ts'
-import { lineText } from './convert.ts'
-import { AUDIT_LEVELS } from '../api/explanation.ts'
 import { FIX_ALL } from './capabilities.ts'
+import { lineText } from './convert.ts'
 import { isCount, isObject, range, rangeIn } from './params.ts'
 import { type LocatedProblem, problemsAt } from './problems-at.ts'
 import { safeEdits } from './safe-edits.ts'
@@ -129,7 +129,11 @@ const refactorings = ({ uri, stream, features }: OpenText, { start }: Range): Pe
 
 function* quickFixes(text: OpenText, at: Range): Task<PendingAction[]> {
   const problems = (yield* problemsAt(text, at)).slice(0, DISPLAY_LIMITS.rows)
-  const fixes = problems.flatMap(problem => [...remedyOf(text, problem), ...fixesOf(problem), ...explanationOf(text, problem)])
+  const fixes = problems.flatMap(problem => [
+    ...remedyOf(text, problem),
+    ...fixesOf(problem),
+    ...explanationOf(text, problem),
+  ])
   const first = fixes.findIndex(({ preferred }) => preferred)
   return [...fixes.map((offer, i) => ({ ...offer, preferred: i === first })), ...suppressions(problems)]
 }
@@ -156,14 +160,22 @@ function explanationOf({ session, uri }: OpenText, problem: LocatedProblem): Pen
 function remedyOf(text: OpenText, problem: LocatedProblem): PendingAction[] {
   const { request, range } = problem.problem
   if (request === undefined) return []
-  const expected = lineText(text.stream, problem.at.line + range.start.line).slice(range.start.character, range.end.character)
+  const expected = lineText(text.stream, problem.at.line + range.start.line).slice(
+    range.start.character,
+    range.end.character,
+  )
   const level = AUDIT_LEVELS.find(one => one === expected)
   if (!level && expected !== 'allowed' && expected !== 'mounted') return []
   const title = level ? `Log this request at level ${level}` : 'Allow this request'
   const asked = { uri: text.uri, request, document: problem.at.index }
   const action = { title, kind: CodeActionKind.QuickFix, problem, preferred: false }
   return text.session.hasCommands
-    ? [{ ...action, command: { title, command: 'whichrule.meetExpectation', arguments: level ? [asked, level] : [asked] } }]
+    ? [
+        {
+          ...action,
+          command: { title, command: 'whichrule.meetExpectation', arguments: level ? [asked, level] : [asked] },
+        },
+      ]
     : [{ ...action, search: () => bestEdit(text, { ...asked, level }) }]
 }
 

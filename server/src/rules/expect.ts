@@ -22,7 +22,8 @@ export const expectRules: readonly RulePage[] = [
     docs: {
       finds: 'An "# expect:" comment whose request has another answer.',
       why: 'The comment says what the policies must do: which requests are logged, which connections are allowed, what a user can do. A change has broken this promise, in this file or in a related one. An answer that depends on something unknown is not "allowed" or "denied"; expect "depends" if that is intended.',
-      fixes: 'Replaces the expected answer, if the change is intended. An editor can also change the policies to allow or log the request.',
+      fixes:
+        'Replaces the expected answer, if the change is intended. An editor can also change the policies to allow or log the request.',
       bad: `${PROMISE}\n${HEAD}  - level: Metadata\n    omitStages: [RequestReceived]\n`,
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,
     },
