@@ -26,7 +26,7 @@ export function formatResource(request: Pick<RequestAttributes, 'apiGroup' | 're
   return resource + (apiGroup && `.${apiGroup}`) + (subresource && `/${subresource}`)
 }
 
-function formatTarget(request: RequestAttributes): string {
+export function formatTarget(request: RequestAttributes): string {
   const verb = request.verb || '(no verb)'
   if (!request.resourceRequest) return `${verb} ${request.path || '(no path)'}`
   return [verb, formatResource(request), request.name, formatPlace(request)].filter(Boolean).join(' ')

@@ -135,9 +135,10 @@ function* compare(
   return { draft: yield* analyzer.diff({ ...versions, ...common }), rejected: stored.after.rejected }
 }
 
-function* diffStandalone(
+export function* diffStandalone(
   { analyzer, deployment, ...pair }: StandalonePair,
   settings: DiffSettings,
+  except: Compared['except'] = [],
 ): Task<Partial<Diff>> {
   const objects = forVersions(version => (pair[version] ? [pair[version]] : []))
   const versions = forVersions(version => ({
@@ -145,9 +146,7 @@ function* diffStandalone(
     context: { version: versionsOf(settings.kubernetesVersion, pair[version]).to, gates: {}, cluster: EMPTY_CLUSTER },
   }))
   const changes = createObjectChanges(objects, () => '')
-  const { audit = [], notCompared = [] } = analyzer.diff
-    ? yield* analyzer.diff({ ...versions, changes, except: [] })
-    : {}
+  const { audit = [], notCompared = [] } = analyzer.diff ? yield* analyzer.diff({ ...versions, changes, except }) : {}
   const { toEntry, locationOf } = createLocator(() => deployment, settings)
   return {
     audit: audit.map(toEntry),

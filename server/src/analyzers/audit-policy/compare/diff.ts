@@ -6,12 +6,14 @@ import { toApiRequest } from '../../../request/normalize.ts'
 import type { Compared, DiffDraft } from '../../diff.ts'
 import { recordingOf } from '../../recordings.ts'
 import { FILLED_IN } from '../../truth.ts'
+import { exactRule } from '../exact-rule.ts'
 import { LEVELS } from '../levels.ts'
 import { acceptedPolicy } from '../loading/accepted.ts'
+import type { AuditPolicy } from '../model.ts'
 import { readPolicy } from '../read.ts'
 import { changeDetail, type OutcomeChange, outcomeChanges, withExamples } from './changes.ts'
 
-export function auditChanges({ changes, ...compared }: Compared): DiffDraft {
+export function auditChanges({ changes, except, ...compared }: Compared): DiffDraft {
   const objects = forVersions(version => compared[version].objects[0])
   const version = objects.after ? 'after' : 'before'
   const [object, minor] = [objects[version], compared[version].context.version]
@@ -25,7 +27,11 @@ export function auditChanges({ changes, ...compared }: Compared): DiffDraft {
     objects[one] ? acceptedPolicy(objects[one], minor) : readPolicy({ ...object.root, entries: [] }, NO_FILE),
   )
   if (!before || !after) return template || gap(`an audit policy that kube-apiserver ${after ? 'rejected' : 'rejects'}`)
-  const found = outcomeChanges(before, after, minor)
+  // No rule matches only failed logins, so these cannot be left out.
+  const excepted = except.flatMap(one => ('verb' in one && one.user !== null ? exactRule(one, 'None') : []))
+  const masked = (policy: AuditPolicy) => ({ ...policy, rules: [...excepted, ...policy.rules] })
+  const policies = [masked(before), masked(after)] as const
+  const found = outcomeChanges(...policies, minor)
   if (!found) return gap('an audit policy that is too different to find all requests that are logged differently')
   const suspects = (paths: readonly (Suspect['path'] | undefined)[]) =>
     VERSIONS.flatMap((one, i) =>
@@ -34,7 +40,7 @@ export function auditChanges({ changes, ...compared }: Compared): DiffDraft {
   const settings = ['omitStages', 'omitManagedFields'].flatMap(key =>
     suspects([before, after].map(one => [...one.path, key])).reverse(),
   )
-  const audit = withExamples(found, [before, after], minor).map(change => {
+  const audit = withExamples(found, policies, minor).map(change => {
     const [first = whole, ...others] = suspects(change.rules.map(rule => rule?.path)).reverse()
     const detail = changeDetail(change)
     return {

@@ -3,7 +3,7 @@ import type { ApiRequest } from '../../../../api/request.ts'
 import { groupBy } from '../../../../base/group-by.ts'
 import { isBuiltInGroup } from '../../../../kubernetes/resources.ts'
 import type { Minor } from '../../../../kubernetes/version.ts'
-import { toApiRequest } from '../../../../request/normalize.ts'
+import { type RequestAttributes, toApiRequest } from '../../../../request/normalize.ts'
 import { examplesOfAction } from '../../compare/examples.ts'
 import { CONDITIONS, groupMatches, resourceMatches } from '../../evaluate/conditions.ts'
 import { outcomeFor, ruleOutcome } from '../../evaluate/evaluate.ts'
@@ -78,6 +78,12 @@ const recordsBodies = ({ level }: AuditRule): boolean => level === 'Request' || 
 /** A rule that names a resource without certain credentials is meant to log its bodies. */
 const names = ({ resources }: AuditRule, { group, name }: Credential): boolean =>
   resources.some(entry => entry.group === group && entry.resources.includes(name))
+
+/** The credential that the events of a request contain for certain. */
+export const leakedBy = ({ apiGroup, resource, subresource, verb }: RequestAttributes, outcome: AuditOutcome) =>
+  CREDENTIALS.filter(
+    one => one.group === apiGroup && one.resource === resource && one.subresource === subresource,
+  ).find(one => one.always && leakingPart(verb, outcome, one))
 
 /** The events show whether a body is logged at all: not if its stage is omitted. */
 function leakingPart(verb: string, { events = [] }: AuditOutcome, credential: Credential): Leak['part'] | undefined {

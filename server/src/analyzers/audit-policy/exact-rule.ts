@@ -1,0 +1,36 @@
+import type { AuditLevel } from '../../api/explanation.ts'
+import type { ApiRequest } from '../../api/request.ts'
+import { impliedGroups } from '../../kubernetes/identities.ts'
+import { normalizeRequest } from '../../request/normalize.ts'
+import { DEFAULT_USER } from '../../request/user.ts'
+import { combinedResource } from './evaluate/conditions.ts'
+import type { AuditRule } from './model.ts'
+
+/** The rule for one request. Without a user, a namespace or a name, a request means all of them. */
+export function exactRule(request: ApiRequest, level: AuditLevel): AuditRule {
+  const { user, groups, verb, resourceRequest, apiGroup, resource, subresource, namespace, name, path } =
+    normalizeRequest(request)
+  const listOf = (value: string | undefined) => (value ? [value] : [])
+  const isAnyUser = user === DEFAULT_USER
+  const entry = {
+    ...{ path: [], group: apiGroup, groupGiven: true, empty: false, resourcesKnown: true },
+    ...{ resources: [combinedResource(resource, subresource)], resourceNames: listOf(name) },
+  }
+  return {
+    ...{
+      index: -1,
+      path: [],
+      level,
+      levelKnown: true,
+      incomplete: false,
+      omitStages: [],
+      omitManagedFields: undefined,
+    },
+    users: isAnyUser ? [] : listOf(user),
+    userGroups: isAnyUser ? groups.filter(group => !impliedGroups(user).includes(group)) : [],
+    verbs: [verb],
+    resources: resourceRequest ? [entry] : [],
+    namespaces: listOf(namespace),
+    nonResourceURLs: resourceRequest ? [] : [path],
+  }
+}

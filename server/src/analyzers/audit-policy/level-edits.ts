@@ -1,0 +1,53 @@
+/** The edits after which a policy logs a request at a level. */
+import type { AuditLevel } from '../../api/explanation.ts'
+import type { ApiRequest } from '../../api/request.ts'
+import type { Minor } from '../../kubernetes/version.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { formatRequest, formatTarget } from '../../request/format-request.ts'
+import { normalizeRequest } from '../../request/normalize.ts'
+import { isDefaultUser } from '../../request/user.ts'
+import type { FixPlan } from '../../yaml/change.ts'
+import { ruleAnswer } from './evaluate/answer.ts'
+import { outcomeFor, ruleOutcome } from './evaluate/evaluate.ts'
+import { exactRule } from './exact-rule.ts'
+import { leakedBy } from './lint/credentials/credential-leaks.ts'
+import { ruleValue } from './lint/rule-value.ts'
+import { load } from './loading/load.ts'
+import { validateFile } from './loading/validate-file.ts'
+
+/** The candidates, the shortest first, or why there are none. undefined if the request already has this level. */
+export function levelEdits(
+  object: KubernetesObject,
+  request: ApiRequest,
+  level: AuditLevel,
+  version: Minor,
+): FixPlan[] | string | undefined {
+  if (!object.document.template && !load(object.document, object, version).ok)
+    return 'kube-apiserver rejects the policy'
+  const { policy } = validateFile(object, version)
+  const attributes = normalizeRequest(request)
+  const first = policy.rules.find(rule => ruleAnswer(rule, attributes, version) !== false)
+  const old = first && ruleAnswer(first, attributes, version) === true ? first : undefined
+  const outcomeOf = (rule: typeof old) => outcomeFor(ruleOutcome(policy, rule), attributes)
+  const isAtLevel = (rule: typeof old) =>
+    (rule?.level ?? 'None') === level && (level === 'None' || outcomeOf(rule).events?.length !== 0)
+  if (first === old && isAtLevel(old)) return undefined
+  // Only the level changes, unless the old rule omits all stages of the request.
+  const exact = exactRule(request, level)
+  const isKept = old && level !== 'None' && isAtLevel({ ...old, level })
+  const rule = isKept ? { ...exact, omitStages: old.omitStages, omitManagedFields: old.omitManagedFields } : exact
+  if (!isAtLevel(rule)) return 'omitStages of the policy has all stages of this request'
+  const what = isDefaultUser(request) ? `${formatTarget(attributes)} by anyone` : formatRequest(request)
+  const action = level === 'None' ? `Do not log ${what}` : `Log ${what} at level ${level}`
+  const leak = leakedBy(attributes, outcomeOf(rule))
+  const titled = (how: string) => `${action} (${how})${leak ? `. Dangerous: writes ${leak.what} to the audit log` : ''}`
+  const value = ruleValue(rule) ?? ruleValue(exact) ?? {}
+  const added: FixPlan = {
+    title: titled(first ? `new rule before rule ${first.index + 1}` : 'new last rule'),
+    changes: [{ op: 'append', path: [...policy.path, 'rules'], value, ...(first && { index: first.index }) }],
+  }
+  // The diff of a template cannot show that a rule matches nothing else.
+  if (!old || object.document.template) return [added]
+  const path = [...old.path, 'level']
+  return [{ title: titled(`change rule ${old.index + 1}`), changes: [{ op: 'set', path, value: level }] }, added]
+}
