@@ -5,14 +5,14 @@ import {
   env,
   l10n,
   type Position,
-  Range,
   Uri,
   WorkspaceEdit,
   window,
   workspace,
 } from 'vscode'
-import type { ProposedFix } from '../../../server/src/api/problem.ts'
+import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { DocumentInfo } from '../../../server/src/lsp/protocol.ts'
+import { offerEdits } from '../allow/commands.ts'
 import { completeSteps } from '../first-steps.ts'
 import type { Policies } from '../policies.ts'
 import type { Server } from '../server.ts'
@@ -28,6 +28,7 @@ import { openView } from './view.ts'
 export function createExplaining(context: ExtensionContext, server: Server, policies: Policies): void {
   const session = createSession(context, server, policies)
   decorate(context, session)
+  offerEdits(context, server, session)
   const show = createShowing(context, session)
   const ask = createAsking(context, server, show)
   const withCurrent = (run: (current: Explained) => unknown) => () => session.current && run(session.current)
@@ -58,7 +59,6 @@ export function createExplaining(context: ExtensionContext, server: Server, poli
     ),
     registerCommand('whichrule.dismiss', () => session.dismiss()),
     registerCommand('whichrule.reveal', reveal),
-    registerCommand('whichrule.applyFix', applyNearMissFix),
   )
 }
 
@@ -79,7 +79,16 @@ function setContexts(explained: Explained | undefined): void {
   const language = workspace.textDocuments.find(({ uri }) => uri.toString() === explained?.uri)?.languageId
   commands.executeCommand('setContext', 'whichrule.explaining', explained !== undefined)
   commands.executeCommand('setContext', 'whichrule.canPin', language === 'yaml' || language === 'helm')
-  if (explained) completeSteps(visibleExplanations(explained))
+  const shown = explained ? visibleExplanations(explained) : []
+  const isOpen = ({ outcome }: Explanation) =>
+    'level' in outcome || ('allowed' in outcome ? outcome.allowed : outcome.published) === true
+  commands.executeCommand('setContext', 'whichrule.canAllow', !shown.every(isOpen))
+  commands.executeCommand(
+    'setContext',
+    'whichrule.canLog',
+    shown.some(({ kind }) => kind === 'audit-policy'),
+  )
+  if (explained) completeSteps(shown)
 }
 
 /** Writes the request above the policy that was asked, or above the file's first policy if all were asked. */
@@ -99,17 +108,5 @@ async function pin({ uri, request, kind, document }: Explained, server: Server):
     line.range.start,
     pinComment(request, line.text, target.eol === EndOfLine.CRLF ? '\r\n' : '\n'),
   )
-  await workspace.applyEdit(edit)
-}
-
-/** Applies the fix of a near miss, and shows the rule. The fix belongs to the current version of the files. */
-async function applyNearMissFix({ edits }: ProposedFix): Promise<void> {
-  const edit = new WorkspaceEdit()
-  for (const { uri, range, newText } of edits) {
-    const { start, end } = range
-    edit.replace(Uri.parse(uri, true), new Range(start.line, start.character, end.line, end.character), newText)
-  }
-  const [first] = edits
-  if (first) await reveal(first.uri, { start: first.range.start, end: first.range.start })
   await workspace.applyEdit(edit)
 }

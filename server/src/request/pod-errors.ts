@@ -22,14 +22,17 @@ export function readPodError(
   files: RequestFiles | undefined,
   namespace: string | undefined,
 ): ParsedRequest | undefined {
+  const pods = () => files?.pods?.(namespace) ?? []
   const volume = MOUNT.exec(text)?.[1]
-  if (volume !== undefined) return readMountError(text, volume, files, namespace ?? 'default')
+  if (volume !== undefined) return readMountError(text, volume, pods(), namespace ?? 'default')
   const webhook = addressOf(WEBHOOK.exec(text)?.[1])
   if (webhook) return toRequests([connectionTo(webhook, { podName: 'kube-apiserver' }, 0)])
   const [looked, dialed] = [LOOKUP, DIAL].map(one => one.exec(text)?.[1])
   const address = looked ? { host: looked } : addressOf(URL_ERROR.exec(text)?.[1] ?? (dialed && `tcp://${dialed}`))
   if (!address) return undefined
-  const sources = (files?.pods?.() ?? []).filter(pod => callsHost(pod, address)).map(endOf)
+  const sources = pods()
+    .filter(pod => callsHost(pod, address))
+    .map(endOf)
   if (sources.length > 0)
     return toRequests(sources.map(from => (looked ? toDns(from) : connectionTo(address, from, 0))))
   const rest = looked ? 'kube-system/kube-dns UDP 53' : `${address.host} ${address.port}`
@@ -60,11 +63,11 @@ function callsHost({ namespace, texts }: FilePod, { host }: Address): boolean {
   return hosts.map(short).some(one => one === wanted || `${one}.${own}` === wanted)
 }
 
-function readMountError(text: string, volume: string, files: RequestFiles | undefined, home: string): ParsedRequest {
+function readMountError(text: string, volume: string, all: readonly FilePod[], home: string): ParsedRequest {
   const [, namespace, name] = POD.exec(text) ?? []
   const isMeant = (pod: FilePod) =>
     (name === undefined || pod.isNamed(name)) && (namespace === undefined || (pod.namespace ?? namespace) === namespace)
-  const pods = (files?.pods?.() ?? []).filter(pod => isMeant(pod) && pod.volumes().includes(volume))
+  const pods = all.filter(pod => isMeant(pod) && pod.volumes().includes(volume))
   if (pods.length === 0) {
     const message = `No such pod in the files has a volume "${volume}". Name the pod and its volume, as in "${EXAMPLES.mount}".`
     return requestProblem(0, message)

@@ -1,7 +1,7 @@
 import { analyzers } from '../analyzers/index.ts'
 import { objectsOf } from '../analyzers/objects.ts'
 import type { ExplainOptions } from '../api/explanation.ts'
-import { once } from '../base/memoize.ts'
+import { memoize, once } from '../base/memoize.ts'
 import { runSync } from '../base/task.ts'
 import { isNameFrom } from '../cluster/find-workload.ts'
 import { readAccess } from '../cluster/read-access.ts'
@@ -50,7 +50,9 @@ function readRequestFiles(snapshot: Snapshot): RequestFiles {
       [...files.values()]
         .filter(file => file.text().includes(kind))
         .flatMap(file => objectsIn(file).flatMap(object => (object.kind === kind && fileObject(object)) || [])),
-    pods: once(() => podsIn(runSync(deploymentWithNames(snapshot, {})).cluster())),
+    pods: memoize((namespace: string | undefined) =>
+      podsIn(runSync(deploymentWithNames(snapshot, { namespace })).cluster()),
+    ),
     resource: Object.assign(resource, { version: cluster && versionsOf(cluster.version).to }),
     namespace: cluster?.namespace,
     user: (name, namespace) => meantUser(name, snapshot, namespace),

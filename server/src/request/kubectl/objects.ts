@@ -26,7 +26,7 @@ export interface RequestFiles {
   /** The objects of a kind in all files. */
   objectsOfKind?(kind: string): readonly FileObject[]
   /** The workloads, for errors that do not name their pod. */
-  pods?(): readonly FilePod[]
+  pods?(namespace: string | undefined): readonly FilePod[]
   resource: FindResource
   /** That of kubectl's context, if the objects are those of a running cluster. */
   namespace?: string | undefined
