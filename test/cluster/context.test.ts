@@ -238,3 +238,11 @@ test('Nothing is written, and Secrets are never read', () => {
     [],
   )
 })
+
+test('`allow` prints objects that kubectl applies', async () => {
+  const allow = () => run('allow', 'list pods -n shop --as erin', '--context', 'alice')
+  const { stdout, status } = allow()
+  assert.equal(status, 0)
+  await kubectl('apply --filename=-', stdout)
+  assert.match(allow().stdout, /^# Already allowed/)
+})

@@ -24,8 +24,8 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
   output: 'api base objects analyzers @dagrejs',
   node: 'api base yaml helm kubernetes objects request analyzers rules config workspace features node:',
-  cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node:',
-  lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver',
+  cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: diff',
+  lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver diff',
   generated: 'ajv',
   client: 'api base kubernetes lsp vscode vscode-languageclient',
 }
@@ -35,6 +35,7 @@ const KNOW_ANALYZERS = [
   'server/src/analyzers/index.ts',
   'server/src/analyzers/schemas.ts',
   'server/src/analyzers/hosts.ts',
+  'server/src/features/allow/log.ts',
   'server/src/features/query/audit-policy-file.ts',
   'server/src/features/query/coverage.ts',
   'server/src/node/audit-log/',

@@ -151,6 +151,8 @@ function* stillDenied(
     const isOpen =
       reason === undefined && (attempt.printed.length === 0 || (yield* firstObstacle(attempt, [request], options)))
     const answers = isOpen ? yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] }) : []
+    if (isOpen && answers.length === 0)
+      remaining.push({ request: requestTitle(request), reason: 'The files have no objects that decide it' })
     for (const { outcome, verdict } of answers) {
       const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
       if (result === false || (result === 'depends' && attempt.remedies.length === 0))
