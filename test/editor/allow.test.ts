@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
@@ -13,12 +13,7 @@ const FORBIDDEN =
 
 test('a person pastes a 403, allows it in a file that is not open, and undoes that', async () => {
   await inWindow({ folder, file: 'account.yaml' }, async code => {
-    await eventually(async () => assert.equal((await code.lenses()).length, 1))
-    await code.input.openBy(() => code.clickTitleAction('Explain...'))
-    await code.page.keyboard.insertText(FORBIDDEN)
-    await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
-    await code.page.keyboard.press('Enter')
-    await seeAnswer(code, /Denied/)
+    await paste(code, FORBIDDEN)
     await code.screenshot('allow-denied')
 
     await code.page.getByRole('button', { name: 'Allow This' }).click()
@@ -39,6 +34,41 @@ test('a person pastes a 403, allows it in a file that is not open, and undoes th
     await seeAnswer(code, /Denied/)
   })
 })
+
+test('a person allows a request with a new file of an overlay, and logs one at another level', async () => {
+  await inWindow({ folder: `${folder}-overlays`, file: 'base/account.yaml' }, async code => {
+    await paste(code, FORBIDDEN.replaceAll('shop', 'prod'))
+    await code.run('Whichrule: Allow This')
+    await seePreview(code)
+    await code.screenshot('allow-new-file')
+    await code.page.keyboard.press('Enter')
+    await seeAnswer(code, /Allowed/)
+    await eventually(async () => assert.match((await code.lines())[1]?.text ?? '', /kind: Role/))
+    assert.equal(readdirSync(join(code.folder, 'prod')).length, 2)
+    await code.page.keyboard.press('Control+Z')
+    await seeAnswer(code, /Denied/)
+    await eventually(async () => assert.deepEqual(readdirSync(join(code.folder, 'prod')), ['kustomization.yaml']))
+
+    await code.open('audit.yaml')
+    await eventually(async () => assert.deepEqual((await code.lines())[0]?.squiggles, ['error']))
+    await code.applyFix('Request', 'Show why')
+    await seeAnswer(code, /Metadata/)
+    await code.run('Whichrule: Log This Request at Level...')
+    await code.input.pick('Request')
+    await seePreview(code)
+    await code.page.keyboard.press('Enter')
+    await seeAnswer(code, /Request/)
+  })
+})
+
+async function paste(code: VsCode, error: string): Promise<void> {
+  await eventually(async () => assert.equal((await code.lenses()).length, 1))
+  await code.input.openBy(() => code.clickTitleAction('Explain...'))
+  await code.page.keyboard.insertText(error)
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
+  await code.page.keyboard.press('Enter')
+  await seeAnswer(code, /Denied/)
+}
 
 const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
   eventually(async () => assert.match((await code.tree('Whichrule'))[1]?.description ?? '', verdict))
