@@ -83,11 +83,8 @@ function setContexts(explained: Explained | undefined): void {
   const isOpen = ({ outcome }: Explanation) =>
     'level' in outcome || ('allowed' in outcome ? outcome.allowed : outcome.published) === true
   commands.executeCommand('setContext', 'whichrule.canAllow', !shown.every(isOpen))
-  commands.executeCommand(
-    'setContext',
-    'whichrule.canLog',
-    shown.some(({ kind }) => kind === 'audit-policy'),
-  )
+  const isAudit = shown.some(({ kind }) => kind === 'audit-policy')
+  commands.executeCommand('setContext', 'whichrule.canLog', isAudit)
   if (explained) completeSteps(shown)
 }
 
