@@ -16,7 +16,9 @@ import { createDocument, printDocument } from '../../yaml/print.ts'
 import { answersTo } from '../query/answers.ts'
 import { readInput } from '../query/explain.ts'
 import { type Attempt, type FoundObstacle, firstObstacle, type Question, questionKey, sideEffects } from './attempt.ts'
-import { placements, textsAfter, withoutUnknown } from './files.ts'
+import { textsAfter } from './file-edit.ts'
+import { placements } from './files.ts'
+import { withoutUnknown } from './new-objects.ts'
 
 interface Proved extends Attempt {
   alsoOpens: Diff
@@ -42,6 +44,7 @@ export function* allowRequests(
     texts: new Map(),
     printed: [],
     remedies: [],
+    inBases: 0,
     lines: 0,
   }
   const reasons = new Map<Request, string>()
@@ -84,25 +87,26 @@ function* remove(obstacle: FoundObstacle, current: Attempt, question: Question, 
   const { start, questions, options } = search
   const found = new Map<string, Proved>()
   const least = current === start ? 0 : sizeOf((current as Proved).alsoOpens)
-  const isExact = (one: Proved | undefined) => one !== undefined && sizeOf(one.alsoOpens) <= least
+  const isExact = (one: Proved | undefined) => one?.printed === current.printed && sizeOf(one.alsoOpens) <= least
+  const exact = () => [...found.values()].filter(isExact)
   for (const remedy of obstacle.remedies) {
-    if (current !== start && [...found.values()].some(isExact)) break
+    if (current !== start && exact().some(({ inBases }) => inBases === current.inBases)) break
     for (const attempt of attemptsWith(remedy, obstacle, current)) {
       const known = found.get(remedy.title)
-      if (isExact(known) || (known && attempt.printed !== current.printed)) break
+      if (isExact(known) || (attempt.printed !== current.printed && exact().length > 0)) break
       if ((yield* firstObstacle(attempt, question, options))?.key === obstacle.key) continue
       const proved = { ...attempt, alsoOpens: yield* sideEffects(start, attempt, questions, options) }
       if (!closesAny(proved.alsoOpens) && (!known || compare(proved, known) < 0)) found.set(remedy.title, proved)
     }
   }
-  return [...found.values()].toSorted(compare)
+  return [...found.values()].filter(one => one.printed === current.printed || exact().length === 0).toSorted(compare)
 }
 
 /** In the files, or else as objects to apply. */
 function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: Attempt): Generator<Attempt> {
   const { snapshot } = current
   const remedies = [...current.remedies, remedy]
-  for (const edits of placements(remedy.edits, snapshot, deployments)) {
+  for (const { edits, isInBase } of placements(remedy.edits, snapshot, deployments)) {
     const texts = textsAfter(edits, snapshot)
     const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
     const lines = current.lines + edits.reduce((sum, { newText }) => sum + linesIn(newText), 0)
@@ -111,6 +115,7 @@ function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: 
       snapshot: snapshot.withFiles(files),
       texts: new Map([...current.texts, ...texts]),
       remedies,
+      inBases: current.inBases + Number(isInBase),
       lines,
     }
   }
@@ -135,7 +140,7 @@ const closesAny = ({ permissions, connections }: Diff): boolean =>
   connections.some(({ before, workload }) => before.length > 0 || workload)
 
 const compare = (a: Proved, b: Proved): number =>
-  sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) || a.printed.length - b.printed.length || a.lines - b.lines
+  sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) || a.printed.length - b.printed.length || a.inBases - b.inBases || a.lines - b.lines
 
 /** The last word is that of `explain`. What depends on a gap counts as allowed if nothing in the files denies it. */
 function* stillDenied(

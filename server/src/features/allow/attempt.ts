@@ -25,6 +25,8 @@ export interface Attempt {
   /** The documents that have no place in the files, and count as applied. */
   printed: readonly string[]
   remedies: readonly Remedy[]
+  /** How many remedies are written in a base, where an overlay would be better. */
+  inBases: number
   /** About how many it adds. */
   lines: number
 }

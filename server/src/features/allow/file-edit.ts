@@ -1,0 +1,47 @@
+/** Edits of the files that the user writes. */
+import { groupBy } from '../../base/group-by.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Json } from '../../yaml/change.ts'
+import { applyEdits, type SpanEdit } from '../../yaml/edit.ts'
+import type { Path } from '../../yaml/path.ts'
+
+/** An edit of a file's text. An edit of a file that does not exist creates it. */
+export interface FileEdit extends SpanEdit {
+  uri: string
+}
+
+/** The new text of each file. */
+export const textsAfter = (edits: readonly FileEdit[], { files }: Snapshot): Map<string, string> =>
+  new Map(
+    Array.from(
+      groupBy(edits, ({ uri }) => uri),
+      ([uri, own]) => [uri, applyEdits(files.get(uri)?.text() ?? '', own)],
+    ),
+  )
+
+export const isInFolder = (uri: string, folder: string): boolean => pathOf(uri).startsWith(prefixOf(folder))
+
+/** Where a document of `built` starts. undefined if it is in a string, an archive, a dependency or the output of a program. */
+export function offsetOf(written: KubernetesObject, built: KubernetesObject, { files }: Snapshot): number | undefined {
+  const file = files.get(written.uri)
+  const isDependency = installedChartOf(built)?.chart.subchartFolders.some(one => isInFolder(written.uri, one))
+  if (written.embedding || file?.outputOf || file?.bytes || isDependency) return undefined
+  return file?.stream().documents.find(({ document }) => document === written.outer)?.offset
+}
+
+export const inFile = (uri: string, offset: number | undefined, edits: readonly SpanEdit[]): FileEdit[] =>
+  offset === undefined
+    ? []
+    : edits.map(({ span, newText }) => ({ uri, newText, span: { start: span.start + offset, end: span.end + offset } }))
+
+/** Replaces each string, or removes its entry. `keys` lead to it. */
+export function mapStrings(value: Json, map: (text: string, keys: Path) => string | undefined, keys: Path = []): Json {
+  if (Array.isArray(value)) return value.map(item => mapStrings(item, map, keys))
+  if (typeof value !== 'object' || value === null) return typeof value === 'string' ? (map(value, keys) ?? null) : value
+  const entries = Object.entries(value).map(([key, one]) => [key, mapStrings(one, map, [...keys, key])])
+  return Object.fromEntries(entries.filter(([, one]) => one !== null))
+}

@@ -1,0 +1,104 @@
+/** Where new objects are written. */
+import { freeName, type NewObject, type NewObjects } from '../../analyzers/remedy.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { readerOf } from '../../objects/struct-reader.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
+import type { Kustomization } from '../../workspace/kustomize/kustomization.ts'
+import { nameOf } from '../../workspace/kustomize/resource.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Change, Json } from '../../yaml/change.ts'
+import { breakOf } from '../../yaml/edit/lines.ts'
+import { newDocumentAfter } from '../../yaml/edit/new-document.ts'
+import { styleAround } from '../../yaml/edit/style.ts'
+import { editsFor } from '../../yaml/edit.ts'
+import { fieldOf } from '../../yaml/fields.ts'
+import { createDocument, printDocument, printObject } from '../../yaml/print.ts'
+import { withoutAddedLabels } from './changes.ts'
+import { type FileEdit, inFile, mapStrings, offsetOf } from './file-edit.ts'
+import { forAnyRelease } from './release.ts'
+import { blocksAt, insertAfter, keyInTemplate } from './template.ts'
+
+type Value = { [key: string]: Json }
+
+/** After a neighbor in its file or template; or in a new file of a kustomization that takes the neighbor in, or of its folder. */
+export function placesForObjects(
+  { values, near }: NewObjects,
+  overlays: readonly Kustomization[],
+  snapshot: Snapshot,
+): FileEdit[][] {
+  const [first] = near
+  if (!first || snapshot.files.get(first.uri)?.outputOf) return []
+  const inOverlays = overlays.map(({ object }) => {
+    const prefix = readerOf(object.root, []).text('namePrefix') ?? ''
+    const written = values.map(value => withoutAddedLabels(withoutPrefix(withoutUnknown(value), prefix), first) as Value)
+    const file = newFile(written, object.uri, first, snapshot)
+    const name = file.uri.slice(file.uri.lastIndexOf('/') + 1)
+    const change: Change = fieldOf(object.root, 'resources')
+      ? { op: 'append', path: ['resources'], value: name }
+      : { op: 'insert', path: [], key: 'resources', value: [name] }
+    const listed = inFile(object.uri, offsetOf(object, object, snapshot), editsFor(object.document, [change]))
+    return listed.length > 0 ? [file, ...listed] : []
+  })
+  if (first.rendered) return [inTemplate(values, near, snapshot), ...inOverlays]
+  const beside = near
+    .filter(({ rendered, path }) => !rendered && path.length === 0)
+    .map(object => {
+      const edits = values.flatMap(value => newDocumentAfter(object.document, asWrittenNextTo(object, value)))
+      return inFile(object.uri, offsetOf(object, object, snapshot), edits)
+    })
+  const written = values.map(value => asWrittenNextTo(first, value))
+  const inNewFile = overlays.length > 0 ? inOverlays : [[newFile(written, first.uri, first, snapshot)]]
+  return [beside.find(({ length }) => length > 0) ?? [], ...inNewFile]
+}
+
+/** They get the condition of a neighbor, if possible of the same API group: a chart can have a switch for all roles. */
+function inTemplate(values: readonly NewObject[], near: readonly KubernetesObject[], snapshot: Snapshot): FileEdit[] {
+  const own = near.filter(one => installedChartOf(one) === installedChartOf(near[0] as KubernetesObject))
+  const similar = own.filter(({ apiVersion }) => apiVersion === values[0]?.apiVersion)
+  for (const neighbor of similar.length > 0 ? similar : own) {
+    const key = keyInTemplate(neighbor, [...neighbor.path, 'metadata'], snapshot)
+    if (!key || neighbor.path.length > 0 || blocksAt(key).some(block => /^(?:range|define)/.test(block))) continue
+    const { hide, reveal } = forAnyRelease(own, key, snapshot)
+    const hidden = values.map(value => hide(asWrittenNextTo(neighbor, value), []) as Value)
+    return [reveal(insertAfter(key, -1, linesOf(hidden, neighbor)))]
+  }
+  return []
+}
+
+/** Each has a "---" before it. */
+const linesOf = (values: readonly Value[], { document, root }: KubernetesObject): string[] =>
+  values.flatMap(value => [
+    '---',
+    ...(document.format === 'json'
+      ? printDocument(createDocument(value), {}).trimEnd().split('\n')
+      : printObject(value, styleAround(document, root, '', []))),
+  ])
+
+function newFile(values: readonly Value[], besides: string, like: KubernetesObject, { files }: Snapshot): FileEdit {
+  const folder = besides.slice(0, besides.lastIndexOf('/') + 1)
+  const name = freeName([(values[0] as NewObject).metadata.name], one => files.has(`${folder}${one}.yaml`))
+  const newText = [...linesOf(values, like).slice(1), ''].join(breakOf(like.document.text))
+  return { uri: `${folder}${name}.yaml`, span: { start: 0, end: 0 }, newText }
+}
+
+/** The kustomization adds it again. */
+const withoutPrefix = (value: Value, prefix: string): Json =>
+  mapStrings(value, (text, keys) =>
+    /^(?:metadata|roleRef),name$/.test(`${keys}`) && text.startsWith(prefix) ? text.slice(prefix.length) : text,
+  )
+
+const withoutNamespace = (value: NewObject): Value => ({
+  ...value,
+  metadata: { name: value.metadata.name },
+})
+
+export const withoutUnknown = (value: NewObject): Value =>
+  'namespace' in value.metadata && value.metadata.namespace === FILES_NAMESPACE ? withoutNamespace(value) : value
+
+/** If the neighbor gets its namespace when it is applied, so does the new object. */
+function asWrittenNextTo(neighbor: KubernetesObject, value: NewObject): Value {
+  const written = readerOf(neighbor.document.root, []).struct('metadata')?.text('namespace') ?? ''
+  const isSame = 'namespace' in value.metadata && value.metadata.namespace === nameOf(neighbor).namespace
+  return isSame && written === '' ? withoutNamespace(value) : withoutUnknown(value)
+}

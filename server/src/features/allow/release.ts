@@ -1,0 +1,59 @@
+/** Keeps the name and the namespace of one release out of a template. */
+import { memoizeByObject } from '../../base/memoize.ts'
+import { runSync } from '../../base/task.ts'
+import { renderChart } from '../../helm/chart.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { Json } from '../../yaml/change.ts'
+import { lineEnd } from '../../yaml/edit/lines.ts'
+import { nodeAt } from '../../yaml/locate.ts'
+import type { Path } from '../../yaml/path.ts'
+import { type FileEdit, mapStrings } from './file-edit.ts'
+import { blocksAt, keyInTemplate, type TemplateKey } from './template.ts'
+
+/** Template parts are not YAML. So `hide` puts a word in their place, and `reveal` replaces it in the printed text. */
+export function forAnyRelease(neighbors: readonly KubernetesObject[], at: TemplateKey, snapshot: Snapshot) {
+  const installed = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
+  const parts: string[] = []
+  const toWord = (text: string, keys: Path): string => {
+    const copied = hasRootScope(at) ? neighbors.map(one => writtenFor(text, keys, one, snapshot)).find(Boolean) : undefined
+    const part = copied ?? withRelease(text, String(keys.at(-1)), installed, hasRootScope(at) ? '' : '$')
+    return part === text ? text : `template-part-${parts.push(part) - 1}`
+  }
+  return {
+    hide: (value: Json, path: Path): Json => mapStrings(value, toWord, path),
+    reveal: (edit: FileEdit): FileEdit => ({
+      ...edit,
+      newText: edit.newText.replace(/["']?template-part-(\d+)["']?/g, (word, i) => parts[i] ?? word),
+    }),
+  }
+}
+
+const hasRootScope = (key: TemplateKey): boolean => blocksAt(key).every(block => block.startsWith('if'))
+
+/** What a neighbor's template writes for the same namespace or account, unless that needs a variable or a block. */
+function writtenFor(text: string, keys: Path, neighbor: KubernetesObject, snapshot: Snapshot): string | undefined {
+  const isAccount = `${keys}` === 'subjects,name' && neighbor.kind === 'ServiceAccount'
+  const path = isAccount ? ['metadata', 'name'] : keys.flatMap(key => (key === 'subjects' ? [key, 0] : key))
+  const node = /^subjects,name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
+  const key = node?.type === 'scalar' && node.value === text ? keyInTemplate(neighbor, path, snapshot) : undefined
+  const written = key?.text.slice(key.text.indexOf(':', key.offset) + 1, lineEnd(key.text, key.offset)).trim() ?? ''
+  return key && hasRootScope(key) && written.includes('{{') && !/\$\w|\{\{-?\s*(?:if|with)/.test(written) ? written : undefined
+}
+
+/** A release often has the name of its chart. What a release with a longer name prints tells which of them is meant. */
+const linesOfOtherRelease = memoizeByObject(({ chart, release }: InstalledChart) => {
+  const { outputs } = runSync(renderChart(chart, { ...release, name: `${release.name}0` }))
+  return new Set(outputs.flatMap(({ text }) => text.split('\n').map(line => line.replace(/^[ -]+|["'\r]/g, ''))))
+})
+
+function withRelease(text: string, key: string, installed: InstalledChart, root: string): string {
+  const { name, namespace } = installed.release
+  if (text === namespace && /^namespace$|\/metadata\.name$/.test(key)) return `{{ ${root}.Release.Namespace }}`
+  const withName = (other: string) => `-${text}-`.replaceAll(`-${name}-`, `-${other}-`).slice(1, -1)
+  if (withName('') === text) return text
+  const lines = linesOfOtherRelease(installed)
+  const isNewName = (key === 'name' || key === 'resourceNames') && !lines.has(`name: ${text}`)
+  return isNewName || lines.has(`${key}: ${withName(`${name}0`)}`) ? withName(`{{ ${root}.Release.Name }}`) : text
+}

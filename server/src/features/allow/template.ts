@@ -1,0 +1,70 @@
+/** Adds lines to a template. Its tree lacks the conditions, so this reads the text. */
+import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
+import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { breakOf, lineEnd, lineStart } from '../../yaml/edit/lines.ts'
+import type { Path } from '../../yaml/path.ts'
+import { type FileEdit, isInFolder, offsetOf } from './file-edit.ts'
+
+export interface TemplateKey {
+  uri: string
+  /** Of the whole file. */
+  text: string
+  offset: number
+}
+
+export function isTemplate({ uri }: KubernetesObject, built: KubernetesObject): boolean {
+  const chart = installedChartOf(built)?.chart
+  return chart !== undefined && isInFolder(uri, `${prefixOf(chart.folder)}templates`)
+}
+
+/** undefined unless one of the chart's own templates has the key literally. */
+export function keyInTemplate(built: KubernetesObject, path: Path, snapshot: Snapshot): TemplateKey | undefined {
+  const { object, at } = sourceOf(built, { path, part: 'key' })
+  const start = isTemplate(object, built) ? offsetOf(object, built, snapshot) : undefined
+  if (start === undefined || !at.span) return undefined
+  const key = { uri: object.uri, text: snapshot.files.get(object.uri)?.text() ?? '', offset: start + at.span.start }
+  return key.text.startsWith(`${path.at(-1)}:`, key.offset) ? key : undefined
+}
+
+export const columnAt = (text: string, offset: number): number => offset - lineStart(text, offset)
+
+const CONTROL = /\{\{-?\s*(?:\/\*[\s\S]*?\*\/|(if|else|end|range|with|define|block)\b)[\s\S]*?\}\}/g
+
+/** The blocks that are open, each with its offset: "if 120". */
+export function blocksAt({ text, offset }: Omit<TemplateKey, 'uri'>): string[] {
+  const open: string[] = []
+  for (const { 1: word, index } of text.slice(0, offset).matchAll(CONTROL)) {
+    const closed = word === 'end' || word === 'else' ? open.pop() : undefined
+    if (word && word !== 'end') open.push(`${closed ?? word} ${index}`)
+  }
+  return open
+}
+
+/** The lines that can print the value of a key at `column`, and the last end of a line that has only the key's conditions. */
+export function linesOfValue({ text, offset }: TemplateKey, column: number): { lines: string[]; end: number } {
+  const own = blocksAt({ text, offset })
+  const lines: string[] = []
+  let [end, isPending] = [lineEnd(text, offset), false]
+  const start = end
+  for (const { 0: line, index } of text.slice(start).matchAll(/.+/g)) {
+    const blocks = blocksAt({ text, offset: start + index + line.length })
+    const content = line.replace(CONTROL, '')
+    const indent = Number(/indent (\d+)/.exec(content)?.[1] ?? content.search(/\S/))
+    const isContent = !/^\s*(?:#|$)/.test(content)
+    const isInside = isContent && (indent > column || (indent === column && /^\s*- /.test(content)))
+    const isNextKey = isContent && !isInside && !/^\s*\{\{/.test(content)
+    if (isNextKey || line.startsWith('---') || own.some((block, i) => block !== blocks[i])) break
+    lines.push(line)
+    isPending ||= isInside
+    if (isPending && blocks.length === own.length) [end, isPending] = [start + index + line.length, false]
+  }
+  return { lines, end }
+}
+
+/** After the key's value. With column -1, after its document. */
+export function insertAfter(key: TemplateKey, column: number, lines: readonly string[]): FileEdit {
+  const { end } = linesOfValue(key, column)
+  return { uri: key.uri, span: { start: end, end }, newText: ['', ...lines].join(breakOf(key.text)) }
+}

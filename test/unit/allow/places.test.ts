@@ -1,0 +1,154 @@
+import assert from 'node:assert/strict'
+import { describe, it } from 'vitest'
+import { type DeploymentDefinition, openWorkspace } from '../../../server/src/index.ts'
+import { type Files, sourcesOf } from '../diff/project.ts'
+
+const LIST_JOBS = 'list jobs.batch -n news --as system:serviceaccount:news:blog-web'
+
+/** The files that the first edit writes, and whether any edit has objects to apply. */
+function firstEdit(files: Files, request = LIST_JOBS, deployment?: DeploymentDefinition) {
+  const { edits } = openWorkspace(sourcesOf(files), { deployments: deployment && [deployment] }).allow(request)
+  assert.ok(edits[0])
+  const texts = Object.fromEntries(edits[0].files.map(({ uri, text }) => [uri.replace('file:///project/', ''), text]))
+  return { texts, paths: Object.keys(texts), isPrinted: edits.some(one => one.objects) }
+}
+
+const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1'
+const PODS = '- apiGroups: [""]\n  resources: [pods]\n  verbs: [get]\n'
+const JOBS = '- apiGroups: [batch]\n  resources: [jobs]\n  verbs: [list]\n'
+const account = (name: string) => `apiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: ${name}\n`
+const role = (rules: string) => `${RBAC}\nkind: Role\nmetadata:\n  name: web\nrules:\n${rules}`
+const binding = (name: string, roleRef = '{kind: Role, name: web}') =>
+  `${RBAC}\nkind: RoleBinding\nmetadata:\n  name: web\nroleRef: ${roleRef}\nsubjects:\n- kind: ServiceAccount\n  name: ${name}\n`
+const VIEW = '{kind: ClusterRole, name: system:basic-user}'
+
+describe('in a chart', () => {
+  const NAME = '{{ include "name" . }}'
+  const chart = (rbac: string, values = '', folder = 'chart'): Files => ({
+    [`${folder}/Chart.yaml`]: 'apiVersion: v2\nname: blog\nversion: 1.0.0\n',
+    [`${folder}/values.yaml`]: `create: true\nmore: true\n${values}`,
+    [`${folder}/templates/_name.tpl`]: '{{- define "name" }}{{ .Release.Name }}-web{{ end }}',
+    [`${folder}/templates/account.yaml`]: account(NAME),
+    [`${folder}/templates/rbac.yaml`]: rbac,
+  })
+  const withRules = (rules: string) => `{{- if .Values.create }}\n${role(rules)}---\n${binding(NAME)}{{- end }}\n`
+  const helm = { helm: 'file:///project/chart', release: 'blog', namespace: 'news' }
+  const written = (files: Files, request = LIST_JOBS) => firstEdit(files, request, helm).texts
+  const optional = (rules: string) => `{{- if .Values.more }}\n${rules}{{- end }}\n`
+
+  it.each([
+    ['after the condition of the last item', PODS + optional(PODS)],
+    ['after a condition in the last item', PODS + optional('  resourceNames: [a]\n')],
+    ['and leaves an item with a condition alone', PODS + optional(JOBS.replace('list', 'get'))],
+  ])('adds a rule %s', (_, rules) => {
+    assert.deepEqual(written(chart(withRules(rules))), { 'chart/templates/rbac.yaml': withRules(rules + JOBS) })
+  })
+
+  it('keeps CRLF, and the lack of a final newline', () => {
+    const text = (rules: string) => `${binding(NAME)}---\n${role(rules)}`.trimEnd().replaceAll('\n', '\r\n')
+    assert.deepEqual(written(chart(text(PODS))), { 'chart/templates/rbac.yaml': text(PODS + JOBS) })
+  })
+
+  it.each([
+    ['the list comes from there', '{{ toYaml .Values.rules }}\n', `rules:\n${PODS}`],
+    ['they have a list for more', `${PODS}{{- with .Values.rules }}\n{{ toYaml . }}\n{{- end }}\n`, 'rules: []\n'],
+  ])('adds a rule to the values if %s', (_, rules, values) => {
+    assert.deepEqual(Object.keys(written(chart(withRules(rules), values))), ['chart/values.yaml'])
+  })
+
+  it('adds objects inside the condition of the binding, for any release', () => {
+    const files = chart(`{{- if .Values.create }}\n${binding(NAME, VIEW)}{{- end }}\n`)
+    const edited = written(files)
+    assert.doesNotMatch(Object.values(edited).join(), /blog|news/)
+    assert.equal(edited['chart/templates/rbac.yaml']?.split(NAME).length, 3)
+    const allowed = (set: string) =>
+      openWorkspace(sourcesOf({ ...files, ...edited }), {
+        deployments: [{ ...helm, release: 'a', namespace: 'b', set: [set] }],
+      }).allow('list jobs.batch -n b --as system:serviceaccount:b:a-web').isAllowed
+    assert.deepEqual(['create=true', 'create=false'].map(allowed), [true, false])
+  })
+
+  it('tells the name of the release from that of the chart', () => {
+    const pod = (name: string) =>
+      `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  selector:\n    matchLabels: &labels\n      app: {{ .Chart.Name }}-${name}\n      release: {{ .Release.Name }}\n  template:\n    metadata:\n      labels: *labels\n---\n`
+    const policy = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata:\n  name: a\nspec:\n  podSelector: {}\n'
+    const [text = ''] = Object.values(written(chart(pod('web') + pod('db') + policy), 'news/web -> news/db 80'))
+    assert.match(text, /app: blog-web\n +release: \{\{ \.Release\.Name \}\}\n/)
+  })
+
+  it('does not edit a dependency', () => {
+    const files = {
+      'chart/Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n',
+      ...chart(withRules(PODS), '', 'chart/charts/blog'),
+    }
+    assert.deepEqual(firstEdit(files, LIST_JOBS, helm), { texts: {}, paths: [], isPrinted: true })
+  })
+})
+
+describe('with kustomize', () => {
+  const files = {
+    'base/kustomization.yaml': 'resources: [rbac.yaml]\n',
+    'base/rbac.yaml': [account('web'), role(PODS), binding('web')].join('---\n'),
+    'prod/kustomization.yaml': 'namespace: news\nnamePrefix: blog-\nresources: [../base]\n',
+  }
+
+  it('edits a base that has no other overlay', () => {
+    assert.deepEqual(firstEdit(files).paths, ['base/rbac.yaml'])
+  })
+
+  it('prefers the overlay if others were not read, and leaves the prefix to it', () => {
+    const { texts, paths } = firstEdit(files, LIST_JOBS, { kustomize: 'file:///project/prod' })
+    assert.deepEqual(paths, ['prod/web-jobs.yaml', 'prod/kustomization.yaml'])
+    assert.match(texts['prod/web-jobs.yaml'] ?? '', /name: web-jobs/)
+  })
+
+  it('does not write the labels of an overlay', () => {
+    const pod = (app: string) =>
+      `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${app}}\nspec:\n  selector: {matchLabels: {app: ${app}}}\n  template: {metadata: {labels: {app: ${app}}}}\n---\n`
+    const policy = `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: db}\nspec:\n  podSelector: {matchLabels: {app: db}}\n`
+    const labeled = {
+      ...files,
+      'base/rbac.yaml': pod('web') + pod('db') + policy,
+      'prod/kustomization.yaml': 'namespace: news\ncommonLabels: {env: prod}\nresources: [../base]\n',
+    }
+    const { texts, paths } = firstEdit(labeled, 'news/web -> news/db 80')
+    assert.deepEqual(paths, ['base/rbac.yaml'])
+    assert.doesNotMatch(texts['base/rbac.yaml'] ?? '', /prod/)
+  })
+})
+
+describe('in other files', () => {
+  const metadata = { name: 'web', namespace: 'news' }
+  const header = { apiVersion: 'rbac.authorization.k8s.io/v1', metadata }
+  const subjects = [{ kind: 'ServiceAccount', name: 'blog-web', namespace: 'news' }]
+  const bound = (kind: string, name: string) => ({ ...header, kind: 'RoleBinding', roleRef: { kind, name }, subjects })
+  const own = { ...header, kind: 'Role', rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }] }
+  const list = (...items: object[]) => JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, null, 2)
+
+  it('edits an item of a List, and JSON stays JSON', () => {
+    const { texts, isPrinted } = firstEdit({ 'all.json': list(own, bound('Role', 'web')) })
+    assert.deepEqual([JSON.parse(texts['all.json'] ?? '').items[0].rules.length, isPrinted], [2, false])
+  })
+
+  it('adds a file next to one that can have no further document', () => {
+    const { texts } = firstEdit({ 'all.json': list(bound('ClusterRole', 'system:basic-user')) })
+    assert.match(texts['blog-web-jobs.yaml'] ?? '', /^apiVersion: rbac/)
+  })
+
+  const ENTRY_POINTS = {
+    Flux: 'apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: a, namespace: flux-system}\nspec: {path: ./apps, targetNamespace: news, sourceRef: {kind: GitRepository, name: flux-system}}\n',
+    'Argo CD':
+      'apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: a, namespace: argocd}\nspec: {source: {repoURL: https://example.com/a.git, path: apps}, destination: {namespace: news}}\n',
+  }
+  it.each(Object.entries(ENTRY_POINTS))('adds objects where %s finds them', (_, entry) => {
+    const files = {
+      'clusters/prod/apps.yaml': entry,
+      'apps/rbac.yaml': `${account('blog-web')}---\n${binding('blog-web', VIEW)}`.trimEnd().replaceAll('\n', '\r\n'),
+    }
+    for (const listed of [null, 'resources: [rbac.yaml]\n']) {
+      const { texts, paths, isPrinted } = firstEdit({ ...files, 'apps/kustomization.yaml': listed })
+      assert.deepEqual([paths, isPrinted], [['apps/rbac.yaml'], false])
+      assert.doesNotMatch(texts['apps/rbac.yaml'] ?? '', /[^\r]\n/)
+    }
+  })
+})
