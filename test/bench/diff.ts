@@ -1,4 +1,5 @@
-import { diff, openWorkspace, type SourceText } from '../../server/src/index.ts'
+import assert from 'node:assert/strict'
+import { allow, diff, openWorkspace, type SourceText } from '../../server/src/index.ts'
 import { cpuMilliseconds } from './evaluation.ts'
 import { median } from './keystrokes.ts'
 import { application } from './questions.ts'
@@ -50,4 +51,20 @@ export const diffFigures = (): { change: string; diff: number; questions: number
       }),
     }))
     return { change, diff: median(rounds.map(one => one.diff)), questions: median(rounds.map(one => one.questions)) }
+  })
+
+const DENIED = {
+  permission: 'delete configmaps -n team-7 --as system:serviceaccount:team-7:app-7',
+  connection: 'team-7/app-47 -> team-7/app-7 80',
+}
+
+/** The same for one denied request among 100 applications. */
+export const allowFigures = (): { request: string; allow: number; diff: number }[] =>
+  Object.entries(DENIED).map(([request, text]) => {
+    const [files, changed] = [APPLICATIONS.slice(0, 100), CHANGED['one policy'].slice(0, 100)]
+    const rounds = Array.from({ length: 5 }, () => ({
+      allow: cpuMilliseconds(() => assert.ok(allow(files, text).edits.length > 0)),
+      diff: cpuMilliseconds(() => diff(changed, files)),
+    }))
+    return { request, allow: median(rounds.map(one => one.allow)), diff: median(rounds.map(one => one.diff)) }
   })

@@ -5,7 +5,7 @@
 import { installedPackage } from '../install/npm-packages.ts'
 import { logFigures } from './audit-log.ts'
 import { chartFigures } from './chart.ts'
-import { diffFigures } from './diff.ts'
+import { allowFigures, diffFigures } from './diff.ts'
 import { evaluationFigures } from './evaluation.ts'
 import { measureEdits, SERVERS } from './keystrokes.ts'
 import { parseFigures } from './parse-after-edit.ts'
@@ -59,6 +59,18 @@ if (words.length === 0 || words.includes('diff')) {
       diff: diff.toFixed(),
       'reach + permissions': questions.toFixed(),
       ratio: ratio(diff, questions),
+    })),
+  )
+}
+
+if (words.length === 0 || words.includes('allow')) {
+  console.log('One allow among 100 applications, which may cost one diff for each of a few candidates (ms of CPU)')
+  console.table(
+    allowFigures().map(({ request, allow, diff }) => ({
+      request,
+      allow: allow.toFixed(),
+      diff: diff.toFixed(),
+      ratio: ratio(allow, diff),
     })),
   )
 }

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, onTestFinished, test } from 'vitest'
-import { parse } from 'yaml'
-import { explain } from '../../server/src/index.ts'
+import { parse, parseAllDocuments } from 'yaml'
+import { allow, explain } from '../../server/src/index.ts'
 import { ESCALATIONS } from '../cases/escalations.ts'
 import { type Random, randomFrom } from '../random.ts'
 import { type Comparison, compare } from './comparison.ts'
@@ -20,6 +20,7 @@ import {
   formatRequest,
   MISSING_ROLE,
   NAMESPACES,
+  type RbacObject,
   type Scenario,
 } from './rbac/scenario.ts'
 import { VERB_PAIRS } from './rbac/verb-pairs.ts'
@@ -66,6 +67,43 @@ test('escalation prevention gives the recorded answers', async () => {
     assert.match(stderr, allowed ? /^$/ : /not currently held|must have cluster-admin/, `${title}: ${stderr}`)
   }
 })
+
+test('an edit allows a denied request, and changes no other answer', async () => {
+  const answersTo = async (objects: readonly RbacObject[], requests: readonly AccessRequest[]) => {
+    await applyObjects(cluster, objects)
+    await waitForAuthorizer(cluster)
+    return Promise.all(requests.map(async request => (await reviewAccess(cluster, request)).allowed))
+  }
+  for (const scenario of generateScenarios(3, generatePlainScenario)) {
+    let { objects } = scenario
+    const { requests } = scenario
+    let answers = await answersTo(objects, requests)
+    // The later edits can change the roles that the earlier ones add.
+    const denied = requests.filter((request, i) => !answers[i] && isUsual(request)).slice(0, 6)
+    assert.ok(denied.length > 0)
+    for (const request of denied) {
+      if (answers[requests.indexOf(request)]) continue
+      const files = [{ uri: 'file:///rbac.yaml', text: formatObjects(objects) }]
+      const { edits } = allow(files, { ...request, isNameAuthorized: true }, { kubernetesVersion })
+      const texts = new Map([...files, ...(edits[0]?.files ?? [])].map(({ uri, text }) => [uri, text]))
+      const documents = [...texts.values(), edits[0]?.objects ?? ''].flatMap(text => [...parseAllDocuments(text)])
+      objects = documents.map(one => one.toJS())
+      const expected = requests.map((other, i) => answers[i] || isPartOf(other, request))
+      answers = await answersTo(objects, requests)
+      const wrong = requests.filter((_, i) => answers[i] !== expected[i]).map(formatRequest)
+      assert.deepEqual(wrong, [], `${formatRequest(request)}: ${edits[0]?.title}\n${formatObjects(objects)}`)
+    }
+    await deleteObjects(cluster, objects)
+  }
+})
+
+/** Clients send no request for nodes in a namespace. */
+const isUsual = ({ resource, namespace }: AccessRequest): boolean => resource !== 'nodes' || !namespace
+
+/** A request without a name is for all names, and one without a namespace is for all namespaces. */
+const isPartOf = (part: AccessRequest, whole: AccessRequest): boolean =>
+  (['user', 'verb', 'path', 'apiGroup', 'resource', 'subresource'] as const).every(key => part[key] === whole[key]) &&
+  (['name', 'namespace'] as const).every(key => !whole[key] || part[key] === whole[key])
 
 function generateScenarios(count: number, generate: (random: Random) => Scenario): Scenario[] {
   const random = randomFrom(seed)

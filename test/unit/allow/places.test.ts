@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { type DeploymentDefinition, openWorkspace } from '../../../server/src/index.ts'
 import { type Files, sourcesOf } from '../diff/project.ts'
+import { pack, type Texts } from '../helm/charts.ts'
 
 const LIST_JOBS = 'list jobs.batch -n news --as system:serviceaccount:news:blog-web'
 
@@ -71,9 +72,20 @@ describe('in a chart', () => {
   it('tells the name of the release from that of the chart', () => {
     const pod = (name: string) =>
       `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  selector:\n    matchLabels: &labels\n      app: {{ .Chart.Name }}-${name}\n      release: {{ .Release.Name }}\n  template:\n    metadata:\n      labels: *labels\n---\n`
-    const policy = 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata:\n  name: a\nspec:\n  podSelector: {}\n'
+    const policy =
+      'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata:\n  name: a\nspec:\n  podSelector: {}\n'
     const [text = ''] = Object.values(written(chart(pod('web') + pod('db') + policy), 'news/web -> news/db 80'))
     assert.match(text, /app: blog-web\n +release: \{\{ \.Release\.Name \}\}\n/)
+  })
+
+  it('does not edit a packaged chart', () => {
+    const bytes = pack(chart(withRules(PODS), '', 'blog') as Texts)
+    const files = [
+      ...sourcesOf({ 'chart/Chart.yaml': 'apiVersion: v2\nname: site\nversion: 1.0.0\n' }),
+      { uri: `${helm.helm}/charts/blog-1.0.0.tgz`, text: '', bytes },
+    ]
+    const { edits } = openWorkspace(files, { deployments: [helm] }).allow(LIST_JOBS)
+    assert.deepEqual(edits.map(({ files, objects }) => [files, objects !== undefined]), [[[], true]])
   })
 
   it('does not edit a dependency', () => {

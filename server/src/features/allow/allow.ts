@@ -140,7 +140,10 @@ const closesAny = ({ permissions, connections }: Diff): boolean =>
   connections.some(({ before, workload }) => before.length > 0 || workload)
 
 const compare = (a: Proved, b: Proved): number =>
-  sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) || a.printed.length - b.printed.length || a.inBases - b.inBases || a.lines - b.lines
+  sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) ||
+  a.printed.length - b.printed.length ||
+  a.inBases - b.inBases ||
+  a.lines - b.lines
 
 /** The last word is that of `explain`. What depends on a gap counts as allowed if nothing in the files denies it. */
 function* stillDenied(

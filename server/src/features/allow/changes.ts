@@ -2,8 +2,8 @@
 import { groupBy } from '../../base/group-by.ts'
 import { type KubernetesObject, labelsAddedToSelectors, sourceOf } from '../../objects/object.ts'
 import { textObject } from '../../objects/text-object.ts'
-import { installedChartOf } from '../../workspace/charts/install.ts'
 import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Change, Json } from '../../yaml/change.ts'
 import { itemLines } from '../../yaml/edit/render.ts'
@@ -73,16 +73,20 @@ function inExtraValues(built: KubernetesObject, changes: readonly Change[], snap
   const key = keyInTemplate(built, (changes[0] as Change).path, snapshot)
   const installed = installedChartOf(built)
   if (!key || !installed || changes.some(({ op }) => op !== 'append')) return []
+  const value = changes.flatMap(one => ('value' in one ? [one.value] : []))
+  // Values cannot refer to the release.
+  if (JSON.stringify(forAnyRelease([built], key, snapshot).hide(value, [])) !== JSON.stringify(value)) return []
   const { lines } = linesOfValue(key, columnAt(key.text, key.offset))
   const names = Array.from(lines.join('\n').matchAll(/(?:with|toYaml) \$?\.Values\.([\w.]+)/g), ([, name = '']) => name)
   const given = installed.release.values.flatMap(one => ('file' in one ? one.file.path : []))
   for (const file of [...given.toReversed(), `${prefixOf(installed.chart.folder)}values.yaml`]) {
     const [source] = snapshot.project().fileAt(file)?.documents() ?? []
     const object = source && textObject(source.uri, source.document)
-    const path = names.map(name => name.split('.')).findLast(one => nodeAt(object?.document.root, one)?.type === 'sequence')
+    const path = names
+      .map(name => name.split('.'))
+      .findLast(one => nodeAt(object?.document.root, one)?.type === 'sequence')
     const list = path && nodeAt(object?.document.root, path)
     if (!object || !path || list?.type !== 'sequence') continue
-    const value = changes.flatMap(one => ('value' in one ? [one.value] : []))
     const all: Change[] = list.items.length > 0 ? changes.map(one => ({ ...one, path })) : [{ op: 'set', path, value }]
     return inFile(object.uri, offsetOf(object, built, snapshot), editsFor(object.document, all))
   }

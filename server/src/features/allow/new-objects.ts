@@ -31,7 +31,9 @@ export function placesForObjects(
   if (!first || snapshot.files.get(first.uri)?.outputOf) return []
   const inOverlays = overlays.map(({ object }) => {
     const prefix = readerOf(object.root, []).text('namePrefix') ?? ''
-    const written = values.map(value => withoutAddedLabels(withoutPrefix(withoutUnknown(value), prefix), first) as Value)
+    const written = values.map(
+      value => withoutAddedLabels(withoutPrefix(withoutUnknown(value), prefix), first) as Value,
+    )
     const file = newFile(written, object.uri, first, snapshot)
     const name = file.uri.slice(file.uri.lastIndexOf('/') + 1)
     const change: Change = fieldOf(object.root, 'resources')

@@ -17,7 +17,9 @@ export function forAnyRelease(neighbors: readonly KubernetesObject[], at: Templa
   const installed = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
   const parts: string[] = []
   const toWord = (text: string, keys: Path): string => {
-    const copied = hasRootScope(at) ? neighbors.map(one => writtenFor(text, keys, one, snapshot)).find(Boolean) : undefined
+    const copied = hasRootScope(at)
+      ? neighbors.map(one => writtenFor(text, keys, one, snapshot)).find(Boolean)
+      : undefined
     const part = copied ?? withRelease(text, String(keys.at(-1)), installed, hasRootScope(at) ? '' : '$')
     return part === text ? text : `template-part-${parts.push(part) - 1}`
   }
@@ -39,7 +41,9 @@ function writtenFor(text: string, keys: Path, neighbor: KubernetesObject, snapsh
   const node = /^subjects,name|,namespace$/.test(`${keys}`) ? nodeAt(neighbor.root, path) : undefined
   const key = node?.type === 'scalar' && node.value === text ? keyInTemplate(neighbor, path, snapshot) : undefined
   const written = key?.text.slice(key.text.indexOf(':', key.offset) + 1, lineEnd(key.text, key.offset)).trim() ?? ''
-  return key && hasRootScope(key) && written.includes('{{') && !/\$\w|\{\{-?\s*(?:if|with)/.test(written) ? written : undefined
+  return key && hasRootScope(key) && written.includes('{{') && !/\$\w|\{\{-?\s*(?:if|with)/.test(written)
+    ? written
+    : undefined
 }
 
 /** A release often has the name of its chart. What a release with a longer name prints tells which of them is meant. */

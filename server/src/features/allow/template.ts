@@ -1,7 +1,7 @@
 /** Adds lines to a template. Its tree lacks the conditions, so this reads the text. */
 import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
-import { installedChartOf } from '../../workspace/charts/install.ts'
 import { prefixOf } from '../../workspace/charts/find-charts.ts'
+import { installedChartOf } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { breakOf, lineEnd, lineStart } from '../../yaml/edit/lines.ts'
 import type { Path } from '../../yaml/path.ts'
