@@ -1,5 +1,6 @@
 import type { GrantedRule } from '../api/request.ts'
 import { listAnd } from '../base/wording.ts'
+import { titleIn } from '../objects/applied-to.ts'
 import { quoteIfNeeded } from './quoting.ts'
 
 /** One permission is one verb on one resource, object or URL. */
@@ -25,3 +26,6 @@ export function permissionsInWords(rule: GrantedRule): string {
   const of = group === '*' ? ' (any group)' : group !== '' ? ` (${quoteIfNeeded(group)})` : isAll ? ' (core)' : ''
   return `${action} on ${isAll ? 'every resource' : all(resources)}${of}${resourceNames ? ` named ${all(resourceNames)}` : ''}`
 }
+
+export const subjectName = ({ name, namespace }: { name: string; namespace?: string }): string =>
+  namespace === undefined ? quoteIfNeeded(name) : titleIn(namespace, name)

@@ -1,3 +1,4 @@
+import type { PermissionChange } from '../api/diff.ts'
 import type { Request } from '../api/request.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import type { Change, Json } from '../yaml/change.ts'
@@ -19,6 +20,8 @@ export interface Remedy {
   edits: readonly ObjectEdit[]
   /** What the requested permission allows, after "can", if it is in the table of escalations. */
   danger?: string | undefined
+  /** Whether the title already says that it grants this. */
+  isStated?(change: PermissionChange): boolean
 }
 
 /** An edit of built objects. It does not know the files that they are built from. */

@@ -1,3 +1,4 @@
+import type { Change } from '../../yaml/change.ts'
 import { locatorOf } from '../../yaml/locate.ts'
 import { atKey, type Place } from '../../yaml/path.ts'
 import { conditionsAround } from '../../yaml/template/conditions.ts'
@@ -16,6 +17,15 @@ export function modesOf(driver: CsiDriver): readonly string[] | undefined {
   const { volumeLifecycleModes: modes, incomplete } = driver
   if (modes.length > 0) return modes
   return incomplete ? undefined : ['Persistent']
+}
+
+/** The default mode stays. */
+export function addMode(driver: CsiDriver, mode: string): Change {
+  const [key, value] = ['volumeLifecycleModes' as const, ['Persistent', mode]]
+  if (driver.volumeLifecycleModes.length > 0) return { op: 'append', path: fieldPath(driver, key), value: mode }
+  return driver.given.has(key)
+    ? { op: 'set', path: fieldPath(driver, key), value }
+    : { op: 'insert', path: specPath(driver), key, value }
 }
 
 /** The field's key, or the spec if the field is unset. */

@@ -7,6 +7,7 @@ import { driverChanges } from './diff.ts'
 import { type DriverRuleContext, driverRuleContextOf } from './driver-context.ts'
 import { editing } from './editor/editing.ts'
 import { mountExplainer } from './explain/explain.ts'
+import { mountObstacle } from './obstacle.ts'
 import { driverReferences } from './references.ts'
 import { driverRisks } from './risks.ts'
 import { rules } from './rules/index.ts'
@@ -38,6 +39,7 @@ export default defineAnalyzer<DriverRuleContext>({
   references: driverReferences,
   explain: mountExplainer,
   diff: driverChanges,
+  obstacle: mountObstacle,
 })
 
 const OWN_FIELDS = ['attachRequired', 'podInfoOnMount', 'volumeLifecycleModes', 'fsGroupPolicy', 'tokenRequests']

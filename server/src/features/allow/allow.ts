@@ -1,13 +1,14 @@
 /** The smallest edits that allow requests. Each is applied to a snapshot, asked again, and compared with the files as they are. */
-import { permissionsInWords } from '../../analyzers/granted-rule.ts'
+import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Remedy } from '../../analyzers/remedy.ts'
 import type { Allowance, AllowEdit } from '../../api/allow.ts'
-import type { Diff } from '../../api/diff.ts'
+import type { Diff, PermissionChange } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { runSync, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -45,6 +46,7 @@ export function* allowRequests(
     lines: 0,
   }
   const reasons = new Map<Request, string>()
+  const edited = new Set<Request>()
   let best: Proved[] = []
   for (const question of questions) {
     for (let open: readonly Request[] = question; open[0]; ) {
@@ -54,11 +56,21 @@ export function* allowRequests(
       const found = yield* remove(obstacle, current, open as Question, { start, questions, options })
       if (found.length > 0) best = current === start ? found : found.slice(0, 1)
       else open = open.filter(one => !obstacle.requests.includes(one))
+      if (found.length > 0) for (const one of obstacle.requests) edited.add(one)
       if (obstacle.reason !== undefined) for (const one of obstacle.requests) reasons.set(one, obstacle.reason)
     }
   }
-  const remaining = yield* stillDenied(distinct, best[0] ?? start, reasons, options)
-  return { edits: best.map(toEdit), isAllowed: best.length + remaining.length === 0, remaining }
+  const denied = yield* stillDenied(distinct, best[0] ?? start, { reasons, edited }, options)
+  const remaining = Array.from(denied, ([request, reason]) => ({ request: requestTitle(request), reason }))
+  if (![...edited].some(one => denied.has(one)))
+    return { edits: best.map(toEdit), isAllowed: best.length + remaining.length === 0, remaining }
+  // Nothing is opened for a request that stays denied for another reason.
+  const others = yield* allowRequests(
+    distinct.filter(one => !denied.has(one)),
+    given,
+    options,
+  )
+  return { edits: others.edits, isAllowed: false, remaining: [...remaining, ...others.remaining] }
 }
 
 /** The same for the requests of the library. */
@@ -125,7 +137,8 @@ function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: 
   }
 }
 
-const linesIn = (text: string): number => text.trim().split('\n').length
+/** Without separators of documents, so that a new file is no shorter than a new document. */
+const linesIn = (text: string): number => text.match(/^(?!---).*\S/gm)?.length ?? 0
 
 const sizeOf = ({ permissions, connections, notCompared }: Diff): number =>
   [...permissions, ...connections].reduce((sum, { danger }) => sum + (danger ? 2 : 1), notCompared.length)
@@ -137,39 +150,37 @@ const closesAny = ({ permissions, connections }: Diff): boolean =>
 const compare = (a: Proved, b: Proved): number =>
   sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) || a.printed.length - b.printed.length || a.lines - b.lines
 
-/** The last word is that of `explain`. What depends on a gap counts as allowed if nothing in the files denies it. */
+/** The last word is that of `explain`. What depends on a gap counts as allowed if an edit has removed what denied it. */
 function* stillDenied(
   requests: readonly Request[],
   attempt: Attempt,
-  reasons: ReadonlyMap<Request, string>,
+  { reasons, edited }: { reasons: ReadonlyMap<Request, string>; edited: ReadonlySet<Request> },
   options: ExplainOptions,
 ) {
-  const remaining: Allowance['remaining'] = []
-  for (const request of requests) {
-    const reason = reasons.get(request)
-    if (reason !== undefined) remaining.push({ request: requestTitle(request), reason })
-    const isOpen =
-      reason === undefined && (attempt.printed.length === 0 || (yield* firstObstacle(attempt, [request], options)))
-    const answers = isOpen ? yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] }) : []
-    for (const { outcome, verdict } of answers) {
+  const denied = new Map(reasons)
+  for (const request of requests.filter(one => !reasons.has(one))) {
+    if (attempt.printed.length > 0 && !(yield* firstObstacle(attempt, [request], options))) continue
+    for (const { outcome, verdict } of yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] })) {
       const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
-      if (result === false || (result === 'depends' && attempt.remedies.length === 0))
-        remaining.push({ request: requestTitle(request), reason: verdict() })
+      if (result === false || (result === 'depends' && !edited.has(request))) denied.set(request, verdict())
     }
   }
-  return remaining
+  return denied
 }
+
+const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>
+  `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${subjectName(subject)}`
 
 function toEdit({ texts, printed, remedies, alsoOpens }: Proved): AllowEdit {
   const dangers = new Set(
     [...remedies, ...alsoOpens.permissions, ...alsoOpens.connections].flatMap(one => one.danger ?? []),
   )
   const others = [
-    ...alsoOpens.permissions.map(({ subject, rule }) => `${permissionsInWords(rule)} for ${subject.name}`),
+    ...alsoOpens.permissions.filter(one => !remedies.some(({ isStated }) => isStated?.(one))).map(grantInWords),
     ...alsoOpens.connections.map(({ from, to }) => `${from.name} -> ${to.name}`),
   ]
   const sentences = [
-    ...remedies.map(({ title }) => title),
+    ...new Set(remedies.map(({ title }) => title)),
     ...(others.length > 0 ? [`It also allows ${formatShortList([...new Set(others)], identity)}`] : []),
     ...Array.from(dangers, danger => `Dangerous: can ${danger}`),
   ]

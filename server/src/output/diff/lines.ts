@@ -1,12 +1,12 @@
 /** The entries of a diff in words. */
-import { permissionsInWords } from '../../analyzers/granted-rule.ts'
+import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts'
 import { otherPorts, portsInWords } from '../../analyzers/port-ranges.ts'
 import { quoteIfNeeded } from '../../analyzers/quoting.ts'
 import { changeInWords } from '../../analyzers/recordings.ts'
 import type { AuditChange, ConnectionChange, Diff, DiffEntry, DriverChange, PermissionChange } from '../../api/diff.ts'
 import type { PortRange } from '../../api/explanation.ts'
 import { listAnd } from '../../base/wording.ts'
-import { FILES_NAMESPACE, titleIn } from '../../objects/applied-to.ts'
+import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
 
 /** Opens, closes, changes in another way, or depends on a gap. */
 export type Sign = '+' | '-' | '~' | '?'
@@ -44,9 +44,6 @@ function lineOf(sign: Sign, text: string, { danger, dependsOn }: Pick<DiffEntry,
 const MAYBE: Readonly<Record<Sign, string>> = { '+': 'may gain: ', '-': 'may lose: ', '~': '', '?': '' }
 
 /** "shop/web" */
-export const subjectName = ({ name, namespace }: PermissionChange['subject']): string =>
-  namespace === undefined ? quoteIfNeeded(name) : titleIn(namespace, name)
-
 function describePermission(entry: PermissionChange): Described {
   const { change, subject, namespace, rule, buckets } = entry
   const place = namespace === '' ? ', in all namespaces' : namespace === FILES_NAMESPACE ? '' : `, in ${namespace}`

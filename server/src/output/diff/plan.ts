@@ -1,10 +1,10 @@
 /** A diff as people read it: in blocks, each for one changed line and all that it affects alike. */
-import { countPermissions } from '../../analyzers/granted-rule.ts'
+import { countPermissions, subjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Diff, DiffEntry, DiffLocation, PermissionChange } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { counted } from '../../base/wording.ts'
-import { describeEntries, type Line, subjectName } from './lines.ts'
+import { describeEntries, type Line } from './lines.ts'
 
 export interface Block {
   /** "ServiceAccount shop/web, in shop", "shop/db" */

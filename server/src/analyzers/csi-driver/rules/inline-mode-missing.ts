@@ -1,9 +1,7 @@
-import type { Change } from '../../../yaml/change.ts'
 import { defineRule } from '../../rule.ts'
-import { fieldOrSpecPlace, modesOf } from '../advice-parts.ts'
+import { addMode, fieldOrSpecPlace, modesOf } from '../advice-parts.ts'
 import type { DriverRuleContext } from '../driver-context.ts'
 import { exampleDriver } from '../example.ts'
-import { fieldPath, specPath } from '../model.ts'
 
 const POD = `---
 apiVersion: v1
@@ -57,11 +55,8 @@ export default defineRule<DriverRuleContext>()({
       object,
       message: 'An inline volume of this driver.',
     }))
-    const change: Change = driver.given.has('volumeLifecycleModes')
-      ? { op: 'append', path: fieldPath(driver, 'volumeLifecycleModes'), value: 'Ephemeral' }
-      : { op: 'insert', path: specPath(driver), key: 'volumeLifecycleModes', value: [...modes, 'Ephemeral'] }
     // kube-apiserver rejects this change in an existing object.
-    const fixes = serving.old ? [] : [{ title: 'Add the mode Ephemeral', changes: [change] }]
+    const fixes = serving.old ? [] : [{ title: 'Add the mode Ephemeral', changes: [addMode(driver, 'Ephemeral')] }]
     report('missing', fieldOrSpecPlace(driver, 'volumeLifecycleModes'), { title: first.title }, { related, fixes })
   },
 })

@@ -3,7 +3,7 @@ import type { Request } from '../../../api/request.ts'
 import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
-import type { KubernetesObject } from '../../../objects/object.ts'
+import { type KubernetesObject, labelsAddedToSelectors } from '../../../objects/object.ts'
 import { selects, selectsAll } from '../../../objects/selectors.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import type { ExplainContext } from '../../context.ts'
@@ -30,9 +30,9 @@ interface DenyingSide {
   ports: NeededConnection['ports']
 }
 
-/** An edit for one side, and where it is: "NetworkPolicy shop/db". */
 interface SideEdit {
-  place: string
+  /** The title of the policy that it changes; missing for a new one. */
+  policy?: string
   edit: ObjectEdit
 }
 
@@ -56,13 +56,20 @@ export function connectionObstacle(
     const remedies = Array.from({ length: Math.max(...choices.map(({ length }) => length)) }, (_, i) => {
       const chosen = choices.flatMap(edits => edits[i] ?? edits.slice(-1))
       return {
-        title: `Allow ${what} in ${listAnd([...new Set(chosen.map(one => one.place))])}`,
+        title: `Allow ${what} in ${placesInWords(chosen)}`,
         edits: chosen.map(one => one.edit),
       }
     })
     return { ...found, remedies }
   }
   return undefined
+}
+
+function placesInWords(edits: readonly SideEdit[]): string {
+  const old = [...new Set(edits.flatMap(({ policy }) => policy ?? []))]
+  const added = edits.filter(({ policy }) => policy === undefined).length
+  if (old.length === 0) return added > 1 ? 'two new NetworkPolicies' : 'a new NetworkPolicy'
+  return `${old.length > 1 ? 'NetworkPolicies' : 'NetworkPolicy'} ${listAnd(old)}${added > 0 ? ' and a new one' : ''}`
 }
 
 function denyingSides({ request, from, to, ports }: NeededConnection, evaluator: Evaluator): DenyingSide[] {
@@ -101,7 +108,8 @@ function editsFor(
 ): SideEdit[] {
   const direction = directionOf(side)
   const policies = evaluator.policies(side, own).map(({ indexed }) => indexed)
-  const peer = peerFor(other, own.namespace, cluster)
+  const added = new Map(policies.flatMap(({ object }) => [...labelsAddedToSelectors(object)]))
+  const peer = peerFor(other, own.namespace, cluster, added)
   const rule: Json = { ...(peer && { [side === 'egress' ? 'to' : 'from']: [peer] }), ports }
   const isOwn = ({ policy: { podSelector } }: IndexedPolicy) =>
     !selectsAll(podSelector) &&
@@ -120,7 +128,7 @@ function editsFor(
       return peer && isForPorts && one.peers.length > 0 ? [[{ op: 'append', path: peersPath(one), value: peer }]] : []
     })
     return [...widened, [addRule({ object, policy }, direction, rule)]].map(changes => ({
-      place: `NetworkPolicy ${title}`,
+      policy: title,
       edit: { object, changes },
     }))
   })
@@ -141,10 +149,7 @@ function editsFor(
     ...policies.toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a))),
     ...(own.workload ? [own.workload] : []),
   ]
-  return [
-    ...changed,
-    { place: `a new NetworkPolicy ${name}`, edit: { values, near: near.map(({ object }) => object) } },
-  ]
+  return [...changed, { edit: { values, near: near.map(({ object }) => object) } }]
 }
 
 const shortName = (end: Endpoint): string =>

@@ -27,7 +27,7 @@ export function stableLabels(pod: PodEndpoint): Labels {
 }
 
 /** It starts with the stable labels and with `required`, and adds one condition for each workload that it would also select. */
-export function podSelectorFor(pod: PodEndpoint, cluster: ManifestCluster, required: Labels = new Map()): Json {
+export function podSelectorFor(pod: PodEndpoint, cluster: ManifestCluster, required: Labels = new Map()) {
   const wanted = new Map([...stableLabels(pod), ...required])
   const absent = new Set<string>()
   const isSelected = ({ labels }: Workload) => hasAll(labels, wanted) && ![...absent].some(key => labels.has(key))
@@ -45,12 +45,23 @@ export function podSelectorFor(pod: PodEndpoint, cluster: ManifestCluster, requi
   }
 }
 
-/** For a policy in `namespace`. undefined if only a rule for all peers can match, because no file shows the address. */
-export function peerFor(end: Endpoint, namespace: string, cluster: ManifestCluster): Json | undefined {
+/**
+ * For a policy in `namespace`, to whose matchLabels kustomize adds `added`. undefined if only a rule for all peers can match,
+ * because no file shows the address.
+ */
+export function peerFor(end: Endpoint, namespace: string, cluster: ManifestCluster, added: Labels): Json | undefined {
   if (end.type === 'address')
     return end.ip && { ipBlock: { cidr: `${formatIp(end.ip)}/${end.ip.family === 4 ? 32 : 128}` } }
   if (end.hostNetwork) return undefined
-  const podSelector = podSelectorFor(end, cluster)
+  const selector = podSelectorFor(end, cluster)
+  const listed = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => ({
+    key,
+    operator: 'In',
+    values: [value],
+  }))
+  const podSelector = hasAll(end.labels, added)
+    ? selector
+    : { matchExpressions: [...listed, ...(selector.matchExpressions ?? [])] }
   if (end.namespace === namespace) return { podSelector }
   return { namespaceSelector: { matchLabels: { [NAMESPACE_NAME_LABEL]: end.namespace } }, podSelector }
 }

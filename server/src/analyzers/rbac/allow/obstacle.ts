@@ -1,24 +1,27 @@
 /** The edits that grant missing permissions to one user, and to no one else. */
+import type { PermissionChange } from '../../../api/diff.ts'
 import type { ApiRequest, GrantedRule, Request } from '../../../api/request.ts'
 import { listAnd } from '../../../base/wording.ts'
 import { serviceAccountOf } from '../../../kubernetes/identities.ts'
+import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { DEFAULT_USER } from '../../../request/user.ts'
 import type { Change } from '../../../yaml/change.ts'
 import type { ExplainContext } from '../../context.ts'
-import { permissionsInWords } from '../../granted-rule.ts'
+import { permissionsInWords, subjectName } from '../../granted-rule.ts'
 import { freeName, type NewObject, type Obstacle, type Remedy } from '../../remedy.ts'
 import { mistakeReasons, unknownNamesInWords } from '../../unknown-names.ts'
 import { aggregatedInto, isDefaultName } from '../default-roles.ts'
 import { accountOf } from '../defaults.ts'
 import { indexUnguarded } from '../deployed-index.ts'
 import { joinRules } from '../diff/join-rules.ts'
-import { dangerOf, singleRule } from '../diff/single-permissions.ts'
+import { dangerOf, singleRule, uncoveredParts } from '../diff/single-permissions.ts'
 import { unknownAccount } from '../explain/unknown-account.ts'
-import type { IndexedBinding, IndexedRole, RuleList } from '../model.ts'
+import { type IndexedBinding, type IndexedRole, type RuleList, toPolicyRule } from '../model.ts'
 import { RBAC_GROUP } from '../names.ts'
 import { grantsOf } from '../permissions/grants.ts'
 import type { RbacIndex } from '../rbac-index.ts'
+import { addBucket, annotationFor, missingBuckets } from './buckets.ts'
 import { missingPermissions } from './needed.ts'
 
 /** One user in one namespace; "" for all. */
@@ -27,6 +30,8 @@ interface Target {
   namespace: string
   index: RbacIndex
 }
+
+const NO_USER = 'It names no user. Add one with --as'
 
 export function permissionObstacle(
   objects: readonly KubernetesObject[],
@@ -37,29 +42,52 @@ export function permissionObstacle(
   const asked = requests.filter((one): one is ApiRequest => 'verb' in one)
   const all = asked.flatMap(request => missingPermissions(request, index, context).map(one => ({ request, one })))
   const [first] = all
-  if (!first) return undefined
+  if (!first) return missingBuckets(asked, objects, index, context).map(one => bucketObstacle(one, index, context))[0]
   const { user, namespace, groups } = first.one
   const same = all.filter(({ one }) => one.user === user && one.namespace === namespace)
   const found = { key: `${user} ${namespace}`, requests: same.map(({ request }) => request), remedies: [] }
-  if (user === undefined || user === DEFAULT_USER) return { ...found, reason: 'It names no user. Add one with --as' }
+  if (user === undefined || user === DEFAULT_USER) return { ...found, reason: NO_USER }
   const unknown = unknownAccount(user, index, context.cluster)
   if (mistakeReasons(unknown).length > 0) return { ...found, reason: unknownNamesInWords(unknown) }
   const singles = same.map(({ one }) => singleRule(one, one.name !== ''))
   const held = () => grantsOf(user, groups, index).rules.map(({ effective }) => effective.rule)
   const target = { user, namespace, index }
-  const remediesFor = (rules: readonly GrantedRule[]) => {
-    const danger = rules.map(rule => dangerOf(rule, namespace, held, index)).find(Boolean)
-    return remediesOf(joinRules(rules), target, context).map(one => ({ ...one, danger }))
+  const remediesFor = (parts: readonly GrantedRule[], suffix = '') => {
+    const danger = parts.map(rule => dangerOf(rule, namespace, held, index)).find(Boolean)
+    const rules = joinRules(parts)
+    const isStated = (one: PermissionChange) =>
+      suffix !== '' &&
+      subjectName(one.subject) === subjectName(subjectOf(user)) &&
+      one.namespace === namespace &&
+      uncoveredParts(toPolicyRule(one.rule), namespace, rules.map(toPolicyRule)).length === 0
+    const what = listAnd(rules.map(permissionsInWords)) + suffix
+    return remediesOf(rules, what, target, context).map(one => ({ ...one, danger, isStated }))
   }
   // The next object of the same kind usually has another name.
-  const forAllNames = singles.some(({ resourceNames }) => resourceNames)
-    ? singles.map(({ resourceNames, ...rule }) => rule)
-    : []
-  return { ...found, remedies: [...remediesFor(singles), ...(forAllNames.length > 0 ? remediesFor(forAllNames) : [])] }
+  const nameless = singles.map(({ resourceNames, ...rule }) => rule)
+  const forAllNames = singles.some(one => one.resourceNames) ? remediesFor(nameless, ' with any name') : []
+  return { ...found, remedies: [...remediesFor(singles), ...forAllNames] }
 }
 
-function remediesOf(rules: readonly GrantedRule[], target: Target, context: ExplainContext): Remedy[] {
-  const what = listAnd(rules.map(permissionsInWords))
+/** The webhook reads the annotations of all roles that are bound to the user by name. */
+function bucketObstacle(
+  { request, write, rule }: ReturnType<typeof missingBuckets>[number],
+  index: RbacIndex,
+  context: ExplainContext,
+): Obstacle {
+  const { user, namespace, resource, bucket } = write
+  const found = { key: `${user} ${namespace} ${resource} ${bucket}`, requests: [request], remedies: [] }
+  if (user === DEFAULT_USER) return { ...found, reason: NO_USER }
+  const [target, what] = [{ user, namespace, index }, `bucket ${bucket} of ${resource}`]
+  const inRoles = ownRoles(target).map(role => ({
+    title: `Add ${what} to the annotation of ${role.title}`,
+    edits: [{ object: role.object, changes: addBucket(role, write) }],
+  }))
+  const inNewRole = withNewRole([rule], what, target, context, { annotations: annotationFor(write) })
+  return { ...found, remedies: [...inRoles, inNewRole] }
+}
+
+function remediesOf(rules: readonly GrantedRule[], what: string, target: Target, context: ExplainContext): Remedy[] {
   const inRoles = ownRoles(target).flatMap(role => {
     const appended = rules.map((rule): Change => ({ op: 'append', path: [...role.model.path, 'rules'], value: rule }))
     const widened = widenRules(rules, role).map((changes, i) => changes ?? appended.slice(i, i + 1))
@@ -69,9 +97,7 @@ function remediesOf(rules: readonly GrantedRule[], target: Target, context: Expl
       edits: [{ object: role.object, changes }],
     }))
   })
-  const values = newRole(rules, target)
-  const title = `Add ${values[0].kind} ${values[0].metadata.name} with ${what}, and bind it to ${subjectOf(target.user).name}`
-  return [...inRoles, { title, edits: [{ values, near: neighborsOf(target, context) }] }]
+  return [...inRoles, withNewRole(rules, what, target, context)]
 }
 
 /** The roles in the files that only this user has, and only in this namespace. */
@@ -110,27 +136,38 @@ function widenRules(rules: readonly GrantedRule[], { model }: IndexedRole): (Cha
   })
 }
 
-function subjectOf(user: string): { kind: string; name: string } {
+function subjectOf(user: string): PermissionChange['subject'] {
   const account = serviceAccountOf(user)
-  if (account) return { kind: 'ServiceAccount', ...{ name: account.name, namespace: account.namespace } }
+  if (account) return { kind: 'ServiceAccount', name: account.name, namespace: account.namespace }
   return { ...{ apiGroup: RBAC_GROUP }, kind: 'User', name: user }
 }
 
-function newRole(rules: readonly GrantedRule[], { user, namespace, index }: Target): [NewObject, NewObject] {
+/** `metadata`: what the role has in addition to its name. */
+function withNewRole(
+  rules: readonly GrantedRule[],
+  what: string,
+  target: Target,
+  context: ExplainContext,
+  metadata = {},
+): Remedy {
+  const { user, namespace, index } = target
   const [kind, subject] = [namespace === '' ? 'ClusterRole' : 'Role', subjectOf(user)]
   const taken = new Set([...index.roles, ...index.bindings].map(({ model }) => model.metadata.name))
   for (const { model } of index.bindings) taken.add(model.roleRef.name)
-  const [target = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
-  const name = freeName([subject.name, target], one => taken.has(one))
-  const header = (kind: string): NewObject => ({
+  const [resource = ''] = rules.flatMap(rule => rule.resources ?? rule.nonResourceURLs ?? [])
+  const name = freeName([subject.name, resource], one => taken.has(one))
+  const header = (kind: string, more = {}): NewObject => ({
     apiVersion: `${RBAC_GROUP}/v1`,
     kind,
-    metadata: namespace === '' ? { name } : { name, namespace },
+    metadata: { name, ...(namespace !== '' && { namespace }), ...more },
   })
-  return [
-    { ...header(kind), rules: [...rules] },
+  const values = [
+    { ...header(kind, metadata), rules: [...rules] },
     { ...header(`${kind}Binding`), roleRef: { apiGroup: RBAC_GROUP, kind, name }, subjects: [subject] },
   ]
+  const place = ['', FILES_NAMESPACE, subject.namespace].includes(namespace) ? '' : ` in ${namespace}`
+  const title = `Grant ${what} to ${subjectName(subject)} (new ${kind}${place})`
+  return { title, edits: [{ values, near: neighborsOf(target, context) }] }
 }
 
 /** The user's bindings and account, or else what is in the namespace. */

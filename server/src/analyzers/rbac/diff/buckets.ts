@@ -6,6 +6,7 @@ import { toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { annotationOf } from '../sdewan/annotation.ts'
 import { evaluateBinding } from '../sdewan/explain/evaluate-binding.ts'
+import type { GuardedWrite } from '../sdewan/explain/results.ts'
 import type { BucketNames } from '../sdewan/names.ts'
 import { covers } from '../sdewan/pattern.ts'
 import { allowedPatterns, UNKNOWN_BUCKETS } from '../sdewan/writable.ts'
@@ -71,6 +72,8 @@ export function bucketsOf(
 interface Writer {
   all: readonly Holding[]
   grants: readonly BucketGrant[]
+  /** The writes that the change is meant to allow. */
+  wantedBuckets: readonly { write: GuardedWrite; rule: GrantedRule }[]
 }
 
 /** The buckets that only `own` can write, without those that `bucketsOf` shows with a changed permission. */
@@ -86,7 +89,13 @@ export const changedBuckets = (own: Writer, other: Writer, { group }: BucketName
       const others = rulesIn(other.all.filter(one => appliesIn(one, namespace)))
       return writesOf(holding, group, resource).flatMap(({ rule, effective }) => {
         const isNew = uncoveredParts(toPolicyRule(rule), namespace, others).length > 0
-        const buckets = isNew ? (isNarrower ? patterns : []) : fresh
+        const wantedFor = (bucket: string) =>
+          own.wantedBuckets.flatMap(({ write, rule }) =>
+            write.namespace === namespace && write.bucket === bucket ? toPolicyRule(rule) : [],
+          )
+        const buckets = (isNew ? (isNarrower ? patterns : []) : fresh).filter(
+          one => uncoveredParts(toPolicyRule(rule), namespace, wantedFor(one)).length > 0,
+        )
         const dependsOn = buckets.includes(UNKNOWN_BUCKETS) ? [FILLED_IN.on] : []
         return buckets.length > 0
           ? { holding: { ...holding, holder, namespace }, effective, rule, buckets, dependsOn, suspects }

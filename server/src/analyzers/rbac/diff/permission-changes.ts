@@ -17,6 +17,7 @@ import { countPermissions } from '../../granted-rule.ts'
 import { formatShortList, identity } from '../../quoting.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
+import { missingBuckets } from '../allow/buckets.ts'
 import { missingPermissions } from '../allow/needed.ts'
 import { aggregatedInto } from '../default-roles.ts'
 import { indexUnguarded } from '../deployed-index.ts'
@@ -41,15 +42,17 @@ interface Holder {
   grants: readonly BucketGrant[]
   /** What it is meant to gain in a namespace. */
   wanted(namespace: string): readonly PolicyRule[]
+  wantedBuckets: ReturnType<typeof missingBuckets>
 }
 
 export function* permissionChanges(compared: Compared): Task<DiffDraft> {
   const indexes = forVersions(version => indexUnguarded(compared[version].objects, compared[version].context))
   const holdings = forVersions(version => holdingsIn(indexes[version]))
   const holders = new Set([...holdings.after.keys(), ...holdings.before.keys()])
-  const needed = compared.except.flatMap(one =>
-    'verb' in one ? missingPermissions(one, indexes.before, compared.before.context) : [],
-  )
+  const { objects, context } = compared.before
+  const except = compared.except.filter(one => 'verb' in one)
+  const needed = except.flatMap(one => missingPermissions(one, indexes.before, context))
+  const buckets = except.length > 0 ? missingBuckets(except, objects, indexes.before, context) : []
   const names = bucketNames(compared.after.context.bucketPermission)
   const permissions = yield* flatMapTask(holders, name => {
     const wanted = (namespace: string) =>
@@ -58,10 +61,11 @@ export function* permissionChanges(compared: Compared): Task<DiffDraft> {
           ? toPolicyRule(singleRule(one, one.name !== ''))
           : [],
       )
+    const wantedBuckets = buckets.filter(({ write }) => `User ${write.user}` === name)
     const { before, after } = forVersions((version): Holder => {
       const [index, own] = [indexes[version], holdings[version].get(name) ?? []]
       const all = withGroups(name).flatMap(one => holdings[version].get(one) ?? [])
-      return { version, index, own, all, wanted, grants: bucketGrants(own, version, index, names) }
+      return { version, index, own, all, wanted, wantedBuckets, grants: bucketGrants(own, version, index, names) }
     })
     return [...entriesOf(after, before, compared.changes, names), ...entriesOf(before, after, compared.changes, names)]
   })

@@ -4,20 +4,8 @@ import type { RbacIndex } from '../../rbac-index.ts'
 import { rbacObjectTitle } from '../../rbac-index.ts'
 import type { Annotation } from '../annotation.ts'
 import { suggestFor } from '../keys.ts'
-import type { BucketNames } from '../names.ts'
 import { matches } from '../pattern.ts'
-import type { BindingResult, EvaluatedBinding, EvaluatedEntry } from './results.ts'
-
-/** A write that the webhook is called for. */
-export interface GuardedWrite {
-  user: string
-  groups: readonly string[]
-  resource: string
-  namespace: string
-  /** The value of the label. */
-  bucket: string
-  names: BucketNames
-}
+import type { BindingResult, EvaluatedBinding, EvaluatedEntry, GuardedWrite } from './results.ts'
 
 /** Reads the annotation that the webhook finds through a binding, only once for many requests. */
 export type ReadAnnotation = (role: NonNullable<EvaluatedBinding['role']>) => Annotation | undefined

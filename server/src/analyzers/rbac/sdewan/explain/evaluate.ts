@@ -7,8 +7,8 @@ import type { RbacIndex } from '../../rbac-index.ts'
 import { type Annotation, annotationOf } from '../annotation.ts'
 import { type BucketNames, bucketNames, SDEWAN } from '../names.ts'
 import { allowedPatterns } from '../writable.ts'
-import { evaluateBinding, type GuardedWrite } from './evaluate-binding.ts'
-import type { BucketResult, EvaluatedBinding } from './results.ts'
+import { evaluateBinding } from './evaluate-binding.ts'
+import type { BucketResult, EvaluatedBinding, GuardedWrite } from './results.ts'
 import { allowedSteps, bindingSteps, plainStep } from './steps.ts'
 import { type LabelsOf, openLabels } from './stored-labels.ts'
 
@@ -129,10 +129,8 @@ function unlabelled({ label }: BucketNames, isKnown: boolean): BucketResult {
 }
 
 /** Checks the user's RoleBindings first, then the ClusterRoleBindings; the first one that allows the write decides. */
-function evaluateWrite(
-  { user, resource, bucket, names }: GuardedWrite,
-  all: readonly EvaluatedBinding[],
-): BucketResult {
+function evaluateWrite(write: GuardedWrite, all: readonly EvaluatedBinding[]): BucketResult {
+  const { user, resource, bucket, names } = write
   const bindings = [...all.filter(({ binding }) => binding.namespace !== ''), ...all.filter(isOfCluster)]
   const found = bindings.findIndex(({ result }) => result === 'allows')
   const deciding = bindings[found]
@@ -153,6 +151,7 @@ function evaluateWrite(
     outcome: { allowed: false, by: 'webhook-denied', rbac: true, webhook: 'deny', reason, ...message },
     steps: bindingSteps(bindings, reason, depends),
     depends,
+    ...(!depends && { denied: write }),
   }
 }
 

@@ -3,6 +3,7 @@ import type { StepDraft } from '../../../explanation.ts'
 import type { IndexedBinding, IndexedRole } from '../../model.ts'
 import type { Annotation } from '../annotation.ts'
 import type { BucketEntry } from '../entries.ts'
+import type { BucketNames } from '../names.ts'
 
 export type BucketOutcome = NonNullable<RbacOutcome['bucketPermission']>
 
@@ -12,6 +13,19 @@ export interface BucketResult {
   steps: StepDraft[]
   /** Whether the object's labels are unknown. It is then judged like an object without labels. */
   depends: boolean
+  /** The write, if no annotation allows it. */
+  denied?: GuardedWrite
+}
+
+/** A write that the webhook is called for. */
+export interface GuardedWrite {
+  user: string
+  groups: readonly string[]
+  resource: string
+  namespace: string
+  /** The value of the label. */
+  bucket: string
+  names: BucketNames
 }
 
 /** Why a binding of the user does not allow the bucket, or `allows`. */

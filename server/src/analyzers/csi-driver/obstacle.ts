@@ -1,0 +1,42 @@
+/** The edit after which the kubelet accepts the mode of a volume. */
+import type { Request } from '../../api/request.ts'
+import type { KubernetesObject } from '../../objects/object.ts'
+import type { ExplainContext } from '../context.ts'
+import type { Obstacle, Remedy } from '../remedy.ts'
+import { addMode } from './advice-parts.ts'
+import { driverOf, driversByName } from './driver-of.ts'
+import { givenFacts, isGiven } from './explain/given.ts'
+import { lifecycleOf } from './explain/lifecycle.ts'
+import { resolveMount } from './explain/resolve.ts'
+
+export function mountObstacle(
+  objects: readonly KubernetesObject[],
+  context: ExplainContext,
+  requests: readonly Request[],
+): Obstacle | undefined {
+  for (const request of requests.filter(one => 'volume' in one)) {
+    const facts = isGiven(request)
+      ? givenFacts(request, context.version, context.gates)
+      : resolveMount(request, context)
+    if ('problem' in facts) continue
+    const { driver: name, at } = facts.volume
+    const object = driversByName(objects).get(name)?.at(-1)
+    const found = object && driverOf(object, context)
+    const { mode, error } = lifecycleOf(found?.stored, facts)
+    if (error === undefined) continue
+    // Without an object, PVC-backed volumes are mounted with the defaults. That stays so.
+    const spec = { volumeLifecycleModes: ['Persistent', mode] }
+    const values = [{ apiVersion: 'storage.k8s.io/v1', kind: 'CSIDriver', metadata: { name }, spec }]
+    const remedy: Remedy = found
+      ? {
+          title: `Add the mode ${mode} to CSIDriver ${name} (the field is immutable, so recreate the object)`,
+          edits: [{ object, changes: [addMode(found.driver, mode)] }],
+        }
+      : {
+          title: `Add CSIDriver ${name} with the mode ${mode}`,
+          edits: [{ values, near: [...objects, ...(at ? [at.object] : [])] }],
+        }
+    return { key: `${name} ${mode}`, requests: [request], remedies: [remedy] }
+  }
+  return undefined
+}
