@@ -85,7 +85,10 @@ describe('in a chart', () => {
       { uri: `${helm.helm}/charts/blog-1.0.0.tgz`, text: '', bytes },
     ]
     const { edits } = openWorkspace(files, { deployments: [helm] }).allow(LIST_JOBS)
-    assert.deepEqual(edits.map(({ files, objects }) => [files, objects !== undefined]), [[[], true]])
+    assert.deepEqual(
+      edits.map(({ files, objects }) => [files, objects !== undefined]),
+      [[[], true]],
+    )
   })
 
   it('does not edit a dependency', () => {

@@ -94,7 +94,10 @@ function judgeMeaning(row: Row, edit: AllowEdit, isFirst: boolean, deployments: 
 /** Buckets and mounts are not among the facts. */
 function isMet(need: Need, { request = '' }: Row, { facts, workspace }: ReturnType<typeof meaningOf>): boolean {
   if (!need.bucket && !need.driver) return isAmong(factOf(need), facts)
-  return [...workspace.explain(request)].every(({ outcome }) => !Object.values(outcome).includes(false))
+  const results = [...workspace.explain(request)].map(({ outcome }) =>
+    'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed,
+  )
+  return results.length > 0 && results.every(one => one === true)
 }
 
 it.each(rows)('$id', row => {
