@@ -1,13 +1,14 @@
 /** The smallest edits that allow requests. Each is applied to a snapshot, asked again, and compared with the files as they are. */
-import { permissionsInWords } from '../../analyzers/granted-rule.ts'
+import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Remedy } from '../../analyzers/remedy.ts'
 import type { Allowance, AllowEdit } from '../../api/allow.ts'
-import type { Diff } from '../../api/diff.ts'
+import type { Diff, PermissionChange } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { runSync, type Task } from '../../base/task.ts'
+import { listAnd } from '../../base/wording.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -16,7 +17,9 @@ import { createDocument, printDocument } from '../../yaml/print.ts'
 import { answersTo } from '../query/answers.ts'
 import { readInput } from '../query/explain.ts'
 import { type Attempt, type FoundObstacle, firstObstacle, type Question, questionKey, sideEffects } from './attempt.ts'
-import { placements, textsAfter, withoutUnknown } from './files.ts'
+import { textsAfter } from './file-edit.ts'
+import { placements } from './files.ts'
+import { withoutUnknown } from './new-objects.ts'
 
 interface Proved extends Attempt {
   alsoOpens: Diff
@@ -42,9 +45,11 @@ export function* allowRequests(
     texts: new Map(),
     printed: [],
     remedies: [],
+    inBases: 0,
     lines: 0,
   }
   const reasons = new Map<Request, string>()
+  const edited = new Set<Request>()
   let best: Proved[] = []
   for (const question of questions) {
     for (let open: readonly Request[] = question; open[0]; ) {
@@ -54,11 +59,21 @@ export function* allowRequests(
       const found = yield* remove(obstacle, current, open as Question, { start, questions, options })
       if (found.length > 0) best = current === start ? found : found.slice(0, 1)
       else open = open.filter(one => !obstacle.requests.includes(one))
+      if (found.length > 0) for (const one of obstacle.requests) edited.add(one)
       if (obstacle.reason !== undefined) for (const one of obstacle.requests) reasons.set(one, obstacle.reason)
     }
   }
-  const remaining = yield* stillDenied(distinct, best[0] ?? start, reasons, options)
-  return { edits: best.map(toEdit), isAllowed: best.length + remaining.length === 0, remaining }
+  const denied = yield* stillDenied(distinct, best[0] ?? start, { reasons, edited }, options)
+  const remaining = Array.from(denied, ([request, reason]) => ({ request: requestTitle(request), reason }))
+  if (![...edited].some(one => denied.has(one)))
+    return { edits: best.map(toEdit), isAllowed: best.length + remaining.length === 0, remaining }
+  // Nothing is opened for a request that stays denied for another reason.
+  const others = yield* allowRequests(
+    distinct.filter(one => !denied.has(one)),
+    given,
+    options,
+  )
+  return { edits: others.edits, isAllowed: false, remaining: [...remaining, ...others.remaining] }
 }
 
 /** The same for the requests of the library. */
@@ -84,25 +99,26 @@ function* remove(obstacle: FoundObstacle, current: Attempt, question: Question, 
   const { start, questions, options } = search
   const found = new Map<string, Proved>()
   const least = current === start ? 0 : sizeOf((current as Proved).alsoOpens)
-  const isExact = (one: Proved | undefined) => one !== undefined && sizeOf(one.alsoOpens) <= least
+  const isExact = (one: Proved | undefined) => one?.printed === current.printed && sizeOf(one.alsoOpens) <= least
+  const exact = () => [...found.values()].filter(isExact)
   for (const remedy of obstacle.remedies) {
-    if (current !== start && [...found.values()].some(isExact)) break
+    if (current !== start && exact().some(({ inBases }) => inBases === current.inBases)) break
     for (const attempt of attemptsWith(remedy, obstacle, current)) {
       const known = found.get(remedy.title)
-      if (isExact(known) || (known && attempt.printed !== current.printed)) break
+      if (isExact(known) || (attempt.printed !== current.printed && exact().length > 0)) break
       if ((yield* firstObstacle(attempt, question, options))?.key === obstacle.key) continue
       const proved = { ...attempt, alsoOpens: yield* sideEffects(start, attempt, questions, options) }
       if (!closesAny(proved.alsoOpens) && (!known || compare(proved, known) < 0)) found.set(remedy.title, proved)
     }
   }
-  return [...found.values()].toSorted(compare)
+  return [...found.values()].filter(one => one.printed === current.printed || exact().length === 0).toSorted(compare)
 }
 
 /** In the files, or else as objects to apply. */
 function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: Attempt): Generator<Attempt> {
   const { snapshot } = current
   const remedies = [...current.remedies, remedy]
-  for (const edits of placements(remedy.edits, snapshot, deployments)) {
+  for (const { edits, isInBase } of placements(remedy.edits, snapshot, deployments)) {
     const texts = textsAfter(edits, snapshot)
     const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
     const lines = current.lines + edits.reduce((sum, { newText }) => sum + linesIn(newText), 0)
@@ -111,6 +127,7 @@ function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: 
       snapshot: snapshot.withFiles(files),
       texts: new Map([...current.texts, ...texts]),
       remedies,
+      inBases: current.inBases + Number(isInBase),
       lines,
     }
   }
@@ -125,7 +142,8 @@ function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: 
   }
 }
 
-const linesIn = (text: string): number => text.trim().split('\n').length
+/** Without separators of documents, so that a new file is no shorter than a new document. */
+const linesIn = (text: string): number => text.match(/^(?!---).*\S/gm)?.length ?? 0
 
 const sizeOf = ({ permissions, connections, notCompared }: Diff): number =>
   [...permissions, ...connections].reduce((sum, { danger }) => sum + (danger ? 2 : 1), notCompared.length)
@@ -135,43 +153,44 @@ const closesAny = ({ permissions, connections }: Diff): boolean =>
   connections.some(({ before, workload }) => before.length > 0 || workload)
 
 const compare = (a: Proved, b: Proved): number =>
-  sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) || a.printed.length - b.printed.length || a.lines - b.lines
+  sizeOf(a.alsoOpens) - sizeOf(b.alsoOpens) ||
+  a.printed.length - b.printed.length ||
+  a.inBases - b.inBases ||
+  a.lines - b.lines
 
-/** The last word is that of `explain`. What depends on a gap counts as allowed if nothing in the files denies it. */
+/** The last word is that of `explain`. What depends on a gap counts as allowed if an edit has removed what denied it. */
 function* stillDenied(
   requests: readonly Request[],
   attempt: Attempt,
-  reasons: ReadonlyMap<Request, string>,
+  { reasons, edited }: { reasons: ReadonlyMap<Request, string>; edited: ReadonlySet<Request> },
   options: ExplainOptions,
 ) {
-  const remaining: Allowance['remaining'] = []
-  for (const request of requests) {
-    const reason = reasons.get(request)
-    if (reason !== undefined) remaining.push({ request: requestTitle(request), reason })
-    const isOpen =
-      reason === undefined && (attempt.printed.length === 0 || (yield* firstObstacle(attempt, [request], options)))
-    const answers = isOpen ? yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] }) : []
-    if (isOpen && answers.length === 0)
-      remaining.push({ request: requestTitle(request), reason: 'The files have no objects that decide it' })
+  const denied = new Map(reasons)
+  for (const request of requests.filter(one => !reasons.has(one))) {
+    if (attempt.printed.length > 0 && !(yield* firstObstacle(attempt, [request], options))) continue
+    const answers = yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] })
+    if (answers.length === 0) denied.set(request, 'The files have no objects that decide it')
     for (const { outcome, verdict } of answers) {
       const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
-      if (result === false || (result === 'depends' && attempt.remedies.length === 0))
-        remaining.push({ request: requestTitle(request), reason: verdict() })
+      if (result === false || (result === 'depends' && !edited.has(request))) denied.set(request, verdict())
     }
   }
-  return remaining
+  return denied
 }
+
+const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>
+  `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${subjectName(subject)}`
 
 function toEdit({ texts, printed, remedies, alsoOpens }: Proved): AllowEdit {
   const dangers = new Set(
     [...remedies, ...alsoOpens.permissions, ...alsoOpens.connections].flatMap(one => one.danger ?? []),
   )
   const others = [
-    ...alsoOpens.permissions.map(({ subject, rule }) => `${permissionsInWords(rule)} for ${subject.name}`),
+    ...alsoOpens.permissions.filter(one => !remedies.some(({ isStated }) => isStated?.(one))).map(grantInWords),
     ...alsoOpens.connections.map(({ from, to }) => `${from.name} -> ${to.name}`),
   ]
   const sentences = [
-    ...remedies.map(({ title }) => title),
+    ...new Set(remedies.map(({ title }) => title)),
     ...(others.length > 0 ? [`It also allows ${formatShortList([...new Set(others)], identity)}`] : []),
     ...Array.from(dangers, danger => `Dangerous: can ${danger}`),
   ]
