@@ -52,6 +52,7 @@ const TWO = 'Allow TCP 8080 from shop/web to shop/db in two new NetworkPolicies'
 
 table('connections', [
   [UNPLACED, 'web -> db:8080', ONE.replaceAll('shop/', '')],
+  [UNPLACED, 'ops/(app=job) -> db:8080', /^Allow TCP 8080 from ops/],
   [UNPLACED, 'shop/web -> shop/db:8080', ONE],
   [inTwoOverlays(UNPLACED, 'commonLabels: { env: dev }'), 'shop/web -> shop/db:8080', ONE],
   [LABELED, 'shop/web -> shop/db:8080', TWO],
@@ -90,6 +91,7 @@ table('permissions', [
     `kubectl apply -f app.yaml ${WEB}`,
     /deployments.*services.* to Role shop\/web\. Dangerous/,
   ],
+  [PLACED, 'impersonate users bob --as alice', /^Grant impersonate on users named bob to alice \(new ClusterRole\)/],
   [PLACED + FOREIGN, 'list pods -n shop --as alice', 'Grant list on pods to alice (new Role in shop)'],
   [PLACED, `list pods -n shop ${WEB.replace('web', 'wbe')}`, /^None: .*Did you mean shop\/web/],
   [PLACED, 'list pods -n shop', /^None: It names no user/],
@@ -146,4 +148,17 @@ it('A driver keeps its default mode', () => {
     const [edit] = openWorkspace(sourcesOf(text)).allow(MOUNT).edits
     assert.match(edit?.files[0]?.text ?? '', /Persistent\W+Ephemeral/)
   }
+})
+
+it('A request that impersonates needs the permissions of both users', () => {
+  const request = { user: 'alice', actingAs: { name: 'bob' }, verb: 'list', resource: 'pods', namespace: 'shop' }
+  const { edits, remaining } = openWorkspace(sourcesOf(PLACED)).allow(request)
+  assert.deepEqual(remaining, [])
+  assert.match(edits[0]?.title ?? '', /^Grant impersonate on users named bob to alice .*Grant list on pods to bob/)
+})
+
+it('A request that depends on something unknown remains, also if another one gets an edit', () => {
+  const { edits, remaining } = openWorkspace(sourcesOf(POD)).allow([MOUNT, `${MOUNT}-2`])
+  assert.equal(edits.length, 1)
+  assert.match(remaining[0]?.reason ?? '', /has no volume certs-2/)
 })

@@ -137,7 +137,7 @@ function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: 
   }
 }
 
-/** Without separators of documents, so that a new file is no shorter than a new document. */
+/** Without separators of documents, so that a new file and a new document have the same length. */
 const linesIn = (text: string): number => text.match(/^(?!---).*\S/gm)?.length ?? 0
 
 const sizeOf = ({ permissions, connections, notCompared }: Diff): number =>

@@ -28,6 +28,8 @@ interface DenyingSide {
   own: PodEndpoint
   other: Endpoint
   ports: NeededConnection['ports']
+  /** Whether only the request puts `other` in its namespace, so that `own` may be applied to another one. */
+  mayBeApart: boolean
 }
 
 interface SideEdit {
@@ -79,7 +81,10 @@ function denyingSides({ request, from, to, ports }: NeededConnection, evaluator:
     if (own.type === 'address' || decision.why === 'loopback' || decision.why === 'node-local') return []
     const allowed = portsAsWritten(decision)
     const denied = ports.filter(port => !allowed.some(range => includesPort(range, port)))
-    return denied.length > 0 || allowed.length === 0 ? { side, own, other, ports: denied } : []
+    const named = [request.from, request.to].map(end => 'namespace' in end && !!end.namespace)
+    const [isOwnNamed, isOtherNamed] = side === 'egress' ? named : named.toReversed()
+    const mayBeApart = other.type === 'pod' && !other.workload && !isOwnNamed && !!isOtherNamed
+    return denied.length > 0 || allowed.length === 0 ? { side, own, other, ports: denied, mayBeApart } : []
   })
   // Without a port, the question is whether any is allowed.
   const isAnyAllowed = request.port === undefined && ports.some(port => sides.every(one => !one.ports.includes(port)))
@@ -102,14 +107,14 @@ function whyNoEdit({ from, to, ports }: NeededConnection, sides: readonly Denyin
 
 /** A policy is only changed if it selects no other workload. A new one selects no pod that was not isolated. */
 function editsFor(
-  { side, own, other, ports }: DenyingSide,
+  { side, own, other, ports, mayBeApart }: DenyingSide,
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): SideEdit[] {
   const direction = directionOf(side)
   const policies = evaluator.policies(side, own).map(({ indexed }) => indexed)
   const added = new Map(policies.flatMap(({ object }) => [...labelsAddedToSelectors(object)]))
-  const peer = peerFor(other, own.namespace, cluster, added)
+  const peer = peerFor(other, mayBeApart ? '' : own.namespace, cluster, added)
   const rule: Json = { ...(peer && { [side === 'egress' ? 'to' : 'from']: [peer] }), ports }
   const isOwn = ({ policy: { podSelector } }: IndexedPolicy) =>
     !selectsAll(podSelector) &&
