@@ -1,6 +1,7 @@
 /** The words for parts of answers that the command line and the client have in common. */
 
 import type { AboutDeployments } from './deployment.ts'
+import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
 
 /** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
 export const deploymentLines = ({ deployments, context, assumptions, notes }: AboutDeployments): string[] => [
@@ -33,3 +34,25 @@ export const namespaceInWords = (namespace: string | null): string =>
 /** "RoleBinding shop/web, only in overlays/dev" */
 export const bindingInWords = ({ via, onlyIn }: { via: string; onlyIn?: readonly string[] }): string =>
   onlyIn ? `${via}, only in ${onlyIn.join(' and ')}` : via
+
+/** The sign and the color of a verdict are those of a step with this result. */
+export const RESULT_OF_WORD: Readonly<Record<VerdictWord, TraceStep['result']>> = {
+  Allowed: 'match',
+  Logged: 'match',
+  Mounted: 'match',
+  Denied: 'no-match',
+  'Not logged': 'no-match',
+  'Not mounted': 'no-match',
+  Depends: 'depends',
+}
+
+export const SIGNS: Readonly<Record<TraceStep['result'], string>> = {
+  match: '✓',
+  'no-match': '✗',
+  'not-reached': '–',
+  depends: '?',
+}
+
+/** "Logged at level Metadata" */
+export const headlineOf = ({ word, extent }: Pick<Explanation, 'word' | 'extent'>): string =>
+  extent ? `${word} ${extent}` : word

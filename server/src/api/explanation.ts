@@ -16,12 +16,21 @@ export interface ExplainOptions {
   openFile?: string | undefined
 }
 
+export type VerdictWord = 'Allowed' | 'Denied' | 'Depends' | 'Logged' | 'Not logged' | 'Mounted' | 'Not mounted'
+
 interface ExplanationOf<K extends string, O> extends AboutDeployments {
   kind: K
   /** The object that gives the answer, or the first one if there are several. */
   uri: string
   document: number
-  /** The answer in one line, for people. */
+  word: VerdictWord
+  /** What belongs after the word: "at level Metadata", "on TCP 80". */
+  extent?: string
+  /** What decides: one sentence of about 100 characters at most, without its period and without places in files. */
+  reason: string
+  /** Further sentences, such as what is assumed about a network plugin. */
+  remarks: string[]
+  /** All of these in one line. */
   verdict: string
   outcome: O
   trace: TraceStep[]

@@ -19,6 +19,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { type AnswerOptions, answersTo, type DeployedAnswer } from './answers.ts'
 import { underSentRequests } from './command-answers.ts'
+import { wordOf } from './verdict.ts'
 
 /** The title of the answers of an analyzer: "Audit". */
 export const titleOfAnalyzer = (id: Explanation['kind']): string =>
@@ -106,6 +107,9 @@ function toExplanation(
   return {
     ...answer,
     ...about,
+    ...wordOf({ ...answer, object, trace }),
+    reason: answer.verdict(),
+    remarks: [],
     verdict: answer.verdict(),
     uri: object.uri,
     document: locatedOf(object).object.index,
