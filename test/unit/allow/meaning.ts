@@ -1,4 +1,4 @@
-/** What a deployment allows, from `permissions` and `reach`. `allow` proves its edits with `diff`, so that is no judge. */
+/** What a deployment allows, from `permissions` and `reach`. It avoids `diff`, because `allow` proves its edits with that. */
 import { runSync } from '../../../server/src/base/task.ts'
 import { allDeployments } from '../../../server/src/features/query/deployments.ts'
 import { type DeploymentDefinition, openWorkspace, type Reach, type Workspace } from '../../../server/src/index.ts'

@@ -63,6 +63,7 @@ export function* allowRequests(
       if (obstacle.reason !== undefined) for (const one of obstacle.requests) reasons.set(one, obstacle.reason)
     }
   }
+  if (best.length > 1) best = yield* asCompleteAsFirst(best, questions, options)
   const denied = yield* stillDenied(distinct, best[0] ?? start, { reasons, edited }, options)
   const remaining = Array.from(denied, ([request, reason]) => ({ request: requestTitle(request), reason }))
   if (![...edited].some(one => denied.has(one)))
@@ -74,6 +75,17 @@ export function* allowRequests(
     options,
   )
   return { edits: others.edits, isAllowed: false, remaining: [...remaining, ...others.remaining] }
+}
+
+/** The best edit can remove further obstacles that another one leaves: a base is in several overlays. */
+function* asCompleteAsFirst(all: readonly Proved[], questions: readonly Question[], options: ExplainOptions) {
+  const left: string[] = []
+  for (const one of all) {
+    const keys = []
+    for (const question of questions) keys.push((yield* firstObstacle(one, question, options))?.key)
+    left.push(keys.join())
+  }
+  return all.filter((_, i) => left[i] === left[0])
 }
 
 /** The same for the requests of the library. */

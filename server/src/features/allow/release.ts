@@ -1,9 +1,7 @@
 /** Keeps the name and the namespace of one release out of a template. */
 import { memoizeByObject } from '../../base/memoize.ts'
-import { runSync } from '../../base/task.ts'
-import { renderChart } from '../../helm/chart.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { type InstalledChart, installedChartOf } from '../../workspace/charts/install.ts'
+import { type InstalledChart, installedChartOf, outputFor } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Json } from '../../yaml/change.ts'
 import { lineEnd } from '../../yaml/edit/lines.ts'
@@ -47,9 +45,9 @@ function writtenFor(text: string, keys: Path, neighbor: KubernetesObject, snapsh
 }
 
 /** A release often has the name of its chart. What a release with a longer name prints tells which of them is meant. */
-const linesOfOtherRelease = memoizeByObject(({ chart, release }: InstalledChart) => {
-  const { outputs } = runSync(renderChart(chart, { ...release, name: `${release.name}0` }))
-  return new Set(outputs.flatMap(({ text }) => text.split('\n').map(line => line.replace(/^[ -]+|["'\r]/g, ''))))
+const linesOfOtherRelease = memoizeByObject((installed: InstalledChart) => {
+  const lines = outputFor(installed, `${installed.release.name}0`).split('\n')
+  return new Set(lines.map(line => line.replace(/^[ -]+|["'\r]/g, '')))
 })
 
 function withRelease(text: string, key: string, installed: InstalledChart, root: string): string {

@@ -1,6 +1,6 @@
 /** What Helm installs for a release of a chart. */
 
-import { flatMapTask, type Task } from '../../base/task.ts'
+import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
@@ -69,6 +69,12 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
     silent,
   }
 }
+
+/** What the same chart prints for a release of another name. */
+export const outputFor = ({ chart, release }: InstalledChart, name: string): string =>
+  runSync(renderChart(chart, { ...release, name }))
+    .outputs.map(({ text }) => text)
+    .join('\n')
 
 const POLICY_KIND = /^kind:.*(?:NetworkPolicy|Role|CSIDriver)/m
 
