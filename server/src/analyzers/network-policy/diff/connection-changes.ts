@@ -96,6 +96,10 @@ type End = Versions<Endpoint> & { members: readonly { pod: Endpoint }[] }
 
 function changeBetween(from: End, to: End, comparison: Comparison): PortChange | undefined {
   const change = portChange(decide('egress', from, to, comparison), decide('ingress', from, to, comparison))
+  return withoutWanted(change, from, to, comparison)
+}
+
+function withoutWanted(change: PortChange | undefined, from: End, to: End, comparison: Comparison) {
   if (!change || comparison.wanted.length === 0) return change
   const is = (end: Endpoint, { members: [first] }: End) => first !== undefined && isEnd(end, first.pod)
   const ports = comparison.wanted.flatMap(one => (is(one.from, from) && is(one.to, to) ? one.ports : []))
@@ -129,7 +133,7 @@ function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, 
   for (const [i, from] of ordered.entries()) {
     const egress = decisionsOf('egress', from)
     for (const [k, { to, ingress }] of columns.slice(0, egress.after.length).entries()) {
-      const change = portChange(at(egress, k), at(ingress, i))
+      const change = withoutWanted(portChange(at(egress, k), at(ingress, i)), from, to, comparison)
       if (!change) continue
       const [own, other] = change.side === 'egress' ? [from, to] : [to, from]
       // Pods that have changed themselves are a cause of their own.
