@@ -38,7 +38,7 @@ for (const id of ROWS) {
       assert.equal(allow(how).status, 0)
       for (const { uri, text } of files) assert.equal(read(uri), text)
       const { stdout, status } = allow()
-      assert.deepEqual([stdout, status], [ALLOWED, 0])
+      assert.deepEqual([stdout.replace(/^# (?:Assumes:|With) .*\n/gm, ''), status], [ALLOWED, 0])
     })
   }
 }
@@ -78,6 +78,22 @@ test('allow has status 1 and says why if there is no edit', () => {
   const { stdout, status } = run(`whichrule allow 'mount shop/none volume data'`)
   assert.match(stdout, /^# No edit allows:\n# {3}mount /)
   assert.equal(status, 1)
+})
+
+test('allow --write has status 1 if objects are only printed', () => {
+  const { run, write } = watchWorkspace()
+  write('a.yaml', 'apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n')
+  const { stdout, status } = run(`whichrule allow 'list pods -n shop --as alice' --write`)
+  assert.match(stdout, /^kind: RoleBinding/m)
+  assert.equal(status, 1)
+})
+
+test('allow only reads the errors of a log that has some', () => {
+  const { allow, read, write } = project('log-of-a-pod')
+  const { stdout } = allow()
+  write('asked.txt', `GET /login\n${read('asked.txt')}\ndelete nodes --as alice`)
+  const noisy = allow()
+  assert.deepEqual([noisy.stdout, noisy.status], [stdout, 0])
 })
 
 test('allow has status 2 for a log without requests, and for --write without files', () => {

@@ -7,6 +7,8 @@ export interface Allowance {
   edits: AllowEdit[]
   /** Whether all requests are allowed without an edit. */
   isAllowed: boolean
+  /** If so: what that assumes, and what would change it: "With networkPolicy.enabled=true: denied". */
+  notes?: string[]
   /** The requests that no edit allows. */
   remaining: { request: string; reason: string }[]
   /** Set if a request is invalid. */

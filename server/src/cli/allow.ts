@@ -30,7 +30,7 @@ ${questionHelp(`  --write                    Apply the first edit to the files.
 A request has the same forms as for "whichrule explain". Several requests get one edit.
 
 Exit status: 0 the edit allows every request, or none is needed, 1 no edit allows at least one of them,
-2 the command failed, or a file could not be read or written.
+or --write leaves objects to apply, 2 the command failed, or a file could not be read or written.
 
 Examples:
   whichrule allow 'shop/web -> db/postgres 5432'
@@ -70,7 +70,7 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   if (values.write) await write(changes, terminal)
   if (format === 'json') await terminal.out(`${JSON.stringify(allowance)}\n`, format)
   else await terminal.out(formatAllowance(allowance, changes, terminal), 'patch')
-  if (allowance.remaining.length === 0) return 0
+  if (allowance.remaining.length === 0) return values.write && allowance.edits[0]?.objects ? 1 : 0
   reportOtherGaps(chosen, terminal)
   return 1
 }

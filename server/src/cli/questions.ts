@@ -85,7 +85,7 @@ export async function openQuestions(command: string, { values: typed, positional
   const lines =
     requests === undefined
       ? request.map(text => readRequest(text, context))
-      : distinctRequests(requests, terminal, context)
+      : distinctRequests(requests, terminal, context, command === 'allow')
   return { lines, chosen, together }
 }
 

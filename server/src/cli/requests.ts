@@ -7,8 +7,9 @@ import { isDns1123Label } from '../kubernetes/names.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
 import { openRegularFile, systemReason } from '../node/files/read-file.ts'
 import type { RequestFiles } from '../request/kubectl/objects.ts'
-import { parseRequest } from '../request/parse-request.ts'
+import { isErrorText, parseRequest } from '../request/parse-request.ts'
 import { isPodError } from '../request/pod-errors.ts'
+import { requestProblem } from '../request/problem.ts'
 import { namespacesIn } from '../workspace/scenarios/target-namespaces.ts'
 import { CommandError } from './command.ts'
 import { descriptorOf } from './files.ts'
@@ -37,12 +38,20 @@ export async function* distinctRequests(
   source: string,
   terminal: Terminal,
   { files, namespace, kubernetesVersion }: RequestContext,
+  prefersErrors = false,
 ): AsyncGenerator<RequestLine> {
   const seen = new Set<string>()
   let skipped = 0
   let example = { text: '', isError: false }
-  for await (const { number, text } of textLines(source, terminal)) {
-    const parsed = parseRequest(text, files, namespace, kubernetesVersion)
+  // A pod can log its own traffic, such as "GET /login".
+  const all: { number: number; text: string }[] = []
+  if (prefersErrors) for await (const line of textLines(source, terminal)) all.push(line)
+  const hasErrors = all.some(({ text }) => isErrorText(text))
+  for await (const { number, text } of prefersErrors ? all : textLines(source, terminal)) {
+    const parsed =
+      hasErrors && !isErrorText(text)
+        ? requestProblem(0, 'In a log with errors, only the errors count.')
+        : parseRequest(text, files, namespace, kubernetesVersion)
     if ('problem' in parsed) {
       // An error whose pod is unknown matters more than the first line of a log.
       const isError = isPodError(text)

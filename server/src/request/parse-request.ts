@@ -9,7 +9,7 @@ import { parseKubectlLine } from './kubectl/kubectl-line.ts'
 import type { RequestFiles } from './kubectl/objects.ts'
 import { parseMountLine } from './mount.ts'
 import { ANY_NAMESPACE } from './normalize.ts'
-import { readPodError } from './pod-errors.ts'
+import { isPodError, readPodError } from './pod-errors.ts'
 import { FORMS, requestProblem } from './problem.ts'
 import { isDefaultUser, userNamed } from './user.ts'
 import { parseVerbLine } from './verb-line.ts'
@@ -42,6 +42,10 @@ export function parseRequest(
   const parsed = parseLine(text, files, current, parseVersionRange(kubernetesVersion)?.to ?? NEWEST)
   return ('problem' in parsed && laterLine(text, parsed.problem.offset)) || parsed
 }
+
+/** Whether it is an error that a client or a pod got. */
+export const isErrorText = (text: string): boolean =>
+  isPodError(text) || forbiddenRequests([text]).length + escalatingRequests(text, '').length > 0
 
 /** The lines of a pasted text, without the frame and padding of a terminal. An input box has removed the line breaks. */
 const withoutBorders = (text: string): string[] =>

@@ -3,6 +3,7 @@ import { describe, it } from 'vitest'
 import { type DeploymentDefinition, openWorkspace } from '../../../server/src/index.ts'
 import { type Files, sourcesOf } from '../diff/project.ts'
 import { pack, type Texts } from '../helm/charts.ts'
+import { denyAll, workload } from './manifests.ts'
 
 const LIST_JOBS = 'list jobs.batch -n news --as system:serviceaccount:news:blog-web'
 
@@ -41,8 +42,43 @@ describe('in a chart', () => {
     ['after the condition of the last item', PODS + optional(PODS)],
     ['after a condition in the last item', PODS + optional('  resourceNames: [a]\n')],
     ['and leaves an item with a condition alone', PODS + optional(JOBS.replace('list', 'get'))],
+    [
+      'and leaves an item with a conditional part alone',
+      JOBS.replace('list', 'get').replace('jobs', 'jobs{{ if not .Values.more }}, cronjobs{{ end }}'),
+    ],
   ])('adds a rule %s', (_, rules) => {
     assert.deepEqual(written(chart(withRules(rules))), { 'chart/templates/rbac.yaml': withRules(rules + JOBS) })
+  })
+
+  it('widens an item without logic next to one with logic', () => {
+    const rules = (verbs: string) => withRules(optional(PODS) + JOBS.replace('list', verbs) + optional(PODS))
+    assert.deepEqual(written(chart(rules('get'))), { 'chart/templates/rbac.yaml': rules('get, list') })
+  })
+
+  it('does not add a peer to a rule with a conditional port', () => {
+    const rule =
+      '  - from:\n    - podSelector: {matchLabels: {app: a}}\n    ports:\n    - port: 8080\n{{- if not .Values.more }}\n    - port: 22\n{{- end }}\n'
+    const policy = denyAll('db').replace('{}', '{matchLabels: {app: db}}')
+    const files = chart(`${workload('web')}${workload('db')}${policy}  ingress:\n${rule}`)
+    assert.ok(Object.values(written(files, 'news/web -> news/db 8080'))[0]?.includes(`${rule}  - from:`))
+  })
+
+  it('adds a template instead of changing all objects of a range', () => {
+    const objects = `---\n${role(PODS)}---\n${binding('blog-web')}`
+    const files = { ...chart(`{{- range list 1 }}\n${objects}{{- end }}\n`), 'chart/templates/account.yaml': '' }
+    assert.deepEqual(Object.keys(written(files)), ['chart/templates/blog-web-jobs.yaml'])
+  })
+
+  it('copies a list to the values file that the user has named', () => {
+    const files = { ...chart(withRules('{{ toYaml .Values.rules }}\n'), `rules:\n${PODS}`), 'prod.yaml': 'a: 1\n' }
+    const { texts, paths } = firstEdit(files, LIST_JOBS, { ...helm, values: ['file:///project/prod.yaml'] })
+    assert.deepEqual(paths, ['prod.yaml'])
+    assert.match(texts['prod.yaml'] ?? '', /^a: 1\nrules:.*pods.*jobs/s)
+  })
+
+  it('says what an allowed request assumes', () => {
+    const { notes = [] } = openWorkspace(sourcesOf(chart(withRules(JOBS)))).allow(LIST_JOBS)
+    assert.match(notes.join(), /release blog/)
   })
 
   it('keeps CRLF, and the lack of a final newline', () => {
@@ -117,6 +153,27 @@ describe('with kustomize', () => {
     assert.match(texts['prod/web-jobs.yaml'] ?? '', /name: web-jobs/)
   })
 
+  it('prefers the named overlay to a base in its folder', () => {
+    const nested = { ...files, 'prod/kustomization.yaml': null, 'all/kustomization.yaml': 'resources: [base]\n' }
+    const inner = { 'all/base/kustomization.yaml': 'resources: [a.yaml]\n', 'all/base/a.yaml': account('blog-web') }
+    const { texts, paths } = firstEdit({ ...nested, ...inner }, LIST_JOBS, { kustomize: 'file:///project/all' })
+    assert.deepEqual(paths, ['all/blog-web-jobs.yaml', 'all/kustomization.yaml'])
+    assert.doesNotMatch(texts['all/blog-web-jobs.yaml'] ?? '', /^ {2}namespace: news\nrules/m)
+  })
+
+  it.each(['dev', 'prod'])('writes to %s if it has the subject or is chosen', name => {
+    const overlays = ['dev', 'prod'].map(one => [
+      `${one}/kustomization.yaml`,
+      `namespace: ${one}\nresources: [../base]\n`,
+    ])
+    const workspace = openWorkspace(sourcesOf({ ...files, ...Object.fromEntries(overlays) }))
+    for (const { edits } of [
+      workspace.allow(`list nodes --as ${name}/web`),
+      workspace.allow('list nodes --as alice', { deployment: name }),
+    ])
+      assert.equal(edits[0]?.files.at(-1)?.uri, `file:///project/${name}/kustomization.yaml`)
+  })
+
   it('does not write the labels of an overlay', () => {
     const pod = (app: string) =>
       `apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: ${app}}\nspec:\n  selector: {matchLabels: {app: ${app}}}\n  template: {metadata: {labels: {app: ${app}}}}\n---\n`
@@ -150,11 +207,25 @@ describe('in other files', () => {
     assert.match(texts['blog-web-jobs.yaml'] ?? '', /^apiVersion: rbac/)
   })
 
+  it('keeps another namespace out of a file that names none', () => {
+    const files = { 'a.yaml': `${account('blog-web')}---\n${binding('blog-web', VIEW)}` }
+    assert.deepEqual(firstEdit(files, LIST_JOBS.replace('-n news', '-n ops')).paths, ['blog-web-jobs.yaml'])
+  })
+
   const ENTRY_POINTS = {
     Flux: 'apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: a, namespace: flux-system}\nspec: {path: ./apps, targetNamespace: news, sourceRef: {kind: GitRepository, name: flux-system}}\n',
     'Argo CD':
       'apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: a, namespace: argocd}\nspec: {source: {repoURL: https://example.com/a.git, path: apps}, destination: {namespace: news}}\n',
   }
+  it('adds objects next to what Flux applies to their namespace', () => {
+    const files = {
+      'clusters/prod/apps.yaml': ENTRY_POINTS.Flux,
+      'clusters/prod/ops.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: ops\n',
+      'apps/rbac.yaml': `${account('blog-web')}---\n${binding('blog-web', VIEW)}`,
+    }
+    assert.deepEqual(firstEdit(files, LIST_JOBS.replace('-n news', '-n ops')).paths, ['clusters/prod/ops.yaml'])
+  })
+
   it.each(Object.entries(ENTRY_POINTS))('adds objects where %s finds them', (_, entry) => {
     const files = {
       'clusters/prod/apps.yaml': entry,

@@ -54,7 +54,11 @@ table('connections', [
   [UNPLACED, 'web -> db:8080', ONE.replaceAll('shop/', '')],
   [UNPLACED, 'ops/(app=job) -> db:8080', /^Allow TCP 8080 from ops/],
   [UNPLACED, 'shop/web -> shop/db:8080', ONE],
-  [inTwoOverlays(UNPLACED, 'commonLabels: { env: dev }'), 'shop/web -> shop/db:8080', ONE],
+  [
+    inTwoOverlays(UNPLACED, 'commonLabels: { env: dev }'),
+    'shop/web -> shop/db:8080',
+    `${ONE}. It changes dev and prod`,
+  ],
   [LABELED, 'shop/web -> shop/db:8080', TWO],
   [LABELED, 'ops/job -> shop/db:8080', ONE.replace('shop/web', 'ops/job')],
   [SHOP, 'shop/web -> pg.shop.svc:80', TWO.replace('/db', '/pg')],
@@ -62,6 +66,11 @@ table('connections', [
   [SHOP, 'shop/(app=new) -> shop/db:8080', TWO.replace('/web', '/(app=new)')],
   [SHOP, 'kube-apiserver -> shop/db:8080', /It also allows any address -> shop\/db.*Dangerous/],
   [SHOP, 'shop/web -> example.com:443', /It also allows shop\/web -> any address.*Dangerous/],
+  [
+    SHOP + manifest('v1', 'Pod', 'shop/job', 'spec: { containers: [] }'),
+    'shop/job -> shop/db:8080',
+    /^None: .*Add a label/,
+  ],
   [SHOP, 'shop/web -> 192.0.2.1', /^None: No file shows a port/],
   [SHOP, 'ops/job -> shop/db:8080', /^None: No file shows the labels/],
 ])
@@ -83,7 +92,12 @@ table('permissions', [
   [account(''), 'list pods --as web', 'Add list on pods to Role default/web'],
   [account(''), `list pods -n shop ${WEB}`, 'Add list on pods to Role shop/web'],
   [account(''), `list pods -n ops ${WEB}`, 'Grant list on pods to shop/web (new Role in ops)'],
-  [inTwoOverlays(account('')), `list pods -n shop ${WEB}`, 'Add list on pods to Role shop/web'],
+  [
+    inTwoOverlays(account('')),
+    `list pods -n shop ${WEB}`,
+    'Add list on pods to Role shop/web. It changes dev and prod',
+  ],
+  [PLACED, 'list pods -n shop --as system:anonymous', /Dangerous: can do this without logging in/],
   [PLACED, `list nodes ${WEB}`, 'Grant list on nodes to shop/web (new ClusterRole)'],
   [PLACED, 'kubectl --as bob get pods -n shop', 'Grant list on pods to bob (new Role in shop)'],
   [

@@ -24,11 +24,11 @@ const section = (title: string, lines: readonly string[]): string =>
 
 /** `changes` are those of the first edit. */
 export function formatAllowance(
-  { edits: [best, ...others], isAllowed, remaining }: Allowance,
+  { edits: [best, ...others], isAllowed, notes = [], remaining }: Allowance,
   changes: readonly FileChange[],
   { cwd, color }: Terminal,
 ): string {
-  if (isAllowed) return comment('Already allowed. No edit is needed.')
+  if (isAllowed) return ['Already allowed. No edit is needed.', ...notes].map(comment).join('')
   const paint = paintFor(color)
   const patch = changes
     .map(change => patchOf(change, cwd))

@@ -3,11 +3,12 @@ import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Remedy } from '../../analyzers/remedy.ts'
 import type { Allowance, AllowEdit } from '../../api/allow.ts'
+import { deploymentLines } from '../../api/answer-notes.ts'
 import type { Diff, PermissionChange } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { groupBy } from '../../base/group-by.ts'
-import { runSync, type Task } from '../../base/task.ts'
+import { mapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { snapshotFor } from '../../workspace/scenarios/selections.ts'
@@ -16,7 +17,15 @@ import { fileOfText } from '../../workspace/source-file.ts'
 import { createDocument, printDocument } from '../../yaml/print.ts'
 import { answersTo } from '../query/answers.ts'
 import { readInput } from '../query/explain.ts'
-import { type Attempt, type FoundObstacle, firstObstacle, type Question, questionKey, sideEffects } from './attempt.ts'
+import {
+  type Attempt,
+  editedDeployments,
+  type FoundObstacle,
+  firstObstacle,
+  type Question,
+  questionKey,
+  sideEffects,
+} from './attempt.ts'
 import { textsAfter } from './file-edit.ts'
 import { placements } from './files.ts'
 import { withoutUnknown } from './new-objects.ts'
@@ -66,8 +75,16 @@ export function* allowRequests(
   if (best.length > 1) best = yield* asCompleteAsFirst(best, questions, options)
   const denied = yield* stillDenied(distinct, best[0] ?? start, { reasons, edited }, options)
   const remaining = Array.from(denied, ([request, reason]) => ({ request: requestTitle(request), reason }))
-  if (![...edited].some(one => denied.has(one)))
-    return { edits: best.map(toEdit), isAllowed: best.length + remaining.length === 0, remaining }
+  if (best.length + remaining.length === 0) {
+    const answers = yield* mapTask(distinct, one => answersTo(one, start.snapshot, { ...options, auditPolicies: [] }))
+    const all = yield* mapTask(answers.flat(), one => one.about())
+    const notes = [...new Set(all.flatMap(about => deploymentLines({ ...about, deployments: [] })))]
+    return { edits: [], isAllowed: true, ...(notes.length > 0 && { notes }), remaining }
+  }
+  if (![...edited].some(one => denied.has(one))) {
+    const names = yield* mapTask(best, one => editedDeployments(one, questions, options))
+    return { edits: best.map((one, i) => toEdit(one, names[i] ?? [])), isAllowed: false, remaining }
+  }
   // Nothing is opened for a request that stays denied for another reason.
   const others = yield* allowRequests(
     distinct.filter(one => !denied.has(one)),
@@ -127,10 +144,10 @@ function* remove(obstacle: FoundObstacle, current: Attempt, question: Question, 
 }
 
 /** In the files, or else as objects to apply. */
-function* attemptsWith(remedy: Remedy, { deployments }: FoundObstacle, current: Attempt): Generator<Attempt> {
+function* attemptsWith(remedy: Remedy, obstacle: FoundObstacle, current: Attempt): Generator<Attempt> {
   const { snapshot } = current
   const remedies = [...current.remedies, remedy]
-  for (const { edits, isInBase } of placements(remedy.edits, snapshot, deployments)) {
+  for (const { edits, isInBase } of placements(remedy.edits, snapshot, obstacle)) {
     const texts = textsAfter(edits, snapshot)
     const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
     const lines = current.lines + edits.reduce((sum, { newText }) => sum + linesIn(newText), 0)
@@ -193,7 +210,7 @@ function* stillDenied(
 const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string =>
   `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${subjectName(subject)}`
 
-function toEdit({ texts, printed, remedies, alsoOpens }: Proved): AllowEdit {
+function toEdit({ texts, printed, remedies, alsoOpens }: Proved, deployments: readonly string[]): AllowEdit {
   const dangers = new Set(
     [...remedies, ...alsoOpens.permissions, ...alsoOpens.connections].flatMap(one => one.danger ?? []),
   )
@@ -203,6 +220,7 @@ function toEdit({ texts, printed, remedies, alsoOpens }: Proved): AllowEdit {
   ]
   const sentences = [
     ...new Set(remedies.map(({ title }) => title)),
+    ...(deployments.length > 1 ? [`It changes ${listAnd(deployments)}`] : []),
     ...(others.length > 0 ? [`It also allows ${formatShortList([...new Set(others)], identity)}`] : []),
     ...Array.from(dangers, danger => `Dangerous: can ${danger}`),
   ]

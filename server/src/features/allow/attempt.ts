@@ -4,11 +4,12 @@ import type { Obstacle, Remedy } from '../../analyzers/remedy.ts'
 import type { Diff } from '../../api/diff.ts'
 import type { ExplainOptions } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
-import type { Task } from '../../base/task.ts'
+import { mapTask, type Task } from '../../base/task.ts'
 import type { Deployment } from '../../workspace/deployment.ts'
+import { pathOf } from '../../workspace/kustomize/kustomization.ts'
 import { toResource } from '../../workspace/kustomize/resource.ts'
 import { versionsOf } from '../../workspace/options.ts'
-import { type Selection, select, selectionsFor } from '../../workspace/scenarios/selections.ts'
+import { chosenBy, type Selection, select, selectionsFor } from '../../workspace/scenarios/selections.ts'
 import { latestObjects, storedIn } from '../../workspace/scenarios/stored.ts'
 import { subjectsOf } from '../../workspace/scenarios/subjects.ts'
 import { namespacesIn, targetNamespaces } from '../../workspace/scenarios/target-namespaces.ts'
@@ -62,6 +63,8 @@ function* clustersOf(
 
 export interface FoundObstacle extends Obstacle {
   deployments: readonly Deployment[]
+  /** Those of them that the user has named. */
+  chosen: readonly Deployment[]
 }
 
 /** If deployments are alternatives, a request has to be allowed in each. */
@@ -76,10 +79,24 @@ export function* firstObstacle(
   for (const [i, { selection, namespace }] of (yield* clustersOf(attempt, question, options)).entries()) {
     const cluster = storedIn(selection.cluster(), analyzer, server).accepted.appliedTo(namespace)
     const found = analyzer.obstacle?.(cluster.memo(latestObjects), { ...server, cluster: cluster.manifests }, question)
-    if (found) return { ...found, key: `${i} ${found.key}`, deployments: selection.deployments }
+    if (found) {
+      const { snapshot } = attempt
+      const named = { ...options, openFile: undefined }
+      const chosen = yield* chosenBy(snapshot, yield* snapshot.deployments(), subjectsOf(question[0]), named)
+      return { ...found, key: `${i} ${found.key}`, deployments: selection.deployments, chosen }
+    }
     yield
   }
   return undefined
+}
+
+/** The names of the asked deployments that are built from an edited file. */
+export function* editedDeployments(attempt: Attempt, questions: readonly Question[], options: ExplainOptions) {
+  const clusters = yield* mapTask(questions, question => clustersOf(attempt, question, options))
+  const isEdited = ({ files, resources }: Deployment) =>
+    resources.some(({ object }) => object.kind) && [...attempt.texts.keys()].some(uri => files.has(pathOf(uri)))
+  const edited = clusters.flat().flatMap(({ selection }) => selection.deployments.filter(isEdited))
+  return [...new Set(edited.map(({ path }) => attempt.snapshot.nameOf(path)))].sort()
 }
 
 /** What changes apart from the requests: in the clusters that they are about, and in all other deployments. */

@@ -12,16 +12,36 @@ import { editsFor } from '../../yaml/edit.ts'
 import { nodeAt, pathAt, spanOf } from '../../yaml/locate.ts'
 import { atValue, type Path } from '../../yaml/path.ts'
 import { type FileEdit, inFile, mapStrings, offsetOf } from './file-edit.ts'
+import { inNamedValues, valuesFilesOf } from './named-values.ts'
 import { forAnyRelease } from './release.ts'
-import { blocksAt, columnAt, insertAfter, isTemplate, keyInTemplate, linesOfValue } from './template.ts'
+import {
+  blocksAt,
+  columnAt,
+  hasLogicInItem,
+  insertAfter,
+  isInRange,
+  isTemplate,
+  keyInTemplate,
+  linesOfValue,
+} from './template.ts'
 
 /** The ways to write all changes, the best first. */
 export function placesForChanges(built: KubernetesObject, given: readonly Change[], snapshot: Snapshot): FileEdit[][] {
   const changes = given.map(one => ('value' in one ? { ...one, value: withoutAddedLabels(one.value, built) } : one))
   if (!built.rendered) return [whereWritten(built, changes, snapshot)]
+  if (changes.some(change => widensLogic(built, change, snapshot))) return []
   const lists = [...groupBy(changes, ({ path }) => path.join()).values()]
   const ways = [inExtraValues, inChart].map(write => lists.map(same => write(built, same, snapshot)))
-  return ways.flatMap(all => (all.every(({ length }) => length > 0) ? [all.flat()] : []))
+  const places = ways.flatMap(all => (all.every(({ length }) => length > 0) ? [all.flat()] : []))
+  return [...places.map(edits => inNamedValues(edits, built, snapshot)), ...places]
+}
+
+/** With other values, such an item can have further resources or ports, which the change would also open. */
+function widensLogic(built: KubernetesObject, { path }: Change, snapshot: Snapshot): boolean {
+  const item = path.findIndex((step, i) => i >= built.path.length && typeof step === 'number')
+  if (item < 0) return false
+  const [list, key] = [path.slice(0, item), path].map(one => keyInTemplate(built, one, snapshot))
+  return !!list && !!key && (`${blocksAt(key)}` !== `${blocksAt(list)}` || hasLogicInItem(list, key))
 }
 
 /** kustomize adds them to selectors again. */
@@ -45,15 +65,13 @@ function whereWritten(built: KubernetesObject, changes: readonly Change[], snaps
   return written.length === changes.length && edits.every(({ length }) => length > 0) ? edits.flat() : []
 }
 
-/** The changes have the same path. An item that is only printed under a condition of its own is never changed. */
+/** The changes have the same path. The text in a "range" is also that of other objects. */
 function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const { path } = changes[0] as Change
   const source = writtenAt(built, path)?.object
   if (source && !isTemplate(source, built)) return whereWritten(built, changes, snapshot)
   const key = keyInTemplate(built, path, snapshot)
-  const item = path.findIndex(step => typeof step === 'number')
-  const outer = item < 0 ? key : keyInTemplate(built, path.slice(0, item), snapshot)
-  if (!key || `${blocksAt(key)}` !== `${outer && blocksAt(outer)}`) return []
+  if (!key || isInRange(key)) return []
   const { hide, reveal } = forAnyRelease([built], key, snapshot)
   const hidden = changes.map(one => ('value' in one ? { ...one, value: hide(one.value, path) } : one))
   const { root, text } = built.document
@@ -72,14 +90,13 @@ function inChart(built: KubernetesObject, changes: readonly Change[], snapshot: 
 function inExtraValues(built: KubernetesObject, changes: readonly Change[], snapshot: Snapshot): FileEdit[] {
   const key = keyInTemplate(built, (changes[0] as Change).path, snapshot)
   const installed = installedChartOf(built)
-  if (!key || !installed || changes.some(({ op }) => op !== 'append')) return []
+  if (!key || isInRange(key) || !installed || changes.some(({ op }) => op !== 'append')) return []
   const value = changes.flatMap(one => ('value' in one ? [one.value] : []))
   // Values cannot refer to the release.
   if (JSON.stringify(forAnyRelease([built], key, snapshot).hide(value, [])) !== JSON.stringify(value)) return []
   const { lines } = linesOfValue(key, columnAt(key.text, key.offset))
   const names = Array.from(lines.join('\n').matchAll(/(?:with|toYaml) \$?\.Values\.([\w.]+)/g), ([, name = '']) => name)
-  const given = installed.release.values.flatMap(one => ('file' in one ? one.file.path : []))
-  for (const file of [...given.toReversed(), `${prefixOf(installed.chart.folder)}values.yaml`]) {
+  for (const file of [...valuesFilesOf(built).toReversed(), `${prefixOf(installed.chart.folder)}values.yaml`]) {
     const [source] = snapshot.project().fileAt(file)?.documents() ?? []
     const object = source && textObject(source.uri, source.document)
     const path = names

@@ -1,6 +1,6 @@
 /** Where new objects are written. */
 import { freeName, type NewObject, type NewObjects } from '../../analyzers/remedy.ts'
-import { FILES_NAMESPACE } from '../../objects/applied-to.ts'
+import { dependsOnTargetNamespace, FILES_NAMESPACE } from '../../objects/applied-to.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
@@ -17,7 +17,7 @@ import { createDocument, printDocument, printObject } from '../../yaml/print.ts'
 import { withoutAddedLabels } from './changes.ts'
 import { type FileEdit, inFile, mapStrings, offsetOf } from './file-edit.ts'
 import { forAnyRelease } from './release.ts'
-import { blocksAt, insertAfter, keyInTemplate } from './template.ts'
+import { blocksAt, insertAfter, isInRange, keyInTemplate } from './template.ts'
 
 type Value = { [key: string]: Json }
 
@@ -29,11 +29,11 @@ export function placesForObjects(
 ): FileEdit[][] {
   const [first] = near
   if (!first || snapshot.files.get(first.uri)?.outputOf) return []
+  const getsNamespace = first.rendered || overlays.some(({ object }) => fieldOf(object.root, 'namespace'))
+  const placed = values.map(value => (getsNamespace ? withoutUnknown(value) : asWrittenNextTo(first, value)))
   const inOverlays = overlays.map(({ object }) => {
     const prefix = readerOf(object.root, []).text('namePrefix') ?? ''
-    const written = values.map(
-      value => withoutAddedLabels(withoutPrefix(withoutUnknown(value), prefix), first) as Value,
-    )
+    const written = placed.map(value => withoutAddedLabels(withoutPrefix(value, prefix), first) as Value)
     const file = newFile(written, object.uri, first, snapshot)
     const name = file.uri.slice(file.uri.lastIndexOf('/') + 1)
     const change: Change = fieldOf(object.root, 'resources')
@@ -46,11 +46,16 @@ export function placesForObjects(
   const beside = near
     .filter(({ rendered, path }) => !rendered && path.length === 0)
     .map(object => {
-      const edits = values.flatMap(value => newDocumentAfter(object.document, asWrittenNextTo(object, value)))
+      const written = values.map(value => asWrittenNextTo(object, value))
+      // "kubectl apply -n" rejects a file that names another namespace.
+      const isOpen = snapshot.files.get(object.uri)?.objects().some(dependsOnTargetNamespace)
+      const isForeign = ({ metadata }: NewObject) =>
+        'namespace' in metadata && metadata.namespace !== nameOf(object).namespace
+      if (isOpen && (written as NewObject[]).some(isForeign)) return []
+      const edits = written.flatMap(value => newDocumentAfter(object.document, value))
       return inFile(object.uri, offsetOf(object, object, snapshot), edits)
     })
-  const written = values.map(value => asWrittenNextTo(first, value))
-  const inNewFile = overlays.length > 0 ? inOverlays : [[newFile(written, first.uri, first, snapshot)]]
+  const inNewFile = overlays.length > 0 ? inOverlays : [[newFile(placed, first.uri, first, snapshot)]]
   return [beside.find(({ length }) => length > 0) ?? [], ...inNewFile]
 }
 
@@ -58,12 +63,17 @@ export function placesForObjects(
 function inTemplate(values: readonly NewObject[], near: readonly KubernetesObject[], snapshot: Snapshot): FileEdit[] {
   const own = near.filter(one => installedChartOf(one) === installedChartOf(near[0] as KubernetesObject))
   const similar = own.filter(({ apiVersion }) => apiVersion === values[0]?.apiVersion)
-  for (const neighbor of similar.length > 0 ? similar : own) {
-    const key = keyInTemplate(neighbor, [...neighbor.path, 'metadata'], snapshot)
-    if (!key || neighbor.path.length > 0 || blocksAt(key).some(block => /^(?:range|define)/.test(block))) continue
-    const { hide, reveal } = forAnyRelease(own, key, snapshot)
+  const keys = (similar.length > 0 ? similar : own).map(neighbor => ({
+    neighbor,
+    key: keyInTemplate(neighbor, [...neighbor.path, 'metadata'], snapshot),
+  }))
+  for (const { neighbor, key } of keys.toSorted((a, b) => Number(isInRange(a.key)) - Number(isInRange(b.key)))) {
+    if (!key || neighbor.path.length > 0 || blocksAt(key).some(block => block.startsWith('define'))) continue
+    const { hide, reveal } = forAnyRelease(own, isInRange(key) ? { ...key, offset: 0 } : key, snapshot)
     const hidden = values.map(value => hide(asWrittenNextTo(neighbor, value), []) as Value)
-    return [reveal(insertAfter(key, -1, linesOf(hidden, neighbor)))]
+    if (!isInRange(key)) return [reveal(insertAfter(key, -1, linesOf(hidden, neighbor)))]
+    const { uri } = newFile(values, key.uri, neighbor, snapshot)
+    return [reveal({ ...newFile(hidden, key.uri, neighbor, snapshot), uri })]
   }
   return []
 }

@@ -63,6 +63,24 @@ export function linesOfValue({ text, offset }: TemplateKey, column: number): { l
   return { lines, end }
 }
 
+export const isInRange = (key: TemplateKey | undefined): boolean =>
+  key !== undefined && blocksAt(key).some(block => block.startsWith('range'))
+
+/** Whether the item of `list` that has `key` can differ with other values. Blocks that start or end after it do not count. */
+export function hasLogicInItem(list: TemplateKey, key: TemplateKey): boolean {
+  const value = list.text.slice(list.offset, linesOfValue(list, columnAt(list.text, list.offset)).end)
+  const starts = Array.from(value.matchAll(new RegExp(`^${/^ *-/m.exec(value)?.[0]}\\s`, 'gm')), ({ index }) => index)
+  const at = key.offset - list.offset
+  const lines = value
+    .slice(
+      starts.findLast(start => start <= at),
+      starts.find(start => start > at),
+    )
+    .split('\n')
+  const last = lines.findLastIndex(line => line.replace(CONTROL, '').trim() !== '')
+  return lines.slice(0, last + 1).some(line => line.includes('{{'))
+}
+
 /** After the key's value. With column -1, after its document. */
 export function insertAfter(key: TemplateKey, column: number, lines: readonly string[]): FileEdit {
   const { end } = linesOfValue(key, column)

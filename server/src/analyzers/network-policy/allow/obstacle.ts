@@ -98,6 +98,10 @@ function whyNoEdit({ from, to, ports }: NeededConnection, sides: readonly Denyin
   const unknown = [from, to].find(end => end.type === 'pod' && end.unknown && end.labels.size === 0)
   if (unknown)
     return `No file shows the labels of ${unknown.title}. Name the pods by their labels, as in "shop/(app=web)"`
+  const bare = sides
+    .flatMap(({ own, other }) => [own, other])
+    .find(end => end.type === 'pod' && end.workload?.labels.size === 0 && !end.hostNetwork)
+  if (bare) return `The pods of ${bare.title} have no labels. Add a label, so that a policy can select them`
   const isUnnamed = sides.some(
     ({ own, other }) =>
       other.type === 'pod' && other.namespace === FILES_NAMESPACE && own.namespace !== FILES_NAMESPACE,

@@ -53,7 +53,7 @@ export function permissionObstacle(
   const held = () => grantsOf(user, groups, index).rules.map(({ effective }) => effective.rule)
   const target = { user, namespace, index }
   const remediesFor = (parts: readonly GrantedRule[], suffix = '') => {
-    const danger = parts.map(rule => dangerOf(rule, namespace, held, index)).find(Boolean)
+    const danger = parts.map(rule => dangerOf(rule, namespace, held, index, `User ${user}`)).find(Boolean)
     const rules = joinRules(parts)
     const isStated = (one: PermissionChange) =>
       suffix !== '' &&

@@ -19,7 +19,6 @@ import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
 import { missingBuckets } from '../allow/buckets.ts'
 import { missingPermissions } from '../allow/needed.ts'
 import { indexUnguarded } from '../deployed-index.ts'
-import { EVERYBODY } from '../lint/escalating-grants.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -147,12 +146,11 @@ function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Ho
   // What is granted now is certain, but a role that no file shows may still grant what is lost.
   const unknown = holder.version === 'before' ? others.flatMap(unknownIn) : []
   const dependsOn = [...new Set([...(isTemplate ? [FILLED_IN.on] : []), ...unknown])]
-  const anonymous = EVERYBODY.get(holding.holder) === 'anonymous' ? 'do this without logging in' : undefined
   return uncoveredParts(effective.rule, namespace, [...rulesIn(others), ...holder.wanted(namespace)]).map(rule => ({
     effective,
     rule,
     ...(holder.version === 'after'
-      ? { danger: dangerOf(rule, namespace, () => rulesIn(holder.all), holder.index) ?? anonymous }
+      ? { danger: dangerOf(rule, namespace, () => rulesIn(holder.all), holder.index, holding.holder) }
       : { keptFor: namesAllowedBy(rulesIn(others), rule) }),
     dependsOn,
   }))

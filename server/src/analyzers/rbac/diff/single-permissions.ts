@@ -9,6 +9,7 @@ import { breakDown, EVERY_NAME } from '../evaluate/escalation.ts'
 import { combined, ruleAllows } from '../evaluate/match.ts'
 import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
+import { EVERYBODY } from '../lint/escalating-grants.ts'
 import { canGrant, ESCALATIONS, escalatingIn } from '../lint/escalations.ts'
 import { limitToName } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
@@ -43,18 +44,20 @@ function canBeAsked(rule: PolicyRule, namespace: string): boolean {
   return verbs !== undefined && (verb === '*' || verbs.has(verb))
 }
 
-/** What it lets its holder do, if it is in the table of escalations. `held`: all rules of the holder. */
+/** What it lets its holder do, if it is in the table of escalations. `holder`: "User alice". `held`: all its rules. */
 export function dangerOf(
   single: GrantedRule,
   namespace: string,
   held: () => readonly PolicyRule[],
   index: RbacIndex,
+  holder = '',
 ): string | undefined {
   const rule = toPolicyRule(single)
   const needsOthers = ESCALATIONS.some(({ needs, verbs }) => needs && ['*', ...verbs].includes(rule.verbs[0] ?? ''))
-  return escalatingIn([rule, ...(needsOthers ? held() : [])], limitToName(index)).find(
+  const found = escalatingIn([rule, ...(needsOthers ? held() : [])], limitToName(index)).find(
     one => one.rule === rule && canGrant(namespace, one.escalation),
-  )?.escalation.what
+  )
+  return found?.escalation.what ?? (EVERYBODY.get(holder) === 'anonymous' ? 'do this without logging in' : undefined)
 }
 
 /** The names for which some rules allow a permission that is for all names. */
