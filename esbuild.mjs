@@ -34,8 +34,6 @@ const common = {
   alias: {
     // The package's build for browsers has ES modules, so the bundles only contain the printer.
     yaml: './node_modules/yaml/browser/index.js',
-    // The other builds contain a copy of graphlib, which the notices would then not name.
-    '@dagrejs/dagre': './node_modules/@dagrejs/dagre/dist/dagre.cjs',
   },
 }
 

@@ -11,6 +11,7 @@ import { launchBrowser } from './vscode/browser.ts'
 import { screenshots } from './vscode/paths.ts'
 
 const nonce = 'n'
+const focus = { uri: URI, scope: {}, found: { namespaces: [], workloads: [], here: {} } }
 const user = 'system:serviceaccount:observability:opentelemetrycollectorcontrollermanager'
 const example = (path: string) => readFileSync(new URL(`../../examples/${path}.yaml`, import.meta.url), 'utf8')
 
@@ -41,13 +42,13 @@ const THEME = `<style nonce="${nonce}">body { margin: 0; padding: 0 20px; --vsco
 
 const CUT_OFF = `[...document.querySelectorAll('html, .picture')].some(one => one.scrollWidth > one.clientWidth)`
 
-test('pages fit an editor of half the width, and the picture can be enlarged', async () => {
+test('pages fit an editor of half the width', async () => {
   const pages = {
     permissions: permissionsPage(user, await ask('permissions', ROLES, { user }), nonce),
     holders: holdersPage('list pods', await ask('holders', ROLES, { request: 'list pods' }), nonce),
     coverage: coveragePage('Coverage', await ask('coverage', example('audit-policies/documentation-policy')), nonce),
     diff: diffPage('Diff', await ask('diff', ROLES), nonce, place => ({ text: place.uri, place })),
-    reach: pageOf(await ask('reach', example('network-policies/mistakes'), { nonce }), nonce),
+    reach: pageOf(await ask('reach', example('network-policies/mistakes'), { nonce }), focus, nonce),
   }
   const browser = await launchBrowser(await findPrograms(['chromium']))
   onTestFinished(() => browser.close())
@@ -60,6 +61,4 @@ test('pages fit an editor of half the width, and the picture can be enlarged', a
       assert.equal(await page.evaluate(CUT_OFF), false, `${name} in ${width} pixels`)
     }
   }
-  await page.getByLabel('Actual size').check()
-  assert.equal(await page.evaluate(CUT_OFF), true)
 })

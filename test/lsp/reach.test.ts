@@ -55,6 +55,27 @@ test("A workload's connections have the places of their rules, in all open files
   )
 })
 
+test('Denied connections have no rows', async () => {
+  const { lists } = await ask(await opened(), { workload: 'db/postgres' })
+  assert.deepEqual(
+    lists[0]?.isReachedBy.map(({ ports }) => ports).filter(ports => ports !== 'TCP 5432'),
+    [],
+  )
+})
+
+test('Workloads without a namespace are named without one', async () => {
+  const client = await startClient()
+  client.open(`${WORKLOADS}---\n${POLICY}`.replaceAll(/, namespace: \w+/g, ''))
+  const found = await workloads(client, URI, { line: 6, character: 0 })
+  assert.deepEqual(found, {
+    namespaces: [],
+    workloads: ['Deployment/web', 'Pod/postgres'],
+    here: { workload: 'Deployment/web' },
+  })
+  for (const scope of [{}, found.here])
+    assert.doesNotMatch(JSON.stringify(await ask(client, scope)), /namespace of these files/)
+})
+
 test('Connections are those of the current files', async () => {
   const client = await opened()
   client.change(2, [{ text: `\n\n${POLICY.replace('5432', '5433')}` }])

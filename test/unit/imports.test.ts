@@ -22,7 +22,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   config: 'api base yaml kubernetes request rules',
   workspace: 'api base yaml helm kubernetes objects cluster request analyzers',
   features: 'api base yaml kubernetes objects cluster request analyzers rules config workspace',
-  output: 'api base objects analyzers @dagrejs',
+  output: 'api base objects analyzers',
   node: 'api base yaml helm kubernetes objects request analyzers rules config workspace features node:',
   cli: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: diff',
   lsp: 'api base yaml kubernetes objects request analyzers rules config workspace features output node node: vscode-languageserver diff',

@@ -65,10 +65,7 @@ export const escapeHtml = (text: string): string => text.replaceAll(/[&<>"']/g, 
 
 const STYLE = `
 body { color: var(--vscode-foreground); font-family: var(--vscode-font-family); font-size: var(--vscode-font-size); overflow-wrap: anywhere; }
-body .whichrule-reach { --wr-back: var(--vscode-editor-background); --wr-text: var(--vscode-editor-foreground); --wr-dim: var(--vscode-descriptionForeground); --wr-line: var(--vscode-descriptionForeground); --wr-node: var(--vscode-editorWidget-background); --wr-edge: var(--vscode-editorWidget-border, var(--vscode-descriptionForeground)); --wr-mark: var(--vscode-textLink-activeForeground); }
-.picture, pre { overflow-x: auto; }
-#actual-size { margin: 1em 0.4em 0.5em 0; }
-#actual-size:not(:checked) ~ .picture svg { max-width: 100%; height: auto; }
+pre { overflow-x: auto; }
 h1 { font-size: 1.3em; margin: 1em 0 0.5em; }
 h2 { font-size: 1.1em; margin: 1.5em 0 0.3em; }
 table { border-collapse: collapse; margin: 0 0 0.8em; width: 100%; }

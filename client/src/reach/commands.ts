@@ -1,24 +1,15 @@
-import {
-  commands,
-  type ExtensionContext,
-  l10n,
-  type QuickPickItem,
-  QuickPickItemKind,
-  type TextDocument,
-  type TextEditor,
-  window,
-} from 'vscode'
+import { commands, type ExtensionContext, l10n, type TextDocument, type TextEditor, window } from 'vscode'
 import type { ReachParams, ReachResult, WorkloadsResult } from '../../../server/src/lsp/protocol.ts'
 import { LANGUAGES } from '../languages.ts'
 import { REVEAL } from '../page/html.ts'
 import { openPanel as openPage } from '../page/panel.ts'
 import type { Server } from '../server.ts'
-import { pageOf } from './page.ts'
-import { type DiagramScope, type ScopeGroup, scopeGroups, scopeTitle } from './scopes.ts'
+import { FOCUS, pageOf } from './page.ts'
+import { type DiagramScope, scopeTitle } from './scopes.ts'
 
-/** "Show Allowed Connections" of all workloads, a namespace, or the workload at the cursor. */
+/** "Show Allowed Connections" of the workload or namespace at the cursor, or else of all workloads. */
 export function createReaching(context: ExtensionContext, server: Server): void {
-  const panel = openPanel(context, server)
+  const focus = openPanel(context, server)
   // "Explain" passes the file's URI, and the workload if the cursor is in one.
   const show = async (uri?: unknown, workload?: string) => {
     const editors = [window.activeTextEditor, ...window.visibleTextEditors]
@@ -28,10 +19,13 @@ export function createReaching(context: ExtensionContext, server: Server): void 
     const found = await workloadsAt(editor, server)
     if (!found || found.workloads.length === 0)
       return tell(l10n.t('These files have no workloads, such as Pods or Deployments.'))
-    const scope = workload && found.workloads.includes(workload) ? { workload } : await pick(scopeGroups(found))
-    if (scope) await panel.show(editor.document.uri.toString(), scope)
+    const scope = workload && found.workloads.includes(workload) ? { workload } : found.here
+    await focus(editor.document.uri.toString(), scope)
   }
-  context.subscriptions.push(commands.registerCommand('whichrule.showReach', show))
+  context.subscriptions.push(
+    commands.registerCommand('whichrule.showReach', show),
+    commands.registerCommand(FOCUS, focus),
+  )
 }
 
 const isManifest = ({ languageId }: TextDocument): boolean => LANGUAGES.includes(languageId)
@@ -46,45 +40,25 @@ async function workloadsAt({ document, selection }: TextEditor, server: Server):
   return (await server.ask<WorkloadsResult | null>('whichrule/workloads', params)) ?? undefined
 }
 
-interface ScopeItem extends QuickPickItem {
-  scope?: DiagramScope
-}
-
-async function pick(groups: readonly ScopeGroup[]): Promise<DiagramScope | undefined> {
-  const items = groups.flatMap(({ heading, choices }): ScopeItem[] => [
-    { label: heading, kind: QuickPickItemKind.Separator },
-    ...choices,
-  ])
-  const chosen = await window.showQuickPick(items, {
-    title: l10n.t('Allowed connections'),
-    placeHolder: l10n.t('Select a namespace or workload'),
-    matchOnDescription: true,
-  })
-  return chosen?.scope
-}
-
-interface ReachPanel {
-  /** Shows the allowed connections for the current files, and updates them after each change. */
-  show(uri: string, scope: DiagramScope): Promise<void>
-}
-
-function openPanel(context: ExtensionContext, server: Server): ReachPanel {
+/** The result shows the allowed connections for the current files, and updates them after each change. */
+function openPanel(context: ExtensionContext, server: Server): (uri: string, scope: DiagramScope) => Promise<void> {
   const page = openPage<{ uri: string; scope: DiagramScope }>({
     context,
     server,
     viewType: 'whichrule.reach',
+    commands: [FOCUS],
     async html({ uri, scope }, nonce, token) {
-      const params: ReachParams = { textDocument: { uri }, ...scope, nonce, revealCommand: REVEAL }
+      const textDocument = { uri }
+      const params: ReachParams = { textDocument, ...scope, nonce, revealCommand: REVEAL }
       const result = await server.ask<ReachResult | null>('whichrule/reach', params, token)
+      const found = result && (await server.ask<WorkloadsResult | null>('whichrule/workloads', { textDocument }, token))
       // If the file is closed, the old page stays.
-      return result ? pageOf(result, nonce) : undefined
+      return found ? pageOf(result, { uri, scope, found }, nonce) : undefined
     },
   })
-  return {
-    show(uri, scope) {
-      const name = scopeTitle(scope)
-      const title = name === undefined ? l10n.t('Allowed connections') : l10n.t('Allowed connections: {0}', name)
-      return page.show(title, { uri, scope })
-    },
+  return (uri, scope) => {
+    const name = scopeTitle(scope)
+    const title = name === undefined ? l10n.t('Allowed connections') : l10n.t('Allowed connections: {0}', name)
+    return page.show(title, { uri, scope })
   }
 }

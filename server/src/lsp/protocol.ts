@@ -131,7 +131,7 @@ export interface ReachList {
 }
 
 export interface ReachRow {
-  allowed: 'all' | 'some' | 'none' | 'depends'
+  allowed: 'all' | 'some' | 'depends'
   /** "TCP 5432" */
   ports: string
   with: string[]

@@ -69,16 +69,15 @@ function placeOfEnd({ ends }: Reach, number: number): FileRange | undefined {
 
 const toList = (reach: Reach, { members, reaches, isReachedBy }: WorkloadConnections): ReachList => ({
   workloads: members.map(({ title, uri, range }) => ({ text: title, place: { uri, range } })),
-  reaches: reaches.map(row => toRow(reach, row)),
-  isReachedBy: isReachedBy.map(row => toRow(reach, row)),
+  reaches: toRows(reach, reaches),
+  isReachedBy: toRows(reach, isReachedBy),
 })
 
-const toRow = (reach: Reach, { titles, allowed, ports, parts }: EndpointGroup): ReachRow => ({
-  allowed,
-  ports,
-  with: titles,
-  because: parts.map(part => toPart(reach, part)),
-})
+/** What is not listed is denied. */
+const toRows = (reach: Reach, groups: readonly EndpointGroup[]): ReachRow[] =>
+  groups.flatMap(({ titles, allowed, ports, parts }) =>
+    allowed === 'none' ? [] : { allowed, ports, with: titles, because: parts.map(part => toPart(reach, part)) },
+  )
 
 function toPart(reach: Reach, { text, rule, policy }: ReasonPart): ReachPart {
   const found =

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { pageOf } from '../../../client/src/reach/page.ts'
-import { scopeGroups, scopeTitle } from '../../../client/src/reach/scopes.ts'
+import { scopeChoices, scopeTitle } from '../../../client/src/reach/scopes.ts'
 
 const FOUND = {
   namespaces: ['db', 'shop'],
@@ -9,27 +9,14 @@ const FOUND = {
   here: {},
 }
 
-const rows = (groups: ReturnType<typeof scopeGroups>) =>
-  groups.map(({ heading, choices }) => [
-    heading,
-    ...choices.map(({ label, description = '' }) => `${label} ${description}`),
-  ])
+const FOCUS = { uri: 'u', scope: {}, found: FOUND }
 
-test('what is at the cursor is offered first, and once', () => {
-  assert.deepEqual(rows(scopeGroups({ ...FOUND, here: { namespace: 'shop', workload: 'shop/Deployment/web' } })), [
-    ['here', 'shop/web Deployment', 'shop namespace'],
-    ['everything', 'All namespaces '],
-    ['namespaces', 'db namespace'],
-    ['workloads', 'db/postgres Pod'],
-  ])
-})
-
-test('where nothing is at the cursor everything is offered', () => {
-  assert.deepEqual(rows(scopeGroups(FOUND)), [
-    ['everything', 'All namespaces '],
-    ['namespaces', 'db namespace', 'shop namespace'],
-    ['workloads', 'db/postgres Pod', 'shop/web Deployment'],
-  ])
+test('everything, each namespace and each workload can be the focus, and only namesakes show their kinds', () => {
+  const workloads = [...FOUND.workloads, 'Deployment/cart', 'Job/seed', 'Pod/seed']
+  assert.deepEqual(
+    scopeChoices({ ...FOUND, workloads }).map(({ label }) => label),
+    ['All workloads', 'Namespace db', 'Namespace shop', 'db/postgres', 'shop/web', 'cart', 'Job/seed', 'Pod/seed'],
+  )
 })
 
 test('the panel is named after what it shows', () => {
@@ -58,8 +45,8 @@ const RESULT = {
       ],
       isReachedBy: [
         {
-          allowed: 'none' as const,
-          ports: 'no ports',
+          allowed: 'depends' as const,
+          ports: 'depends',
           with: ["it's"],
           because: [{ text: 'denied ' }, { text: 'by a&b' }],
         },
@@ -70,14 +57,14 @@ const RESULT = {
 }
 
 test('a page runs no script, loads nothing, and has no style but its own', () => {
-  const page = pageOf(RESULT, 'once')
+  const page = pageOf(RESULT, FOCUS, 'once')
   assert.match(page, /Content-Security-Policy" content="default-src 'none'; style-src 'nonce-once'"/)
   assert.doesNotMatch(page, /<script|<link|<img|style="|\son[a-z]+=/)
   assert.match(page, /<style nonce="once">/)
 })
 
 test('a page takes names for text', () => {
-  const page = pageOf(RESULT, 'once')
+  const page = pageOf(RESULT, FOCUS, 'once')
   for (const text of [
     'Title &lt;1&gt;',
     'shop/&lt;b&gt;',
@@ -91,7 +78,7 @@ test('a page takes names for text', () => {
 })
 
 test('what a page names leads to its place', () => {
-  const links = [...pageOf(RESULT, 'once').matchAll(/<a href="command:whichrule\.reveal\?([^"]*)">/g)]
+  const links = [...pageOf(RESULT, FOCUS, 'once').matchAll(/<a href="command:whichrule\.reveal\?([^"]*)">/g)]
   assert.deepEqual(
     links.map(([, query = '']) => JSON.parse(decodeURIComponent(query))),
     [

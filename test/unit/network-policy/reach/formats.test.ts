@@ -75,10 +75,20 @@ describe('a picture as SVG', () => {
     assertWellFormed(svg)
   })
 
-  it('puts no box over another', () => {
+  it('has only the ports on an arrow', () => {
+    const labels = svgOf(hostile('web')).matchAll(/<g class="edge">.*/g)
+    assert.deepEqual(
+      Array.from(labels, ([xml]) => xml.match(/[^>]+(?=<\/text>)/g)),
+      [['TCP 80']],
+    )
+  })
+
+  it('puts no box or label over another', () => {
     for (const { texts } of [...scenarioSets(), ...setsOf(OWN)]) {
       const boxes = [
-        ...svgOf(reach(texts)).matchAll(/class="box" x="([\d.]+)" y="([\d.]+)" width="([\d.]+)" height="([\d.]+)"/g),
+        ...svgOf(reach(texts)).matchAll(
+          /class="(?:box|label)" x="([\d.]+)" y="([\d.]+)" width="([\d.]+)" height="([\d.]+)"/g,
+        ),
       ]
       const sides = boxes.map(
         ([, x, y, width, height]) => [x, y, width, height].map(Number) as [number, number, number, number],

@@ -14,9 +14,8 @@ const tooltip = (text: string): string => element('title', {}, escapeXml(text))
 const linked = (href: string | undefined, content: string): string =>
   href === undefined ? content : element('a', { href }, content)
 
-export interface Drawn {
+interface Drawn {
   box: DiagramBox
-  /** The first line is emphasized. */
   words: readonly string[]
   /** The complete text, for the tooltip. */
   description: string
@@ -24,70 +23,44 @@ export interface Drawn {
 }
 
 /** Workloads have corners. Nodes for several ends are round and have a dashed border. */
-export function drawNode({ type }: PictureNode, { box, words, description, href }: Drawn): string {
-  const { x, y, width, height } = box
-  const corners = type === 'workload' ? 4 : Math.min(height / 2, 18)
-  const rect = { class: 'box', x: round(x), y: round(y), width: round(width), height: round(height), rx: corners }
-  const lines = linesIn(box, words, 'name')
-  const group = element(
-    'g',
-    { class: type === 'workload' ? 'node' : 'node crowd' },
-    [tooltip(description), element('rect', rect), ...lines].join(''),
-  )
-  return linked(href, group)
+export function drawNode({ type }: PictureNode, marks: readonly string[], drawn: Drawn): string {
+  const { box, words, description, href } = drawn
+  const rect = rectangle('box', box, type === 'workload' ? 4 : 12)
+  const lines = linesIn(box, [...words, ...marks], i => (i < words.length ? 'name' : 'dim'))
+  const name = type === 'workload' ? 'node' : 'node crowd'
+  return linked(href, element('g', { class: name }, tooltip(description) + rect + lines))
 }
 
-/** A line with its arrowhead, and a patch under the label that hides crossing lines. */
-export function drawEdge(route: readonly Point[], { box, words, description, href }: Drawn): string {
-  const { x, y, width, height } = box
-  const patch = { class: 'label', x: round(x), y: round(y), width: round(width), height: round(height), rx: 3 }
-  const group = element(
-    'g',
-    { class: 'edge' },
-    [
-      tooltip(description),
-      element('path', { class: 'line', d: pathData(route), 'marker-end': 'url(#whichrule-reach-arrow)' }),
-      element('rect', patch),
-      ...linesIn(box, words, 'ports'),
-    ].join(''),
+/** Lines with one arrowhead, and a patch that hides them under the label. */
+export function drawArrow(routes: readonly Point[][], look: string, { box, words, description, href }: Drawn): string {
+  const { x = 0, y = 0 } = routes[0]?.at(-1) ?? {}
+  const line = element('path', { class: 'line', d: routes.map(pathData).join('') })
+  const head = element('path', { class: 'head', d: `M${round(x)},${round(y)}l8,-4v8z` })
+  const label = rectangle('label', box, 0) + linesIn(box, words, () => 'ports')
+  return linked(
+    href,
+    element('g', { class: 'edge' }, tooltip(description) + element('g', { class: look }, line + head) + label),
   )
-  return linked(href, group)
 }
 
-/** A line through the points with round corners: each point between the ends is the control point of a curve. */
+const rectangle = (name: string, { x, y, width, height }: DiagramBox, rx: number): string =>
+  element('rect', { class: name, x: round(x), y: round(y), width: round(width), height: round(height), rx })
+
+const CORNER = 6
+
+/** Horizontal and vertical parts with round corners, which tell a line that joins another from one that crosses it. */
 function pathData(route: readonly Point[]): string {
-  const at = ({ x, y }: Point) => `${round(x)},${round(y)}`
-  const halfway = (a: Point, b: Point) => at({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 })
+  const near = ({ x, y }: Point, other: Point = { x, y }) =>
+    `${round(x + CORNER * Math.sign(other.x - x))},${round(y + CORNER * Math.sign(other.y - y))}`
   const parts = route.map((point, i) => {
     const [before, next] = [route[i - 1], route[i + 1]]
-    if (!before) return `M${at(point)}`
-    return next ? `L${halfway(before, point)}Q${at(point)} ${halfway(point, next)}` : `L${at(point)}`
+    if (!before) return `M${near(point)}`
+    return next ? `L${near(point, before)}Q${near(point)} ${near(point, next)}` : `L${near(point)}`
   })
   return parts.join('')
 }
 
-const linesIn = ({ x, y, width, height }: DiagramBox, words: readonly string[], first: string): string[] => {
+function linesIn({ x, y, width, height }: DiagramBox, words: readonly string[], classOf: (line: number) => string) {
   const top = y + (height - words.length * LINE) / 2
-  return words.map((word, i) =>
-    textLine(word, x + width / 2, top + LINE * (i + 0.75), i === 0 ? first : 'dim', 'middle'),
-  )
+  return words.map((word, i) => textLine(word, x + width / 2, top + LINE * (i + 0.75), classOf(i), 'middle')).join('')
 }
-
-export const ARROW = element(
-  'defs',
-  {},
-  element(
-    'marker',
-    {
-      id: 'whichrule-reach-arrow',
-      viewBox: '0 0 8 8',
-      refX: 7,
-      refY: 4,
-      markerWidth: 8,
-      markerHeight: 8,
-      markerUnits: 'userSpaceOnUse',
-      orient: 'auto-start-reverse',
-    },
-    element('path', { class: 'head', d: 'M0,0L8,4L0,8z' }),
-  ),
-)

@@ -20,16 +20,12 @@ export function measureText(lines: readonly string[], padding: number): Size {
   return { width: width + 2 * padding, height: lines.length * LINE + padding }
 }
 
-/** Wraps text at spaces. */
+/** Wraps text at spaces, and after the namespace of a name. */
 export function wrapText(text: string, width: number): string[] {
   const lines: string[] = []
-  let line = ''
-  for (const word of text.split(' ')) {
-    const longer = line === '' ? word : `${line} ${word}`
-    if (line !== '' && textWidth(longer) > width) {
-      lines.push(line)
-      line = word
-    } else line = longer
+  for (const word of text.split(/(?<= |\/(?!\d))/)) {
+    const last = lines.pop()
+    lines.push(...(last && textWidth((last + word).trimEnd()) > width ? [last, word] : [(last ?? '') + word]))
   }
-  return line === '' ? lines : [...lines, line]
+  return lines.map(line => line.trimEnd())
 }

@@ -1,10 +1,9 @@
-import { formatShortList, identity } from '../../../analyzers/quoting.ts'
 import type { Reach } from '../../../api/reach.ts'
 import { type Picture, type PictureEdge, pictureOf } from '../picture/picture.ts'
 import { allowedPortsInWords, numbersOfAllowingRules, reasonInWords } from '../words.ts'
-import { ARROW, drawEdge, drawNode, round, textLine } from './draw.ts'
-import { type DiagramLayout, diagramLayout, MIN_WIDTH } from './layout.ts'
-import { LINE, labelText, wrapText } from './measure.ts'
+import { drawArrow, drawNode, round, textLine } from './draw.ts'
+import { type Arrow, diagramLayout, NOWHERE } from './layout.ts'
+import { LINE, labelText, type Size, wrapText } from './measure.ts'
 import { element, escapeXml } from './xml.ts'
 
 interface SvgOptions {
@@ -16,32 +15,29 @@ interface SvgOptions {
   endLink?(end: number): string | undefined
 }
 
-const MARGIN = 20
+const MARGIN = 6
+/** Lines of text are wrapped at these widths. */
+const BOX_TEXT = 162
+const MIN_WIDTH = 320
 
-/** A picture of allowed connections with ports and policies on the arrows, for light and dark themes. */
+/** A picture of allowed connections with ports on the arrows, for light and dark themes. */
 export function svgOf(reach: Reach, options: SvgOptions = {}): string {
   const picture = pictureOf(reach)
-  const edgeWords = picture.edges.map(edge => labelOf(reach, edge).map(labelText))
-  const nodeWords = picture.nodes.map(({ title, marks }) => [title, ...marks].map(labelText))
-  const layout = diagramLayout(picture, { nodes: nodeWords, edges: edgeWords })
-  const width = Math.max(layout.width, MIN_WIDTH)
-  const top = MARGIN + 2 * LINE
+  const drawing = drawPicture(reach, picture, options)
+  const width = Math.max(drawing.width, MIN_WIDTH)
+  const title = wrapText(picture.title, MIN_WIDTH - 2 * LINE)
+  const top = MARGIN + title.length * LINE
   const notes = picture.notes.flatMap(note => wrapText(note, width))
-  const drawing = [
-    ...edgesIn(reach, picture, layout, edgeWords, options),
-    ...nodesIn(picture, layout, nodeWords, options),
-  ]
   const content = [
     element('title', { id: TITLE }, escapeXml(picture.title)),
     element('desc', { id: DESCRIPTION }, escapeXml(describePicture(reach, picture))),
     element('style', { nonce: options.nonce }, STYLE),
-    ARROW,
     element('rect', { class: 'back', width: '100%', height: '100%' }),
-    textLine(picture.title, MARGIN, MARGIN + LINE, 'title'),
-    element('g', { transform: `translate(${MARGIN},${top})` }, drawing.join('\n')),
-    ...notes.map((note, i) => textLine(note, MARGIN, top + layout.height + LINE * (i + 2), 'dim')),
+    ...title.map((line, i) => textLine(line, MARGIN, MARGIN + LINE * (i + 0.75), 'title')),
+    element('g', { transform: `translate(${MARGIN},${top})` }, drawing.parts.join('\n')),
+    ...notes.map((note, i) => textLine(note, MARGIN, top + drawing.height + LINE * (i + 1.5), 'dim')),
   ]
-  const height = top + layout.height + (notes.length > 0 ? LINE * (notes.length + 1) : 0) + MARGIN
+  const height = top + drawing.height + (notes.length > 0 ? LINE * (notes.length + 1) : 0) + MARGIN
   return `${element('svg', root(width + 2 * MARGIN, height, options), content.join('\n'))}\n`
 }
 
@@ -59,40 +55,51 @@ const root = (width: number, height: number, { ruleLink, endLink }: SvgOptions) 
   'aria-labelledby': `${TITLE} ${DESCRIPTION}`,
 })
 
-/** "TCP 5432", and below it the policies that allow it. */
-function labelOf(reach: Reach, { verdict }: PictureEdge): string[] {
-  const policies = numbersOfAllowingRules(reach, verdict).flatMap(number => {
-    const rule = reach.rules[number]
-    return rule ? (reach.policies[rule.policy]?.title ?? []) : []
-  })
-  return [allowedPortsInWords(verdict), formatShortList([...new Set(policies)], identity)]
-}
-
 const sentence = (reach: Reach, { nodes }: Picture, { from, to, verdict }: PictureEdge): string =>
   `${nodes[from]?.title} to ${nodes[to]?.title}: ${allowedPortsInWords(verdict)}, ${reasonInWords(reach, verdict)}`
 
-const edgesIn = (reach: Reach, picture: Picture, layout: DiagramLayout, words: string[][], { ruleLink }: SvgOptions) =>
-  picture.edges.map((edge, i) => {
-    const [rule] = numbersOfAllowingRules(reach, edge.verdict)
-    return drawEdge(layout.routes[i] ?? [], {
-      box: layout.labels[i] ?? NOWHERE,
-      words: words[i] ?? [],
-      description: sentence(reach, picture, edge),
-      href: rule === undefined ? undefined : ruleLink?.(rule),
-    })
+function drawPicture(reach: Reach, picture: Picture, { ruleLink, endLink }: SvgOptions): Size & { parts: string[] } {
+  const wrap = (text: string) => wrapText(labelText(text), BOX_TEXT)
+  const nodes = picture.nodes.map(node => ({ node, words: wrap(node.title), marks: node.marks.flatMap(wrap) }))
+  const arrows = arrowsOf(reach, picture)
+  const texts = nodes.map(({ words, marks }) => [...words, ...marks])
+  const layout = diagramLayout(texts, arrows)
+  const lines = arrows.map(({ label: words, edges }, i) => {
+    const { routes = [], lane = 0, label: box = NOWHERE } = layout.arrows[i] ?? {}
+    const [own = [], ...others] = edges.map(({ verdict }) => numbersOfAllowingRules(reach, verdict))
+    const rule = own.find(one => others.every(rules => rules.includes(one))) ?? own[0]
+    const description = edges.map(edge => sentence(reach, picture, edge)).join('\n')
+    const href = rule === undefined ? undefined : ruleLink?.(rule)
+    // A line from most boxes says little about each, so it stays in the background.
+    const look = edges.length > Math.max(2, nodes.length / 2) ? 'common' : `lane${lane % 5}`
+    return { lane, xml: drawArrow(routes, look, { box, words, description, href }) }
   })
-
-const nodesIn = ({ nodes }: Picture, layout: DiagramLayout, words: string[][], { endLink }: SvgOptions) =>
-  nodes.map((node, i) =>
-    drawNode(node, {
-      box: layout.nodes[i] ?? NOWHERE,
-      words: words[i] ?? [],
+  // Lines leave a box together, and the one that turns first is on top.
+  const outerFirst = lines.sort((a, b) => b.lane - a.lane).map(({ xml }) => xml)
+  const boxes = nodes.map(({ node, words, marks }, i) =>
+    drawNode(node, marks, {
+      box: layout.boxes[i] ?? NOWHERE,
+      words,
       description: [node.title, ...node.marks].join('; '),
       href: node.end === undefined ? undefined : endLink?.(node.end),
     }),
   )
+  return { width: layout.width, height: layout.height, parts: [...outerFirst, ...boxes] }
+}
 
-const NOWHERE = { x: 0, y: 0, width: 0, height: 0 }
+/** Connections are one arrow if the same ingress rules allow the same ports of one node. */
+function arrowsOf(reach: Reach, picture: Picture): (Arrow & { edges: PictureEdge[] })[] {
+  const arrows = new Map<string, Arrow & { edges: PictureEdge[] }>()
+  for (const edge of picture.edges) {
+    const ports = allowedPortsInWords(edge.verdict)
+    const rules = numbersOfAllowingRules(reach, edge.verdict).filter(one => reach.rules[one]?.direction === 'ingress')
+    const key = `${edge.to} ${ports} ${rules}`
+    const edges = [...(arrows.get(key)?.edges ?? []), edge]
+    const label = labelText(ports).split(', ')
+    arrows.set(key, { edges, sources: edges.map(({ from }) => from), target: edge.to, label })
+  }
+  return [...arrows.values()]
+}
 
 /** A description for screen readers. */
 function describePicture(reach: Reach, picture: Picture): string {
@@ -108,14 +115,16 @@ const STYLE = `
 @media (prefers-color-scheme: dark) { .whichrule-reach { --wr-back: #0d1117; --wr-text: #f0f6fc; --wr-dim: #9198a1; --wr-line: #848d97; --wr-node: #161b22; --wr-edge: #3d444d; --wr-mark: #4493f8; } }
 .whichrule-reach .back { fill: var(--wr-back); }
 .whichrule-reach text { fill: var(--wr-text); }
-.whichrule-reach .dim { fill: var(--wr-dim); font-size: 11px; }
-.whichrule-reach .title { font-size: 14px; font-weight: 600; }
-.whichrule-reach .ports { font-weight: 600; }
+.whichrule-reach .dim { fill: var(--wr-dim); }
+.whichrule-reach .title { font-weight: 600; }
 .whichrule-reach .box { fill: var(--wr-node); stroke: var(--wr-edge); }
 .whichrule-reach .crowd .box { stroke-dasharray: 4 3; }
-.whichrule-reach .line { fill: none; stroke: var(--wr-line); }
-.whichrule-reach .head { fill: var(--wr-line); }
-.whichrule-reach .label { fill: var(--wr-back); opacity: 0.85; }
-.whichrule-reach a:focus .line, .whichrule-reach .edge:hover .line { stroke: var(--wr-mark); stroke-width: 2; }
-.whichrule-reach a:focus .box, .whichrule-reach a:hover .box { stroke: var(--wr-mark); }
+.whichrule-reach .common { color: var(--wr-line); stroke-width: 1; }
+.whichrule-reach .lane0 { color: #2f81f7; } .whichrule-reach .lane1 { color: #c96a12; } .whichrule-reach .lane2 { color: #1f9688; } .whichrule-reach .lane3 { color: #b55bd6; } .whichrule-reach .lane4 { color: #948a00; }
+.whichrule-reach .edge { stroke-width: 1.8; }
+.whichrule-reach .line { fill: none; stroke: currentColor; }
+.whichrule-reach .head { fill: currentColor; }
+.whichrule-reach .label { fill: var(--wr-back); }
+.whichrule-reach a:focus .line, .whichrule-reach .edge:hover .line { stroke: var(--wr-text); stroke-width: 3.5; }
+.whichrule-reach a:focus .box, .whichrule-reach a:hover .box { stroke: var(--wr-mark); stroke-width: 2; }
 `.trim()
