@@ -138,8 +138,9 @@ test('The connections of over a thousand different workloads are shown in part, 
   assert.equal(answer.lists.length, 40)
   assert.match(
     answer.notes.join('\n'),
-    /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n.*which policies deny.*\n\d+ workloads are/,
+    /^\d+ more lists are not shown: choose a namespace or a workload\.\n.*no egress policy.*\n\d+ workloads are/,
   )
+  assert.match(answer.markdown, /which policies deny/)
   assert.match(answer.markdown, /- Choose a namespace or a workload to see the rest\.\n/)
   const { lists, notes } = await reach(client, { workload: 'shop/pod-399' })
   assert.deepEqual([lists.length, notes], [1, []])

@@ -20,8 +20,8 @@ export const pageOf = ({ title, svg, lists, notes }: ReachResult, focus: Focus, 
 ${focusHtml(focus)}
 <div class="zoom" role="radiogroup" aria-label="Zoom">Zoom ${ZOOMS.map(zoomHtml).join('')}</div>
 <div class="picture" tabindex="0">${svg}</div>
-${lists.map(listHtml).join('\n')}
-${notesHtml(notes.map(escapeHtml))}`,
+${notesHtml(notes.map(escapeHtml))}
+${lists.map(listHtml).join('\n')}`,
   })
 
 function focusHtml({ uri, scope: shown, found }: Focus): string {
@@ -56,9 +56,15 @@ body .whichrule-reach { --wr-back: var(--vscode-editor-background); --wr-text: v
 .focus, .zoom { margin: 0.8em 0; }
 .focus summary, .zoom label { cursor: pointer; }
 .focus ul { columns: 12em; list-style: none; margin: 0.4em 0; padding: 0 1em; line-height: 1.6; }
-.zoom label { display: inline-block; margin-left: 0.3em; padding: 0.2em 0.5em; border: 1px solid var(--vscode-descriptionForeground); border-radius: 3px; }
+.zoom label { display: inline-block; margin: 0.15em; padding: 0.2em 0.5em; border: 1px solid var(--vscode-descriptionForeground); border-radius: 3px; }
 .zoom input { position: absolute; opacity: 0; }
-.zoom label:has(:checked) { background: var(--vscode-button-background); color: var(--vscode-button-foreground); font-weight: bold; }
+.zoom label:has(:checked) { background: var(--vscode-button-background); color: var(--vscode-button-foreground); font-weight: bold; outline: 1px solid var(--vscode-contrastActiveBorder, transparent); }
 .zoom label:has(:focus-visible) { outline: 2px solid var(--vscode-focusBorder); outline-offset: 1px; }
 ${ZOOMS.map(zoom => `.zoom:has([value="${zoom}"]:checked) + .picture svg { zoom: ${zoom}; }`).join('\n')}
+@media (max-width: 500px) {
+  .reach tr { display: grid; grid-template-columns: 6em 1fr; }
+  .reach tr > :not(:last-child) { border: 0; }
+  .reach td:last-child { grid-column: 1 / -1; padding-top: 0; }
+  .reach th:last-child { display: none; }
+}
 `

@@ -5,7 +5,7 @@ import type { Task } from '../base/task.ts'
 import { listConnections, READABLE } from '../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../output/connections/lists.ts'
 import { markdownOf } from '../output/connections/markdown.ts'
-import { listNotesOf, reachTitle } from '../output/connections/picture/notes.ts'
+import { listNotesOf, reachTitle, UNNAMED_DENIALS } from '../output/connections/picture/notes.ts'
 import { shortListsOf } from '../output/connections/short-lists.ts'
 import { svgOf } from '../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../output/connections/words.ts'
@@ -29,19 +29,20 @@ function* reachFrom({ snapshot, options }: Asked, { session }: OpenText, params:
     mostConnections: READABLE,
   })
   const short = yield* shortListsOf(reach, DISPLAY_LIMITS.connectionsPage)
+  const notes = [...short.notes, ...listNotesOf(reach).filter(note => note !== UNNAMED_DENIALS)]
   return {
     title: reachTitle(reach),
-    svg: pictureOf(reach, params),
+    svg: pictureOf(reach, params, notes),
     markdown: markdownOf(reach, short),
     lists: short.lists.map(list => toList(reach, list)),
-    notes: [...short.notes, ...listNotesOf(reach)],
+    notes,
   }
 }
 
 /** Lines and boxes link to their places if the client names the command that shows one. */
-function pictureOf(reach: Reach, params: unknown): string {
+function pictureOf(reach: Reach, params: unknown, pageNotes: readonly string[]): string {
   const { revealCommand, nonce } = isObject(params) ? params : {}
-  const own = typeof nonce === 'string' ? { nonce } : {}
+  const own = typeof nonce === 'string' ? { nonce, pageNotes } : {}
   if (typeof revealCommand !== 'string') return svgOf(reach, own)
   const link = (place: FileRange | undefined) =>
     place && `command:${revealCommand}?${encodeURIComponent(JSON.stringify([place.uri, place.range]))}`

@@ -24,12 +24,12 @@ export function notesOf(reach: Reach, missing: Missing): string[] {
   ]
 }
 
+export const UNNAMED_DENIALS = 'Choose a workload to see which policies deny its connections.'
+
 /** Sentences below lists and tables. A picture marks its open workloads instead. */
 export const listNotesOf = (reach: Reach): string[] => [
   ...openWorkloads(reach),
-  ...(reach.verdicts.some(({ egress, ingress }) => [egress, ingress].some(isUnnamed))
-    ? ['Choose a workload to see which policies deny its connections.']
-    : []),
+  ...(reach.verdicts.some(({ egress, ingress }) => [egress, ingress].some(isUnnamed)) ? [UNNAMED_DENIALS] : []),
   ...notesOf(reach, { edges: 0, workloads: reach.leftOut }),
 ]
 

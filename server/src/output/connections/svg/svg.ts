@@ -9,6 +9,8 @@ import { element, escapeXml } from './xml.ts'
 interface SvgOptions {
   /** The nonce of a page whose content security policy allows no other styles. */
   nonce?: string
+  /** The notes that the page shows itself. */
+  pageNotes?: readonly string[]
   /** The link of a connection, by the number of its rule. */
   ruleLink?(rule: number): string | undefined
   /** The link of a workload, by the number of its end. */
@@ -27,7 +29,7 @@ export function svgOf(reach: Reach, options: SvgOptions = {}): string {
   const width = Math.max(drawing.width, MIN_WIDTH)
   const title = wrapText(picture.title, MIN_WIDTH - 2 * LINE)
   const top = MARGIN + title.length * LINE
-  const notes = picture.notes.flatMap(note => wrapText(note, width))
+  const notes = picture.notes.flatMap(note => (options.pageNotes?.includes(note) ? [] : wrapText(note, width)))
   const content = [
     element('title', { id: TITLE }, escapeXml(picture.title)),
     element('desc', { id: DESCRIPTION }, escapeXml(describePicture(reach, picture))),
