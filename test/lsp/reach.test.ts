@@ -55,6 +55,37 @@ test("A workload's connections have the places of their rules, in all open files
   )
 })
 
+test('The picture of a page does not repeat its notes', async () => {
+  const client = await startClient()
+  client.open(`${WORKLOADS}---\n${POLICY}  - from: [{ ipBlock: { cidr: 10.0.0.0/8 } }]\n`)
+  const [alone, inPage] = [await ask(client), await ask(client, { nonce: 'once' })]
+  assert.deepEqual(
+    [alone.svg, inPage.svg, inPage.notes.join()].map(text => text.includes('Pods with unknown')),
+    [true, false, true],
+  )
+})
+
+test('Denied connections have no rows', async () => {
+  const { lists } = await ask(await opened(), { workload: 'db/postgres' })
+  assert.deepEqual(
+    lists[0]?.isReachedBy.map(({ ports }) => ports).filter(ports => ports !== 'TCP 5432'),
+    [],
+  )
+})
+
+test('Workloads without a namespace are named without one', async () => {
+  const client = await startClient()
+  client.open(`${WORKLOADS}---\n${POLICY}`.replaceAll(/, namespace: \w+/g, ''))
+  const found = await workloads(client, URI, { line: 6, character: 0 })
+  assert.deepEqual(found, {
+    namespaces: [],
+    workloads: ['Deployment/web', 'Pod/postgres'],
+    here: { workload: 'Deployment/web' },
+  })
+  for (const scope of [{}, found.here])
+    assert.doesNotMatch(JSON.stringify(await ask(client, scope)), /namespace of these files/)
+})
+
 test('Connections are those of the current files', async () => {
   const client = await opened()
   client.change(2, [{ text: `\n\n${POLICY.replace('5432', '5433')}` }])

@@ -5,7 +5,7 @@ import type { Task } from '../base/task.ts'
 import { listConnections, READABLE } from '../features/query/reach.ts'
 import type { EndpointGroup, WorkloadConnections } from '../output/connections/lists.ts'
 import { markdownOf } from '../output/connections/markdown.ts'
-import { listNotesOf, reachTitle } from '../output/connections/picture/notes.ts'
+import { listNotesOf, reachTitle, UNNAMED_DENIALS } from '../output/connections/picture/notes.ts'
 import { shortListsOf } from '../output/connections/short-lists.ts'
 import { svgOf } from '../output/connections/svg/svg.ts'
 import type { ReasonPart } from '../output/connections/words.ts'
@@ -29,19 +29,20 @@ function* reachFrom({ snapshot, options }: Asked, { session }: OpenText, params:
     mostConnections: READABLE,
   })
   const short = yield* shortListsOf(reach, DISPLAY_LIMITS.connectionsPage)
+  const notes = [...short.notes, ...listNotesOf(reach).filter(note => note !== UNNAMED_DENIALS)]
   return {
     title: reachTitle(reach),
-    svg: pictureOf(reach, params),
+    svg: pictureOf(reach, params, notes),
     markdown: markdownOf(reach, short),
     lists: short.lists.map(list => toList(reach, list)),
-    notes: [...short.notes, ...listNotesOf(reach)],
+    notes,
   }
 }
 
 /** Lines and boxes link to their places if the client names the command that shows one. */
-function pictureOf(reach: Reach, params: unknown): string {
+function pictureOf(reach: Reach, params: unknown, pageNotes: readonly string[]): string {
   const { revealCommand, nonce } = isObject(params) ? params : {}
-  const own = typeof nonce === 'string' ? { nonce } : {}
+  const own = typeof nonce === 'string' ? { nonce, pageNotes } : {}
   if (typeof revealCommand !== 'string') return svgOf(reach, own)
   const link = (place: FileRange | undefined) =>
     place && `command:${revealCommand}?${encodeURIComponent(JSON.stringify([place.uri, place.range]))}`
@@ -69,16 +70,15 @@ function placeOfEnd({ ends }: Reach, number: number): FileRange | undefined {
 
 const toList = (reach: Reach, { members, reaches, isReachedBy }: WorkloadConnections): ReachList => ({
   workloads: members.map(({ title, uri, range }) => ({ text: title, place: { uri, range } })),
-  reaches: reaches.map(row => toRow(reach, row)),
-  isReachedBy: isReachedBy.map(row => toRow(reach, row)),
+  reaches: toRows(reach, reaches),
+  isReachedBy: toRows(reach, isReachedBy),
 })
 
-const toRow = (reach: Reach, { titles, allowed, ports, parts }: EndpointGroup): ReachRow => ({
-  allowed,
-  ports,
-  with: titles,
-  because: parts.map(part => toPart(reach, part)),
-})
+/** What is not listed is denied. */
+const toRows = (reach: Reach, groups: readonly EndpointGroup[]): ReachRow[] =>
+  groups.flatMap(({ titles, allowed, ports, parts }) =>
+    allowed === 'none' ? [] : { allowed, ports, with: titles, because: parts.map(part => toPart(reach, part)) },
+  )
 
 function toPart(reach: Reach, { text, rule, policy }: ReasonPart): ReachPart {
   const found =
