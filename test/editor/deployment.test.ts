@@ -39,7 +39,7 @@ test('a person asks in a template, selects values and a release, and finds them 
     await code.open('shop/templates/rbac.yaml')
     await eventually(async () => assert.equal((await code.lenses())[0], 'Bound to Role default/blog-reader'))
     await code.run('Whichrule: Show User Permissions...')
-    await code.input.pick('system:serviceaccount:default:blog-app')
+    await code.input.pick('default/blog-app')
     await code.page.locator('.tab', { hasText: 'Permissions of' }).waitFor()
   })
 })

@@ -39,8 +39,8 @@ async function seeWhoMay(code: VsCode): Promise<void> {
   await code.page.keyboard.press('Enter')
   await eventually(async () =>
     assert.deepEqual(await rows(code), [
-      'User ines | in edge | Role edge/app-intent rule 1 | RoleBinding edge/app-intent',
-      'ServiceAccount edge/builder | in edge | Role edge/app-intent rule 1 | RoleBinding edge/app-intent',
+      'User ines | in edge Role edge/app-intent rule 1',
+      'ServiceAccount edge/builder | in edge Role edge/app-intent rule 1',
     ]),
   )
   await code.screenshot('holders')
@@ -51,15 +51,15 @@ async function seeWhatAccountMay(code: VsCode): Promise<void> {
   await eventually(async () => assert.deepEqual(await code.lenses(), ['Bound to Role edge/app-intent']))
   await code.input.openBy(() => code.clickLens('Bound to'))
   await code.input.pick('What can builder do?')
-  await eventually(async () =>
-    assert.match((await rows(code))[0] ?? '', /^create.* \| in edge \| Role edge\/app-intent rule 1 \| /),
-  )
+  await cell(code).waitFor()
   await code.screenshot('permissions')
 }
 
+const cell = (code: VsCode) => page(code).getByRole('link', { name: /^create on mwan3rules .* in edge/ })
+
 /** The rule opens next to the page, which stays open. */
 async function followRule(code: VsCode): Promise<void> {
-  await page(code).locator('a', { hasText: 'create' }).click()
+  await cell(code).press('Enter')
   await eventually(async () =>
     assert.ok((await code.page.locator('.line-numbers.active-line-number').allTextContents()).includes('14')),
   )

@@ -32,6 +32,8 @@ test('What is logged follows the text', async () => {
   const readOf = (result: CoverageResult | null) =>
     result?.groups.flatMap(({ rows }) => rows).find(({ title }) => title === 'Read a Secret')
   const before = await ask()
+  assert.match(before?.summary ?? '', /^Records \d+ of \d+ operations/)
+  assert.ok(before?.groups.every(({ rows }) => rows.every(({ title }) => title !== '')))
   assert.equal(readOf(before)?.logged, 'not logged')
   assert.equal(readOf(before)?.rule.place?.range.start.line, 3)
   client.change(2, [{ text: POLICY.replace('verbs: [get]', 'verbs: [list]') }])

@@ -57,3 +57,24 @@ test('No one has access for a text that is not a request to the API server', asy
     assert.ok('problem' in (await holdersOf(client, request)))
   }
 })
+
+test('Service accounts, users and groups are listed once, also without a namespace', async () => {
+  const client = await startClient()
+  const subjects = '{kind: Group, name: dev}, {kind: User, name: alice}, {kind: ServiceAccount, name: web}'
+  const others = ROLES.replaceAll(', namespace: shop', '').replace('name: b', 'name: c')
+  client.open([ROLES, others].join('---\n').replaceAll('{kind: User, name: alice}', subjects))
+  assert.deepEqual(await client.connection.sendRequest('whichrule/subjects', { textDocument: { uri: URI } }), [
+    { kind: 'ServiceAccount', name: 'default/web' },
+    { kind: 'ServiceAccount', name: 'shop/web' },
+    { kind: 'User', name: 'alice' },
+    { kind: 'Group', name: 'dev' },
+  ])
+})
+
+test('Examples have a valid namespace if a template fills it in', async () => {
+  const client = await startClient()
+  client.open(ROLES.replaceAll('namespace: shop', 'namespace: "{{ .Release.Namespace }}"'))
+  const params = { textDocument: { uri: URI }, kind: 'rbac' }
+  const [first] = await client.connection.sendRequest<string[]>('whichrule/requestExamples', params)
+  assert.match(first ?? '', /^get pods example -n default /)
+})

@@ -1,4 +1,5 @@
-import type { CoverageResult, LogResult } from '../../../server/src/lsp/protocol.ts'
+import { SIGNS } from '../../../server/src/api/answer-notes.ts'
+import type { CoverageResult, CoverageRow, LogResult } from '../../../server/src/lsp/protocol.ts'
 import { escapeHtml, notesHtml, pageHtml, partHtml, tableHtml } from '../page/html.ts'
 
 /** The command that reads audit logs, with the URI of the policy. */
@@ -22,29 +23,35 @@ export function auditLogPage(title: string, log: LogResult, nonce: string): stri
 }
 
 /**
- * What an audit policy records of the operations that matter, with a link to the rule that decides. With the URI of the
+ * What an audit policy records of the operations that matter, beginning with what it does not log. With the URI of the
  * policy, the page offers to read audit logs.
  */
 export function coveragePage(title: string, found: CoverageResult, nonce: string, uri?: string): string {
-  const { groups, note } = found
+  const { summary = title, groups, note } = found
   const notes = note === undefined ? [] : [`<p>${escapeHtml(note)}</p>`]
-  const tables = groups.map(group => {
-    const rows = group.rows.map(({ title, logged, isLogged, rule, request, requests }) => ({
-      look: isLogged ? 'all' : 'none',
-      cells: [
-        escapeHtml(title),
-        escapeHtml(logged),
-        partHtml(rule).replace('rule ', 'rule&nbsp;'),
-        `<details><summary>${escapeHtml(request || 'Show')}</summary>${notesHtml(requests.map(escapeHtml))}</details>`,
-      ],
-    }))
-    return `<h2>${escapeHtml(group.title)}</h2>\n${tableHtml(['Operation', 'Logged', 'Rule', 'Requests'], rows)}`
-  })
+  const missing = { title: 'Not logged', rows: groups.flatMap(({ rows }) => rows.filter(row => !row.isLogged)) }
+  const tables = [missing, ...groups.map(group => ({ ...group, rows: group.rows.filter(row => row.isLogged) }))]
+    .filter(({ rows }) => rows.length > 0)
+    .map(({ title, rows }) => `<h2>${escapeHtml(title)}</h2>\n${tableHtml(HEADS, rows.map(rowOf), 'levels')}`)
   const address = `command:${READ_LOG}?${encodeURIComponent(JSON.stringify([uri]))}`
   const logs = uri === undefined ? [] : [`<p><a href="${escapeHtml(address)}">Show what fills an audit log</a></p>`]
   return pageHtml({
     title,
     nonce,
-    body: [`<h1>${escapeHtml(title)}</h1>`, ...notes, ...logs, ...tables].join('\n'),
+    body: [`<h1>${escapeHtml(summary)}</h1>`, ...notes, ...logs, ...tables].join('\n'),
   })
+}
+
+const HEADS = ['Operation', 'Logged', 'Rule']
+
+function rowOf({ title, logged, isLogged, rule, request, requests }: CoverageRow) {
+  const result = isLogged ? 'match' : 'no-match'
+  const summary = `${escapeHtml(title)} <span class="notes">${escapeHtml(request)}</span>`
+  return {
+    cells: [
+      `<details><summary>${summary}</summary>${notesHtml(requests.map(escapeHtml))}</details>`,
+      `<b class="${result}">${SIGNS[result]}</b> ${escapeHtml(logged)}`,
+      partHtml(rule),
+    ],
+  }
 }

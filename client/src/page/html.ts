@@ -31,14 +31,14 @@ ${body}
 </html>`
 }
 
-/** A table whose cells already contain HTML. In a narrow editor, cells with long names go below each other. */
+/** A table whose cells already contain HTML. */
 export function tableHtml(
   heads: readonly string[],
   rows: readonly { cells: readonly string[]; look?: string }[],
-  layout: 'words' | 'names' | 'log' = 'words',
+  layout: 'words' | 'names' | 'log' | 'levels' = 'words',
 ): string {
   const head = heads.map(text => `<th scope="col">${escapeHtml(text)}</th>`).join('')
-  const cellHtml = (html: string, column: number) => `<td data-head="${escapeHtml(heads[column] ?? '')}">${html}</td>`
+  const cellHtml = (html: string) => `<td>${html}</td>`
   const body = rows.map(({ cells, look = '' }) => `<tr class="${look}">${cells.map(cellHtml).join('')}</tr>`).join('\n')
   return `<table class="${layout}"><thead><tr>${head}</tr></thead><tbody>${body}</tbody></table>`
 }
@@ -49,6 +49,10 @@ export const notesHtml = (notes: readonly string[]): string =>
 
 export const partHtml = ({ text, place }: SentencePart): string =>
   place ? `<a href="${escapeHtml(linkTo(place))}">${escapeHtml(text)}</a>` : escapeHtml(text)
+
+/** A link whose label is its tooltip, and what screen readers say in place of its HTML. */
+export const linkHtml = (html: string, place: NonNullable<SentencePart['place']>, label: string): string =>
+  `<a href="${escapeHtml(linkTo(place))}" title="${escapeHtml(label)}" aria-label="${escapeHtml(label)}">${html}</a>`
 
 const linkTo = ({ uri, range }: NonNullable<SentencePart['place']>): string =>
   `command:${REVEAL}?${encodeURIComponent(JSON.stringify([uri, range]))}`
@@ -79,12 +83,32 @@ td { overflow-wrap: normal; }
 details, .names td { min-width: 6.5em; }
 .reach table { table-layout: fixed; }
 .reach th:first-child { width: 7em; }
-@media (max-width: 900px) {
-  .names thead { display: none; }
-  .names tr { display: block; border-bottom: 1px solid var(--vscode-editorWidget-border, transparent); padding: 0.4em 0; }
-  .names td { display: block; border: 0; padding: 0 0 0 5em; }
-  .names td::before { content: attr(data-head); float: left; margin-left: -5em; color: var(--vscode-descriptionForeground); }
+.names { table-layout: fixed; }
+.levels td + td { width: 1%; white-space: nowrap; }
+.levels summary span { display: block; contain: inline-size; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.matrix { width: auto; }
+.matrix thead th { position: sticky; top: 0; background: var(--vscode-editor-background); vertical-align: bottom; }
+.matrix tbody th { color: inherit; }
+.matrix [scope="rowgroup"] { font-weight: bold; padding-top: 0.8em; }
+.matrix td, .matrix th + th { padding: 0.2em 0.4em; text-align: center; overflow-wrap: normal; }
+.matrix a { display: inline-block; min-width: 1.3em; text-decoration: none; }
+.matrix tbody tr:is(:hover, :focus-within) { background: var(--vscode-list-hoverBackground); }
+.alarm { display: inline-block; align-self: start; width: 1.2em; line-height: 1.2em; border-radius: 3px; text-align: center; color: var(--vscode-editor-background); background: var(--vscode-errorForeground); outline: 1px solid transparent; }
+:is(a, summary):focus-visible { outline: 2px solid var(--vscode-focusBorder); }
+@media (max-width: 700px) {
+  .matrix td, .matrix th + th { padding: 0.2em 0; }
+  .matrix th + th span { writing-mode: vertical-rl; rotate: 180deg; }
 }
+@media (max-width: 500px) { .wide { display: none; } .names th + th { width: 8em; } }
+@media (max-width: 320px) {
+  :is(.matrix, .names, .levels) tr { display: flex; flex-wrap: wrap; }
+  :is(.matrix, .names, .levels) tr > :first-child { width: 100%; border: 0; padding-bottom: 0; }
+  :is(.names, .levels) thead { display: none; }
+  :is(.names, .levels) td + td { flex: auto; }
+  .matrix td, .matrix thead th + th { flex: none; min-width: 1.3em; align-content: end; }
+}
+.match { color: var(--vscode-testing-iconPassed); }
+.no-match { color: var(--vscode-errorForeground); }
 .change { display: flex; gap: 0.6em; margin: 0.2em 0; }
 .change > :first-child { flex: none; font-family: var(--vscode-editor-font-family); font-weight: bold; }
 .opens { color: var(--vscode-gitDecoration-addedResourceForeground); }

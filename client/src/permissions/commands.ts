@@ -1,24 +1,24 @@
-import { type CancellationToken, commands, type ExtensionContext, l10n, Uri, window } from 'vscode'
-import { dependsOnLines, sourceInWords } from '../../../server/src/api/answer-notes.ts'
+import { type CancellationToken, commands, type ExtensionContext, l10n, type QuickPickItem, Uri, window } from 'vscode'
+import { dependsOnLines, holderName, sourceInWords } from '../../../server/src/api/answer-notes.ts'
 import type { Holders, Permissions, Who } from '../../../server/src/api/permissions.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
-import type { Limited } from '../../../server/src/lsp/protocol.ts'
+import type { Limited, SubjectsResult } from '../../../server/src/lsp/protocol.ts'
 import { askForRequest } from '../explain/ask.ts'
 import type { ParsedInput } from '../explain/choices.ts'
 import { withRequest } from '../explain/history.ts'
 import { HOLDERS_TEXTS } from '../explain/kind-texts.ts'
 import { openPanel } from '../page/panel.ts'
 import type { Policies } from '../policies.ts'
-import { serially } from '../serially.ts'
 import type { Server } from '../server.ts'
-import { holderName, holdersPage, permissionsPage } from './page.ts'
+import { holdersPage, permissionsPage } from './page.ts'
 import { readWho } from './who.ts'
 
 type HoldersTold = (Limited<Holders> & { title: string }) | { problem: RequestProblem } | null
 
 type PermissionsQuestion = { uri: string } & ({ who: Who } | { request: string })
 
-const LAST = 'whichrule.whose'
+const titleOf = ({ user, groups = [] }: Who): string =>
+  l10n.t('Permissions of {0}', user.replace(/^system:serviceaccount:(.+):/, '$1/') || `group ${groups.join(', ')}`)
 
 /** "Show User Permissions" and "Show Who Has Access", for the roles and bindings around the active file. */
 export function openPermissions(context: ExtensionContext, server: Server, policies: Policies): void {
@@ -37,8 +37,8 @@ export function openPermissions(context: ExtensionContext, server: Server, polic
     commands.registerCommand('whichrule.showPermissions', async (of?: unknown, user?: unknown) => {
       const uri = addressed(of)
       if (uri === undefined) return
-      const who = typeof user === 'string' ? { user } : await askForWho(context, server, uri)
-      if (who) await panel.show(l10n.t('Permissions of {0}', who.user), { uri, who })
+      const who = typeof user === 'string' ? { user } : await askForWho(server, uri)
+      if (who) await panel.show(titleOf(who), { uri, who })
     }),
     commands.registerCommand('whichrule.showHolders', async (of?: unknown, _about?: unknown, document?: unknown) => {
       const uri = addressed(of)
@@ -63,7 +63,7 @@ async function pageFor(
       { textDocument, ...question.who },
       token,
     )
-    return told ? permissionsPage(l10n.t('Permissions of {0}', question.who.user), told, nonce) : undefined
+    return told ? permissionsPage(titleOf(question.who), told, nonce) : undefined
   }
   const { request } = question
   const told = await server.ask<HoldersTold>('whichrule/holders', { textDocument, request }, token)
@@ -75,38 +75,34 @@ async function pageFor(
 /** "get pods in shop · someone": the user of the request is ignored. */
 const withoutUser = (title: string): string => title.split(' · ')[0] ?? title
 
-/** Offers the users and service accounts of the deployment, and accepts any other. */
-async function askForWho(context: ExtensionContext, server: Server, uri: string): Promise<Who | undefined> {
-  const picker = window.createQuickPick()
-  const last = context.workspaceState.get<string>(LAST)
-  const start = 'get pods --as '
-  const suggest = serially(async () => {
-    const typed = picker.value
-    const params = { textDocument: { uri }, request: start + typed }
-    const lines = (await server.ask<string[]>('whichrule/requestCompletions', params)) ?? []
-    const names = lines.map(line => line.slice(start.length).trim())
-    const labels = new Set([typed.trim() || last, ...names].flatMap(one => (one && readWho(one) ? one : [])))
-    if (typed === picker.value) picker.items = Array.from(labels, label => ({ label, alwaysShow: true }))
+/** Offers the service accounts, users and groups of the deployment, and accepts any other. */
+async function askForWho(server: Server, uri: string): Promise<Who | undefined> {
+  const picker = window.createQuickPick<QuickPickItem & { who: Who }>()
+  let listed: typeof picker.items = []
+  const update = () => {
+    const who = readWho(picker.value)
+    // With the text as its label, it would be sorted before the names that contain the text.
+    const typed = who ? [{ label: l10n.t('As typed'), description: picker.value, alwaysShow: true, who }] : []
+    picker.items = [...listed, ...typed]
+  }
+  picker.title = l10n.t('Select or enter a service account, user or group')
+  picker.placeholder = l10n.t('shop/web, alice, alice groups dev,ops or group dev')
+  picker.busy = true
+  picker.onDidChangeValue(update)
+  server.ask<SubjectsResult>('whichrule/subjects', { textDocument: { uri } }).then(subjects => {
+    listed = (subjects ?? []).map(({ kind, name }) => ({
+      label: name,
+      description: kind,
+      who: kind === 'Group' ? { user: '', groups: [name] } : { user: name },
+    }))
+    picker.busy = false
+    update()
   })
-  picker.title = l10n.t('Select or enter a user')
-  picker.placeholder = l10n.t('alice, alice groups dev,ops or a service account such as shop/web')
-  picker.onDidChangeValue(() => {
-    picker.items = []
-    suggest()
-  })
-  suggest()
-  const text = await new Promise<string | undefined>(resolve => {
-    picker.onDidAccept(() => {
-      const chosen = picker.selectedItems[0]?.label ?? picker.value
-      if (readWho(chosen)) resolve(chosen)
-    })
+  return new Promise<Who | undefined>(resolve => {
+    picker.onDidAccept(() => resolve(picker.selectedItems[0]?.who ?? readWho(picker.value)))
     picker.onDidHide(() => resolve(undefined))
     picker.show()
-  })
-  picker.dispose()
-  if (text === undefined) return undefined
-  await context.workspaceState.update(LAST, text)
-  return readWho(text)
+  }).finally(() => picker.dispose())
 }
 
 /** Asks for a request. The picker shows while typing who can send it. */
@@ -135,6 +131,7 @@ function saidOf(told: HoldersTold | undefined): ParsedInput {
   if (!told || 'problem' in told) return told ?? null
   const names = [...new Set(told.holders.map(holderName))]
   const who = names.length > 0 ? names.join(', ') : `no one, according to ${sourceInWords(told)}`
-  const verdict = [who, ...dependsOnLines(told.dependsOn)].join(' · ')
+  const others = [...new Set(told.byOtherVerbs?.map(one => `${holderName(one)} with ${one.verb}`))]
+  const verdict = [who, ...others, ...dependsOnLines(told.dependsOn)].join(' · ')
   return { answers: [{ explanations: [{ verdict }] }] }
 }

@@ -2,68 +2,65 @@ import {
   bindingInWords,
   dependsOnLines,
   deploymentLines,
+  holderName,
   namespaceInWords,
   sourceInWords,
 } from '../../../server/src/api/answer-notes.ts'
-import type { Holders, Permissions } from '../../../server/src/api/permissions.ts'
+import type { Holder, Holders, Permissions } from '../../../server/src/api/permissions.ts'
+import { groupBy } from '../../../server/src/base/group-by.ts'
 import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
 import type { Limited } from '../../../server/src/lsp/protocol.ts'
-import { escapeHtml, notesHtml, pageHtml, partHtml, type SentencePart, tableHtml } from '../page/html.ts'
+import { escapeHtml, linkHtml, notesHtml, pageHtml, tableHtml } from '../page/html.ts'
+import { DANGER, matrixHtml } from './matrix.ts'
 
-/** What a user can do: one row for each rule, with a link to its line. */
+/** What a user can do: a table of resources and verbs, and what its dangerous cells allow. */
 export function permissionsPage(
   title: string,
   { groups, permissions, ...notes }: Limited<Permissions>,
   nonce: string,
 ): string {
-  const rows = permissions.map(one => ({
-    cells: [
-      partHtml(placed(one.words, one)),
-      escapeHtml(namespaceInWords(one.namespace)),
-      escapeHtml(countRuleFromOne(one.by)),
-      escapeHtml(bindingInWords(one)),
-      escapeHtml(one.subject),
-    ],
-  }))
-  const table = tableHtml(['Can', 'Where', 'Rule', 'Binding', 'Subject'], rows, 'names')
+  const actions = permissions.flatMap(one => one.actions)
+  const dangers = [...new Set(actions.flatMap(({ danger }) => danger ?? []))]
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
-    groups.length > 0 ? `<p class="notes">In the groups ${escapeHtml(groups.join(', '))}.</p>` : '',
-    rows.length > 0
-      ? table
+    actions.length > 0
+      ? matrixHtml(permissions)
       : `<p>No ${notes.dependsOn.length > 0 ? 'certain ' : ''}permissions in ${sourceInWords(notes)}.</p>`,
-    notesHtml(notesOf(notes).map(escapeHtml)),
+    ...(dangers.length > 0 ? ['<h2>Dangerous</h2>'] : []),
+    ...dangers.map(danger => `<p class="change">${DANGER} <span>Can ${escapeHtml(danger)}.</span></p>`),
+    notesHtml(
+      [...(groups.length > 0 ? [`In the groups ${groups.join(', ')}.`] : []), ...notesOf(notes)].map(escapeHtml),
+    ),
   ]
   return pageHtml({ title, nonce, body: body.join('\n') })
 }
 
-/** Who can send a request: one row for each subject, with a link to its line. */
-export function holdersPage(title: string, { holders, ...notes }: Limited<Holders>, nonce: string): string {
-  const rows = holders.map(one => ({
-    cells: [
-      partHtml(placed(holderName(one), one)),
-      escapeHtml(namespaceInWords(one.grantedIn)),
-      escapeHtml(countRuleFromOne(one.by)),
-      escapeHtml(bindingInWords(one)),
-    ],
-  }))
-  const table = tableHtml(['Who', 'Where', 'Rule', 'Binding'], rows, 'names')
+/** Who can send a request: one row for each subject, with a link to each of its bindings. */
+export function holdersPage(title: string, found: Limited<Holders>, nonce: string): string {
+  const { holders, byOtherVerbs = [], ...notes } = found
   const body = [
     `<h1>${escapeHtml(title)}</h1>`,
-    rows.length > 0 ? table : `<p>No one, according to ${sourceInWords(notes)}.</p>`,
+    holders.length > 0 ? holdersHtml(holders) : `<p>No one, according to ${sourceInWords(notes)}.</p>`,
+    byOtherVerbs.length > 0 ? `<h2>The same data with other verbs</h2>\n${holdersHtml(byOtherVerbs)}` : '',
     notesHtml(notesOf(notes).map(escapeHtml)),
   ]
   return pageHtml({ title, nonce, body: body.join('\n') })
 }
 
-/** "User alice", "ServiceAccount shop/builder" */
-export const holderName = ({ kind, namespace, name }: Holders['holders'][number]): string =>
-  `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
+function holdersHtml(holders: readonly Holder[]): string {
+  const rows = Array.from(groupBy(holders, holderName), ([name, own]) => ({
+    cells: [escapeHtml(name).replace(/^\w+/, '<span class="notes">$&</span>'), own.map(grantHtml).join('<br>')],
+  }))
+  return tableHtml(['Who', 'Where'], rows, 'names')
+}
 
-const placed = (text: string, { uri, range }: Required<SentencePart>['place']): SentencePart => ({
-  text,
-  place: { uri, range },
-})
+function grantHtml(one: Holder): string {
+  const where = [one.verb, namespaceInWords(one.grantedIn), one.onlyIn && `(only in ${one.onlyIn.join(' and ')})`]
+  const rule = countRuleFromOne(one.by)
+  const text = where.filter(Boolean).join(' ')
+  const link = linkHtml(escapeHtml(text), one, `${text}: ${rule}, ${bindingInWords(one)}`)
+  return `${link} <span class="notes wide">${escapeHtml(rule)}</span>`
+}
 
 const notesOf = ({ leftOut, dependsOn, byDefault, ...about }: Omit<Limited<Holders>, 'holders'>): string[] => [
   ...(leftOut === undefined ? [] : [`${leftOut} more rows are not shown. "whichrule permissions" lists all of them.`]),

@@ -2,11 +2,12 @@ import type { Who } from '../../../server/src/api/permissions.ts'
 
 const GROUPS: ReadonlySet<string> = new Set(['group', 'groups', '--as-group'])
 
-/** "alice", "alice groups dev,ops", "--as alice --as-group dev": a user as in requests; undefined: no user is named. */
+/** "alice", "alice groups dev,ops", "--as alice --as-group dev": a user as in requests; "" for any member of "group dev". */
 export function readWho(text: string): Who | undefined {
-  const [user, ...rest] = text.split(/[\s=]+/).filter(word => word !== '' && word !== 'as' && word !== '--as')
-  if (user === undefined || GROUPS.has(user)) return undefined
-  const groups = rest.flatMap((word, index) => (GROUPS.has(rest[index - 1] ?? '') ? word.split(',') : []))
+  const words = text.split(/[\s=]+/).filter(word => word !== '' && word !== 'as' && word !== '--as')
+  const [user = ''] = GROUPS.has(words[0] ?? '') ? [] : words
+  const groups = words.flatMap((word, index) => (GROUPS.has(words[index - 1] ?? '') ? word.split(',') : []))
   const named = groups.filter(group => group !== '')
-  return named.length > 0 ? { user, groups: named } : { user }
+  if (named.length > 0) return { user, groups: named }
+  return user === '' ? undefined : { user }
 }

@@ -2,6 +2,7 @@
 
 import type { AboutDeployments } from './deployment.ts'
 import type { Explanation, TraceStep, VerdictWord } from './explanation.ts'
+import type { Holder } from './permissions.ts'
 
 /** "Deployment: charts/shop", "Assumes: release blog, namespace blog" and the notes; no line for what the answer does not have. */
 export const deploymentLines = ({ deployments, context, assumptions, notes }: AboutDeployments): string[] => [
@@ -30,6 +31,13 @@ export const dependsOnLines = (dependsOn: readonly string[]): string[] =>
 /** Where a permission applies: "everywhere", "in shop". */
 export const namespaceInWords = (namespace: string | null): string =>
   namespace === '' ? 'everywhere' : `in ${namespace ?? 'one namespace'}`
+
+/** The verbs that most resources have, and that a list of permissions spells out for "*". */
+export const USUAL_VERBS: readonly string[] = 'get list watch create update patch delete deletecollection'.split(' ')
+
+/** "User alice", "ServiceAccount shop/builder" */
+export const holderName = ({ kind, namespace, name }: Pick<Holder, 'kind' | 'namespace' | 'name'>): string =>
+  `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`
 
 /** "RoleBinding shop/web, only in overlays/dev" */
 export const bindingInWords = ({ via, onlyIn }: { via: string; onlyIn?: readonly string[] }): string =>

@@ -35,6 +35,10 @@ export interface Permission extends PlaceInFile {
   nonResourceURLs: string[]
   /** "get and list on pods (core)" */
   words: string
+  /** Each verb on each target that it grants here. The verb "*" is also listed as the usual verbs. */
+  actions: Action[]
+  /** How a label-permission webhook limits it: "writable buckets: ward and lab". */
+  limits?: string[]
   /**
    * The namespace where it applies; "" for all namespaces and for cluster-scoped resources. null if it is one namespace
    * that the files do not name; `dependsOn` of the answer then has the reason.
@@ -48,10 +52,20 @@ export interface Permission extends PlaceInFile {
   via: string
 }
 
+export interface Action {
+  verb: string
+  /** "secrets (core) named db", "/metrics" */
+  target: string
+  /** What it lets the user do beyond that: "read the passwords, keys and tokens in Secrets". */
+  danger?: string
+}
+
 /** Everyone who can send a request, regardless of its user. A text without a namespace, or the namespace "*", means any. */
 export interface Holders extends AboutDeployments {
   /** One entry for each subject and binding. */
   holders: Holder[]
+  /** Who cannot send it there, but gets the same data with another `verb`. Absent if there is no one. */
+  byOtherVerbs?: Holder[]
   /** Who can send it in every cluster, besides controllers: "Group system:masters has ClusterRole cluster-admin". */
   byDefault: string[]
   /**
@@ -68,6 +82,8 @@ export interface Holder extends PlaceInFile {
   namespace: string
   /** The namespace where the binding grants it; "" for all namespaces, null for one that the files do not name. */
   grantedIn: string | null
+  /** Only in `byOtherVerbs`: "list". */
+  verb?: string
   by: string
   via: string
 }

@@ -1,5 +1,4 @@
 import type { ExplainOptions } from '../api/explanation.ts'
-import type { Holder } from '../api/permissions.ts'
 import { runSync } from '../base/task.ts'
 import { listHolders, listPermissions } from '../features/query/permissions.ts'
 import { ANY_NAMESPACE } from '../request/normalize.ts'
@@ -108,15 +107,5 @@ async function tellHolders(
   if (!request) throw new CommandError('this is not a request to the API server.')
   const found = runSync(listHolders(request, snapshot, options))
   await terminal.out(format === 'json' ? jsonText(found, terminal) : holdersText(found, request, terminal), format)
-  // Who asks about "get" usually wants to know who can read the Secret.
-  if ('resource' in request && request.resource === 'secrets' && request.verb === 'get') {
-    const listed = new Set(found.holders.map(subjectKey))
-    const verb = ['list', 'watch'].find(verb =>
-      runSync(listHolders({ ...request, verb }, snapshot, options)).holders.some(one => !listed.has(subjectKey(one))),
-    )
-    if (verb) terminal.err(`whichrule: others can read Secrets with "${verb}". Ask about this verb as well.`)
-  }
   return found.holders.length > 0 ? 0 : 1
 }
-
-const subjectKey = ({ kind, namespace, name }: Holder): string => `${kind} ${namespace}/${name}`

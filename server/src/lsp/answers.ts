@@ -32,7 +32,7 @@ import { foldingRanges } from './folding.ts'
 import { hover } from './hover.ts'
 import { inlayHints } from './inlay-hints.ts'
 import { definition, highlights, prepareRename, references, rename } from './navigation.ts'
-import { holders, permissions } from './permissions.ts'
+import { holders, permissions, subjects } from './permissions.ts'
 import {
   AllowRequest,
   AuditLogRequest,
@@ -46,6 +46,7 @@ import {
   ReachRequest,
   RequestCompletionsRequest,
   RequestExamplesRequest,
+  SubjectsRequest,
   WorkloadsRequest,
 } from './protocol.ts'
 import { questions, requestCompletions } from './questions.ts'
@@ -82,6 +83,7 @@ export function answerRequests({ answer, answerText, answerItem }: Requests, ses
   answerText(ExplainRequest, null, explainRequest)
   answerText(AllowRequest, null, allowRequest)
   answerText(PermissionsRequest, null, permissions)
+  answerText(SubjectsRequest, [], subjects)
   answerText(HoldersRequest, null, holders)
   answerText(ReachRequest, null, reachRequest)
   answerText(WorkloadsRequest, null, workloads)

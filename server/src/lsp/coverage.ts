@@ -1,6 +1,6 @@
 import { decidingRuleInWords, levelInWords } from '../analyzers/recordings.ts'
 import { coverageOf } from '../features/query/coverage.ts'
-import { coverageGroups, limitsInWords } from '../features/query/coverage-rows.ts'
+import { coverageGroups, coverageInWords, limitsInWords } from '../features/query/coverage-rows.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { rangeFinder } from '../objects/ranges.ts'
 import { supportedObjects } from '../workspace/supported-objects.ts'
@@ -25,10 +25,12 @@ export function coverageRequest(open: OpenText): CoverageResult | null {
   const rangeOf = rangeFinder(found)
   const note = limitsInWords(recorded)
   return {
+    summary: coverageInWords(recorded),
     groups: coverageGroups(recorded).map(([title, rows]) => ({
       title,
-      rows: rows.map(row => ({
-        ...{ title: row.title, request: row.request, logged: levelInWords(row), isLogged: row.level !== 'None' },
+      rows: rows.map((row, i) => ({
+        title: rows.findLast((one, before) => before <= i && one.title !== '')?.title ?? '',
+        ...{ request: row.request, logged: levelInWords(row), isLogged: row.level !== 'None' },
         requests: row.requests,
         rule: {
           text: decidingRuleInWords(row),

@@ -2,17 +2,21 @@ import type { Holders, Permissions } from '../api/permissions.ts'
 import type { Request, RequestProblem } from '../api/request.ts'
 import { DISPLAY_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
+import { namesIn } from '../features/editor/questions/names.ts'
 import { listHolders, listPermissions } from '../features/query/permissions.ts'
+import { serviceAccountOf } from '../kubernetes/identities.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { requestTitle } from '../request/format-request.ts'
 import { ANY_NAMESPACE } from '../request/normalize.ts'
 import { mainRequest, parseRequest } from '../request/parse-request.ts'
 import { requestProblem } from '../request/problem.ts'
 import { requestFilesIn } from '../workspace/request-files.ts'
+import { deploymentWithNames } from '../workspace/scenarios/open-deployment.ts'
+import { hasPlaceholder } from '../yaml/placeholder.ts'
 import { type Asked, askedIn } from './asked.ts'
 import { locatedObject } from './located-object.ts'
 import { isObject, textParam } from './params.ts'
-import type { Limited } from './protocol.ts'
+import type { Limited, SubjectsResult } from './protocol.ts'
 import type { OpenText } from './session.ts'
 
 /** Answers whichrule/permissions for a file and its related files, as shown in the editor. */
@@ -45,8 +49,24 @@ function* holdersFrom(asked: Asked, text: OpenText, params: unknown): Task<Holde
   const request = mainRequest(parsed)
   if (!request) return requestProblem(0, 'This is not a request to the API server.')
   const found = yield* listHolders(request, asked.snapshot, settingsFor(text, asked))
-  const shown = { holders: found.holders.slice(0, DISPLAY_LIMITS.entries), ...leftOut(found.holders) }
-  return { request, title: requestTitle(request), ...found, ...shown }
+  const holders = found.holders.slice(0, DISPLAY_LIMITS.entries)
+  const { byOtherVerbs: others = [] } = found
+  const shown = { holders, byOtherVerbs: others.slice(0, DISPLAY_LIMITS.entries - holders.length) }
+  return { request, title: requestTitle(request), ...found, ...shown, ...leftOut([...found.holders, ...others]) }
+}
+
+/** Answers whichrule/subjects. */
+export const subjects = async (text: OpenText) => subjectsFrom(await askedIn(text))
+
+function* subjectsFrom({ snapshot, options }: Asked): Task<SubjectsResult> {
+  const deployed = yield* deploymentWithNames(snapshot, options)
+  const named = (kind: 'User' | 'Group') =>
+    [...new Set(namesIn(snapshot, kind, { deployed }))].sort().map(name => {
+      const account = kind === 'User' && serviceAccountOf(name)
+      return account ? { kind: 'ServiceAccount', name: `${account.namespace}/${account.name}` } : { kind, name }
+    })
+  const users = named('User').sort((a, b) => a.kind.localeCompare(b.kind))
+  return [...users, ...named('Group')].filter(({ name }) => name !== '' && !hasPlaceholder(name))
 }
 
 const settingsFor = ({ session }: OpenText, { snapshot, options }: Asked) => ({

@@ -94,6 +94,11 @@ export const PermissionsRequest = new RequestType<
   void
 >('whichrule/permissions')
 
+/** The service accounts ("shop/web"), users and groups that the deployment of a file names. */
+export type SubjectsResult = { kind: string; name: string }[]
+
+export const SubjectsRequest = new RequestType<InFile, SubjectsResult, void>('whichrule/subjects')
+
 /** Who can send a request, in any form that docs/requests.md describes. The request's user is ignored. */
 export const HoldersRequest = new RequestType<
   { textDocument: { uri: string }; request: string },
@@ -148,6 +153,8 @@ export const ReachRequest = new RequestType<ReachParams, ReachResult | null, voi
 
 /** What the first audit policy of a file records, as rows of a page. */
 export interface CoverageResult {
+  /** "Records 38 of 42 operations that matter" */
+  summary?: string | undefined
   /** What is uncertain, because the policy is a template. */
   note?: string
   groups: { title: string; rows: CoverageRow[] }[]

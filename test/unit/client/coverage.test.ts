@@ -23,3 +23,13 @@ test('The coverage page only offers to read logs where files can be read', () =>
   assert.match(coveragePage('', { groups: [] }, 'n', 'file:///p.yaml'), link)
   assert.doesNotMatch(coveragePage('', { groups: [] }, 'n'), /showAuditLog/)
 })
+
+test('The coverage page begins with a summary and what is not logged', () => {
+  const row = { rule: { text: 'rule 1' }, request: '', requests: [] }
+  const rows = [
+    { ...row, title: 'Exec', logged: 'Metadata', isLogged: true },
+    { ...row, title: 'Attach', logged: 'not logged', isLogged: false },
+  ]
+  const html = coveragePage('', { summary: 'Records 1 of 2', groups: [{ title: 'Running code', rows }] }, 'n')
+  assert.match(html, /<h1>Records 1 of 2.*<h2>Not logged.*Attach.*"no-match">✗.*Running code.*Exec.*"match">✓/s)
+})

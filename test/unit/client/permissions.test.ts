@@ -11,10 +11,11 @@ const people: [text: string, who: ReturnType<typeof readWho>][] = [
   ['--as alice --as-group dev --as-group=ops', { user: 'alice', groups: ['dev', 'ops'] }],
   ['  system:serviceaccount:shop:web ', { user: 'system:serviceaccount:shop:web' }],
   ['', undefined],
-  ['groups dev', undefined],
+  ['groups', undefined],
+  ['groups dev', { user: '', groups: ['dev'] }],
 ]
 for (const [text, who] of people) {
-  test(`"${text}" is ${who ? who.user : 'not a user'}`, () => assert.deepEqual(readWho(text), who))
+  test(`"${text}" is ${who ? who.user || 'a group' : 'not a user'}`, () => assert.deepEqual(readWho(text), who))
 }
 
 const ROLES = {
@@ -41,28 +42,96 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: "<alice>"}]
 
 /** Texts of the cells of each row, links marked by their lines. */
 const rowsOf = (html: string): string[] =>
-  [...html.matchAll(/<tr class="">(.*)<\/tr>/g)].map(([, row = '']) =>
+  [...html.matchAll(/<tr[^>]*>(.*?)<\/tr>/gs)].map(([, row = '']) =>
     row
-      .replaceAll(/<a href="([^"]*)">([^<]*)<\/a>/g, (_, link: string, text: string) => {
+      .replaceAll(/<a href="([^"]*)"[^>]*>(.*?)<\/a>/g, (_, link: string, text: string) => {
         const line = /"line":(\d+)/.exec(decodeURIComponent(link))?.[1]
         return `[${text}](${line})`
       })
-      .replaceAll(/<\/td><td[^>]*>/g, ' | ')
-      .replaceAll(/<\/?td[^>]*>/g, ''),
+      .replaceAll(/<\/t[dh]><t[dh][^>]*>/g, ' | ')
+      .replaceAll('<br>', ', ')
+      .replaceAll(/<[^>]*>/g, '')
+      .trim(),
   )
 
-test('a page of permissions links each rule to its line, and lists roles that are not in the files', () => {
+test('a page of permissions links each cell to its rule, and lists roles that are not in the files', () => {
   const html = permissionsPage('Permissions of <alice>', permissions([ROLES], { user: '<alice>' }), 'n')
-  assert.deepEqual(rowsOf(html), [
-    '[get on pods (core)](4) | in shop | Role shop/reader rule 1 | RoleBinding shop/b | User &lt;alice&gt;',
-  ])
+  assert.deepEqual(rowsOf(html), ['Resource | get', 'in shop', 'pods | [✓](4)'])
+  assert.match(html, /title="get on pods \(core\) in shop.\nRole shop\/reader rule 1, RoleBinding shop\/b, User &lt;al/)
   assert.match(html, /Depends on what RoleBinding shop\/c grants to User &lt;alice&gt; with ClusterRole elsewhere/)
   assert.ok(!html.includes('<alice>'))
 })
 
-test('a page of subjects has a row for each of them', () => {
-  const html = holdersPage('Who can get pods', whoMay([ROLES], 'get pods web-0 -n shop'), 'n')
-  assert.deepEqual(rowsOf(html), ['[User &lt;alice&gt;](10) | in shop | Role shop/reader rule 1 | RoleBinding shop/b'])
+/** Each rule is in a ClusterRole of its own. */
+const granting = (...grants: [group: string, namespace: string, rule: string][]) => {
+  const head = 'apiVersion: rbac.authorization.k8s.io/v1\nkind:'
+  const text = grants.map(
+    ([group, namespace, rule], i) => `${head} ClusterRole
+metadata: {name: r${i}}
+rules: [{${rule}}]
+---
+${head} ${namespace ? '' : 'Cluster'}RoleBinding
+metadata: {name: b${i}, namespace: "${namespace}"}
+roleRef: {kind: ClusterRole, name: r${i}}
+subjects: [{kind: Group, name: ${group}}]
+`,
+  )
+  return [{ uri: ROLES.uri, text: text.join('---\n') }]
+}
+const core = (resources: string, verbs: string) => `apiGroups: [""], resources: [${resources}], verbs: [${verbs}]`
+const pageOfDev = (...grants: Parameters<typeof granting>) =>
+  permissionsPage('', permissions(granting(...grants), { user: '', groups: ['dev'] }), 'n')
+
+test('a resource has one row in each namespace, and dangerous ones come first and say what they allow', () => {
+  const html = pageOfDev(
+    ['dev', 'shop', core('configmaps, nodes, secrets', 'get')],
+    ['dev', 'shop', core('configmaps', 'get, list')],
+    ['dev', 'shop', `${core('secrets', 'get')}, resourceNames: [db]`],
+    ['dev', '', core('users', 'impersonate')],
+  )
+  assert.deepEqual(rowsOf(html), [
+    'Resource | get | list | other',
+    'everywhere',
+    'users |  |  | [! impersonate](36)',
+    'in shop',
+    'secrets | [!](3) |  |',
+    'configmaps | [✓](3) | [✓](14) |',
+    'secrets named db | [✓](25) |  |',
+  ])
+  assert.match(html, /title="([^"]*Dangerous: can read the passwords[^"]*)" aria-label="\1"/)
+  assert.match(html, /<span>Can read the passwords/)
+})
+
+test('every verb fills all columns, each with its own danger', () => {
+  assert.equal(
+    rowsOf(pageOfDev(['dev', 'shop', core('pods', '"*"')]))[2]?.replaceAll(/[[\]]|\(3\)| \|/g, ''),
+    'pods ✓ ✓ ✓ ! ! ! ✓ ✓ ! all',
+  )
+})
+
+test('a rule that is too large to split stays one row', () => {
+  const many = (prefix: string) => Array.from({ length: 150 }, (_, i) => prefix + i).join()
+  const rule = `${core(many('r'), 'get')}, resourceNames: [${many('n')}]`
+  assert.equal(rowsOf(pageOfDev(['dev', 'shop', rule])).length, 3)
+})
+
+test('a page of subjects has each once, and then those who get the same data with other verbs', () => {
+  const files = granting(
+    ['dev', 'shop', core('secrets', 'get, list')],
+    ['dev', 'pay', core('secrets', 'get')],
+    ['ops', '', core('secrets, pods', 'watch')],
+    ['dev', 'web', core('secrets, pods', 'patch')],
+  )
+  const rowsFor = (request: string) => rowsOf(holdersPage('', whoMay(files, request), 'n'))
+  assert.deepEqual(rowsFor('get secrets'), [
+    'Who | Where',
+    'Group dev | [in shop](9) ClusterRole r0 rule 1, [in pay](20) ClusterRole r1 rule 1',
+    'Who | Where',
+    'Group ops | [watch everywhere](31) ClusterRole r2 rule 1',
+    'Group dev | [patch in web](42) ClusterRole r3 rule 1',
+  ])
+  assert.deepEqual(rowsFor('get pods'), ['Who | Where', 'Group ops | [watch everywhere](31) ClusterRole r2 rule 1'])
+  assert.deepEqual(rowsFor('get pods/log'), [])
 })
 
 test('pages without rows say so', () => {

@@ -2,12 +2,14 @@ import {
   bindingInWords,
   dependsOnLines,
   deploymentLines,
+  holderName,
   namespaceInWords,
   sourceInWords,
 } from '../../api/answer-notes.ts'
-import type { Holders, Permissions } from '../../api/permissions.ts'
+import type { Holder, Holders, Permissions } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
+import { groupBy } from '../../base/group-by.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { ANY_NAMESPACE } from '../../request/normalize.ts'
@@ -22,30 +24,37 @@ export function permissionsText(
 ): string {
   const paint = paintFor(color)
   const who = groups.length === 0 ? user : `${user} (${groups.join(', ')})`
-  const rows = permissions.map(({ namespace, words, by, ...place }) => ({
+  const rows = permissions.map(({ namespace, words, by, actions, ...place }) => ({
     cells: [namespaceInWords(namespace), words, bindingInWords(place)],
     where: `${countRuleFromOne(by)}  ${formatLocation(place, nameObject)}`,
+    dangers: [...new Set(actions.flatMap(({ danger }) => danger ?? []))],
   }))
   const certain = notes.dependsOn.length > 0 ? 'certain ' : ''
   const none = rows.length === 0 ? [`no ${certain}permissions in ${sourceInWords(notes)}`] : table(rows, paint)
   return lines([paint.bold(printable(who)), ...none, ...noteLines(notes, paint)])
 }
 
-/** Who can send a request: one line for each subject. */
-export function holdersText({ holders, ...notes }: Holders, request: ApiRequest, { color, nameObject }: View): string {
-  const paint = paintFor(color)
+/** Who can send a request: each subject once, with a line for each of its bindings. */
+export function holdersText({ holders, byOtherVerbs, ...notes }: Holders, request: ApiRequest, view: View): string {
+  const paint = paintFor(view.color)
   const { user, groups, ...asked } = request
-  const rows = holders.map(({ kind, name, namespace, grantedIn, by, ...place }) => ({
+  const rowOf = (one: Holder, index: number) => ({
     cells: [
-      `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`,
-      ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(grantedIn)] : []),
-      countRuleFromOne(by),
-      bindingInWords(place),
+      index === 0 ? holderName(one) : '',
+      ...(one.verb ? [one.verb] : []),
+      ...(asked.namespace === ANY_NAMESPACE ? [namespaceInWords(one.grantedIn)] : []),
+      countRuleFromOne(one.by),
+      bindingInWords(one),
     ],
-    where: formatLocation(place, nameObject),
-  }))
-  const none = rows.length === 0 ? [`no one, according to ${sourceInWords(notes)}`] : table(rows, paint)
-  return lines([paint.bold(printable(grantTitle(asked))), ...none, ...noteLines(notes, paint)])
+    where: formatLocation(one, view.nameObject),
+  })
+  const rowsOf = (all: Holder[]) => [...groupBy(all, holderName).values()].flatMap(own => own.map(rowOf))
+  return lines([
+    paint.bold(printable(grantTitle(asked))),
+    ...(holders.length === 0 ? [`no one, according to ${sourceInWords(notes)}`] : table(rowsOf(holders), paint)),
+    ...(byOtherVerbs ? [paint.bold('The same data with other verbs'), ...table(rowsOf(byOtherVerbs), paint)] : []),
+    ...noteLines(notes, paint),
+  ])
 }
 
 const noteLines = ({ dependsOn, byDefault, ...about }: Omit<Holders, 'holders'>, paint: Paint): string[] => [
@@ -61,13 +70,15 @@ const grantTitle = (asked: Omit<ApiRequest, 'user' | 'groups'>): string =>
 interface TableRow {
   cells: string[]
   where: string
+  dangers?: string[]
 }
 
 function table(rows: readonly TableRow[], paint: Paint): string[] {
   const widths = (rows[0]?.cells ?? []).map((_, i) => Math.max(...rows.map(({ cells }) => (cells[i] ?? '').length)))
-  return rows.map(({ cells, where }) => {
+  return rows.flatMap(({ cells, where, dangers = [] }) => {
     const padded = cells.map((cell, i) => printable(cell).padEnd(widths[i] ?? 0))
-    return `${padded.join('  ')}  ${paint.dim(printable(where))}`
+    const marks = dangers.map(danger => paint.severity('error', `  ! can ${printable(danger)}`))
+    return [`${padded.join('  ')}  ${paint.dim(printable(where))}`, ...marks]
   })
 }
 

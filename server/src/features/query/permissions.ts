@@ -56,7 +56,8 @@ export function* listHolders(request: ApiRequest, snapshot: Snapshot, settings: 
     const found = rbac.holders?.(...given, request)
     return found && { ...found, rows: found.holders }
   })
-  return { holders: rows, ...rest }
+  const byOtherVerbs = rows.filter(({ verb }) => verb)
+  return { holders: rows.filter(({ verb }) => !verb), ...(byOtherVerbs.length > 0 && { byOtherVerbs }), ...rest }
 }
 
 /** The same for a request of the library. Of several requests (a kubectl command), the main one is used. */

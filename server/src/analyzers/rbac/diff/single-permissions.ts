@@ -9,7 +9,7 @@ import { breakDown, EVERY_NAME } from '../evaluate/escalation.ts'
 import { combined, ruleAllows } from '../evaluate/match.ts'
 import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
-import { canGrant, ESCALATIONS, escalatingIn } from '../lint/escalations.ts'
+import { canGrant, escalatingIn, matchRows } from '../lint/escalations.ts'
 import { limitToName } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -51,7 +51,7 @@ export function dangerOf(
   index: RbacIndex,
 ): string | undefined {
   const rule = toPolicyRule(single)
-  const needsOthers = ESCALATIONS.some(({ needs, verbs }) => needs && ['*', ...verbs].includes(rule.verbs[0] ?? ''))
+  const needsOthers = matchRows(rule).some(({ escalation }) => escalation.needs)
   return escalatingIn([rule, ...(needsOthers ? held() : [])], limitToName(index)).find(
     one => one.rule === rule && canGrant(namespace, one.escalation),
   )?.escalation.what

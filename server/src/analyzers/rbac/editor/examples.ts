@@ -1,6 +1,7 @@
 import type { ApiRequest } from '../../../api/request.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { impliedGroups } from '../../../kubernetes/identities.ts'
+import { isDns1123Label } from '../../../kubernetes/names.ts'
 import { resourceIn } from '../../../kubernetes/resources.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { defaultUser } from '../../../request/user.ts'
@@ -50,6 +51,7 @@ function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiReques
   const [resource = '', subresource] = full.split('/')
   const isNamespaced = resourceIn(group, resource)?.namespaced ?? true
   const [own] = rule.resourceNames
+  if (hasPlaceholder(own ?? '')) return undefined
   const isNameless = ['list', 'watch', 'create', 'deletecollection'].includes(verb) && subresource === undefined
   const name = own ?? (isNameless ? undefined : 'example')
   return {
@@ -58,7 +60,7 @@ function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiReques
     apiGroup: group,
     resource,
     ...(subresource !== undefined && { subresource }),
-    ...(isNamespaced && { namespace: namespace || 'default' }),
+    ...(isNamespaced && { namespace: isDns1123Label(namespace) ? namespace : 'default' }),
     ...(name !== undefined && { name }),
   }
 }

@@ -76,7 +76,7 @@ export function escalatingIn(rules: readonly PolicyRule[], limit?: LimitToName):
   return [...found.values()]
 }
 
-const matchRows = memoizeByObject((rule: PolicyRule) => ESCALATIONS.flatMap(row => match(row, rule) ?? []))
+export const matchRows = memoizeByObject((rule: PolicyRule) => ESCALATIONS.flatMap(row => match(row, rule) ?? []))
 
 function match(escalation: Escalation, rule: PolicyRule): Escalating | undefined {
   const verb = findEntry(rule.verbs, escalation.verbs)

@@ -1,3 +1,4 @@
+import { holderName } from '../../../api/answer-notes.ts'
 import type { Holder } from '../../../api/permissions.ts'
 import type { ApiRequest } from '../../../api/request.ts'
 import { groupBy } from '../../../base/group-by.ts'
@@ -18,13 +19,40 @@ import { defaultsInWords, grantedRuleTitle, unknownGrantReason } from './permiss
 /** Everyone who can send such a request, whatever user the request has. */
 export function holdersOf(asked: ApiRequest, context: CheckContext, index: RbacIndex): HoldersDraft {
   const { fallbackVerb: verb, ...first } = asked
-  const found = holdersOfAttributes(normalizeRequest(first), context, index)
-  if (verb === undefined) return found
+  const request = normalizeRequest(first)
+  const found = holdersOfAttributes(request, context, index)
+  if (verb === undefined) return withOtherVerbs(found, request, index)
   const others = holdersOfAttributes(normalizeRequest({ ...first, verb }), context, index)
-  const known = groupBy(others.holders, subjectOf)
-  const isKnown = (holder: Draft) => known.get(subjectOf(holder))?.some(one => covers(one, holder, asked.namespace))
+  const isKnown = isAmong(others.holders, request)
   const holders = [...others.holders, ...found.holders.filter(holder => !isKnown(holder))]
   return { ...others, holders, dependsOn: reasonsOf(others, found) }
+}
+
+function isAmong(known: readonly Draft[], { namespace }: RequestAttributes): (holder: Draft) => boolean {
+  const bySubject = groupBy(known, holderName)
+  return holder => bySubject.get(holderName(holder))?.some(one => covers(one, holder, namespace)) ?? false
+}
+
+function withOtherVerbs(found: HoldersDraft, request: RequestAttributes, index: RbacIndex): HoldersDraft {
+  let { holders, dependsOn } = found
+  for (const verb of verbsWithSameData(request)) {
+    const name = verb === 'deletecollection' ? '' : request.name
+    const some = holdersOfVerb({ ...request, verb, name }, index, isAmong(holders, request))
+    holders = [...holders, ...some.holders.map(one => ({ ...one, verb }))]
+    dependsOn = reasonsOf({ dependsOn }, some)
+  }
+  return { ...found, holders, dependsOn }
+}
+
+/** The response to a patch or deletion of a Secret contains its data, even in a dry run. */
+function verbsWithSameData({ resourceRequest, verb, apiGroup, resource, subresource }: RequestAttributes): string[] {
+  if (!resourceRequest || subresource !== '') return []
+  if (verb !== 'get') return verb === 'list' ? ['watch'] : verb === 'watch' ? ['list'] : []
+  return [
+    'list',
+    'watch',
+    ...(apiGroup === '' && resource === 'secrets' ? ['patch', 'delete', 'deletecollection'] : []),
+  ]
 }
 
 function holdersOfAttributes(request: RequestAttributes, context: CheckContext, index: RbacIndex): HoldersDraft {
@@ -35,9 +63,9 @@ function holdersOfAttributes(request: RequestAttributes, context: CheckContext, 
   const further = furtherOf(request, context)
   if (!further) return found
   const second = holdersOfVerb(further.asked, index)
-  const also = groupBy(second.holders, subjectOf)
+  const also = groupBy(second.holders, holderName)
   const holders = found.holders.flatMap(holder => {
-    const own = also.get(subjectOf(holder)) ?? []
+    const own = also.get(holderName(holder)) ?? []
     if (own.some(one => covers(one, holder, request.namespace))) return [holder]
     // Both verbs are needed in the same namespace.
     const places = holder.grantedIn === '' ? new Set(own.map(({ grantedIn }) => grantedIn)) : []
@@ -59,9 +87,11 @@ const reasonsOf = (...all: Pick<HoldersDraft, 'dependsOn'>[]): string[] => [
 /** Whether it is not for a controller of Kubernetes, which would be a long list. */
 const isForPeople = ({ role }: DefaultGrant): boolean => !role.includes(' system:controller:')
 
-const subjectOf = ({ kind, namespace, name }: WithLocation<Holder>): string => `${kind} ${namespace}/${name}`
-
-function holdersOfVerb(request: RequestAttributes, index: RbacIndex): Omit<HoldersDraft, 'byDefault'> {
+function holdersOfVerb(
+  request: RequestAttributes,
+  index: RbacIndex,
+  isKnown?: (holder: Draft) => boolean,
+): Omit<HoldersDraft, 'byDefault'> {
   const holders: WithLocation<Holder>[] = []
   const dependsOn = new Set<string>()
   const evaluateRole = createRoleEvaluator(request, index)
@@ -71,7 +101,9 @@ function holdersOfVerb(request: RequestAttributes, index: RbacIndex): Omit<Holde
     const { given, rule, answer } = evaluateRole(binding)
     if (answer === false) continue
     for (const subject of binding.model.subjects) {
-      if (rule && scope === true) holders.push(...holderOf(subject, binding, grantedRuleTitle(given, rule)))
+      const own = holderOf(subject, binding, rule ? grantedRuleTitle(given, rule) : '')
+      if (isKnown && own.some(isKnown)) continue
+      if (rule && scope === true) holders.push(...own)
       if (hasConditions(answer) || hasConditions(scope)) dependsOn.add(unknownGrantReason({ binding, subject, given }))
     }
   }

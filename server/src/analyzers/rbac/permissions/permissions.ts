@@ -1,4 +1,4 @@
-import type { Permission } from '../../../api/permissions.ts'
+import type { Action, Permission } from '../../../api/permissions.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { counted, listAnd } from '../../../base/wording.ts'
 import { FILES_NAMESPACE, FILES_NAMESPACE_REASON } from '../../../objects/applied-to.ts'
@@ -17,6 +17,7 @@ import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { bucketNames } from '../sdewan/names.ts'
 import { type BucketLimits, createBucketLimits } from '../sdewan/writable.ts'
 import { ruleInWords, subjectInWords } from '../words.ts'
+import { createActionLister } from './actions.ts'
 import { type GrantedRule, grantsOf } from './grants.ts'
 
 /** The permissions of a user or group, with the lines that grant them. */
@@ -28,12 +29,13 @@ export function permissionsOf(
 ): PermissionsDraft {
   const limitsOf = createBucketLimits(user, groups, index, bucketNames(bucketPermission))
   const { rules, leftOut, unknown } = grantsOf(user, groups, index)
+  const actionsOf = createActionLister(rules, index)
   const absent = unknownAccount(user, index, cluster)
   return {
     notes: absent.map(one => unknownNamesInWords([one])),
     user,
     groups: [...groups],
-    permissions: rules.map(rule => permissionOf(rule, limitsOf)),
+    permissions: rules.map(rule => permissionOf(rule, actionsOf(rule), limitsOf)),
     dependsOn: [
       ...new Set([
         ...mistakeReasons(absent),
@@ -55,12 +57,16 @@ export const defaultsInWords = (grants: readonly DefaultGrant[]): string[] =>
 
 function permissionOf(
   { binding, subject, given, effective }: GrantedRule,
+  actions: Action[],
   limitsOf: BucketLimits,
 ): WithLocation<Permission> {
   const { verbs, apiGroups, resources, resourceNames, nonResourceURLs } = effective.rule
+  const limits = limitsOf(effective.rule, binding.namespace)
   return {
     ...{ verbs, apiGroups, resources, resourceNames, nonResourceURLs },
-    words: [ruleInWords(effective.rule), ...limitsOf(effective.rule, binding.namespace)].join('; '),
+    words: [ruleInWords(effective.rule), ...limits].join('; '),
+    actions,
+    ...(limits.length > 0 && { limits }),
     namespace: namespaceReason(binding) === undefined ? binding.namespace : null,
     subject: subjectInWords(subject, binding.namespace),
     by: grantedRuleTitle(given, effective),

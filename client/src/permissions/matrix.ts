@@ -1,0 +1,63 @@
+import { bindingInWords, namespaceInWords, USUAL_VERBS } from '../../../server/src/api/answer-notes.ts'
+import type { Action, Permission } from '../../../server/src/api/permissions.ts'
+import { groupBy } from '../../../server/src/base/group-by.ts'
+import { countRuleFromOne } from '../../../server/src/kubernetes/rule-number.ts'
+import { escapeHtml, linkHtml } from '../page/html.ts'
+
+type Entry = Action & { permission: Permission }
+
+export const DANGER = '<b class="alarm">!</b>'
+
+/** Verbs without a column, such as bind and "*", share the last one. */
+const columnOf = ({ verb }: Entry): string => (COLUMNS.includes(verb) ? verb : 'other')
+const COLUMNS: readonly string[] = [...USUAL_VERBS, 'other']
+
+/** A row for each resource in each namespace, and a column for each verb that occurs. */
+export function matrixHtml(permissions: readonly Permission[]): string {
+  const entries = permissions.flatMap(permission => permission.actions.map(action => ({ ...action, permission })))
+  const columns = COLUMNS.filter(column => entries.some(one => columnOf(one) === column))
+  const parts = Array.from(
+    groupBy(entries, ({ permission }) => namespaceInWords(permission.namespace)),
+    ([where, own]) => {
+      const rows = [...groupBy(own, titleOf)].sort(([a, x], [b, y]) => rankOf(x) - rankOf(y) || a.localeCompare(b))
+      const head = `<tr><th scope="rowgroup" colspan="${columns.length + 1}">${escapeHtml(where)}</th></tr>`
+      return `<tbody>${[head, ...rows.map(([title, row]) => rowHtml(title, row, columns))].join('\n')}</tbody>`
+    },
+  )
+  const heads = columns.map(column => `<th scope="col"><span>${column}</span></th>`).join('')
+  return `<table class="matrix"><thead><tr><th scope="col">Resource</th>${heads}</tr></thead>${parts.join('')}</table>`
+}
+
+const titleOf = ({ target, permission: { onlyIn } }: Entry): string =>
+  target.replace(' (core)', '') + (onlyIn ? ` (only in ${onlyIn.join(' and ')})` : '')
+
+/** Dangerous rows come first. */
+const rankOf = (row: readonly Entry[]): number => (row.some(({ danger }) => danger) ? 0 : 1)
+
+function rowHtml(title: string, row: readonly Entry[], columns: readonly string[]): string {
+  const limits = [...new Set(row.flatMap(({ permission }) => permission.limits ?? []))].map(limit => ` (${limit})`)
+  const head = escapeHtml(title + limits.join('')).replaceAll(/\(.*?\)+/g, '<span class="notes">$&</span>')
+  const cells = columns.map(column => {
+    const own = row.filter(one => columnOf(one) === column)
+    return `<td>${Array.from(groupBy(own, ({ verb }) => verb).values(), cellHtml).join(' ')}</td>`
+  })
+  return `<tr><th scope="row">${head}</th>${cells.join('')}</tr>`
+}
+
+/** Leads to the first rule that grants the verb, and names all of them. */
+function cellHtml(same: readonly Entry[]): string {
+  const [first] = same
+  if (!first) return ''
+  const { target, danger, permission } = first
+  const verb = first.verb === '*' ? 'all' : first.verb
+  const label = [
+    `${first.verb === '*' ? 'every verb' : verb} on ${target} ${namespaceInWords(permission.namespace)}`,
+    ...(danger ? [`Dangerous: can ${danger}`] : []),
+    ...new Set(
+      same.map(({ permission: one }) => `${countRuleFromOne(one.by)}, ${bindingInWords(one)}, ${one.subject}`),
+    ),
+  ]
+  const sign = danger ? DANGER : '✓'
+  const html = columnOf(first) === 'other' ? `${danger ? `${DANGER} ` : ''}${escapeHtml(verb)}` : sign
+  return linkHtml(html, permission, label.join('.\n'))
+}

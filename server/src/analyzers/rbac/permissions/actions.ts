@@ -1,0 +1,30 @@
+import { USUAL_VERBS } from '../../../api/answer-notes.ts'
+import type { Action } from '../../../api/permissions.ts'
+import { INPUT_LIMITS } from '../../../base/limits.ts'
+import { displayText } from '../../../yaml/placeholder.ts'
+import { appliesIn } from '../diff/holdings.ts'
+import { dangerOf, uncoveredParts } from '../diff/single-permissions.ts'
+import { toPolicyRule } from '../model.ts'
+import type { RbacIndex } from '../rbac-index.ts'
+import { targetInWords } from '../words.ts'
+import type { GrantedRule } from './grants.ts'
+
+/** Splits the rules of one user by verb and target. Beyond the limit, the targets of a rule stay together. */
+export function createActionLister(all: readonly GrantedRule[], index: RbacIndex): (one: GrantedRule) => Action[] {
+  let room: number = INPUT_LIMITS.listedPermissions
+  return ({ effective: { rule }, binding: { namespace } }) => {
+    const { apiGroups, resources, resourceNames, nonResourceURLs } = rule
+    const verbs = rule.verbs.includes('*') ? [...USUAL_VERBS, '*'] : rule.verbs
+    room -= verbs.length * (apiGroups.length * resources.length * (resourceNames.length || 1) + nonResourceURLs.length)
+    const parts =
+      room < 0
+        ? verbs.map(verb => ({ apiGroups, resources, resourceNames, nonResourceURLs, verbs: [verb] }))
+        : uncoveredParts({ ...rule, verbs }, namespace, [])
+    const held = () => all.flatMap(one => (appliesIn(one.binding, namespace) ? one.effective.rule : []))
+    return parts.map(part => {
+      const danger = dangerOf(part, namespace, held, index)
+      const verb = displayText(part.verbs?.[0] ?? '')
+      return { verb, target: targetInWords(toPolicyRule(part)), ...(danger && { danger }) }
+    })
+  }
+}
