@@ -38,7 +38,8 @@ async function ask<R>(method: string, text: string, params = {}): Promise<R> {
 
 /** What VS Code adds to every page. */
 const THEME = `<style nonce="${nonce}">body { margin: 0; padding: 0 20px; --vscode-font-family: sans-serif; --vscode-font-size: 13px;
---vscode-editor-background: white; --vscode-editorWidget-background: #eee; --vscode-editorWidget-border: #ccc; --vscode-descriptionForeground: #666; }</style>`
+--vscode-editor-background: white; --vscode-editorWidget-background: #eee; --vscode-editorWidget-border: #ccc; --vscode-descriptionForeground: #666;
+--vscode-errorForeground: #a00; }</style>`
 
 const CUT_OFF = `[...document.querySelectorAll('html, .picture')].some(one => one.scrollWidth > one.clientWidth)`
 

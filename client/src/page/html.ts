@@ -99,13 +99,17 @@ details, .names td { min-width: 6.5em; }
   .matrix td, .matrix th + th { padding: 0.2em 0; }
   .matrix th + th span { writing-mode: vertical-rl; rotate: 180deg; }
 }
-@media (max-width: 500px) { .wide { display: none; } .names th + th { width: 8em; } }
+@media (max-width: 420px) {
+  .wide, :is(.names, .levels) thead { display: none; }
+  :is(.names, .levels) tr { display: flex; flex-wrap: wrap; }
+  :is(.names, .levels) td:first-child { width: 100%; border: 0; padding-bottom: 0; }
+  :is(.names, .levels) td + td { flex: 1 0 auto; width: auto; }
+  .levels td:last-child { text-align: right; padding-right: 0; }
+}
 @media (max-width: 320px) {
-  :is(.matrix, .names, .levels) tr { display: flex; flex-wrap: wrap; }
-  :is(.matrix, .names, .levels) tr > :first-child { width: 100%; border: 0; padding-bottom: 0; }
-  :is(.names, .levels) thead { display: none; }
-  :is(.names, .levels) td + td { flex: auto; }
-  .matrix td, .matrix thead th + th { flex: none; min-width: 1.3em; align-content: end; }
+  .matrix tr { display: flex; flex-wrap: wrap; }
+  .matrix tr > :first-child { width: 100%; border: 0; padding-bottom: 0; }
+  .matrix td, .matrix thead th + th { min-width: 1.3em; align-content: end; }
 }
 .match { color: var(--vscode-testing-iconPassed); }
 .no-match { color: var(--vscode-errorForeground); }
