@@ -21,6 +21,7 @@ metadata: {name: "system:controller:webhooks"}
 rules:
 - {apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], verbs: [get, list]}
 - {apiGroups: [""], resources: [pods], verbs: [list]}
+- {apiGroups: [""], resources: [secrets], verbs: ["*"]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -38,7 +39,8 @@ async function ask<R>(method: string, text: string, params = {}): Promise<R> {
 
 /** What VS Code adds to every page. */
 const THEME = `<style nonce="${nonce}">body { margin: 0; padding: 0 20px; --vscode-font-family: sans-serif; --vscode-font-size: 13px;
---vscode-editor-background: white; --vscode-editorWidget-background: #eee; --vscode-editorWidget-border: #ccc; --vscode-descriptionForeground: #666; }</style>`
+--vscode-editor-background: white; --vscode-editorWidget-background: #eee; --vscode-editorWidget-border: #ccc; --vscode-descriptionForeground: #666;
+--vscode-errorForeground: #a00; }</style>`
 
 const CUT_OFF = `[...document.querySelectorAll('html, .picture')].some(one => one.scrollWidth > one.clientWidth)`
 
@@ -55,7 +57,7 @@ test('pages fit an editor of half the width', async () => {
   const page = await browser.newPage()
   for (const [name, html] of Object.entries(pages)) {
     await page.setContent(html + THEME)
-    for (const width of [780, 460]) {
+    for (const width of [780, 460, ...(name === 'reach' ? [] : [340, 220])]) {
       await page.setViewportSize({ width, height: 800 })
       await page.screenshot({ path: `${screenshots}/page-${name}-${width}.png` })
       assert.equal(await page.evaluate(CUT_OFF), false, `${name} in ${width} pixels`)

@@ -10,7 +10,7 @@ import { combined, ruleAllows } from '../evaluate/match.ts'
 import { isClusterScoped, ownNamespaceVerbs } from '../lint/cluster-scoped.ts'
 import { roleRuleCovers } from '../lint/covers.ts'
 import { EVERYBODY } from '../lint/escalating-grants.ts'
-import { canGrant, ESCALATIONS, escalatingIn } from '../lint/escalations.ts'
+import { canGrant, escalatingIn, matchRows } from '../lint/escalations.ts'
 import { limitToName } from '../lint/strong-targets.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
@@ -53,7 +53,7 @@ export function dangerOf(
   holder = '',
 ): string | undefined {
   const rule = toPolicyRule(single)
-  const needsOthers = ESCALATIONS.some(({ needs, verbs }) => needs && ['*', ...verbs].includes(rule.verbs[0] ?? ''))
+  const needsOthers = matchRows(rule).some(({ escalation }) => escalation.needs)
   const found = escalatingIn([rule, ...(needsOthers ? held() : [])], limitToName(index)).find(
     one => one.rule === rule && canGrant(namespace, one.escalation),
   )
