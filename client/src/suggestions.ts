@@ -1,4 +1,4 @@
-import { CompletionItem, type Position, Range, SnippetString, type TextDocument } from 'vscode'
+import { CompletionItem, CompletionList, type Position, Range, SnippetString, type TextDocument } from 'vscode'
 import type { Middleware } from 'vscode-languageclient'
 import { beforeChoice } from './before-choice.ts'
 import { OPEN_SUGGESTIONS } from './open-suggestions.ts'
@@ -6,6 +6,7 @@ import { OPEN_SUGGESTIONS } from './open-suggestions.ts'
 /** Changes the server's suggestions for VS Code. `isSupported`: whether a document has supported objects. */
 export const suggestions = (isSupported: (document: TextDocument) => boolean): Middleware => ({
   async provideCompletionItem(document, position, context, token, next) {
+    const line = lineAt(document, position)
     const found = await next(document, position, context, token)
     const items = (found && 'items' in found ? found.items : found) ?? []
     for (const item of items) {
@@ -14,22 +15,26 @@ export const suggestions = (isSupported: (document: TextDocument) => boolean): M
       // Opens the next suggestions after a key was accepted. The command belongs to VS Code, so the server cannot name it.
       if (text !== undefined || hasNext(item)) item.command = OPEN_SUGGESTIONS
     }
-    return items.length === 0 && isSupported(document) ? withoutWords(document, position) : found
+    return items.length === 0 && isSupported(document) ? placeholder(document, position, line) : found
   },
 })
 
 /** The data that the server adds to an item (server/src/lsp/completion.ts). */
 const hasNext = (item: CompletionItem & { data?: { hasNext?: true } }): boolean => item.data?.hasNext === true
 
+const lineAt = (document: TextDocument, { line }: Position): string => document.getText(new Range(line, 0, line + 1, 0))
+
 /**
- * Without suggestions, VS Code suggests words from the open files, and the next Enter would replace a new name by one of
- * them. A suggestion that never matches the typed text prevents this.
+ * A suggestion that never matches the typed text. Without any, VS Code suggests words from the open files, and the next
+ * Enter would replace a new name by one of them. It also does not ask again for what was typed while it waited, even if
+ * the empty list is incomplete. `line` is the text at the time of the request.
  */
-function withoutWords(document: TextDocument, position: Position): CompletionItem[] {
-  const [typed = ''] = /\S*$/.exec(document.lineAt(position).text.slice(0, position.character)) ?? []
-  if (typed === '') return []
+function placeholder(document: TextDocument, position: Position, line: string): CompletionList {
+  const [typed = ''] = /\S*$/.exec(line.slice(0, position.character)) ?? []
+  // Without typed text, VS Code would show it.
+  if (typed === '' && lineAt(document, position) === line) return new CompletionList([])
   const item = new CompletionItem(' ')
   item.filterText = '\0'
   item.range = new Range(position.translate(0, -typed.length), position)
-  return [item]
+  return new CompletionList([item], true)
 }

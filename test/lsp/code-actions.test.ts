@@ -241,13 +241,14 @@ test('A refactoring includes its edits if the client does not resolve actions', 
   assert.equal(applyEdit(text, titled(actions, JOIN).edit), `a: 1\n---\n${JOINED}`)
 })
 
-test('A fix is not also offered as a refactoring', async () => {
+test('Refactorings are not offered next to the fixes of a problem', async () => {
   const client = await startClient()
   const { actions } = await offered(client, NETWORK_POLICY.replace('{matchLabels: {team: a}}', '{}'), 'any')
   assert.deepEqual(
     actions.filter(({ title }) => title === JOIN).map(({ kind }) => kind),
     ['quickfix'],
   )
+  assert.deepEqual([...new Set(actions.map(({ kind }) => kind))], ['quickfix'])
 })
 
 test('Only the extension gets a command that shows why an expectation is not met', async () => {

@@ -129,6 +129,12 @@ test('A role is renamed with its bindings, in quotes where YAML needs them', asy
   assert.deepEqual(edits, ['roles:8 "yes"', 'binding:4 "yes"'])
 })
 
+test('A role is renamed although a patch has its name for another kind', async () => {
+  const more = { kustomization: 'patches: [{ path: a.yaml, target: { kind: ConfigMap, name: reader } }]' }
+  const { changes = {} } = await ask<WorkspaceEdit>('rename', 'binding', 'reader }', { newName: 'a' }, more)
+  assert.deepEqual(Object.keys(changes), [uriOf('roles'), uriOf('binding')])
+})
+
 const REFUSED: [text: string, newName: string, more: Record<string, string>, message: RegExp][] = [
   ['front', 'shop', {}, /roles.yaml uses the name/],
   ['readers', 'a', {}, /Only roles and service accounts/],

@@ -139,6 +139,8 @@ export interface StringEditing {
   hover(text: string, offset: number): { markdown: string; span: Span } | undefined
   /** Suggestions for the place of `mark` in the text. */
   completions(text: string, mark: string): StringCompletion[]
+  /** The lines of a new string, as a snippet. */
+  initial(): string
 }
 
 export interface StringCompletion {

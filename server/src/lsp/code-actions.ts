@@ -102,13 +102,10 @@ function wantedKinds({ context }: CodeActionParams): KindFilter {
 function* offersFor(text: OpenText, clientRange: Range, wanted: KindFilter): Task<PendingAction[]> {
   const own = text.session.converter.range(text.stream, clientRange)
   const fixes = wanted(CodeActionKind.QuickFix) ? yield* quickFixes(text, own) : []
-  const rewritings = wanted(CodeActionKind.RefactorRewrite) ? refactorings(text, own) : []
-  return [
-    ...fixes,
-    // A refactoring is left out if it is already offered as a fix.
-    ...rewritings.filter(({ title }) => fixes.every(fix => fix.title !== title)),
-    ...(wanted(FIX_ALL) ? [fixAll(text)] : []),
-  ]
+  // Next to the fixes of a problem, refactorings look like more of them. They are still offered on request.
+  const isFixable = fixes.some(({ problem }) => problem?.problem.fixes.length)
+  const rewritings = wanted(CodeActionKind.RefactorRewrite) && !isFixable ? refactorings(text, own) : []
+  return [...fixes, ...rewritings, ...(wanted(FIX_ALL) ? [fixAll(text)] : [])]
 }
 
 const fixAll = (text: OpenText): PendingAction => ({

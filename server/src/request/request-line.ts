@@ -13,7 +13,10 @@ import { quoteWord } from './words.ts'
 export function requestLine(request: ApiRequest): string {
   const { user, groups, ...rest } = request
   const attributes = normalizeRequest(request)
-  const candidates = [attributes.resourceRequest ? verbLine(attributes) : undefined, httpLine(attributes)]
+  const candidates = [
+    attributes.resourceRequest ? verbLine(attributes, request.labels) : undefined,
+    httpLine(attributes),
+  ]
   const fitting = candidates.find(line => says(line, request))
   if (fitting !== undefined) return fitting
   const identity = attributes.user === undefined ? { user: null } : { user: attributes.user, groups: attributes.groups }
@@ -31,27 +34,31 @@ function says(line: string | undefined, request: ApiRequest): boolean {
     request.kind !== undefined ||
     request.actingAs !== undefined ||
     request.body !== undefined ||
-    request.labels !== undefined ||
     request.oldLabels !== undefined
   )
     return false
   const parsed = parseRequest(line)
   const [read, ...more] = 'requests' in parsed ? parsed.requests : []
   if (!read || !('verb' in read) || more.length > 0) return false
-  return JSON.stringify(authorizedRequest(read)) === JSON.stringify(authorizedRequest(request))
+  const meaningOf = (one: ApiRequest) => JSON.stringify([authorizedRequest(one), one.labels])
+  return meaningOf(read) === meaningOf(request)
 }
 
-function verbLine(attributes: RequestAttributes): string {
+function verbLine(attributes: RequestAttributes, labels: ApiRequest['labels'] = {}): string {
   const { verb, name, namespace, apiGroup, resource, user } = attributes
   const known = resourceIn(apiGroup, resource)
   const itself = apiGroup === '' && resource === 'namespaces'
   const everywhere = known?.namespaced === false ? [] : ['-A']
-  const place = itself ? [] : namespace === '' ? everywhere : ['-n', quoteWord(namespace)]
+  const place: string[] = itself ? [] : namespace === '' ? everywhere : ['-n', quoteWord(namespace)]
   const who = user === undefined ? ['nobody'] : [quoteWord(user)]
   const ownGroups = hasImpliedGroups(attributes)
     ? []
     : namedGroups(attributes).flatMap(group => ['--as-group', quoteWord(group)])
   const named = name === '' ? [] : [quoteWord(name)]
+  const selector = Object.entries(labels)
+    .map(pair => pair.join('='))
+    .join(',')
+  if (selector !== '') place.push('-l', quoteWord(selector))
   return [verb, quoteWord(formatResource(attributes)), ...named, ...place, '--as', ...who, ...ownGroups].join(' ')
 }
 

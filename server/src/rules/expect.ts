@@ -33,7 +33,7 @@ export const expectRules: readonly RulePage[] = [
     severity: 'error',
     docs: {
       finds: 'An "# expect:" comment that cannot be checked.',
-      why: 'The comment looks like a test, but tests nothing: its request or its answer cannot be read, its document has no policy that answers it, or its document has too many expectations. The form is "# expect: REQUEST => ANSWER".',
+      why: 'The comment looks like a test, but tests nothing: its request or its answer cannot be read, its file has no policy that answers it, or its document has too many expectations. The form is "# expect: REQUEST => ANSWER".',
       fixes: 'Adds the missing answer, or corrects a misspelled one.',
       bad: `${PROMISE.toLowerCase()}\n${WITH_DEPLOYMENTS}`,
       good: `${PROMISE}\n${WITH_DEPLOYMENTS}`,

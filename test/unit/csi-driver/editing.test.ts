@@ -171,14 +171,13 @@ describe('the other parts of an editor for a CSIDriver', () => {
     )
   })
 
-  it('hints show how tokens are passed, and what an empty audience means', () => {
+  it('hints show what an empty audience means, and which fields are dropped', () => {
     const all = { start: { line: 0, character: 0 }, end: { line: 100, character: 0 } }
     const hints = (text: string, version?: string) =>
       runSync(inlayHintsOf(URI, parseStream(text), all, version ? { kubernetesVersion: version } : {})).map(
         ({ label }) => label.trim(),
       )
-    assert.deepEqual(hints(DRIVER), ['in secrets', 'the API server'])
-    assert.ok(hints(DRIVER.replace('Secrets: true', 'Secrets: false')).includes('in volume_context'))
+    assert.deepEqual(hints(DRIVER), ['the API server'])
     assert.ok(
       hints(
         'apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata: {name: a}\nspec:\n  seLinuxMount: true\n',

@@ -181,12 +181,6 @@ const choices: Choice[] = [
       'rules: []\n',
     ),
   },
-  {
-    it: 'an empty annotation as a string',
-    text: object('Role', '\n  name: own\n  annotations:\n    |', 'rules: []\n'),
-    choose: 'sdewan-bucket-type-permission',
-    after: object('Role', '\n  name: own\n  annotations:\n    sdewan-bucket-type-permission: "{}"', 'rules: []\n'),
-  },
 ]
 
 /** The details of some suggestions. */
@@ -242,8 +236,8 @@ const beside: { it: string; text: string; label: string; detail: string; documen
     it: 'who is in a group',
     text: binding('{kind: Role, name: reader}', '{kind: Group, name: |}'),
     label: 'system:masters',
-    detail: 'Bypasses all authorization, not only RBAC. Also bound to cl…',
-    documentation: /\S/,
+    detail: '',
+    documentation: /^Bypasses all authorization/,
   },
 ]
 

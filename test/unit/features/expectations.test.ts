@@ -139,10 +139,13 @@ const cases: Case[] = [
   },
   {
     it: 'another document',
-    text: `kind: ConfigMap\napiVersion: v1\n# expect: get pods => Metadata\n---\n${AUDIT}`,
-    unmet: [
-      'get pods: This is not checked, because the document has no policy. Move the comment to that of the policy.',
-    ],
+    text: `# expect: get pods => None\nkind: ConfigMap\napiVersion: v1\n---\n${AUDIT}`,
+    unmet: ['None: Expected "None", but the answer is "Metadata · rule 2 of 2".'],
+  },
+  {
+    it: 'a file without a policy',
+    text: 'kind: ConfigMap\napiVersion: v1\n# expect: get pods => Metadata\n',
+    unmet: ['get pods: This is not checked, because the file has no policy. Move the comment to that of the policy.'],
   },
   { it: 'words in other files', text: '# expect: a list => of words\nkind: ConfigMap\napiVersion: v1\n', unmet: [] },
   {

@@ -43,7 +43,11 @@ const rows: [request: ApiRequest, line: string][] = [
   ],
   [
     { ...dev, verb: 'create', resource: 'pods', namespace: 'shop', labels: { app: 'web' } },
-    '{"user":"alice","groups":["dev","system:authenticated"],"verb":"create","resource":"pods","namespace":"shop","labels":{"app":"web"},"subresource":""}',
+    'create pods -n shop -l app=web --as alice --as-group dev',
+  ],
+  [
+    { ...dev, verb: 'create', resource: 'pods', namespace: 'shop', labels: { app: 'a,b' } },
+    '{"user":"alice","groups":["dev","system:authenticated"],"verb":"create","resource":"pods","namespace":"shop","labels":{"app":"a,b"},"subresource":""}',
   ],
 ]
 for (const [request, line] of rows) {

@@ -1,7 +1,7 @@
 import type { Position } from '../../api/text.ts'
 import type { FeatureOptions } from '../../workspace/feature-options.ts'
-import type { StreamDocument, YamlStream } from '../../yaml/document.ts'
-import { staysReadable } from '../../yaml/parse-document.ts'
+import type { StreamDocument, YamlDocument, YamlStream } from '../../yaml/document.ts'
+import { parseEdited, staysReadable } from '../../yaml/parse-document.ts'
 import { documentAt, offsetAt } from '../../yaml/position.ts'
 import { completionsFor, wordOf } from './completion/at-cursor.ts'
 import { commentCompletions } from './completion/comments.ts'
@@ -30,7 +30,8 @@ export function completionsIn(
   const inComment = commentCompletions(uri, place, position, options)
   if (inComment) return inComment
   if (isEnded(place, position)) return []
-  const fitting = (all: Completion[]) => fittingOf(place, all)
+  const before = beforeTyping(place, position)
+  const fitting = (all: Completion[]) => fittingOf(place, before, all)
   const found = new Map<string, Completion>()
   for (const cursor of cursorsAt(uri, place, position)) {
     for (const one of fitting(completionsFor(cursor, options))) {
@@ -46,12 +47,24 @@ export function completionsIn(
 const isEnded = (place: StreamDocument, position: Position): boolean =>
   /^\.\.\.\s/m.test(place.document.text.slice(0, offsetAt(place, position)))
 
-/** The completions that the text has room for. One of each form shows it for the others. */
-function fittingOf(place: StreamDocument, all: readonly Completion[]): Completion[] {
+/** A word or dash in the wrong column is itself a syntax error, which a suggestion must not keep. */
+function beforeTyping({ document, line }: StreamDocument, position: Position): YamlDocument {
+  if (document.problems.length === 0) return document
+  const [start = 0, end = document.text.length] = document.lineStarts.slice(position.line - line)
+  const without = parseEdited(document, { start, end, newText: '' })
+  const isOneWord = /^[ -]*[\w./]*\s*$/.test(document.text.slice(start, end))
+  return isOneWord && without.problems.length < document.problems.length ? without : document
+}
+
+/**
+ * The completions that add no syntax error, such as a second value of a key, and no text that kube-apiserver never reads.
+ * One of each form shows it for the others.
+ */
+function fittingOf(place: StreamDocument, before: YamlDocument, all: readonly Completion[]): Completion[] {
   const known = new Map<string, boolean>()
   return all.filter(one => {
     const form = formOf(one)
-    const isFitting = known.get(form) ?? fits(place, one)
+    const isFitting = known.get(form) ?? staysReadable(before, textWith(place, one))
     known.set(form, isFitting)
     return isFitting
   })
@@ -60,14 +73,10 @@ function fittingOf(place: StreamDocument, all: readonly Completion[]): Completio
 /** Equal for texts with the same syntax and other words: a key, a key with a value, a list below it, a quoted string. */
 const formOf = ({ newText }: Completion): string => [...new Set(newText.match(/: ?|- |[\n[{"']/g))].join('')
 
-/**
- * False if accepting the completion adds a syntax error, such as a second value of a key, or text that kube-apiserver
- * never reads.
- */
-function fits(place: StreamDocument, { range, removes, newText }: Completion): boolean {
+function textWith(place: StreamDocument, { range, removes, newText }: Completion): string {
   const { text, lineStarts } = place.document
   const start = offsetAt(place, removes?.start ?? range.start)
   const before = text.slice(lineStarts[range.start.line - place.line], offsetAt(place, range.start))
   const written = indentFollowingLines(newText, before.search(/[^ ]|$/))
-  return staysReadable(place.document, text.slice(0, start) + written + text.slice(offsetAt(place, range.end)))
+  return text.slice(0, start) + written + text.slice(offsetAt(place, range.end))
 }

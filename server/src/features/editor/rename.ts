@@ -7,6 +7,7 @@ import { nameOf } from '../../workspace/kustomize/resource.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { nodeAt } from '../../yaml/locate.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
+import type { Node } from '../../yaml/tree.ts'
 import { toFix } from '../check/problems.ts'
 import type { Navigation } from './navigation.ts'
 
@@ -50,13 +51,25 @@ export function prepareRenaming(
           isKustomization(uri) ||
           snapshot.findKustomizeUse(uri)?.isPatch
         const words = document.text.includes(name) ? document.text.split(/[^\w.:-]+/) : []
-        return words.some(
-          one => (isUnread && one === name) || (object.kind === 'ServiceAccount' && isUserOf(one, name)),
-        )
+        const count = isUnread ? words.filter(one => one === name).length : 0
+        if (count > 0 && count > namesOfOtherKinds(document.root, object)) return true
+        return object.kind === 'ServiceAccount' && words.some(one => isUserOf(one, name))
       })
   if (unclear || hasPlaceholder(name))
     return { problem: `${fileName((unclear ?? object).uri)} uses the name in a way that cannot be renamed safely.` }
   return { object, name, places }
+}
+
+/** How often the object's name is that of an object or a reference with another kind. */
+function namesOfOtherKinds(node: Node | undefined, object: KubernetesObject): number {
+  const children = node?.type === 'mapping' ? node.entries : node?.type === 'sequence' ? node.items : []
+  const textAt = (...path: string[]) => {
+    const found = nodeAt(node, path)
+    return found?.type === 'scalar' && found.anchor === undefined ? found.text : ''
+  }
+  const isOther = /^\w+$/.test(textAt('kind')) && textAt('kind') !== object.kind
+  const own = isOther && [textAt('name'), textAt('metadata', 'name')].includes(nameOf(object).name)
+  return children.reduce((sum, { value }) => sum + namesOfOtherKinds(value, object), Number(own))
 }
 
 const isUserOf = (word: string, account: string): boolean =>

@@ -2,8 +2,12 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'vitest'
 import { completionsAt } from '../../../../server/src/features/editor/completion.ts'
 import { hoverAt } from '../../../../server/src/features/editor/hover.ts'
+import { requestExamplesOf } from '../../../../server/src/features/editor/request-examples.ts'
+import { openWorkspace } from '../../../../server/src/features/workspace.ts'
+import { supportedObjects } from '../../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../../server/src/yaml/stream.ts'
 import { snapshotOf } from '../../../snapshot.ts'
+import { chosen } from '../../editing/completing.ts'
 import { cursorIn } from '../../editing/cursor.ts'
 
 const role = (annotation: string): string => `apiVersion: rbac.authorization.k8s.io/v1
@@ -107,9 +111,32 @@ describe('the completion of a label permission', () => {
 
   test('offers the resources of the role first where a key is written', () => {
     assert.deepEqual(first(`'{"|"}'`), [
-      { label: 'mwan3rules', text: `${LINE}'{"mwan3rules"}'` },
-      { label: 'ipsecsites', text: `${LINE}'{"ipsecsites"}'` },
+      { label: 'mwan3rules', text: `${LINE}'{"mwan3rules": [""]}'` },
+      { label: 'ipsecsites', text: `${LINE}'{"ipsecsites": [""]}'` },
     ])
+  })
+  test('offers nothing where a comma or bracket is missing', () => {
+    for (const json of [
+      '{"mwan3rules": ["a"] |}',
+      '{"mwan3rules": ["a" |]}',
+      '{"mwan3rules": "|"}',
+      '{| "cnfnats": []}',
+    ])
+      assert.deepEqual(completions(`'${json}'`), [], json)
+  })
+  test.each([
+    ['\n    sdewan-b‸', '|-\n  {\n    "ipsecsites": ["my-bucket"],\n    "mwan3rules": ["my-bucket"]\n  }'],
+    [' {sdewan-b‸}', `'{"ipsecsites": ["my-bucket"],"mwan3rules": ["my-bucket"]}'`],
+  ])('starts with the resources of the role, and has no problem: %j', (typed, value) => {
+    const { text, position } = cursorIn(role('').replace(`\n    ${LINE}`, typed))
+    const found = completionsAt('role.yaml', parseStream(text), position).find(({ label }) => LINE.startsWith(label))
+    assert.equal(found?.newText, LINE + value)
+    assert.match(found.snippet ?? '', /"ipsecsites": \["\$\{1:my-bucket\}"\]/)
+    const after = openWorkspace([{ uri: 'role.yaml', text: chosen(text, found, found.newText) }])
+    assert.deepEqual(
+      after.check().flatMap(({ problems }) => problems),
+      [],
+    )
   })
   test('adds a list after a new key', () => {
     assert.deepEqual(first(`'{"mwan3rules": ["a"], |}'`, 1), [
@@ -144,6 +171,12 @@ describe('the completion of a label permission', () => {
       { label: 'app-intent', text: '{"mwan3rules": ["app-intent"' },
     ])
   })
+})
+
+test('the example request of a role writes a bucket that its annotation allows', () => {
+  const text = role(`'{"ipsec*": ["team-*"]}'`).replace('[create', '[get, create')
+  const [example] = requestExamplesOf(parseStream(text).documents.flatMap(one => supportedObjects('role.yaml', one)))
+  assert.match(example ?? '', /^create ipsecsites\S+ -n edge -l sdewan-bucket-type=team-example --as /)
 })
 
 test('the hover of a cloud annotation describes it', () => {

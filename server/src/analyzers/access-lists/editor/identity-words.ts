@@ -1,6 +1,4 @@
-import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import { code, escapeMarkdown } from '../../../base/markdown.ts'
-import { shorten } from '../../../base/wording.ts'
 import { serviceAccountOf } from '../../../kubernetes/identities.ts'
 import {
   type WellKnownName,
@@ -56,12 +54,8 @@ function suggestions(list: readonly WellKnownName[]): ValueSuggestion[] {
   const [supported, others] = [true, false].map(isSupported =>
     whole.filter(({ vendor }) => (vendor === undefined) === isSupported),
   )
-  return [...(supported ?? []), ...(others ?? [])].map(known => {
-    const detail = known.vendor ?? known.what
-    return {
-      value: known.name,
-      detail: shorten(detail, DISPLAY_LIMITS.valueLength),
-      documentation: () => wellKnown(known),
-    }
-  })
+  return [...(supported ?? []), ...(others ?? [])].map(known => ({
+    value: known.name,
+    documentation: () => wellKnown(known),
+  }))
 }

@@ -84,17 +84,11 @@ function summary(object: KubernetesObject, context: CheckContext): string | unde
   return driver.incomplete ? undefined : `For ${joined(stored.volumeLifecycleModes, 'and')} volumes`
 }
 
-/** How tokens are passed, what an empty audience means, and which fields are dropped. */
+/** What an empty audience means, and which fields are dropped. */
 function hints(object: KubernetesObject, context: CheckContext): Hint[] {
-  const { driver, stored, cleared } = driverOf(object, context)
-  const { tokenRequests, incomplete } = driver
-  const inSecrets = stored.serviceAccountTokenInSecrets === true
-  const way = inSecrets ? 'in secrets' : 'in volume_context'
-  const tooltip = inSecrets ? 'Kubelets before 1.35 pass the tokens in volume_context.' : undefined
-  const isKnown = tokenRequests.length > 0 && (!incomplete || driver.given.has('serviceAccountTokenInSecrets'))
+  const { driver, cleared } = driverOf(object, context)
   return [
-    ...(isKnown ? [{ at: atKey(fieldPath(driver, 'tokenRequests')), label: way, ...(tooltip && { tooltip }) }] : []),
-    ...tokenRequests
+    ...driver.tokenRequests
       .filter(({ audience, incomplete: open }) => audience === '' || (audience === undefined && !open))
       .map(({ audience, path }) => ({
         at: audience === '' ? atValue([...path, 'audience']) : atEntry(path),

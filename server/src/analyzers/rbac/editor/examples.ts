@@ -10,6 +10,11 @@ import { accountOf, namespaceOf } from '../defaults.ts'
 import { deployedIndex } from '../deployed-index.ts'
 import { type AnyBinding, isBinding, isRole, type PolicyRule, type Subject } from '../model.ts'
 import { indexedRbac } from '../rbac-index.ts'
+import { annotationOf } from '../sdewan/annotation.ts'
+import type { BucketEntry } from '../sdewan/entries.ts'
+import { resourcesMatchingKeys } from '../sdewan/keys.ts'
+import { type BucketNames, bucketNames } from '../sdewan/names.ts'
+import { isOfGroup, READ_VERBS } from '../sdewan/own-resources.ts'
 import { rbacObject } from './read-one.ts'
 
 type Sender = Pick<ApiRequest, 'user' | 'groups'>
@@ -24,11 +29,11 @@ export function examples(object: KubernetesObject, context: CheckContext): ApiRe
     const role = { ...placed, model }
     const [binding] = index.bindingsOf(role)
     const who = binding ? whoOf(binding.model) : undefined
-    return requestsFor(
-      index.rulesOf(role).map(({ rule }) => rule),
-      who,
-      binding?.namespace || placed.namespace,
-    )
+    const rules = index.rulesOf(role).map(({ rule }) => rule)
+    const names = bucketNames(context.bucketPermission)
+    const entries = annotationOf(object, names.annotation)?.entries ?? []
+    const asked = entries.length > 0 ? rules.map(rule => writesOf(rule, names)) : rules
+    return requestsFor(asked, who, binding?.namespace || placed.namespace).map(one => withBucket(one, entries, names))
   }
   if (!isBinding(model)) return []
   const rules = index.grantedRules({ ...placed, model }).map(({ rule }) => rule)
@@ -37,6 +42,21 @@ export function examples(object: KubernetesObject, context: CheckContext): ApiRe
 
 const requestsFor = (rules: readonly PolicyRule[], who: Sender | undefined, namespace: string): ApiRequest[] =>
   rules.slice(0, DISPLAY_LIMITS.items).flatMap(rule => requestFor(rule, who ?? defaultUser(), namespace) ?? [])
+
+/** The annotation only decides about writes. */
+function writesOf(rule: PolicyRule, names: BucketNames): PolicyRule {
+  const verbs = rule.verbs.includes('*') ? ['create'] : rule.verbs.filter(verb => !READ_VERBS.includes(verb))
+  return isOfGroup(rule, names) && verbs.length > 0 ? { ...rule, verbs } : rule
+}
+
+/** With the label of a bucket that the annotation allows. */
+function withBucket(request: ApiRequest, entries: readonly BucketEntry[], names: BucketNames): ApiRequest {
+  const { apiGroup, resource = '', verb } = request
+  const entry = entries.find(({ key }) => resourcesMatchingKeys([key], names).includes(resource))
+  const bucket = entry?.values[0]?.pattern?.replaceAll('*', 'example').replaceAll('?', 'x')
+  if (!bucket || apiGroup !== names.group || READ_VERBS.includes(verb)) return request
+  return { ...request, labels: { [names.label]: bucket } }
+}
 
 /** undefined if a pattern or a template leaves the requested object open. */
 function requestFor(rule: PolicyRule, who: Sender, namespace: string): ApiRequest | undefined {

@@ -59,7 +59,7 @@ function permission({ bucketPermission }: CheckContext): KeySuggestion {
   const { annotation, label } = bucketNames(bucketPermission)
   return {
     key: annotation,
-    values: ['{}'],
+    values: [],
     detail: 'label permissions',
     documentation: () =>
       `JSON with the values of the label \`${label}\` that can be written, for each resource: \`{"mwan3rules": ["app-intent"]}\`. A webhook reads it.`,

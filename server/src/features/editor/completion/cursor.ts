@@ -49,14 +49,11 @@ export function cursorsAt(uri: string, place: StreamDocument, position: Position
   if (indent === undefined || (asWritten && isEnclosed(asWritten))) return asWritten ? [asWritten] : []
   const wordStart = lineStart + indent.length
   const { listOffset } = styleOf(document, [], at)
-  // Only a new word can belong somewhere further out.
   const isNew = wordStart < at && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
-  return leadsAt(document, wordStart, dash, listOffset)
-    .filter(({ outdent }) => outdent === 0 || isNew)
-    .flatMap(lead => {
-      const isHere = lead.text === '' && lead.outdent === 0
-      return (isHere ? asWritten : cursorWith(uri, place, position, { lead, before: wordStart })) ?? []
-    })
+  return leadsAt(document, wordStart, { dash, isNew }, listOffset).flatMap(lead => {
+    const isHere = lead.text === '' && lead.outdent === 0
+    return (isHere ? asWritten : cursorWith(uri, place, position, { lead, before: wordStart })) ?? []
+  })
 }
 
 /** Text inserted here would become one word with the comment. */
@@ -113,12 +110,17 @@ function objectsAround(uri: string, place: StreamDocument): SupportedObject[] {
 /** "level:" and "-" are only a key and a dash if a space follows. */
 const lacksBlank = (line: string): boolean => /^[ -]*(?:\w+:|-)$/.test(line)
 
-/** No completion in a quoted embedded policy, where text needs a second level of quotes, or in template output. */
+/**
+ * No completion in a quoted embedded policy, where text needs a second level of quotes, in template output, or in a word
+ * that has become one with the value above it or the list after it.
+ */
 function isWritable({ embedding, document, path }: KubernetesObject, { path: own, part }: Spot): boolean {
   const style = embedding?.node.style
   const node = nodeAt(document.root, own)
   const text = part === 'key' ? String(own.at(-1)) : node?.type === 'scalar' ? node.text : ''
   const isOwn = path.every((step, i) => own[i] === step)
+  if (node?.type === 'scalar' && node.style === 'plain' && /[\n[{]/.test(document.text.slice(node.start, node.end)))
+    return false
   return isOwn && (style === undefined || style === 'literal') && text.includes(MARK) && !hasPlaceholder(text)
 }
 

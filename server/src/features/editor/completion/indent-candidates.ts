@@ -25,26 +25,36 @@ export interface IndentCandidate {
  * The text to insert before the first word of a line so that the word continues the lines above: indentation, a dash,
  * both, or nothing. Editors put the cursor below a dash or a key, not where the next key or item belongs. The most
  * likely text comes first. Whether a key or item is allowed there is checked elsewhere. `dash`: the one that is typed
- * before the word. Then the word can also begin an item of a list further out.
+ * before the word. Only a word that `isNew` can also belong to a list or mapping in another column.
  */
 export function leadsAt(
   document: YamlDocument,
   wordStart: number,
-  dash: string,
+  { dash, isNew }: { dash: string; isNew: boolean },
   listOffset: number,
 ): IndentCandidate[] {
   const line = lineAt(document.lineStarts, wordStart)
   const column = wordStart - (document.lineStarts[line] ?? 0)
   const above = linesAbove(document, line)
-  if (dash !== '') {
-    const items = further(above, column - dash.length).filter(({ text }) => text !== '')
-    const moved = items.map(({ text, outdent }) => ({ text, outdent: outdent + dash.length, dash }))
-    return [{ text: '', outdent: 0 }, ...moved]
-  }
   const [nearest] = above
-  const here = nearest ? [...leadsBelowKey(nearest, column, listOffset), ...besideItem(above, column), ''] : ['']
-  return [...[...new Set(here)].map(text => ({ text, outdent: 0 })), ...further(above, column)]
+  const start = column - dash.length
+  const elsewhere = isNew ? [...further(above, start), ...furtherIn(nearest, start)] : []
+  const here = nearest && !dash ? [...leadsBelowKey(nearest, column, listOffset), ...besideItem(above, column)] : []
+  const moved = elsewhere.flatMap(({ text, outdent }) =>
+    dash && !text ? [] : { text, outdent: outdent + dash.length, dash },
+  )
+  const [, indent = '', nextDash] = /\n( *)(?:(- )|[^\s#])/.exec(document.text.slice(wordStart)) ?? []
+  // Left of the next line, the word would take that line away from its key or item.
+  const keepsNext = ({ text, outdent }: IndentCandidate) =>
+    column - outdent + text.search(/-|$/) >= indent.length + (nextDash && !text.includes('-') ? 1 : 0)
+  return [...[...new Set([...here, ''])].map(text => ({ text, outdent: 0 })), ...moved].filter(
+    lead => (lead.text === '' && lead.outdent === 0) || keepsNext(lead),
+  )
 }
+
+/** The next item of a list whose dashes are right of the word. */
+const furtherIn = (item: ContentLine | undefined, column: number): IndentCandidate[] =>
+  item?.dashes && item.indent > column ? [{ text: blanks(item.indent - column) + item.dashes, outdent: 0 }] : []
 
 /** The keys and items around the line, starting with the innermost: the next one can follow without its indentation. */
 function further(above: readonly ContentLine[], column: number): IndentCandidate[] {

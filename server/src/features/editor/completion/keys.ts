@@ -5,7 +5,7 @@ import type { Path } from '../../../yaml/path.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
 import { type Completion, type InsertedText, MARK } from './completion.ts'
 import type { Cursor } from './cursor.ts'
-import { literal, snippetChoice } from './snippet.ts'
+import { indentFollowingLines, literal, plainText, snippetChoice } from './snippet.ts'
 import type { AuthorStyle } from './style.ts'
 import { inToken, type TypedWord } from './token.ts'
 
@@ -28,8 +28,10 @@ export function keyCompletions(
   const { analyzer, object, lead } = cursor
   const there = new Set(mapping?.entries.map(({ key }) => keyName(key)))
   const inFlow = mapping?.flow ?? false
-  const suggestions = analyzer.editing.keys(object, { path, mark: MARK }, contextOf(options, analyzer, object))
-  return suggestions
+  const context = contextOf(options, analyzer, object)
+  const initialOf = (key: string) => analyzer.editing.inString(object, [...path.slice(0, -1), key], context)?.initial()
+  return analyzer.editing
+    .keys(object, { path, mark: MARK }, context)
     .filter(({ key }) => !there.has(key))
     .map(({ key, values, detail, documentation }) => ({
       label: key,
@@ -38,7 +40,7 @@ export function keyCompletions(
       get documentation() {
         return documentation?.()
       },
-      ...textsOf(key, values, token, { lead, style, inFlow }),
+      ...textsOf(key, initialOf(key) ?? values, token, { lead, style, inFlow }),
     }))
 }
 
@@ -48,22 +50,29 @@ interface KeyPosition {
   inFlow: boolean
 }
 
+/** `values`: a choice, or the snippet of a string in another language. */
 function textsOf(
   key: string,
-  values: readonly string[],
+  values: readonly string[] | string,
   token: TypedWord,
   { lead, style, inFlow }: KeyPosition,
 ): InsertedText {
   if (token.isKey) return { range: token.range, newText: lead + inToken(key, token, 'plain', inFlow) }
   const isQuoted = token.quote !== undefined || style.json
   const head = `${lead}${formatScalar(key, isQuoted ? 'double' : 'plain', inFlow)}: `
+  const typed = { range: token.whole, ...(token.quote !== undefined && { filterText: `${token.quote}${key}` }) }
+  if (typeof values === 'string') {
+    const value = inFlow
+      ? formatScalar(values.replaceAll(/\n */g, ''), style.json ? 'double' : 'single', true)
+      : indentFollowingLines(`|-\n${values}`, token.column - token.indent + 2)
+    return { ...typed, newText: head + plainText(value), snippet: literal(head) + value }
+  }
   const written = values.map(value => formatScalar(value, style.json ? 'double' : 'plain', inFlow))
   const [only = ''] = written.length === 1 ? written : []
   const place = style.json ? '"$1"' : '$1'
   return {
-    range: token.whole,
+    ...typed,
     newText: head + only,
     snippet: literal(head) + (only !== '' ? literal(only) : written.length > 1 ? snippetChoice(written) : place),
-    ...(token.quote !== undefined && { filterText: `${token.quote}${key}` }),
   }
 }

@@ -15,7 +15,7 @@ import type { SpanEdit } from '../../../yaml/edit/span-edit.ts'
 import type { Span } from '../../../yaml/tree.ts'
 import { type AnswerSummary, type CommentAnswer, createAnswers, labelOfAnswer, summarizeAnswers } from './answer.ts'
 import { ANSWER_WORDS } from './answer-words.ts'
-import { hasExpectations, type RequestComment, requestComments } from './read.ts'
+import { hasExpectations, policiesOfFile, type RequestComment, requestComments } from './read.ts'
 
 /** The problems of one text, in offsets of its host. */
 export interface ExpectationProblems {
@@ -36,14 +36,15 @@ export function* checkExpectations(
   if (!hasExpectations(document.document)) return []
   const problems: ExpectationProblems[] = []
   let count = 0
-  for (const { host, comments, objects } of requestComments(uri, document, supported)) {
-    const expectations = comments.filter(({ keyword }) => keyword.text === 'expect')
-    const isKnown = objects.every(({ analyzer }) => !analyzer.partitionKey || options.snapshot)
+  for (const { host, comments, objects: own } of requestComments(uri, document, supported)) {
+    const objects = own.length > 0 ? own : policiesOfFile(uri, options.snapshot)
+    const expectations = comments.filter(one => one.keyword.text === 'expect' && (own.length > 0 || isWellFormed(one)))
+    const isKnown = options.snapshot || (own.length > 0 && own.every(({ analyzer }) => !analyzer.partitionKey))
     if (expectations.length === 0 || !isKnown || host.document.problems.length > 0) continue
     const ask = once(() => createAnswers(objects, { uri, document }, { ...options, isBrief: true }))
     const findings: Finding[] = []
     for (const comment of expectations) {
-      if (objects.length === 0) findings.push(...misplacedExpectation(comment))
+      if (objects.length === 0) findings.push(invalidExpectation(comment.request, MISPLACED))
       else if (++count <= INPUT_LIMITS.requestComments) findings.push(...(yield* checkExpectation(comment, ask())))
       else return [...problems, { host, findings: [...findings, invalidExpectation(comment.keyword, TOO_MANY)] }]
       yield
@@ -55,17 +56,12 @@ export function* checkExpectations(
 
 const TOO_MANY = `This and the later expectations are not checked: the document has more than ${formatCount(INPUT_LIMITS.requestComments)}. Move some to other documents.`
 
-/** A comment like this in another file can mean anything, unless both of its parts are right. */
-function misplacedExpectation({ request, expected }: RequestComment): Finding[] {
-  const isAnswer = Object.values(ANSWER_WORDS).some(words => words.includes(expected?.text ?? ''))
-  if (!isAnswer || 'problem' in parseRequest(request.text)) return []
-  return [
-    invalidExpectation(
-      request,
-      'This is not checked, because the document has no policy. Move the comment to that of the policy.',
-    ),
-  ]
-}
+const MISPLACED = 'This is not checked, because the file has no policy. Move the comment to that of the policy.'
+
+/** Outside of a policy, such a comment can mean anything, unless both of its parts are right. */
+const isWellFormed = ({ request, expected }: RequestComment): boolean =>
+  Object.values(ANSWER_WORDS).some(words => words.includes(expected?.text ?? '')) &&
+  !('problem' in parseRequest(request.text))
 
 function* checkExpectation(comment: RequestComment, ask: (request: string) => Task<CommentAnswer>): Task<Finding[]> {
   const { keyword, request, expected } = comment

@@ -9,7 +9,7 @@ import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import type { RequestAnswers } from '../command-answers.ts'
 import { type CommentAnswer, createAnswers, labelOfAnswer, summarizeAnswers } from './answer.ts'
-import { hasExpectations, type RequestComment, requestComments } from './read.ts'
+import { hasExpectations, policiesOfFile, type RequestComment, requestComments } from './read.ts'
 
 /** A comment that contains a request, with its answer. */
 export interface AnsweredComment {
@@ -31,7 +31,8 @@ export function* answeredComments(
   if (!document.document.text.includes('explain:') && !hasExpectations(document.document)) return []
   const supported = supportedObjects(uri, document)
   const answered: AnsweredComment[] = []
-  for (const { comments, objects, host } of requestComments(uri, document, supported)) {
+  for (const { comments, objects: own, host } of requestComments(uri, document, supported)) {
+    const objects = own.length > 0 ? own : policiesOfFile(uri, options.snapshot)
     if (objects.length === 0) continue
     const answer = once(() => createAnswers(objects, { uri, document }, options))
     for (const comment of comments) {

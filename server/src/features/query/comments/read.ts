@@ -1,7 +1,8 @@
 import { groupBy } from '../../../base/group-by.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { textObject } from '../../../objects/text-object.ts'
-import type { SupportedObject } from '../../../workspace/supported-objects.ts'
+import type { Snapshot } from '../../../workspace/snapshot.ts'
+import { type SupportedObject, supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument, YamlDocument } from '../../../yaml/document.ts'
 import type { Comment, Span } from '../../../yaml/tree.ts'
 
@@ -34,6 +35,10 @@ export interface CommentScope {
   comments: readonly RequestComment[]
   objects: readonly SupportedObject[]
 }
+
+/** The policies that answer the comments of a document that has none. */
+export const policiesOfFile = (uri: string, snapshot: Snapshot | undefined): SupportedObject[] =>
+  (snapshot?.files.get(uri)?.documents() ?? []).flatMap(({ document }) => supportedObjects(uri, document))
 
 /** The comments of a document and of its embedded policies. */
 export function requestComments(

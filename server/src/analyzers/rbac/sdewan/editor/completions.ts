@@ -1,19 +1,27 @@
 import { code } from '../../../../base/markdown.ts'
 import { deref } from '../../../../yaml/fields.ts'
 import { parseDocument } from '../../../../yaml/parse-document.ts'
+import type { Path } from '../../../../yaml/path.ts'
 import { spotAt } from '../../../../yaml/spot.ts'
 import type { Span } from '../../../../yaml/tree.ts'
 import type { StringCompletion } from '../../../editing.ts'
 import type { AnyRole } from '../../model.ts'
-import { bucketEntriesOf } from '../entries.ts'
+import { type BucketEntry, bucketEntriesOf } from '../entries.ts'
 import { valueFault } from '../label-values.ts'
 import type { BucketNames } from '../names.ts'
-import { resourcesIn } from '../own-resources.ts'
+import { grantsWrites, resourcesIn } from '../own-resources.ts'
 
 interface AnnotationContext {
   names: BucketNames
   role: AnyRole
   buckets: readonly string[]
+}
+
+/** Each resource that the role can write needs a key. A real bucket would grant something that no one chose. */
+export function newAnnotation(role: AnyRole, names: BucketNames): string {
+  const own = [...resourcesIn(role, names, grantsWrites)].filter(resource => names.resources.includes(resource))
+  const entries = (own.length > 0 ? own : names.resources.slice(0, 1)).map(key => `  "${key}": ["\${1:my-bucket}"]`)
+  return `{\n${entries.join(',\n')}\n}`
 }
 
 /** Suggests resources for a key, and buckets in a list. */
@@ -25,51 +33,52 @@ export function annotationCompletions(
   const at = text.indexOf(mark)
   const { root } = parseDocument(text, { format: 'json' })
   const spot = at < 0 ? undefined : spotAt(root, at + 1)
-  if (!spot) return []
+  if (!spot || spot.span.start > at) return []
   const token = tokenAt(text, spot.span, at + mark.length)
   const { path, part } = spot
-  if (path.length === 0)
-    return annotationContext.names.resources.length > 0 ? keys(text, mark, token, annotationContext, true) : []
-  if (path.length === 1 && part === 'key') return keys(text, mark, token, annotationContext, false)
-  if (path.length === 1) return values(token, text, path, mark, annotationContext, true)
-  return path.length === 2 && typeof path[1] === 'number'
-    ? values(token, text, path, mark, annotationContext, false)
-    : []
+  // The bracket or brace would have to be before the quote.
+  const isUnenclosed = token.quote === '' && part === 'value' && path.length < 2
+  if (token.lacksComma || isUnenclosed || path.length > 2 || typeof path[1] === 'string') return []
+  const entries = bucketEntriesOf(deref(root))
+  return path.length === 0 || part === 'key'
+    ? keys(entries, token, annotationContext, path.length === 0)
+    : values(entries, token, path, mark, annotationContext)
 }
 
 /** The word at the cursor. */
 interface WordAtCursor {
+  /** Without the opening quote, but with the closing one. */
   span: Span
-  quoted: boolean
-  /** Whether the closing quote is missing. */
-  open: boolean
+  /** The opening quote, if it is missing. */
+  quote: string
   /** Whether it is followed by something that belongs to a key. */
   hasColon: boolean
+  /** No suggestion would be valid JSON. */
+  lacksComma: boolean
 }
 
 /** If a string is not closed on its line, the word is only the part before the cursor. */
 function tokenAt(text: string, { start, end }: Span, cursor: number): WordAtCursor {
   const quoted = text[start] === '"'
-  const closed = quoted && end > cursor && text[end - 1] === '"'
+  const closed = quoted && /^[^\s,:[\]{}]*"$/.test(text.slice(cursor, end))
   const stop = closed || !quoted ? end : cursor
-  const span = quoted ? { start: start + 1, end: closed ? end - 1 : stop } : { start, end: stop }
-  return { span, quoted, open: quoted && !closed, hasColon: /^\s*:/.test(text.slice(end, end + 100)) }
+  const next = text.slice(stop).trimStart()
+  return {
+    span: { start: quoted ? start + 1 : start, end: stop },
+    quote: quoted ? '' : '"',
+    hasColon: next.startsWith(':'),
+    lacksComma: /[^[{,:]/.test(text.slice(0, start).trimEnd().slice(-1)) || /^["[{]/.test(next),
+  }
 }
 
 /** The resources of the role's rules first, without existing keys. */
 function keys(
-  text: string,
-  mark: string,
+  entries: readonly BucketEntry[],
   token: WordAtCursor,
-  annotationContext: AnnotationContext,
+  { names, role }: AnnotationContext,
   isWhole: boolean,
 ): StringCompletion[] {
-  const { names, role } = annotationContext
-  const there = new Set(
-    bucketEntriesOf(deref(parseDocument(text, { format: 'json' }).root)).flatMap(({ key }) =>
-      key.includes(mark) ? [] : [key],
-    ),
-  )
+  const there = new Set(entries.map(({ key }) => key))
   const own = resourcesIn(role, names, () => true)
   const rank = (resource: string): number => (own.has(resource) ? 0 : 1)
   return [...names.resources]
@@ -89,37 +98,28 @@ function keyTexts(
   token: WordAtCursor,
   isWhole: boolean,
 ): Pick<StringCompletion, 'newText' | 'snippet'> {
-  if (token.quoted && !token.open) return { newText: resource }
-  const start = token.quoted ? resource : `"${resource}"`
-  const close = token.quoted ? '"' : ''
-  if (token.hasColon) return { newText: start + close }
-  const [before, after] = isWhole ? ['{', '}'] : ['', '']
-  const body = (inside: string) => `${before}${start}${close}: ["${inside}"]${after}`
+  const key = `${token.quote}${resource}"`
+  if (token.hasColon) return { newText: key }
+  const body = (inside: string) => (isWhole ? `{${key}: ["${inside}"]}` : `${key}: ["${inside}"]`)
   return { newText: body(''), snippet: body('$1') }
 }
 
 /** The buckets of other objects and roles, without those already in the list. */
 function values(
-  token: WordAtCursor,
-  text: string,
-  path: readonly (string | number)[],
+  entries: readonly BucketEntry[],
+  { span, quote }: WordAtCursor,
+  path: Path,
   mark: string,
   { buckets, names }: AnnotationContext,
-  isList: boolean,
 ): StringCompletion[] {
-  const entries = bucketEntriesOf(deref(parseDocument(text, { format: 'json' }).root))
   const there = new Set(entries.find(({ key }) => key === path[0])?.values.map(({ pattern }) => pattern))
   const own = entries.flatMap(({ values }) => values.flatMap(({ pattern }) => pattern ?? []))
   return [...new Set([...buckets, ...own.filter(bucket => valueFault(bucket) === undefined), '*'])]
     .filter(bucket => !there.has(bucket) && !bucket.includes(mark))
-    .map(bucket => {
-      const close = token.open ? '"' : ''
-      const string = token.quoted ? bucket + close : `"${bucket}"`
-      return {
-        label: bucket,
-        detail: bucket === '*' ? 'every bucket' : names.label,
-        span: token.span,
-        newText: isList && !token.quoted ? `[${string}]` : string,
-      }
-    })
+    .map(bucket => ({
+      label: bucket,
+      detail: bucket === '*' ? 'every bucket' : names.label,
+      span,
+      newText: path.length === 1 ? `["${bucket}"]` : `${quote}${bucket}"`,
+    }))
 }

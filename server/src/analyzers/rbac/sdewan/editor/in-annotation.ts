@@ -7,7 +7,7 @@ import { isRole } from '../../model.ts'
 import { readRbac } from '../../read.ts'
 import { isGuarded } from '../guarded-object.ts'
 import { bucketNames } from '../names.ts'
-import { annotationCompletions } from './completions.ts'
+import { annotationCompletions, newAnnotation } from './completions.ts'
 import { annotationHover } from './hover.ts'
 import { knownBuckets } from './known-buckets.ts'
 
@@ -22,6 +22,7 @@ export function inAnnotation(object: KubernetesObject, path: Path, context: Chec
   if (!isRole(role)) return undefined
   return {
     hover: (text, offset) => annotationHover(text, offset, names),
+    initial: () => newAnnotation(role, names),
     completions: (text, mark) =>
       annotationCompletions(text, mark, {
         names,

@@ -1,0 +1,40 @@
+import { expect, test, vi } from 'vitest'
+import type { CancellationToken, CompletionContext, Position, TextDocument } from 'vscode'
+import { suggestions } from '../../../client/src/suggestions.ts'
+
+vi.mock('vscode', () => ({
+  CompletionItem: class {},
+  Range: class {},
+  CompletionList: class {
+    items: unknown[]
+    isIncomplete: boolean
+    constructor(items: unknown[], isIncomplete = false) {
+      this.items = items
+      this.isIncomplete = isIncomplete
+    }
+  },
+}))
+
+/** What VS Code gets for an empty reply on a new line, if a text is typed before the reply arrives. */
+function listAfter(typed: string) {
+  let line = '    '
+  const position = { line: 1, character: 4, translate: () => position } as unknown as Position
+  return suggestions(() => true).provideCompletionItem?.(
+    { getText: () => line } as TextDocument,
+    position,
+    {} as CompletionContext,
+    {} as CancellationToken,
+    async () => {
+      line += typed
+      return []
+    },
+  )
+}
+
+test('A late empty reply makes VS Code ask again, which needs an incomplete list with an item', async () => {
+  expect(await listAfter('ver')).toMatchObject({ isIncomplete: true, items: [{ filterText: '\0' }] })
+})
+
+test('An empty reply in time opens no list', async () => {
+  expect(await listAfter('')).toMatchObject({ items: [] })
+})
