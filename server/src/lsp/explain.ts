@@ -103,13 +103,12 @@ function* examplesFrom({ snapshot, options }: Asked, { uri, stream }: OpenText, 
 }
 
 /** Each is evaluated alone, whatever other files contain. The ranges count from its document's first line. */
-export function loneObjects(uri: string, stream: YamlStream, params: unknown): SupportedObject[] {
-  const asked = documentsAsked(stream, params)
-  // The policies of the file answer the comments of a document that has none.
-  const documents = objectsIn(uri, asked, params).length > 0 ? asked : stream.documents
-  const alone = documents.map(at => ({ ...at, offset: 0, line: 0 }))
-  return objectsIn(uri, alone, params).filter(({ analyzer }) => !analyzer.partitionKey)
-}
+export const loneObjects = (uri: string, stream: YamlStream, params: unknown): SupportedObject[] =>
+  objectsIn(
+    uri,
+    documentsAsked(stream, params).map(at => ({ ...at, offset: 0, line: 0 })),
+    params,
+  ).filter(({ analyzer }) => !analyzer.partitionKey)
 
 function documentsAsked({ documents }: YamlStream, params: unknown): readonly StreamDocument[] {
   const { document } = isObject(params) ? params : {}

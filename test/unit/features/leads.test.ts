@@ -6,5 +6,5 @@ import { parseStream } from '../../../server/src/yaml/stream.ts'
 test('a word is tried only on the nearest levels of a text with hundreds of them', () => {
   const text = `${Array.from({ length: 300 }, (_, i) => `${' '.repeat(i)}a:\n`).join('')}${' '.repeat(300)}b`
   const [place] = parseStream(text).documents
-  assert.ok(place && leadsAt(place.document, text.length - 1, '', 2).length < 30)
+  assert.ok(place && leadsAt(place.document, text.length - 1, { dash: '', isNew: true }, 2).length < 30)
 })

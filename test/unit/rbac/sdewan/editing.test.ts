@@ -133,10 +133,7 @@ describe('the completion of a label permission', () => {
     assert.equal(found?.newText, LINE + value)
     assert.match(found.snippet ?? '', /"ipsecsites": \["\$\{1:my-bucket\}"\]/)
     const after = openWorkspace([{ uri: 'role.yaml', text: chosen(text, found, found.newText) }])
-    assert.deepEqual(
-      after.check().flatMap(({ problems }) => problems),
-      [],
-    )
+    assert.deepEqual(after.check(), [])
   })
   test('adds a list after a new key', () => {
     assert.deepEqual(first(`'{"mwan3rules": ["a"], |}'`, 1), [

@@ -49,7 +49,7 @@ export function cursorsAt(uri: string, place: StreamDocument, position: Position
   if (indent === undefined || (asWritten && isEnclosed(asWritten))) return asWritten ? [asWritten] : []
   const wordStart = lineStart + indent.length
   const { listOffset } = styleOf(document, [], at)
-  const isNew = wordStart < at && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
+  const isNew = wordStart < at && !before.endsWith(':') && /^[^\S\r\n]*(?:[\r\n]|$)/.test(document.text.slice(at))
   return leadsAt(document, wordStart, { dash, isNew }, listOffset).flatMap(lead => {
     const isHere = lead.text === '' && lead.outdent === 0
     return (isHere ? asWritten : cursorWith(uri, place, position, { lead, before: wordStart })) ?? []
