@@ -104,7 +104,7 @@ export const SCHEMA_ONLY: Editing = {
   requestLabels: () => [],
   forms: ['verb', 'kubectl', 'http'],
   examples: () => [],
-  answer: ({ verdict }) => verdict(),
+  answer: ({ reason }) => reason().text,
   hints: () => [],
 }
 

@@ -31,6 +31,24 @@ export interface StepDraft {
 export const stepResult = (matches: Truth): StepDraft['result'] =>
   hasConditions(matches) ? 'depends' : matches ? 'match' : 'no-match'
 
+/** Why an answer is what it is. Sentences have no period, and start with a capital letter unless a name comes first. */
+export interface Reason {
+  /** What decides, in about 100 characters at most. It does not repeat the word of the verdict. */
+  text: string
+  remarks?: readonly string[]
+  /** If the outcome is open: the answer that `text` explains, such as "denied". */
+  likely?: string
+  /** When `text` is right: "these files are applied to shop". */
+  conditions?: readonly string[]
+  /** What is unknown and can make it wrong: "the chart of HelmRelease web". */
+  gaps?: readonly string[]
+}
+
+export const withRemarks = (reason: Reason, ...remarks: string[]): Reason => ({
+  ...reason,
+  remarks: [...(reason.remarks ?? []), ...remarks],
+})
+
 /**
  * The explanation of a kind, before it has ranges: its steps have paths in `object`. The answers to thousands of requests
  * are compared without their texts, so these are only written on demand.
@@ -39,8 +57,7 @@ export type ExplanationDraft = {
   [K in AnsweringAnalyzer]: {
     kind: K
     object: KubernetesObject
-    /** With the condition under which the verdict is right: "these files are applied to shop". */
-    verdict(condition?: string): string
+    reason(): Reason
     outcome: Extract<Explanation, { kind: K }>['outcome']
     trace(): StepDraft[]
   }

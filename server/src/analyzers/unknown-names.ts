@@ -3,6 +3,7 @@ import { listAnd } from '../base/wording.ts'
 import { similarName } from '../kubernetes/similar-name.ts'
 import { titleIn } from '../objects/applied-to.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
+import { type Reason, withRemarks } from './explanation.ts'
 
 export interface UnknownName {
   title: string
@@ -36,11 +37,8 @@ export function unknownNamesInWords(names: readonly UnknownName[], remark = ''):
   return `${absent}${remark}${suggestions.length > 0 ? `. Did you mean ${listAnd(suggestions)}?` : ''}`
 }
 
-/** The note comes first, unless the verdict is right whatever has these names. Then `irrelevance` can say why. */
-export function withUnknownNames(verdict: string, names: readonly UnknownName[], irrelevance?: string): string {
-  if (names.length === 0) return verdict
-  const note = unknownNamesInWords(names)
-  if (names.some(({ isMistake }) => isMistake)) return `Unknown: ${note}`
-  if (irrelevance !== undefined) return `${verdict}. ${unknownNamesInWords(names, irrelevance)}`
-  return `${note}${note.endsWith('?') ? '' : '.'} ${verdict}`
+/** With a mistake in a name, the reason is about something that was not meant. `irrelevance` says why a name does not matter. */
+export function withUnknownNames(reason: Reason, names: readonly UnknownName[], irrelevance = ''): Reason {
+  if (names.some(({ isMistake }) => isMistake)) return { text: unknownNamesInWords(names) }
+  return names.length === 0 ? reason : withRemarks(reason, unknownNamesInWords(names, irrelevance))
 }

@@ -53,6 +53,9 @@ export const SIGNS: Readonly<Record<TraceStep['result'], string>> = {
   depends: '?',
 }
 
+/** A reason or a remark as a sentence. A question has no period. */
+export const withPeriod = (text: string): string => (/[.?]$/.test(text) ? text : `${text}.`)
+
 /** "Logged at level Metadata" */
 export const headlineOf = ({ word, extent }: Pick<Explanation, 'word' | 'extent'>): string =>
   extent ? `${word} ${extent}` : word

@@ -27,7 +27,7 @@ import { listConnections } from './query/reach.ts'
  * @param options The defaults for all questions.
  * @example
  * const workspace = openWorkspace([{ uri: 'policies.yaml', text }], { namespace: 'shop' })
- * workspace.explain('shop/web -> shop/db 5432')[0]?.verdict // 'Denied at ingress by shop/default-deny'
+ * workspace.explain('shop/web -> shop/db 5432')[0]?.verdict // 'Denied: shop/default-deny denies all ingress of shop/db'
  * workspace.withFile('policies.yaml', edited).check() // the problems after an edit
  */
 export const openWorkspace = (files: readonly SourceText[], options: WorkspaceOptions = {}): Workspace =>

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { explainPolicy } from '../../../server/src/analyzers/audit-policy/explain.ts'
+import { verdictOf } from '../../../server/src/features/query/verdict.ts'
 import { createObject } from '../../../server/src/objects/object.ts'
 import { parseDocument } from '../../../server/src/yaml/parse-document.ts'
 import { PLACEHOLDER } from '../../../server/src/yaml/placeholder.ts'
@@ -97,7 +98,7 @@ const cases: Case[] = [
 for (const { what, policy, verdict, results } of cases) {
   test(what, () => {
     const answer = explained(policy)
-    assert.equal(answer.verdict(), verdict)
+    assert.equal(verdictOf(answer).verdict, verdict)
     assert.deepEqual(
       answer.trace().map(step => step.result),
       results,
@@ -107,7 +108,7 @@ for (const { what, policy, verdict, results } of cases) {
 
 test('of a policy that could not be read whole the verdict says so', () => {
   assert.equal(
-    explained({ incomplete: true, rules: [{}] }, false).verdict(),
+    verdictOf(explained({ incomplete: true, rules: [{}] }, false)).verdict,
     'Part of the policy is unreadable; as written, Metadata by rule 1 of 1: RequestReceived, ResponseComplete; no bodies',
   )
 })

@@ -4,19 +4,18 @@ import { memoizeByObject } from '../../base/memoize.ts'
 import { capital, numbersOf } from '../../base/wording.ts'
 import type { Minor } from '../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
-import { normalizeRequest, type RequestAttributes } from '../../request/normalize.ts'
+import { normalizeRequest } from '../../request/normalize.ts'
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../request/user.ts'
 import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import { CAVEATS } from '../audit-caveats.ts'
-import type { ExplanationDraft } from '../explanation.ts'
-import { formatShortList, quoteIfNeeded } from '../quoting.ts'
+import { type ExplanationDraft, type Reason, withRemarks } from '../explanation.ts'
+import { quoteIfNeeded } from '../quoting.ts'
 import { hasConditions } from '../truth.ts'
 import { isUncertain, ruleAnswer } from './evaluate/answer.ts'
 import { ruleMatches } from './evaluate/conditions.ts'
 import { levelOf, outcomeFor, ruleOutcome } from './evaluate/evaluate.ts'
 import type { AuditPolicy, AuditRule } from './model.ts'
 import { matchStep, otherStep, unreachedSteps } from './trace/steps.ts'
-import { eventsInWords } from './trace/writes.ts'
 
 /**
  * Which rule decides for a request, and why the rules before it do not: a step for each of them, and one for all rules
@@ -37,11 +36,11 @@ export function explainPolicy(
     one => one.index < (rule?.index ?? policy.rules.length) && hasConditions(ruleAnswer(one, attributes, version)),
   )
   const outcome = outcomeFor(ruleOutcome(policy, rule), attributes)
-  const decision = { policy, open, rule, outcome, attributes, template: object.document.template, rejection }
+  const decision = { policy, open, rule, outcome, template: object.document.template, rejection }
   return {
     kind: 'audit-policy',
     object,
-    verdict: () => [verdictOf(decision), ...userNote(request)].join('. '),
+    reason: () => withRemarks(reasonOf(decision), ...userNote(request)),
     outcome: { ...outcome, dependsOn: dependenciesOf(decision) },
     trace: () => [
       ...policy.rules.slice(0, rule?.index).map(other => otherStep(other, attributes, version)),
@@ -73,7 +72,6 @@ interface PolicyDecision {
   /** The first rule that certainly matches. */
   rule: AuditRule | undefined
   outcome: AuditOutcome
-  attributes: RequestAttributes
   /** Whether the file is a template. */
   template: boolean
   rejection: string | undefined
@@ -89,41 +87,37 @@ function dependenciesOf({ policy, open, rule, template, rejection }: PolicyDecis
   ].filter(gap => gap !== false)
 }
 
-/** "Metadata by rule 6 of 9: RequestReceived, ResponseComplete; no bodies" */
-function verdictOf(decision: PolicyDecision): string {
-  const { policy, rule, rejection } = decision
-  const answer = withGaps(decision)
-  // These two answers already say why the policy is rejected.
-  const isSaid = policy.rules.length === 0 || (rule !== undefined && !levelOf(rule) && !hasPlaceholder(rule.level))
-  if (rejection === undefined || isSaid) return answer
-  return `kube-apiserver rejects the policy (${rejection}). As written: ${answer}`
+function reasonOf(decision: PolicyDecision): Reason {
+  const { policy, open, rule, template, rejection } = decision
+  if (policy.rules.length === 0 && !policy.incomplete)
+    return { text: 'The policy has no rules, so kube-apiserver rejects it' }
+  const text = decided(decision)
+  const remarks = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
+  const cause = template ? 'template values' : 'text that is unreadable'
+  if (open.length > 0) {
+    const rules = `Rule${open.length > 1 ? 's' : ''} ${numbersOf(open.map(({ index }) => index))}`
+    const otherwise = rule ? `rule ${rule.index + 1} matches, with ${levelInWords(rule)}` : 'no rule matches'
+    return { text: `${rules} may match, depending on ${cause}`, remarks: [`Otherwise ${otherwise}`, ...remarks] }
+  }
+  if (policy.incomplete) remarks.push(`${capital(cause)} can change the answer`)
+  return {
+    text: rejection === undefined ? text : `As written, ${text.toLowerCase().slice(0, 1)}${text.slice(1)}`,
+    remarks,
+  }
 }
 
-function withGaps(decision: PolicyDecision): string {
-  const { policy, open } = decision
-  const answer = decided(decision)
-  if (open.length === 0 && !policy.incomplete) return capital(answer)
-  const cause = decision.template ? 'Depends on template values' : 'Part of the policy is unreadable'
-  return `${cause}; ${open.length === 0 ? 'as written,' : `${ruleNumbers(open.map(({ index }) => index + 1))} may match, otherwise`} ${answer}`
-}
-
-function decided({ policy, rule, outcome, attributes }: PolicyDecision): string {
+/** "Rule 6 is the first of 9 that matches" */
+function decided({ policy, rule, outcome }: PolicyDecision): string {
+  if (rule === undefined) return 'No rule matches'
   const count = policy.rules.length
-  if (count === 0) return 'the policy has no rules, so kube-apiserver rejects it'
-  if (rule === undefined) return 'no rule matches: nothing is logged'
-  const by = `rule ${rule.index + 1} of ${count}`
-  if (levelOf(rule) === undefined) return unknownLevel(rule, by)
-  if (outcome.level === 'None') return `None by ${by}: nothing is logged`
+  const first = count === 1 ? 'The only rule matches' : `Rule ${rule.index + 1} is the first of ${count} that matches`
+  if (outcome.level === 'None') return `${first}, and it has ${levelInWords(rule)}`
   if ([...policy.omitStages, ...rule.omitStages].some(hasPlaceholder))
-    return `${outcome.level} by ${by}: the stages depend on template values`
-  return `${outcome.level} by ${by}: ${eventsInWords(outcome, attributes)}`
+    return `${first}, and its stages depend on template values`
+  return outcome.events?.length === 0 ? `${first}, but all stages of the request are omitted` : first
 }
 
-function unknownLevel({ level }: AuditRule, by: string): string {
-  if (hasPlaceholder(level)) return `${by} matches, at a level from the template`
-  if (level === '') return `${by} matches, but kube-apiserver rejects the policy: the rule has no level`
-  return `${by} matches, but kube-apiserver rejects the policy: ${quoteIfNeeded(level)} is not a level`
+function levelInWords(rule: AuditRule): string {
+  if (hasPlaceholder(rule.level)) return 'a level from the template'
+  return rule.level === '' ? 'no level' : `${levelOf(rule) ? '' : 'the unknown '}level ${quoteIfNeeded(rule.level)}`
 }
-
-const ruleNumbers = (numbers: readonly number[]): string =>
-  `rule${numbers.length > 1 ? 's' : ''} ${formatShortList(numbers.map(String))}`

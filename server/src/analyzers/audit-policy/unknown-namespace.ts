@@ -1,6 +1,6 @@
 import type { ApiRequest } from '../../api/request.ts'
 import type { ExplanationDraft } from '../explanation.ts'
-import { formatShortList } from '../quoting.ts'
+import { joined } from '../quoting.ts'
 import type { AuditPolicy } from './model.ts'
 
 /** It is not a valid name, so no rule lists it. */
@@ -23,7 +23,13 @@ export function withUnknownNamespace(
   if (differing.length === 0) return answer
   return {
     ...answer,
-    verdict: () => `Depends on the namespace of the pod. Except in ${formatShortList(differing)}: ${answer.verdict()}`,
+    reason() {
+      const { text, remarks = [] } = answer.reason()
+      return {
+        text: `The level is ${answer.outcome.level}, unless the pod is in ${joined(differing, 'or')}`,
+        remarks: [text, ...remarks],
+      }
+    },
     outcome: { ...answer.outcome, dependsOn: ['the namespace of the pod', ...answer.outcome.dependsOn] },
   }
 }

@@ -1,7 +1,6 @@
-import { deploymentLines } from '../../api/answer-notes.ts'
+import { deploymentLines, headlineOf, RESULT_OF_WORD, SIGNS, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
-import { titleOfAnalyzer } from '../../features/query/explain.ts'
 import { overall } from '../../features/query/overall.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { type Paint, paintFor } from '../color.ts'
@@ -37,37 +36,46 @@ export function answersAs(
   const parts = answers.map((answer, i) =>
     explanationFormats[format](isMain(i) ? { ...answer, main: true } : answer, view),
   )
-  const whole = format === 'text' ? overall(answers, main).text : undefined
-  return whole === undefined ? parts : [`${paintFor(view.color).bold(printable(whole))}\n`, ...parts]
+  if (format !== 'text') return parts
+  const { text: whole, deciding } = overall(answers, main)
+  const isDenied = answers[deciding]?.explanations.some(({ word }) => word === 'Denied' || word === 'Not mounted')
+  return [
+    ...(whole === undefined ? [] : [`${paintFor(view.color).bold(printable(whole))}\n`]),
+    ...parts.slice(0, -1),
+    ...parts.slice(-1).map(last => (isDenied ? `${last}${NEXT_STEP}\n` : last)),
+  ]
 }
+
+const NEXT_STEP = 'To get the edit that allows it, run "whichrule allow" with the same request.'
 
 function json({ request, explanations, main }: AnsweredRequest, view: View): string {
   return jsonText({ request, ...(main && { main }), explanations }, view)
 }
 
-/** A tree: the request, then the objects that apply to it, then their rules in the order of evaluation. */
-function text({ request, explanations }: AnsweredRequest, { color, nameObject }: View): string {
-  const paint = paintFor(color)
-  const branches = explanations.map(explanation => ({
-    line: `${titleOfAnalyzer(explanation.kind)}  ${paint.bold(printable(explanation.verdict))}  ${paint.dim(documentTitle(explanation, nameObject))}`,
-    below: [
-      ...stepsTree(explanation.trace, paint),
-      ...deploymentLines(explanation).map(line => ({ line: paint.dim(printable(line)), below: [] })),
-    ],
-  }))
-  const source = nameObject ? 'that was read' : 'in these files'
-  const tree = branches.length === 0 ? [`└ no policy ${source} applies to this request`] : drawn(branches)
-  return [paint.bold(printable(requestTitle(request))), ...tree, ''].join('\n')
+/** For each answer: the verdict with the request, the reason, what is assumed, and the tree. */
+function text({ request, explanations }: AnsweredRequest, view: View): string {
+  const paint = paintFor(view.color)
+  const title = printable(requestTitle(request))
+  const source = view.nameObject ? 'that was read' : 'in these files'
+  if (explanations.length === 0) return `${paint.bold(title)}\n└ no policy ${source} applies to this request\n`
+  const blocks = explanations.map(explanation => {
+    const result = RESULT_OF_WORD[explanation.word]
+    const notes = [...explanation.remarks.map(withPeriod), ...deploymentLines(explanation)]
+    return [
+      `${paint.bold(paint.result(result, `${SIGNS[result]} ${headlineOf(explanation)}`))}  ${title}`,
+      printable(withPeriod(explanation.reason)),
+      ...notes.map(line => paint.dim(printable(line))),
+      ...drawn(stepsTree(explanation.trace, paint, view)),
+      '',
+    ].join('\n')
+  })
+  return blocks.join('\n')
 }
 
-function documentTitle({ kind, uri, document, trace, outcome }: Explanation, nameObject: View['nameObject']): string {
-  // The first steps of a connection are its ends, and the policies are below them.
-  const steps =
-    kind === 'network-policy' ? trace.flatMap(({ steps = [] }) => steps.filter(({ role }) => role === 'policy')) : trace
-  const deciding = kind === 'network-policy' && outcome.allowed === false ? 'no-match' : 'match'
-  const step = steps.find(step => step.result === deciding && step.uri === uri)
-  const place = nameObject?.(uri, step?.range) ?? (step ? `${uri}:${step.range.start.line + 1}` : uri)
-  return printable(step || document === 0 ? place : `${place} (document ${document + 1})`)
+/** Conditions are next to their rule, and groups and notes have no line of their own. */
+function placeOf({ role, uri, range }: TraceStep, { nameObject }: View): string {
+  if (role !== 'policy' && role !== 'rule') return ''
+  return printable(nameObject?.(uri, range) ?? `${uri}:${range.start.line + 1}`)
 }
 
 interface Branch {
@@ -75,14 +83,18 @@ interface Branch {
   below: Branch[]
 }
 
-const SIGN: Record<TraceStep['result'], string> = { match: '✓', 'no-match': '✗', 'not-reached': '–', depends: '?' }
-
-function stepsTree(steps: readonly TraceStep[], paint: Paint): Branch[] {
+function stepsTree(steps: readonly TraceStep[], paint: Paint, view: View, above = ''): Branch[] {
   const width = steps.reduce((most, { label }) => Math.max(most, label.length), 0)
-  return steps.map(({ label, result, reason, steps: inner = [] }) => ({
-    line: `${paint.result(result, SIGN[result])} ${printable(label).padEnd(width)}  ${printable(reason)}`.trimEnd(),
-    below: stepsTree(inner, paint),
-  }))
+  return steps.map(step => {
+    const { label, result, reason, steps: inner = [] } = step
+    const place = placeOf(step, view)
+    const line =
+      `${paint.result(result, SIGNS[result])} ${printable(label).padEnd(width)}  ${printable(reason)}`.trimEnd()
+    return {
+      line: place === '' || place === above ? line : `${line}  ${paint.dim(place)}`,
+      below: stepsTree(inner, paint, view, place),
+    }
+  })
 }
 
 function drawn(branches: readonly Branch[]): string[] {

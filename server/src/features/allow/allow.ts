@@ -16,6 +16,7 @@ import { fileOfText } from '../../workspace/source-file.ts'
 import { createDocument, printDocument } from '../../yaml/print.ts'
 import { answersTo } from '../query/answers.ts'
 import { readInput } from '../query/explain.ts'
+import { verdictOf } from '../query/verdict.ts'
 import { type Attempt, type FoundObstacle, firstObstacle, type Question, questionKey, sideEffects } from './attempt.ts'
 import { textsAfter } from './file-edit.ts'
 import { placements } from './files.ts'
@@ -170,9 +171,11 @@ function* stillDenied(
     if (attempt.printed.length > 0 && !(yield* firstObstacle(attempt, [request], options))) continue
     const answers = yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] })
     if (answers.length === 0) denied.set(request, 'The files have no objects that decide it')
-    for (const { outcome, verdict } of answers) {
+    for (const answer of answers) {
+      const { outcome } = answer
       const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
-      if (result === false || (result === 'depends' && !edited.has(request))) denied.set(request, verdict())
+      if (result === false || (result === 'depends' && !edited.has(request)))
+        denied.set(request, verdictOf(answer).verdict)
     }
   }
   return denied

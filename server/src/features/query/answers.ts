@@ -25,13 +25,13 @@ import { storedClusterOf } from '../../workspace/source-file.ts'
 import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import {
   allowedBy,
-  onPorts,
   portsOf,
   underAssumptions,
   verdictByName,
   withoutPolicies,
   withRejection,
 } from './conditional-answers.ts'
+import { answerInWords, verdictOf } from './verdict.ts'
 
 export interface AnswerOptions extends ExplainOptions, Pick<ExplainContext, 'isBrief'> {
   /** The analyzers that answer. Default: all. */
@@ -76,7 +76,10 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const { wordFor } = question
   const named = drafts.map(one => ({
     ...one,
-    verdict: () => (wordFor && verdictByName(answer.byName(), wordFor)) ?? one.verdict(),
+    reason() {
+      const text = wordFor && verdictByName(answer.byName(), wordFor)
+      return text ? { text } : one.reason()
+    },
   }))
   return (rejected ? withRejection(named, rejected) : named).map(one => ({ ...one, about }))
 }
@@ -96,7 +99,7 @@ function createQuestion(
       all.flatMap(one => (isByDefault(one) ? [] : [one.object, ...matchingObjects(one.trace())])),
   }
   if ('volume' in request) {
-    const verdictsOf = (all: ExplanationDraft[]) => all.map(({ verdict }) => verdict()).join('\n')
+    const verdictsOf = (all: ExplanationDraft[]) => all.map(one => verdictOf(one).verdict).join('\n')
     return {
       ...common,
       isSame: (a, b) => verdictsOf(a) === verdictsOf(b),
@@ -108,7 +111,7 @@ function createQuestion(
   const resultOf = ([first]: ExplanationDraft[]) => allowedBy(first) ?? byDefault
   return {
     ...common,
-    wordFor: all => (resultOf(all) === 'depends' ? 'depends' : resultOf(all) ? `allowed${onPorts(all[0])}` : 'denied'),
+    wordFor: ([first]) => (first ? answerInWords(first) : byDefault ? 'allowed' : 'denied'),
     isSame: (a, b) => resultOf(a) === resultOf(b) && portsOf(a[0]) === portsOf(b[0]),
     weightOf: all => (all.length === 0 ? 0 : 1 + [byDefault, 'depends', !byDefault].indexOf(resultOf(all))),
     connectionOf: ([first]) => (first?.kind === 'network-policy' ? first.outcome : undefined),

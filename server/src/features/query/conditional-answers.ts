@@ -1,7 +1,6 @@
 /** Adds to an answer what it depends on, and what kube-apiserver rejects. */
 
-import type { ExplanationDraft } from '../../analyzers/explanation.ts'
-import { portsInWords } from '../../analyzers/port-ranges.ts'
+import { type ExplanationDraft, withRemarks } from '../../analyzers/explanation.ts'
 import { joined } from '../../analyzers/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { capital } from '../../base/wording.ts'
@@ -10,15 +9,10 @@ import { nameOf } from '../../workspace/kustomize/resource.ts'
 import { type NamedValue, titleOfDeployment } from '../../workspace/scenarios/alternatives.ts'
 import type { Assumption } from '../../workspace/scenarios/scenario.ts'
 import { atValue } from '../../yaml/path.ts'
+import { answerInWords, wordOf } from './verdict.ts'
 
 export const allowedBy = (answer: ExplanationDraft | undefined): boolean | 'depends' | undefined =>
   answer?.kind === 'rbac' || answer?.kind === 'network-policy' ? answer.outcome.allowed : undefined
-
-/** " on TCP 80" for a connection without a port. */
-export function onPorts(answer: ExplanationDraft | undefined): string {
-  const ports = answer?.kind === 'network-policy' ? answer.outcome.ports : undefined
-  return ports ? ` on ${portsInWords(ports)}` : ''
-}
 
 /** Such answers only agree if they allow the same ports. */
 export const portsOf = (answer: ExplanationDraft | undefined): string | undefined =>
@@ -32,16 +26,21 @@ export const listReasons = (assumptions: readonly Assumption[], own: readonly st
 export function underAssumptions(answer: ExplanationDraft, assumptions: readonly Assumption[]): ExplanationDraft {
   if (assumptions.length === 0 || answer.kind === 'audit-policy') return answer
   const dependsOn = listReasons(assumptions, answer.outcome.dependsOn)
-  const condition = assumptions.map(one => one.condition).join(' and ')
-  if (answer.kind === 'csi-driver') {
-    const verdict = () => `If ${condition}: ${answer.verdict()}`
-    return { ...answer, verdict, outcome: { ...answer.outcome, published: 'depends', dependsOn } }
+  const reason = () => {
+    const own = answer.reason()
+    return {
+      ...own,
+      ...(wordOf(answer).word !== 'Depends' && { likely: answerInWords(answer) }),
+      conditions: [...assumptions.flatMap(({ condition }) => condition ?? []), ...(own.conditions ?? [])],
+      gaps: assumptions.flatMap(one => (one.condition === undefined ? one.reason : [])),
+    }
   }
+  if (answer.kind === 'csi-driver')
+    return { ...answer, reason, outcome: { ...answer.outcome, published: 'depends', dependsOn } }
   const changed = { allowed: 'depends' as const, dependsOn }
-  const verdict = () => answer.verdict(condition)
   return answer.kind === 'rbac'
-    ? { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
-    : { ...answer, verdict, outcome: { ...answer.outcome, ...changed } }
+    ? { ...answer, reason, outcome: { ...answer.outcome, ...changed } }
+    : { ...answer, reason, outcome: { ...answer.outcome, ...changed } }
 }
 
 /** "Allowed in overlays/dev. Denied in overlays/prod"; undefined if all have the same word. */
@@ -74,7 +73,7 @@ export function withRejection(
   }
   return (answers.length > 0 ? answers : value.flatMap(withoutPolicies)).map(answer => ({
     ...answer,
-    verdict: () => `${answer.verdict()} (${describeRejection(object)})`,
+    reason: () => withRemarks(answer.reason(), describeRejection(object)),
     trace: () => [note, ...answer.trace()],
   }))
 }
@@ -82,20 +81,13 @@ export function withRejection(
 /** The answer if no object is left, or none can be built. */
 export function withoutPolicies({ kind, object }: ExplanationDraft): ExplanationDraft[] {
   const common = { object, trace: () => [] }
-  const saying = (word: string, reason: string) => (condition?: string) =>
-    `${word}${condition ? ` if ${condition}` : ''}: ${reason}`
   if (kind === 'rbac')
     return [
-      {
-        ...common,
-        kind,
-        verdict: saying('Denied', 'no binding grants it'),
-        outcome: { allowed: false, dependsOn: [] },
-      },
+      { ...common, kind, reason: () => ({ text: 'No binding grants it' }), outcome: { allowed: false, dependsOn: [] } },
     ]
   if (kind !== 'network-policy') return []
   const open = { egress: 'allowed', ingress: 'allowed' } as const
   const outcome = { allowed: true, dependsOn: [], ...open, byPolicies: [], assumes: [] }
-  const verdict = saying('Allowed', 'no policy selects the pods')
-  return [{ ...common, kind, verdict, outcome: { ...outcome, defaultAllow: ['egress', 'ingress'] } }]
+  const reason = () => ({ text: 'No policy selects the pods' })
+  return [{ ...common, kind, reason, outcome: { ...outcome, defaultAllow: ['egress', 'ingress'] } }]
 }

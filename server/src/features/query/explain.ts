@@ -4,8 +4,10 @@ import type { AboutDeployments } from '../../api/deployment.ts'
 import type { ExplainOptions, Explanation, Explanations, TraceStep } from '../../api/explanation.ts'
 import type { ParsedRequest, Request } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { shorten, type TreeShape } from '../../base/shorten.ts'
 import { mapTask, runSync, type Task } from '../../base/task.ts'
+import { shorten as shortenText } from '../../base/wording.ts'
 import { type KubernetesObject, type Locate, sourceOf } from '../../objects/object.ts'
 import { rangeFinder } from '../../objects/ranges.ts'
 import { isEnd } from '../../request/connection.ts'
@@ -19,7 +21,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { type AnswerOptions, answersTo, type DeployedAnswer } from './answers.ts'
 import { underSentRequests } from './command-answers.ts'
-import { wordOf } from './verdict.ts'
+import { verdictOf } from './verdict.ts'
 
 /** The title of the answers of an analyzer: "Audit". */
 export const titleOfAnalyzer = (id: Explanation['kind']): string =>
@@ -89,11 +91,7 @@ const STEPS: TreeShape<StepDraft> = {
   }),
 }
 
-function toExplanation(
-  { object, trace, about: _, ...answer }: DeployedAnswer,
-  about: AboutDeployments,
-  locate: Locate,
-): Explanation {
+function toExplanation(answer: DeployedAnswer, about: AboutDeployments, locate: Locate): Explanation {
   const known = new Map<KubernetesObject, ObjectWithRanges>()
   const locatedOf = (one: KubernetesObject): ObjectWithRanges => {
     const before = known.get(one)
@@ -103,14 +101,12 @@ function toExplanation(
     known.set(one, located)
     return located
   }
+  const { object, trace, reason: _, about: __, ...result } = answer
   const steps = trace().map(step => toStep(object, step, locatedOf))
   return {
-    ...answer,
+    ...result,
     ...about,
-    ...wordOf({ ...answer, object, trace }),
-    reason: answer.verdict(),
-    remarks: [],
-    verdict: answer.verdict(),
+    ...verdictOf(answer),
     uri: object.uri,
     document: locatedOf(object).object.index,
     trace: steps,
@@ -135,7 +131,7 @@ function toStep(
     result,
     reason,
     ...(subject !== undefined && { subject }),
-    ...(brief !== undefined && { brief }),
+    ...(brief !== undefined && { brief: shortenText(brief, DISPLAY_LIMITS.brief) }),
     uri: written.object.uri,
     range: locatedOf(written.object).rangeOf(written.at),
     path: formatPlace(object.outerPath, at),

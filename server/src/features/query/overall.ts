@@ -1,8 +1,9 @@
 import type { ExplanationDraft } from '../../analyzers/explanation.ts'
-import type { Explanation, RbacOutcome } from '../../api/explanation.ts'
+import type { Explanation, RbacOutcome, VerdictWord } from '../../api/explanation.ts'
 import type { ApiRequest, Request } from '../../api/request.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { EXISTS, IS_NEW } from '../../request/kubectl/commands.ts'
+import { wordOf } from './verdict.ts'
 
 /** The answer for a command that sends several requests. */
 export interface Overall {
@@ -38,7 +39,7 @@ function failureInWords({ verdict, check, request }: Failure, condition: string 
 interface Failure {
   index: number
   request: ApiRequest
-  verdict: string
+  verdict: VerdictWord
   check: RbacOutcome['check']
 }
 
@@ -64,7 +65,7 @@ export function decideCommand(answers: CommandAnswers, main = 0): Decision {
   return { deciding: failure.index, failure, ...(!isAlways && { condition: first.request.onlyIf }) }
 }
 
-const failuresOf = (answers: CommandAnswers, verdict: string): Failure[] =>
+const failuresOf = (answers: CommandAnswers, verdict: VerdictWord): Failure[] =>
   answers.flatMap((answer, index) => {
     const { request, explanations } = answer
     if (!('verb' in request) || request.isOptional || !verdictsOf(answer).includes(verdict)) return []
@@ -81,7 +82,5 @@ const isOtherState = (change: ApiRequest, create: ApiRequest): boolean =>
   create.onlyIf === IS_NEW &&
   (['apiGroup', 'resource', 'namespace'] as const).every(key => change[key] === create[key])
 
-const VERDICTS: Readonly<Record<string, string>> = { true: 'Allowed', false: 'Denied' }
-
-const verdictsOf = ({ explanations }: CommandAnswers[number]): string[] =>
-  explanations.flatMap(({ kind, outcome }) => (kind === 'rbac' ? [VERDICTS[String(outcome.allowed)] ?? 'Depends'] : []))
+const verdictsOf = ({ explanations }: CommandAnswers[number]): VerdictWord[] =>
+  explanations.flatMap(one => (one.kind === 'rbac' ? wordOf(one).word : []))

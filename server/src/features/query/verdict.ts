@@ -1,10 +1,12 @@
 import { isLevelOpen } from '../../analyzers/audit-caveats.ts'
-import type { ExplanationDraft } from '../../analyzers/explanation.ts'
+import type { ExplanationDraft, Reason } from '../../analyzers/explanation.ts'
 import { portsInWords } from '../../analyzers/port-ranges.ts'
+import { headlineOf, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation } from '../../api/explanation.ts'
+import { capital, listAnd } from '../../base/wording.ts'
 
 /** The word follows from the outcome, so the two cannot disagree. */
-export function wordOf({ kind, outcome }: ExplanationDraft): Pick<Explanation, 'word' | 'extent'> {
+export function wordOf({ kind, outcome }: ExplanationDraft | Explanation): Pick<Explanation, 'word' | 'extent'> {
   if (kind === 'audit-policy') {
     if (isLevelOpen(outcome)) return { word: 'Depends' }
     const isLogged = outcome.level !== 'None' && outcome.events?.length !== 0
@@ -17,4 +19,28 @@ export function wordOf({ kind, outcome }: ExplanationDraft): Pick<Explanation, '
     word: 'Allowed',
     ...(kind === 'network-policy' && outcome.ports && { extent: `on ${portsInWords(outcome.ports)}` }),
   }
+}
+
+/** The answer inside a sentence: "allowed on TCP 80", "not mounted". */
+export function answerInWords(answer: ExplanationDraft): string {
+  const { word, extent } = wordOf(answer)
+  return [word.toLowerCase(), extent ?? []].flat().join(' ')
+}
+
+export function verdictOf(
+  answer: ExplanationDraft,
+): Pick<Explanation, 'word' | 'extent' | 'reason' | 'remarks' | 'verdict'> {
+  const headline = wordOf(answer)
+  const [reason, ...remarks] = sentencesOf(answer.reason())
+  const line = [reason, ...remarks].reduce((before, next) => `${withPeriod(before)} ${next}`)
+  return { ...headline, reason, remarks, verdict: `${headlineOf(headline)}: ${line}` }
+}
+
+/** If an answer is only likely, what it depends on comes first. */
+function sentencesOf({ text, remarks = [], likely, conditions = [], gaps = [] }: Reason): [string, ...string[]] {
+  const [when, unknown] = [listAnd(conditions), listAnd(gaps)]
+  const caveats = unknown ? [`${capital(unknown)} can also change the answer`] : []
+  if (likely === undefined) return [text, ...(when ? [`This assumes that ${when}`] : []), ...caveats, ...remarks]
+  if (when) return [`It is ${likely} if ${when}`, text, ...caveats, ...remarks]
+  return [`It would be ${likely}, but ${unknown} can change that`, text, ...remarks]
 }

@@ -83,7 +83,7 @@ export function* gapsOf<T>(
     const own = changed.filter(
       one => !unknown.has(one.changedBy ?? '') || (gaps.length === 0 && isAround(one, selection.deployments, question)),
     )
-    return describeGap(own, others.length > 0 ? `${first} and ${more}` : first, others.length > 0)
+    return describeGap(own, others.length > 0 ? `${first} and ${more}` : first)
   })
 }
 
@@ -92,21 +92,10 @@ const canApplyTo = ({ kind }: KubernetesObject, request: Request | undefined): b
   !(request && 'verb' in request && !request.namespace && (kind === 'Role' || kind === 'RoleBinding'))
 
 /** An unknown change of one of the objects, or else the other reason. */
-function describeGap(
-  objects: readonly KubernetesObject[],
-  other: string | undefined,
-  areSeveral = false,
-): Assumption[] {
+function describeGap(objects: readonly KubernetesObject[], other: string | undefined): Assumption[] {
   const changed = objects.find(({ changedBy }) => changedBy !== undefined)
   const reason = changed
     ? `the changes that ${titleOf(changed.changedBy ?? '')} makes to ${changed.kind} ${nameOf(changed).name}`
     : other
-  return reason === undefined
-    ? []
-    : [
-        {
-          reason,
-          condition: `${reason} ${areSeveral || /^the (?:objects|changes|values)/.test(reason) ? 'do' : 'does'} not matter`,
-        },
-      ]
+  return reason === undefined ? [] : [{ reason }]
 }

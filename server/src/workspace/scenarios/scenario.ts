@@ -5,8 +5,8 @@ import type { Cluster } from '../cluster.ts'
 export interface Assumption {
   /** What an answer depends on: "whether overlays/prod is applied". */
   reason: string
-  /** The case in which the answer is right: "overlays/prod is applied". */
-  condition: string
+  /** The case in which the answer is right: "overlays/prod is applied". A gap has none. */
+  condition?: string
   /** Why it is not known, if the condition does not say so. */
   note?: string
 }

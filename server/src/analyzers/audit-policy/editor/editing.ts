@@ -16,7 +16,7 @@ import { values } from './values.ts'
 
 /** Shown at the end of a line: "Metadata · rule 2 of 9". A dependency on template values comes first. */
 function answer(explanation: ExplanationDraft): string {
-  if (explanation.kind !== 'audit-policy') return explanation.verdict()
+  if (explanation.kind !== 'audit-policy') return explanation.reason().text
   const { outcome, object } = explanation
   const policy = policyOf(object)
   const count = policy.rules.length

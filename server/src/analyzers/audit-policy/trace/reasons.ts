@@ -1,6 +1,6 @@
-import { formatShortList, groupInWords, quoteIfNeeded } from '../../quoting.ts'
+import { formatShortList, groupInWords, joined, quoteIfNeeded } from '../../quoting.ts'
 import { hasConditions } from '../../truth.ts'
-import type { Failed, FailureCause, Matched, MatchedCondition } from './condition-result.ts'
+import type { Failed, Matched, MatchedCondition } from './condition-result.ts'
 
 /** "verbs: get is not among create, update" */
 export function failureInWords(failed: Failed): string {
@@ -22,7 +22,7 @@ export function causeInWords({ answer, cause, condition }: Failed): string {
     case 'a-resource-request':
       return 'this is a resource request'
     case 'none-listed':
-      return groupsInWords(cause)
+      return `only for members of ${joined(cause.wanted, 'or')}`
     case 'group':
       return `group ${notIn(cause.had, cause.wanted, groupInWords)}`
     case 'resource':
@@ -34,6 +34,7 @@ export function causeInWords({ answer, cause, condition }: Failed): string {
         ? `${cause.why}, expected ${formatShortList(cause.wanted)}`
         : notIn(cause.had, cause.wanted)
     case 'not-listed':
+      if (condition === 'users') return `only for ${joined(cause.wanted, 'and')}`
       if (condition === 'namespaces' && cause.had === '')
         return `no namespace, expected ${formatShortList(cause.wanted)}`
       return notIn(cause.had, cause.wanted)
@@ -42,13 +43,6 @@ export function causeInWords({ answer, cause, condition }: Failed): string {
 
 function notIn(had: string, wanted: readonly string[], inWords = quoteIfNeeded): string {
   return `${inWords(had)} is not ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted, inWords)}`
-}
-
-function groupsInWords({ had, wanted }: Extract<FailureCause, { type: 'none-listed' }>): string {
-  const [only, ...others] = had
-  if (only === undefined) return `no groups, expected ${formatShortList(wanted)}`
-  if (others.length === 0) return notIn(only, wanted)
-  return `none of ${formatShortList(had)} is ${wanted.length > 1 ? 'among ' : ''}${formatShortList(wanted)}`
 }
 
 /** The part of the rule that matched: "dev", "pods/log (core)". */

@@ -41,10 +41,11 @@ export const editing: Partial<Editing> = {
 
 /** For the end of a line: "tokens in secrets · pod info · not attached", "not mounted · mode Ephemeral". */
 function answer(explanation: ExplanationDraft): string {
-  if (explanation.kind !== 'csi-driver') return explanation.verdict()
-  const { outcome, verdict } = explanation
+  if (explanation.kind !== 'csi-driver') return explanation.reason().text
+  const { outcome, reason } = explanation
   const { published, apiServer, lifecycleMode, attach, secrets, volumeContext } = outcome
-  if (published === 'depends' || !apiServer) return verdict()
+  if (!apiServer) return reason().text
+  if (published === 'depends') return `depends on ${outcome.dependsOn.join(', ')}`
   if (!published) return `not mounted · ${lifecycleMode ? `mode ${lifecycleMode}` : 'the CSIDriver is rejected'}`
   const tokens = hasTokens(secrets)
     ? 'tokens in secrets'

@@ -12,7 +12,7 @@ import { outcomeOf } from './outcome.ts'
 import { preview } from './preview.ts'
 import { resolveMount } from './resolve.ts'
 import { traceOf } from './trace/trace.ts'
-import { unresolved, verdictOf } from './trace/verdict.ts'
+import { reasonOf, unresolved } from './trace/verdict.ts'
 import { versionTable } from './versions.ts'
 
 /** Explains mounts, one at a time. A complete mount request is explained even without any CSIDriver. */
@@ -51,7 +51,7 @@ function explanationOf(facts: MountFacts, object: KubernetesObject | undefined):
   return {
     kind: 'csi-driver',
     object: object ?? facts.volume.at?.object ?? missingDriver(),
-    verdict: () => verdictOf(shown),
+    reason: () => reasonOf(shown),
     outcome: {
       ...outcomeOf(taken, found, facts),
       versions: table.map(({ apiserver, kubelet, says }) => ({ apiserver, kubelet, says })),

@@ -46,7 +46,7 @@ export const editing: Partial<Editing> = {
 
 /** Shown at the end of a line: "denied at ingress · db/from-shop", "allowed · rule 2 of shop/web". */
 function answer(explanation: ExplanationDraft): string {
-  if (explanation.kind !== 'network-policy') return explanation.verdict()
+  if (explanation.kind !== 'network-policy') return explanation.reason().text
   const { outcome } = explanation
   if (outcome.allowed === 'depends') return `depends on ${formatShortList(outcome.dependsOn, identity)}`
   return outcome.allowed ? allowed(outcome) : denied(outcome)

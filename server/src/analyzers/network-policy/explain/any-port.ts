@@ -60,10 +60,12 @@ export function evaluateAnyPort(
     : uncertain.length > 0
       ? [`The answer is open for ${portsInWords(uncertain)}`]
       : []
+  if (!isOpen && allowed.length === 0 && !isEvery(shown)) notes.push(`The answer is for ${all}`)
+  if (!isOpen && !isRepresentative) notes.push(`The reason is for ${one}, as an example`)
   return {
     ...evaluated,
     outcome: { ...evaluated.outcome, ports: joinPorts(allowed) },
-    ports: { words: isOpen ? one : isRepresentative ? all : `${all}; for example on ${one}`, notes },
+    ports: { words: isOpen ? one : all, notes },
   }
 }
 

@@ -2,7 +2,6 @@ import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection, Request } from '../../../api/request.ts'
 import { memoize, once } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
-import { listAnd } from '../../../base/wording.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -17,7 +16,7 @@ import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import { suggestConnections } from './suggested-ends.ts'
 import { sideStep } from './trace/side-step.ts'
 import { policyAllows } from './trace/side-words.ts'
-import { verdictOf } from './trace/verdict.ts'
+import { decidingSides, reasonOf } from './trace/verdict.ts'
 import { unknownEnds } from './unknown-ends.ts'
 
 /** Explains connections, one at a time. There is no answer if there are no objects. */
@@ -78,10 +77,13 @@ function explanationOf(
   return {
     kind: 'network-policy',
     object,
-    verdict: other =>
-      verdictOf(evaluated, unknown, cluster, other && condition ? listAnd([other, condition]) : (other ?? condition)),
+    reason: () => reasonOf(evaluated, unknown, cluster, condition),
     outcome,
-    trace: () => [egress, ingress].map(side => sideStep(side, asking, cluster, object)),
+    trace() {
+      const deciding = decidingSides(evaluated)
+      const sides = new Set([...deciding, egress, ingress])
+      return Array.from(sides, side => sideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object))
+    },
   }
 }
 

@@ -6,7 +6,7 @@ import { type Verdict, verdictAt } from '../evaluate/tiers.ts'
 import { assumptionsOf } from './assumptions.ts'
 import { isUnresolved } from './port-result.ts'
 import { endpointsOf } from './resolve-ends.ts'
-import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './results.ts'
+import type { PolicyResult, SideResult } from './results.ts'
 import { describeSide, type ResolvedConnection } from './side-result.ts'
 
 type ByPolicy = ConnectionOutcome['byPolicies'][number]
@@ -52,14 +52,11 @@ function byPolicies({ side, verdict, why, policies }: SideResult): ByPolicy[] {
 /** The first rule whose peers match is the near miss. */
 function reasonOf({ rules }: PolicyResult): Pick<ByPolicy, 'reason' | 'rule'> {
   if (rules.length === 0) return { reason: 'no-rules' }
-  const near = nearestPolicyRule(rules)
+  const near = rules.find(({ peerMatches }) => peerMatches === true)
   if (!near) return { reason: 'no-peer-match' }
   const isNamed = near.ports.every(({ cause }) => isUnresolved(cause))
   return { reason: isNamed ? 'named-port-unmatched' : 'ports-mismatch', rule: near.rule.index }
 }
-
-export const nearestPolicyRule = (rules: readonly NetworkPolicyRuleResult[]): NetworkPolicyRuleResult | undefined =>
-  rules.find(({ peerMatches }) => peerMatches === true)
 
 export interface EvaluatedConnection {
   asking: ResolvedConnection

@@ -92,6 +92,9 @@ export interface PolicyResult extends SelectedPolicy {
   allows: Truth
 }
 
+/** Only a side that decides has near misses and notes in the text. */
+export type ShownSide = SideResult & { isDeciding: boolean }
+
 /** What the policies of one end say about the connection. */
 export interface SideResult {
   side: TrafficSide

@@ -24,7 +24,7 @@ import { TEMPLATES } from './templates.ts'
 
 /** The answer at the end of a line: "allowed · Role shop/reader rule 1", "denied", "denied by the webhook". */
 function answer(explanation: ExplanationDraft): string {
-  if (explanation.kind !== 'rbac') return explanation.verdict()
+  if (explanation.kind !== 'rbac') return explanation.reason().text
   const { allowed, by, bucketPermission, dependsOn } = explanation.outcome
   if (allowed === 'depends') return `depends on ${formatShortList(dependsOn, identity)}`
   if (bucketPermission?.rbac && bucketPermission.webhook !== 'not-called') {

@@ -22,7 +22,7 @@ export const MASTERS = 'system:masters'
  * searched only if nothing allows the request.
  */
 export function authorize(request: RequestAttributes, index: RbacIndex): RbacDecision {
-  const none = { bindings: [], elsewhere: [], others: [], unbound: [] }
+  const none = { bindings: [], outside: [], forOthers: () => [], unbound: [] }
   if (request.groups.includes(MASTERS)) return { allowed: true, bypass: true, ...none }
   const evaluate = createBindingEvaluator(request, index)
   const subjects = subjectsOf(request, index)
@@ -70,18 +70,20 @@ function nearMisses(
   evaluate: EvaluateBinding,
   subjects: ReadonlyMap<IndexedBinding, Subject>,
   reachable: readonly BindingResult[],
-): Pick<RbacDecision, 'elsewhere' | 'others' | 'unbound'> {
-  const outside = reachable.filter(({ scope, rule }) => scope === false && rule)
-  // A running cluster has many bindings for administrators and controllers. They are only near if they have the user's name.
+): Pick<RbacDecision, 'outside' | 'forOthers' | 'unbound'> {
+  const outside = reachable
+    .filter(({ scope, rule, subject }) => scope === false && (rule || subject?.kind !== 'Group'))
+    .sort((a, b) => Number(!a.rule) - Number(!b.rule))
+  // A running cluster has many bindings for administrators and controllers. They only matter if they have the user's name.
   const isUnrelated = (binding: IndexedBinding): boolean =>
     binding.object.isStored === true &&
     (binding.namespace === '' || isStoredDefault(binding)) &&
     !binding.model.subjects.some(({ name }) => name === request.user?.split(':').at(-1))
-  const inScope = index.bindings.filter(
-    binding => !subjects.has(binding) && matchNamespace(binding, request) !== false && !isUnrelated(binding),
-  )
-  const strangers = inScope.map(binding => evaluate(binding, undefined))
-  const forOthers = strangers.filter(({ rule }) => rule)
+  const forOthers = () =>
+    index.bindings
+      .filter(binding => !subjects.has(binding) && matchNamespace(binding, request) !== false && !isUnrelated(binding))
+      .map(binding => evaluate(binding, undefined))
+      .filter(({ rule }) => rule)
   const isBound = (role: IndexedRole): boolean => index.bindingsOf(role).length > 0
   const unbound = index.roles.filter(
     role =>
@@ -90,11 +92,7 @@ function nearMisses(
       !isStoredDefault(role) &&
       firstAllowing(index.rulesOf(role), request).rule !== undefined,
   )
-  return {
-    elsewhere: [...outside, ...forOthers],
-    others: strangers.filter(({ rule }) => !rule),
-    unbound,
-  }
+  return { outside, forOthers, unbound }
 }
 
 type BindingOutcome = Pick<BindingResult, 'given' | 'answer' | 'rule' | 'nearest'>

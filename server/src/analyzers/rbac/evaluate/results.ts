@@ -80,9 +80,10 @@ export interface RbacDecision {
   byDefault?: DefaultGrant | undefined
   /** The bindings that match the user and the request's namespace, in the order of the index. */
   bindings: readonly BindingResult[]
-  /** Bindings that would allow the request for another namespace or subject. */
-  elsewhere: readonly BindingResult[]
-  others: readonly BindingResult[]
+  /** The user's RoleBindings in other namespaces; those whose role allows the request come first. */
+  outside: readonly BindingResult[]
+  /** Bindings that would allow the request for another subject. */
+  forOthers(): readonly BindingResult[]
   /** Roles that would allow it, but that no binding grants. */
   unbound: readonly IndexedRole[]
 }

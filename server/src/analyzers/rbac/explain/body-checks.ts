@@ -9,7 +9,7 @@ import { checkedBody } from '../../../request/body.ts'
 import { formatResource } from '../../../request/format-request.ts'
 import type { RequestAttributes } from '../../../request/normalize.ts'
 import { atEntry } from '../../../yaml/path.ts'
-import type { ExplanationDraft, StepDraft } from '../../explanation.ts'
+import { type ExplanationDraft, type Reason, type StepDraft, withRemarks } from '../../explanation.ts'
 import { joined, quoteIfNeeded } from '../../quoting.ts'
 import { ownerPermissions, signerPermissions } from '../evaluate/admission.ts'
 import { authorize, evaluateBindings } from '../evaluate/decide.ts'
@@ -19,7 +19,7 @@ import type { RbacIndex } from '../rbac-index.ts'
 import { targetInWords as ruleTargetInWords } from '../words.ts'
 import { reasonOf } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
-import { verdictOf } from './trace/verdict.ts'
+import { decisionInWords } from './trace/verdict.ts'
 
 /** An answer that replaces that of RBAC, or else sentences to add to it. */
 export function checkBody(
@@ -44,14 +44,12 @@ function checkGrants(
   const result = body ? checkEscalation(request, body, index) : 'unknown'
   if (typeof result !== 'string') return explainEscalation(result, index, object)
   if (result === 'passes' && body?.isAuthorized) {
-    const verdict = (condition?: string) => `Allowed${when(condition)}: ${user} can grant the permissions in the error`
-    return { kind: 'rbac', object, verdict, outcome: { allowed: true, dependsOn: [] }, trace: () => [] }
+    const reason = () => ({ text: `${user} can grant the permissions in the error` })
+    return { kind: 'rbac', object, reason, outcome: { allowed: true, dependsOn: [] }, trace: () => [] }
   }
   const isOpen = result === 'unknown' && !authorize(bypassOf(request), index).allowed
   return isOpen ? [`${user} also needs the permissions that the role grants`] : []
 }
-
-const when = (condition: string | undefined): string => (condition === undefined ? '' : ` if ${condition}`)
 
 function explainEscalation(
   { missing, dependsOn, bypass, absentRole }: Escalation,
@@ -66,14 +64,15 @@ function explainEscalation(
   const limit = `${user} can only grant permissions that they have`
   const instead = bypass.verb === 'bind' && bypass.name === '' ? 'bind on the role' : permissionsInWords([bypass])
   const create = bypass.verb === 'bind' ? `Create it first, or grant ${instead}` : 'Create it first'
-  const denial = absentRole
-    ? `${absentRole} does not exist. ${create}`
-    : `${limit}, and lacks ${lacks}. Grant these, or ${instead}`
   const [first] = missing
-  const why = (asked: RequestAttributes) => verdictOf(authorize(asked, index), asked).replace(/^Denied: /, '')
+  const why = (asked: RequestAttributes) =>
+    `For ${permissionsInWords([asked])}: ${decisionInWords(authorize(asked, index), asked).text}`
+  const denial = absentRole
+    ? { text: `${absentRole} does not exist`, remarks: [create] }
+    : { text: limit, remarks: [`Missing: ${lacks}`, `Grant these, or ${instead}`] }
   return answerOf(object, dependsOn, index, {
     limit,
-    denial: () => (first ? `${denial}. For ${permissionsInWords([first])}: ${why(first)}` : denial),
+    denial: () => withRemarks(denial, ...(first ? [why(first)] : [])),
     check: 'escalation prevention',
     needed: shown,
   })
@@ -100,7 +99,7 @@ function checkSigner(
   const limit = signerName ? needs : `${needs} for the signerName of the request`
   return answerOf(object, dependsOn, index, {
     limit,
-    denial: () => limit,
+    denial: () => ({ text: limit }),
     check: 'the signer check',
     needed: [[asked]],
   })
@@ -118,7 +117,7 @@ function checkOwners(request: RequestAttributes, body: RequestBody, index: RbacI
 
 interface Wording {
   limit: string
-  denial(): string
+  denial(): Reason
   check: NonNullable<RbacOutcome['check']>
   /** Each has the verbs for one target. */
   needed: readonly (readonly RequestAttributes[])[]
@@ -142,8 +141,7 @@ function answerOf(
   return {
     kind: 'rbac',
     object,
-    verdict: condition =>
-      isOpen ? `Depends on ${listAnd(dependsOn)}: ${limit}` : `Denied${when(condition)}: ${denial()}`,
+    reason: () => (isOpen ? { text: limit, remarks: dependsOn.map(one => `The answer depends on ${one}`) } : denial()),
     outcome: { allowed: isOpen && 'depends', dependsOn, check },
     trace: () => needed.map(stepOf),
   }

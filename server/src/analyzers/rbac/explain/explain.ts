@@ -8,7 +8,7 @@ import { authorizedRequest, type RequestAttributes } from '../../../request/norm
 import { DEFAULT_USER_NOTE, isDefaultUser } from '../../../request/user.ts'
 import { atEntry } from '../../../yaml/path.ts'
 import type { CheckContext, ExplainContext } from '../../context.ts'
-import type { ExplanationDraft } from '../../explanation.ts'
+import { type ExplanationDraft, withRemarks } from '../../explanation.ts'
 import { hasConditions } from '../../truth.ts'
 import { mistakeReasons, type UnknownName, withUnknownNames } from '../../unknown-names.ts'
 import { authorize, MASTERS } from '../evaluate/decide.ts'
@@ -16,14 +16,13 @@ import { furtherOf, impersonationOf, type Required } from '../evaluate/required.
 import { type BindingResult, numberOf, type RbacDecision } from '../evaluate/results.ts'
 import { indexRbac, type RbacIndex } from '../rbac-index.ts'
 import { createBucketEvaluator, type EvaluateBucket } from '../sdewan/explain/evaluate.ts'
-import { bucketInWords, withBucket } from '../sdewan/explain/outcome.ts'
-import type { BucketResult } from '../sdewan/explain/results.ts'
+import { isDeciding, withBucket, withWebhook } from '../sdewan/explain/outcome.ts'
 import { isGuarded } from '../sdewan/guarded-object.ts'
 import { notYetInEffect } from './before-creation.ts'
 import { checkBody } from './body-checks.ts'
 import { reasonOf } from './trace/binding-step.ts'
 import { traceOf } from './trace/trace.ts'
-import { verdictOf } from './trace/verdict.ts'
+import { decisionInWords } from './trace/verdict.ts'
 import { unknownAccount } from './unknown-account.ts'
 import { withUnknownGroups } from './unknown-groups.ts'
 import { withUnknownNamespace } from './unknown-namespace.ts'
@@ -74,7 +73,7 @@ function withUnknownAccount(answer: ExplanationDraft, found: readonly UnknownNam
   const reasons = mistakeReasons(unknown)
   return {
     ...answer,
-    verdict: condition => withUnknownNames(answer.verdict(condition), unknown, ''),
+    reason: () => withUnknownNames(answer.reason(), unknown),
     outcome:
       reasons.length > 0 ? { ...outcome, allowed: 'depends', dependsOn: [...reasons, ...outcome.dependsOn] } : outcome,
   }
@@ -100,9 +99,9 @@ function explanationOf(
   const object = answering(decision) ?? fallback
   const dependsOn = decision.allowed ? required.flatMap(one => one.dependsOn ?? []) : []
   if (dependsOn.length > 0) {
-    const verdict = () => `Depends on ${dependsOn.join(' and ')}`
+    const reason = () => ({ ...decisionInWords(decision, attributes), likely: 'allowed', gaps: dependsOn })
     const trace = () => traceOf(decision, attributes, object)
-    return { kind: 'rbac', object, verdict, outcome: { allowed: 'depends', dependsOn }, trace }
+    return { kind: 'rbac', object, reason, outcome: { allowed: 'depends', dependsOn }, trace }
   }
   const note = isDefaultUser(request) && !request.actingAs ? [DEFAULT_USER_NOTE] : []
   const listing = attributes.resource === 'selfsubjectrulesreviews' ? [LISTING_NOTE] : []
@@ -114,14 +113,16 @@ function explanationOf(
   const isRejected = !Array.isArray(limits) && limits.kind === 'rbac' && limits.outcome.allowed === false
   if (!Array.isArray(limits) && (isRejected || decision.allowed || body?.isAuthorized)) return limits
   const added = decision.allowed && Array.isArray(limits) ? limits : []
-  const verdict = (condition?: string) =>
-    [...listing, ...verdictInWords(verdictOf(decision, attributes, condition), bucket), ...added, ...note].join('. ')
   return {
     kind: 'rbac',
     object,
-    verdict,
+    reason: () =>
+      withRemarks(withWebhook(decisionInWords(decision, attributes), bucket), ...listing, ...added, ...note),
     outcome: withBucket(outcomeOf(decision), bucket),
-    trace: () => [...traceOf(decision, attributes, object), ...(bucket?.steps ?? [])],
+    trace() {
+      const [own, webhook] = [traceOf(decision, attributes, object), bucket?.steps ?? []]
+      return isDeciding(bucket) ? [...webhook, ...own] : [...own, ...webhook]
+    },
   }
 }
 
@@ -145,13 +146,14 @@ function rejectedFor(
     if (decision.allowed) continue
     const object = answering(decision) ?? fallback
     const { allowed, dependsOn } = outcomeOf(decision)
-    const [answer, result] =
-      allowed === 'depends' ? (['Depends', 'depends'] as const) : (['Denied', 'no-match'] as const)
-    const verdict = (condition?: string) => `${answer}: ${reason}. ${verdictOf(decision, asked, condition)}`
+    const result = allowed === 'depends' ? allowed : 'no-match'
     return {
       kind: 'rbac',
       object,
-      verdict,
+      reason: () => ({
+        text: reason,
+        remarks: [decisionInWords(decision, asked).text],
+      }),
       outcome: { allowed, dependsOn },
       trace: () => [
         { label, result, reason, at: atEntry(object.path), object, steps: traceOf(decision, asked, object) },
@@ -161,17 +163,10 @@ function rejectedFor(
   return undefined
 }
 
-/** The part that decides comes first. */
-function verdictInWords(rbac: string, bucket: BucketResult | undefined): string[] {
-  const isDenied = bucket?.outcome.webhook === 'deny' || bucket?.outcome.webhook === 'error'
-  if (!isDenied && !bucket?.depends) return [rbac, ...bucketInWords(bucket)]
-  return [...bucketInWords(bucket), `RBAC: ${rbac.slice(0, 1).toLowerCase()}${rbac.slice(1)}`]
-}
-
 /** The binding that allows the request, or the closest near miss. */
-function answering({ bindings, elsewhere, unbound }: RbacDecision): KubernetesObject | undefined {
+function answering({ bindings, outside, unbound }: RbacDecision): KubernetesObject | undefined {
   const allowing = bindings.find(({ answer }) => answer === true)
-  return (allowing ?? bindings[0] ?? elsewhere[0])?.binding.object ?? unbound[0]?.object
+  return (allowing ?? bindings[0] ?? outside[0])?.binding.object ?? unbound[0]?.object
 }
 
 /** The permission that decides, and the others. */

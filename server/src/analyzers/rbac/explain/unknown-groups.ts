@@ -15,9 +15,9 @@ export function withUnknownGroups(
   const answer = explain(request)
   if (!request.hasUnknownGroups || answer.kind !== 'rbac' || answer.outcome.allowed === true) return answer
   const attributes = normalizeRequest(request)
-  const subjects = authorize(attributes, index).elsewhere.flatMap(({ binding, scope }) =>
-    scope === false ? [] : binding.model.subjects,
-  )
+  const subjects = authorize(attributes, index)
+    .forOthers()
+    .flatMap(({ binding }) => binding.model.subjects)
   // A member of system:masters never gets such an error.
   const names = subjects.flatMap(({ kind, name }) =>
     kind === 'Group' && name !== MASTERS && !isImpliedGroup(name) ? [name] : [],
@@ -31,8 +31,10 @@ export function withUnknownGroups(
   const reason = `whether ${quoteIfNeeded(user)} is in ${groups.length === 1 ? 'the group' : 'one of the groups'} ${formatShortList(groups)}`
   return {
     ...answer,
-    verdict: condition =>
-      `Depends on ${reason}, which the error does not say. In ${quoteIfNeeded(first)}: ${member.verdict(condition)}`,
+    reason() {
+      const { text, remarks = [] } = member.reason()
+      return { text: `The error does not say ${reason}`, remarks: [`In ${quoteIfNeeded(first)}: ${text}`, ...remarks] }
+    },
     outcome: { ...answer.outcome, allowed: 'depends', dependsOn: [reason, ...answer.outcome.dependsOn] },
   }
 }

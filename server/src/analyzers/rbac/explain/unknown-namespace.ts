@@ -1,4 +1,5 @@
 import type { ApiRequest } from '../../../api/request.ts'
+import { counted } from '../../../base/wording.ts'
 import { authorizedRequest } from '../../../request/normalize.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { namespaceName } from '../../quoting.ts'
@@ -22,11 +23,14 @@ export function withUnknownNamespace(
   })
   if (!first) return answer
   const { namespace, inside } = first
-  const further = others.length > 0 ? ` and ${others.length} more` : ''
+  const further = others.length > 0 ? ` or in ${counted(others.length, 'other namespace')}` : ''
   return {
     ...inside,
-    verdict: condition =>
-      `Depends on ${REASON}: denied outside ${namespaceName(namespace)}${further}. In ${namespaceName(namespace)}: ${inside.verdict(condition)}`,
+    reason: () => ({
+      ...inside.reason(),
+      ...(inside.outcome.allowed === true && { likely: 'allowed' }),
+      conditions: [`the pods are in ${namespaceName(namespace)}${further}`],
+    }),
     outcome: { allowed: 'depends', dependsOn: [REASON, ...inside.outcome.dependsOn] },
   }
 }

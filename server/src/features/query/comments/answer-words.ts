@@ -1,5 +1,5 @@
-import { isLevelOpen } from '../../../analyzers/audit-caveats.ts'
 import type { AnalyzerId, ExplanationDraft } from '../../../analyzers/explanation.ts'
+import { wordOf } from '../verdict.ts'
 
 const ACCESS = ['allowed', 'denied', 'depends']
 
@@ -13,13 +13,7 @@ export const ANSWER_WORDS: Readonly<Record<AnalyzerId, readonly string[]>> = {
 }
 
 /** The answer of an explanation in one of these words. */
-export function answerWord({ kind, outcome }: ExplanationDraft): string {
-  switch (kind) {
-    case 'audit-policy':
-      return isLevelOpen(outcome) ? 'depends' : outcome.level
-    case 'csi-driver':
-      return outcome.published === 'depends' ? 'depends' : outcome.published ? 'mounted' : 'not mounted'
-    default:
-      return outcome.allowed === 'depends' ? 'depends' : outcome.allowed ? 'allowed' : 'denied'
-  }
+export function answerWord(answer: ExplanationDraft): string {
+  const { word } = wordOf(answer)
+  return answer.kind === 'audit-policy' && word !== 'Depends' ? answer.outcome.level : word.toLowerCase()
 }

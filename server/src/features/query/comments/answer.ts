@@ -73,4 +73,4 @@ export const summarizeAnswers = ({ answers, main }: CommandAnswers<ExplanationDr
 
 /** "None · rule 1 of 3" */
 export const labelOfAnswer = (explanation: ExplanationDraft): string =>
-  analyzers.find(({ id }) => id === explanation.kind)?.editing.answer(explanation) ?? explanation.verdict()
+  analyzers.find(({ id }) => id === explanation.kind)?.editing.answer(explanation) ?? explanation.reason().text

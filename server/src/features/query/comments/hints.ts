@@ -8,6 +8,7 @@ import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import { supportedObjects } from '../../../workspace/supported-objects.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import type { RequestAnswers } from '../command-answers.ts'
+import { verdictOf } from '../verdict.ts'
 import { type CommentAnswer, createAnswers, labelOfAnswer, summarizeAnswers } from './answer.ts'
 import { hasExpectations, type RequestComment, requestComments } from './read.ts'
 
@@ -76,4 +77,4 @@ const shortTitle = (request: RequestAnswers['request']): string =>
     : requestTitle(request)
 
 const tooltipOf = ({ request, explanations }: RequestAnswers): string =>
-  [requestTitle(request), ...explanations.map(({ verdict }) => verdict())].join('\n')
+  [requestTitle(request), ...explanations.map(one => verdictOf(one).verdict)].join('\n')

@@ -4,30 +4,61 @@ import { searchedIn } from '../../../../cluster/gap.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
-import type { ExplanationDraft } from '../../../explanation.ts'
+import type { ExplanationDraft, Reason } from '../../../explanation.ts'
 import { formatShortList, quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { Unresolved } from '../facts.ts'
 import type { Mounted } from '../preview.ts'
+import { FS_GROUP } from '../reasons.ts'
 import type { ShownMount } from './shown-mount.ts'
 
-/** "Mounted by vault.csi.example.com: tokens for vault in secrets, pod info; not attached" */
-export function verdictOf(shown: ShownMount): string {
-  const { taken, object } = shown
-  const answer = answerOf(shown)
-  if (!taken.incomplete) return answer
-  const cause = object?.document.template ? 'Depends on template values' : 'Part of the files is unreadable'
-  return `${cause}; as written: ${answer}`
+/** "vault.csi.example.com gets tokens for vault in secrets and pod info" */
+export function reasonOf(shown: ShownMount): Reason {
+  const [text = '', ...remarks] = sentencesOf(shown)
+  if (!shown.taken.incomplete) return { text, remarks }
+  const cause = shown.object?.document.template ? 'Template values' : 'An unreadable part of the files'
+  return { text: `${cause} can change the CSIDriver`, remarks: [`As written: ${text}`, ...remarks] }
 }
 
-function answerOf({ taken, preview, facts }: ShownMount): string {
-  const { volume, versions } = facts
+function sentencesOf(shown: ShownMount): string[] {
+  const { taken, preview, facts, object } = shown
+  const driver = inWords(facts.volume.driver)
   if (!preview)
-    return `Not mounted: kube-apiserver ${formatMinor(versions.apiserver)} rejects the CSIDriver: ${taken.errors[0] ?? ''}`
+    return [
+      `kube-apiserver ${formatMinor(facts.versions.apiserver)} rejects the CSIDriver`,
+      ...taken.errors.slice(0, 1),
+    ]
   const { mounted, lifecycle } = preview
-  if (!mounted) return `Not mounted: ${lifecycle.error ?? ''}`
+  if (!mounted) {
+    const cause = object
+      ? `does not list ${lifecycle.mode} in volumeLifecycleModes`
+      : 'has no CSIDriver, which inline volumes need'
+    return [`${driver} ${cause}`, `The kubelet reports: ${lifecycle.error ?? ''}`]
+  }
   const got = [tokensInWords(mounted), infoInWords(mounted)].filter(part => part !== '')
-  const around = attachInWords(mounted)
-  return `Mounted by ${inWords(volume.driver)}: ${[...(got.length > 0 ? [got.join(', ')] : ['no tokens or pod info']), around].join('; ')}`
+  return [
+    ...missingInWords(shown, mounted),
+    `${driver} gets ${got.join(', and ') || 'no tokens or pod info'}`,
+    `The volume is ${mounted.attachment.volumeAttachment ? 'attached first' : 'not attached'}`,
+  ]
+}
+
+/** What the CSIDriver or the pod asks for, and will not get. */
+function missingInWords({ taken, facts }: ShownMount, { handover, fsGroup }: Mounted): string[] {
+  const { versions, pod } = facts
+  const isDropped = taken.dropped.includes('spec.serviceAccountTokenInSecrets')
+  const tooOld = isDropped
+    ? `kube-apiserver ${formatMinor(versions.apiserver)} drops`
+    : `kubelet ${formatMinor(versions.kubelet)} ignores`
+  const isMoved = handover.tokens && (isDropped || handover.tokens.why === 'old-kubelet')
+  const isIgnored = pod.fsGroup !== undefined && fsGroup.by === 'none'
+  const unless = fsGroup.unlessDriver || fsGroup.unlessFsType
+  return [
+    ...(isMoved ? [`The tokens are not in secrets, because ${tooOld} serviceAccountTokenInSecrets`] : []),
+    ...(handover.noTokens === 'block' ? ['The driver gets no tokens for a raw block volume'] : []),
+    ...(isIgnored
+      ? [`fsGroup ${pod.fsGroup} ${unless ? 'may not be' : 'is not'} applied: ${FS_GROUP[fsGroup.why]}`]
+      : []),
+  ]
 }
 
 function tokensInWords({ handover: { tokens } }: Mounted): string {
@@ -38,9 +69,6 @@ function tokensInWords({ handover: { tokens } }: Mounted): string {
 
 const infoInWords = ({ handover }: Mounted): string =>
   handover.volumeContext.some(({ from }) => from === 'pod-info') ? 'pod info' : ''
-
-const attachInWords = ({ attachment }: Mounted): string =>
-  attachment.volumeAttachment ? 'attached first' : 'not attached'
 
 /** The answer if the files do not lead to a CSI volume. `other`: the place to show if `at` is undefined. */
 export function unresolved(found: Unresolved, other: KubernetesObject, cluster: ManifestCluster): ExplanationDraft {
@@ -53,7 +81,7 @@ export function unresolved(found: Unresolved, other: KubernetesObject, cluster: 
   return {
     kind: 'csi-driver',
     object,
-    verdict: () => problem,
+    reason: () => ({ text: problem }),
     outcome:
       missing === undefined
         ? { published: false, dependsOn: [] }

@@ -1,33 +1,54 @@
-import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
+import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { formatShortList, identity } from '../../../quoting.ts'
 import { conditionsInWords, hasConditions, type Truth } from '../../../truth.ts'
 import { isUnresolved } from '../port-result.ts'
-import type { NetworkPolicyRuleResult, PeerResult, PortResult, SideResult } from '../results.ts'
+import type { NetworkPolicyRuleResult, PeerResult, PortResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { isNearPeer, peerMatchInWords } from './peer-words.ts'
 import { askedInWords, nearestPort, portCauseInWords, portInWords } from './port-words.ts'
 
 /** A rule with its peers and ports. Its place is the part that decides. */
-export function ruleStep(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDraft {
+export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, asking: ResolvedConnection): StepDraft {
   const { rule, peers, ports, matches } = evaluation
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
-  const { reason, ...told } =
-    matches === false ? marked(failureOf(evaluation, side, asking)) : matchOf(evaluation, side, asking)
+  const { reason, at } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
+  const isNear = side.isDeciding && side.verdict !== 'allowed' && distanceOf(evaluation, side) !== undefined
+  const miss = evaluation.peerMatches === false ? side.other.title : askedInWords(asking.connection)
   return {
     role: 'rule',
     label: `rule ${rule.index + 1}`,
     result: stepResult(matches),
     reason: hasConditions(matches) ? `${reason}, if ${conditionsInWords(matches)}` : reason,
-    ...told,
+    at,
+    ...(isNear && { near: true, brief: `not for ${miss}` }),
+    ...(side.isDeciding && matches === true && { brief: 'allows it' }),
     ...(steps.length > 0 && { steps }),
   }
 }
 
-type StepDetails = Pick<StepDraft, 'reason' | 'at' | 'near'>
+type StepDetails = Pick<StepDraft, 'reason' | 'at'>
 
-const marked = ({ reason, near, at }: RuleFailure): StepDetails =>
-  near ? { reason: `${reason} (near miss)`, at, near } : { reason, at }
+/** How far a rule is from allowing the connection; undefined if it is no near miss. The right port counts more than the right peer. */
+function distanceOf(
+  { peers, ports, matches, peerMatches, portMatches }: NetworkPolicyRuleResult,
+  { other }: SideResult,
+): number | undefined {
+  if (matches !== false) return undefined
+  if (portMatches === false) return peerMatches === false ? undefined : 2
+  return peers.some(peer => isNearPeer(peer, other)) ? 0 : ports.length > 0 ? 1 : undefined
+}
+
+/** The rule that needs the smallest repair. */
+export function closestRule(side: SideResult) {
+  const near = (side.by ? [side.by] : side.policies).flatMap(policy =>
+    policy.rules.flatMap(evaluation => {
+      const distance = distanceOf(evaluation, side)
+      return distance === undefined ? [] : { policy, evaluation, distance }
+    }),
+  )
+  return near.sort((a, b) => a.distance - b.distance)[0]
+}
 
 function matchOf(
   { rule, peers, ports }: NetworkPolicyRuleResult,
@@ -44,39 +65,27 @@ function matchOf(
 
 const anyone = ({ side }: SideResult): string => (side === 'egress' ? 'any destination' : 'any source')
 
-/** Why a rule does not allow the connection; `near` if it would except for one condition. */
-export interface RuleFailure {
-  reason: string
-  near: boolean
-  at: Place
-}
-
 /** Expects a rule that does not match. */
-export function failureOf(
-  evaluation: NetworkPolicyRuleResult,
-  side: SideResult,
-  asking: ResolvedConnection,
-): RuleFailure {
+function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
   const { rule, peers, ports, peerMatches, portMatches } = evaluation
   if (peerMatches !== false) {
     const who = peers.length > 0 ? 'matches the peer' : `is for ${anyone(side)}`
     const at = atValue(placeOfPorts(evaluation))
-    return { reason: `${who}, but ${portsMissed(ports, asking)}`, near: true, at }
+    return { reason: `${who}, but ${portsMissed(ports, asking)}`, at }
   }
-  if (portMatches === false)
-    return { reason: 'matches neither the peer nor the port', near: false, at: atEntry(rule.path) }
+  if (portMatches === false) return { reason: 'matches neither the peer nor the port', at: atEntry(rule.path) }
   const near = peers.find(peer => isNearPeer(peer, side.other))
   const told = near ?? (peers.length === 1 ? peers[0] : undefined)
-  if (!told) return { reason: `none of its ${peers.length} peers matches`, near: false, at: atEntry(rule.path) }
-  return { reason: peerMatchInWords(told, side.other), near: near !== undefined, at: atValue(told.at) }
+  if (!told) return { reason: `none of its ${peers.length} peers matches`, at: atEntry(rule.path) }
+  return { reason: peerMatchInWords(told, side.other), at: atValue(told.at) }
 }
 
-/** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve. */
-function portsMissed(ports: readonly PortResult[], { connection, to }: ResolvedConnection): string {
+/** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve, after `lead`. */
+export function portsMissed(ports: readonly PortResult[], { connection, to }: ResolvedConnection, lead = ''): string {
   const [only, ...others] = ports
   if (only && others.length === 0) {
     const words = portCauseInWords(only, connection, to)
-    return isUnresolved(only.cause) ? words : `allows ${words}`
+    return isUnresolved(only.cause) ? lead + words : `allows ${words}`
   }
   const near = nearestPort(ports)
   if (near) return `allows ${portCauseInWords(near, connection, to)}`

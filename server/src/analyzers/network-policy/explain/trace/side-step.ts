@@ -1,44 +1,25 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import type { ManifestCluster } from '../../../../cluster/cluster.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
-import { assumptionsOfSide } from '../assumptions.ts'
-import { nearestPolicyRule } from '../outcome.ts'
 import { unmetBy } from '../peer-result.ts'
-import type { PolicyResult, SideResult } from '../results.ts'
+import type { PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { unmetInWords } from './peer-words.ts'
-import { ruleStep, stepResult } from './rule-step.ts'
-import { assumptionInWords, denialInWords, policyAllows, sideInWords } from './side-words.ts'
+import { closestRule, ruleStep, stepResult } from './rule-step.ts'
+import { policyAllows, sideInWords } from './side-words.ts'
 
 const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
-/** One end of the connection: its policies, their rules, and the assumptions. */
-export function sideStep(
-  evaluated: SideResult,
-  asking: ResolvedConnection,
-  cluster: ManifestCluster,
-  fallback: KubernetesObject,
-): StepDraft {
+/** One end of the connection: its policies and their rules. The policy that decides comes first. */
+export function sideStep(evaluated: ShownSide, asking: ResolvedConnection, fallback: KubernetesObject): StepDraft {
   const { verdict, policies, others } = evaluated
   const { object, at } = sidePlace(evaluated, fallback)
-  const notes = assumptionsOfSide(evaluated, cluster).map(
-    (assumption): StepDraft => ({
-      label: 'note',
-      result: 'depends',
-      reason: assumptionInWords(assumption, evaluated),
-      at,
-      object,
-    }),
-  )
-  const steps = [
-    ...policies.map(policy => policyStep(policy, evaluated, asking)),
-    ...otherSteps(others(), evaluated),
-    ...notes,
-  ]
+  const first = policies.find(policyAllows) ?? closestRule(evaluated)?.policy
+  const sorted = first ? [first, ...policies.filter(one => one !== first)] : policies
+  const steps = [...sorted.map(policy => policyStep(policy, evaluated, asking)), ...otherSteps(others(), evaluated)]
   return {
     // Without a policy, the step is about the pod's labels.
     role: policies.length > 0 ? 'group' : 'rule',
@@ -55,10 +36,7 @@ function reasonOf(evaluated: SideResult): string {
   const words = sideInWords(evaluated) ?? 'policies apply only to pods, not to addresses'
   if (evaluated.why === 'other-engine') return `depends on ${words}`
   if (evaluated.verdict === 'depends' && evaluated.why !== 'policies') return `depends on the network plugin: ${words}`
-  if (evaluated.verdict === 'depends')
-    return `${evaluated.likely} if ${conditionsInWords(evaluated.conditions)}: ${words}`
-  if (evaluated.verdict === 'denied') return `denied ${denialInWords(evaluated)}`
-  return `allowed: ${words}`
+  return evaluated.verdict === 'depends' ? `${evaluated.likely} if ${conditionsInWords(evaluated.conditions)}` : words
 }
 
 const sideTitle = ({ side, subject }: SideResult): string => `${side} of ${subject.title}`
@@ -75,7 +53,7 @@ function sidePlace(
   return { object: fallback, at: atValue(fallback.path) }
 }
 
-function policyStep(evaluation: PolicyResult, side: SideResult, asking: ResolvedConnection): StepDraft {
+function policyStep(evaluation: PolicyResult, side: ShownSide, asking: ResolvedConnection): StepDraft {
   const { indexed, rules, selects } = evaluation
   const when = hasConditions(selects) ? `if ${conditionsInWords(selects)}, ` : ''
   return {
@@ -84,6 +62,7 @@ function policyStep(evaluation: PolicyResult, side: SideResult, asking: Resolved
     label: indexed.title,
     result: hasConditions(selects) ? 'depends' : stepResult(evaluation.allows),
     reason: `${when}${reasonOfPolicy(evaluation)}`,
+    ...(side.isDeciding && side.verdict === 'denied' && { brief: `isolates the pod for ${side.side}` }),
     at: atEntry(indexed.policy.podSelector.path),
     object: indexed.object,
     ...(rules.length > 0 && { steps: rules.map(rule => ruleStep(rule, side, asking)) }),
@@ -92,19 +71,11 @@ function policyStep(evaluation: PolicyResult, side: SideResult, asking: Resolved
 
 function reasonOfPolicy({ rules, allows }: PolicyResult): string {
   if (allows === true) return 'allows it'
-  return allows === false
-    ? `does not allow it: ${isolationInWords(rules)}`
-    : `allows it if ${conditionsInWords(allows)}`
+  if (allows !== false) return `allows it if ${conditionsInWords(allows)}`
+  return rules.length === 0 ? 'no rules' : 'no rule allows it'
 }
 
-function isolationInWords(rules: PolicyResult['rules']): string {
-  if (rules.length === 0) return 'no rules'
-  const near = nearestPolicyRule(rules)
-  if (near) return `rule ${near.rule.index + 1} matches the peer but not the port`
-  return 'no rule matches the peer'
-}
-
-function otherSteps(others: readonly IndexedPolicy[], { subject }: SideResult): StepDraft[] {
+function otherSteps(others: readonly IndexedPolicy[], { subject, verdict }: SideResult): StepDraft[] {
   const [first] = others
   if (!first || subject.type !== 'pod') return []
   const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title }): StepDraft => {
@@ -113,11 +84,9 @@ function otherSteps(others: readonly IndexedPolicy[], { subject }: SideResult): 
       role: 'policy',
       label: title,
       result: policy.podSelector.incomplete ? 'depends' : 'no-match',
-      reason: unmet
-        ? `${subject.title} has ${unmetInWords(unmet)}${unmet.only ? ' (near miss)' : ''}`
-        : 'does not select it',
+      reason: unmet ? `${subject.title} has ${unmetInWords(unmet)}` : 'does not select it',
       at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
-      ...(unmet?.only && { near: true }),
+      ...(unmet?.only && verdict === 'denied' && { near: true }),
       object,
     }
   })

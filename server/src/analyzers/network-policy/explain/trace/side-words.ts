@@ -1,16 +1,16 @@
-import { formatShortList, identity, joined } from '../../../quoting.ts'
+import { formatShortList, identity } from '../../../quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import type { Assumption } from '../assumptions.ts'
 import type { PolicyResult, SideResult } from '../results.ts'
 
-/** What decides on one end: "no policy isolates shop/web", "rule 2 of db/from-shop allows it". undefined: an address. */
+/** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
 export function sideInWords(evaluated: SideResult): string | undefined {
-  const { side, subject, other, policies, conditions, likely, by } = evaluated
+  const { subject, other, conditions, likely } = evaluated
   switch (evaluated.why) {
     case 'address':
       return undefined
     case 'unselected':
-      return `no policy isolates ${subject.title} for ${side}`
+      return 'no policy selects it'
     case 'loopback':
       return `${subject.title} can always reach itself`
     case 'node-local':
@@ -25,36 +25,24 @@ export function sideInWords(evaluated: SideResult): string | undefined {
         identity,
       )}, which is not evaluated; NetworkPolicies ${likely === 'denied' ? 'deny' : 'allow'} it`
     case 'policies': {
-      const allowing = allowingOn(evaluated).length
-      if (allowing > 0) return `${allowingRules(evaluated)} allow${allowing > 1 ? '' : 's'} it`
-      const certain = (by ? [by] : policies.filter(({ selects }) => selects === true)).map(
-        ({ indexed }) => indexed.title,
-      )
-      return certain.length > 1 ? `no rule of ${joined(certain, 'or', identity)} allows it` : certain.join()
+      const count = isolating(evaluated).length
+      return `${count} ${count === 1 ? 'policy isolates' : 'policies isolate'} it`
     }
   }
 }
 
-/** "by db/from-shop", "because no rule of db/from-shop or db/deny allows it" */
-export const denialInWords = (evaluated: SideResult): string => {
-  const isBySeveral = !evaluated.by && evaluated.policies.filter(({ selects }) => selects === true).length > 1
-  return `${isBySeveral ? 'because' : 'by'} ${sideInWords(evaluated)}`
-}
+/** The policies that a denial is about. */
+export const isolating = ({ by, policies }: SideResult): PolicyResult[] =>
+  by ? [by] : policies.filter(({ selects }) => selects === true)
 
 export const policyAllows = (evaluation: PolicyResult): boolean => evaluation.allows === true
 
-const allowingOn = ({ policies, likely, by }: SideResult): readonly PolicyResult[] => {
-  if (likely === 'denied') return []
-  return by ? [by] : policies.filter(policyAllows)
-}
-
 /** "rule 2 of db/from-shop" */
-export const allowingRules = (evaluated: SideResult): string =>
-  formatShortList([...new Set(allowingOn(evaluated).map(policyRuleInWords))], identity)
-
-function policyRuleInWords({ indexed, rules }: PolicyResult): string {
+export function allowingRule({ policies, by }: SideResult): string {
+  const { indexed, rules = [] } =
+    by ?? policies.find(policyAllows) ?? policies.find(({ allows }) => allows !== false) ?? {}
   const rule = rules.find(({ matches }) => matches === true) ?? rules.find(({ matches }) => matches !== false)
-  return rule ? `rule ${rule.rule.index + 1} of ${indexed.title}` : indexed.title
+  return `${rule ? `rule ${rule.rule.index + 1}` : 'rules'} of ${indexed?.title ?? 'the policies'}`
 }
 
 /** The text for an assumption. */

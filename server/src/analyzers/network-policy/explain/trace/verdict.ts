@@ -1,83 +1,98 @@
-import { capital, listAnd } from '../../../../base/wording.ts'
+import { capital } from '../../../../base/wording.ts'
 import type { ManifestCluster } from '../../../../cluster/cluster.ts'
+import type { Reason } from '../../../explanation.ts'
 import { conditionsInWords } from '../../../truth.ts'
 import { type UnknownName, withUnknownNames } from '../../../unknown-names.ts'
 import { assumptionsOfSide } from '../assumptions.ts'
 import type { EvaluatedConnection } from '../outcome.ts'
 import type { SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
-import { failureOf } from './rule-step.ts'
-import { allowingRules, assumptionInWords, denialInWords, sideInWords } from './side-words.ts'
+import { isNearPeer, peerMatchInWords } from './peer-words.ts'
+import { askedInWords } from './port-words.ts'
+import { closestRule, portsMissed } from './rule-step.ts'
+import { allowingRule, assumptionInWords, isolating, sideInWords } from './side-words.ts'
 
-/**
- * "Denied at ingress by db/from-shop (rule 1: matches the peer, but allows TCP 5433, not TCP 5432)". With the condition
- * under which this is the answer: "Denied if these files are applied to db: at ingress by db/from-shop …".
- */
-export function verdictOf(
-  { asking, egress, ingress, ports }: EvaluatedConnection,
+/** The sides that deny, or else those that are open, or else those whose rules allow the connection. */
+export function decidingSides({ egress, ingress }: EvaluatedConnection): SideResult[] {
+  const sides = [egress, ingress]
+  const candidates = [
+    sides.filter(({ verdict }) => verdict === 'denied'),
+    sides.filter(({ verdict, why }) => verdict === 'depends' && why !== 'policies'),
+    sides.filter(({ verdict, likely }) => verdict === 'depends' && likely === 'denied').slice(0, 1),
+    sides.filter(({ verdict }) => verdict === 'depends'),
+    sides.filter(({ why }) => why === 'policies'),
+  ]
+  return candidates.find(({ length }) => length > 0) ?? sides
+}
+
+/** "Ingress rule 1 of db/from-shop allows TCP 5433, not TCP 5432". `condition` says which namespace is meant. */
+export function reasonOf(
+  evaluated: EvaluatedConnection,
   unknown: readonly UnknownName[],
   cluster: ManifestCluster,
   condition?: string,
-): string {
-  const sides = [egress, ingress]
+): Reason {
+  const { asking, egress, ingress, ports } = evaluated
+  const [sides, deciding] = [[egress, ingress], decidingSides(evaluated)]
+  const [first = egress] = deciding
+  const isUnread = first.verdict === 'depends' && first.why !== 'policies'
+  const likely = first.verdict === 'depends' ? first.likely : first.verdict
+  const [text = '', ...details] = isUnread
+    ? [unreadInWords(first)]
+    : likely === 'denied'
+      ? deciding.flatMap(side => denialInWords(side, asking))
+      : [allowedInWords(deciding)]
+  const open = first.verdict === 'depends' && !isUnread ? deciding.flatMap(({ conditions }) => conditions) : []
+  const conditions = [...(condition ? [condition] : []), ...(open.length > 0 ? [conditionsInWords(open)] : [])]
   const assumed = sides.flatMap(side => assumptionsOfSide(side, cluster).map(one => assumptionInWords(one, side)))
+  const reason = {
+    text,
+    remarks: [...details, ...(ports?.notes ?? []), ...new Set(assumed.map(capital))],
+    conditions,
+    ...(conditions.length > 0 && !isUnread && { likely: ports ? `${likely} on ${ports.words}` : likely }),
+  }
   const isCertain = sides.every(({ verdict }) => verdict !== 'depends')
-  const notes = [...new Set(assumed)].map(capital)
-  const answer = answerInWords(sides, asking, condition, ports ? ` on ${ports.words}` : '')
-  const irrelevance = `; ${unknown.length > 1 ? 'their' : 'its'} labels do not matter`
-  const verdict = [answer, ...(ports?.notes ?? []), ...notes].join('. ')
-  return withUnknownNames(verdict, unknown, isCertain ? irrelevance : undefined)
-}
-
-function answerInWords(
-  sides: readonly SideResult[],
-  asking: ResolvedConnection,
-  condition: string | undefined,
-  on: string,
-): string {
-  const denied = sides.filter(({ verdict }) => verdict === 'denied')
-  const open = denied.length > 0 ? [] : sides.filter(({ verdict }) => verdict === 'depends')
-  const unread = open.find(({ why }) => why !== 'policies')
-  if (unread)
-    return `Depends on ${unread.why === 'other-engine' ? '' : 'the network plugin: '}${sideInWords(unread)}${on}`
-  const denying = open.find(({ likely }) => likely === 'denied')
-  const inner = (denying ? [denying] : open).flatMap(({ conditions }) => conditions)
-  const conditions = [...(condition ? [condition] : []), ...(inner.length > 0 ? [conditionsInWords(inner)] : [])]
-  const when = conditions.length > 0 ? ` if ${listAnd(conditions)}:` : ''
-  const rejecting = denying ? [denying] : denied
-  if (rejecting.length > 0)
-    return `Denied${on}${when} ${rejecting.map(side => deniedInWords(side, asking)).join(', and ')}`
-  return `Allowed${on}${when}${allowedInWords(open.length > 0 ? open : sides, when)}`
-}
-
-function allowedInWords(sides: readonly SideResult[], when: string): string {
-  const rules = sides.filter(({ why }) => why === 'policies')
-  const by = rules.map(side => `${allowingRules(side)}${rules.length > 1 ? ` (${side.side})` : ''}`).join(' and ')
-  const open = sides
-    .filter(({ why }) => why === 'unselected')
-    .map(({ side, subject }) => `${subject.title} for ${side}`)
-  const others = sides
-    .filter(({ why }) => why !== 'policies' && why !== 'unselected')
-    .flatMap(side => sideInWords(side) ?? [])
-  const reasons = [...new Set(others), ...(open.length > 0 ? [`no policy isolates ${open.join(' or ')}`] : [])].join(
-    ', ',
+  return withUnknownNames(
+    reason,
+    unknown,
+    isCertain ? `; ${unknown.length > 1 ? 'their' : 'its'} labels do not matter` : '',
   )
-  if (by !== '') return ` by ${by}${reasons === '' ? '' : `; ${reasons}`}`
-  return `${when === '' ? ':' : ''} ${reasons || 'policies apply only to pods, and both ends are addresses'}`
 }
 
-function deniedInWords(side: SideResult, asking: ResolvedConnection): string {
-  const where = side.side === 'egress' ? 'at egress' : 'at ingress'
-  return `${where} ${denialInWords(side)}${nearMiss(side, asking)}`
+const unreadInWords = (side: SideResult): string =>
+  `${side.why === 'other-engine' ? 'It is up to ' : ''}${sideInWords(side)}`
+
+function allowedInWords(sides: readonly SideResult[]): string {
+  const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${allowingRule(side)}` : []))
+  if (rules.length > 0) return capital(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
+  const [other] = sides.flatMap(side => (side.why === 'unselected' ? [] : (sideInWords(side) ?? [])))
+  const open = sides.flatMap(({ why, side, subject }) => (why === 'unselected' ? `${subject.title} for ${side}` : []))
+  return (
+    other ??
+    (open.length > 0
+      ? `No policy isolates ${open.join(' or ')}`
+      : 'Policies apply only to pods, and both ends are addresses')
+  )
 }
 
-/** The first rule that almost allows the connection; a rule whose peers match comes first. */
-function nearMiss(side: SideResult, asking: ResolvedConnection): string {
-  const policies = side.by ? [side.by] : side.policies
-  const rules = policies.flatMap(({ indexed, rules }) => rules.map(evaluation => ({ indexed, evaluation })))
-  const failures = rules.map(one => ({ ...one, ...failureOf(one.evaluation, side, asking) })).filter(({ near }) => near)
-  const found = failures.find(({ evaluation }) => evaluation.peerMatches === true) ?? failures[0]
-  if (!found) return ''
-  const of = policies.length > 1 ? ` of ${found.indexed.title}` : ''
-  return ` (rule ${found.evaluation.rule.index + 1}${of}: ${found.reason})`
+/** The rule to change, and then what its peer lacks. */
+function denialInWords(evaluated: SideResult, asking: ResolvedConnection): string[] {
+  const { side, subject, other } = evaluated
+  const closest = closestRule(evaluated)
+  const policies = isolating(evaluated)
+  if (!closest) {
+    const titles = policies.map(({ indexed }) => indexed.title)
+    if (titles.length > 2) return [`${titles.length} policies isolate ${subject.title}, and no ${side} rule allows it`]
+    if (policies.some(({ rules }) => rules.length > 0)) return [`No ${side} rule of ${titles.join(' or ')} allows it`]
+    return [`${titles.join(' and ')} ${titles.length > 1 ? 'deny' : 'denies'} all ${side} of ${subject.title}`]
+  }
+  const { rule, peers, ports, peerMatches } = closest.evaluation
+  const title = `${capital(side)} rule ${rule.index + 1} of ${closest.policy.indexed.title}`
+  if (peerMatches !== false) return [`${title} ${portsMissed(ports, asking, 'matches the peer, but ')}`]
+  const near = peers.find(peer => isNearPeer(peer, other))
+  const direction = side === 'egress' ? 'to' : 'from'
+  return [
+    `${title} allows ${ports.length > 0 ? askedInWords(asking.connection) : 'every port'}, but not ${direction} ${other.title}`,
+    ...(near ? [`Peer ${near.peer.index + 1}: ${peerMatchInWords(near, other)}`] : []),
+  ]
 }

@@ -6,10 +6,9 @@ import { stepResult } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import { absenceOfRules } from '../../evaluate/granted.ts'
-import type { BindingResult, NearRule } from '../../evaluate/results.ts'
+import type { BindingResult } from '../../evaluate/results.ts'
 import { type GrantedRole, UNNAMED_ROLE } from '../../rbac-index.ts'
-import { ruleInWords, subjectInWords, subjectsInWords } from '../../words.ts'
-import { listInWords } from './list-words.ts'
+import { ruleInWords, subjectInWords } from '../../words.ts'
 import { ruleSteps } from './rule-step.ts'
 
 /** A binding that matches the user: its subject, its role, and the role's rules. */
@@ -34,7 +33,8 @@ export function bindingStep(evaluation: BindingResult, request: RequestAttribute
     role: 'policy',
     label: title,
     result: stepResult(answer),
-    reason: near ? `${reason} (near miss)` : reason,
+    reason,
+    ...(!hasConditions(answer) && { brief: answer ? 'grants the role' : 'its role does not allow it' }),
     at: atEntry([...model.path, 'roleRef']),
     object,
     ...(near && { near: true as const }),
@@ -53,15 +53,8 @@ export function bindingInWords(evaluation: BindingResult, request: RequestAttrib
   }
   if (!given.complete) return `grants ${given.title}, ${unknownInWords(given)}`
   if (!given.role && !given.isDefault) return `grants ${given.title}, which does not exist`
-  const near = evaluation.nearest()
-  if (near) return `grants ${given.title}, which does not allow it (${nearInWords(near, given)})`
-  if (given.rules.length === 0) return `grants ${given.title}, which has no rules`
-  return `grants ${given.title}: ${given.rules.length === 1 ? 'its rule does not allow it' : `none of its ${given.rules.length} rules allows it`}`
+  return `grants ${given.title}, which ${given.rules.length === 0 ? 'has no rules' : 'does not allow it'}`
 }
-
-/** "rule 1, verbs: watch is not among get, list" */
-const nearInWords = ({ rule, list }: NearRule, { role }: GrantedRole): string =>
-  `${role ? `rule ${rule.effective.index + 1}, ` : ''}${list.list}: ${listInWords(list)}`
 
 /** What is unknown about a role. */
 export function unknownInWords({ title, role, isDefault, sameName, isCut, isUnread }: GrantedRole): string {
@@ -100,30 +93,24 @@ function roleStep(evaluation: BindingResult, request: RequestAttributes): StepDr
   }
 }
 
-/** A binding that would allow the request if it were for this user or namespace. */
-export function elsewhereStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
-  const { binding, subject } = evaluation
-  const { model, object, title } = binding
+/** A RoleBinding of the user that does not apply where the request is. */
+export function outsideStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
+  const { model, object, title } = evaluation.binding
   return {
     role: 'policy',
     label: title,
     result: 'no-match',
-    reason: `${elsewhereInWords(evaluation, request)} (near miss)`,
-    near: true,
-    at: subject ? atKey([...model.metadata.path, 'namespace']) : atEntry([...model.path, 'subjects']),
+    reason: `applies only in ${homeOf(evaluation)}`,
+    brief: request.namespace === '' ? 'needs a ClusterRoleBinding' : `only in ${homeOf(evaluation)}`,
+    ...(evaluation.rule && { near: true }),
+    at: atKey([...model.metadata.path, 'namespace']),
     object,
     steps: [roleStep(evaluation, request)],
   }
 }
 
-/** "applies only in namespace billing", "is only for User bob" */
-export function elsewhereInWords({ binding, subject, given }: BindingResult, request: RequestAttributes): string {
-  const start = `would allow it with ${given.title}, but`
-  if (!subject) return `${start} is only for ${subjectsInWords(binding.model.subjects, binding.namespace)}`
-  if (!request.resourceRequest) return `${start} a RoleBinding cannot grant access to URLs`
-  const where = `${start} applies only in ${binding.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(binding.namespace)}`}`
-  return `${where} (${request.namespace === '' ? 'the request has no namespace' : `requested: ${quoteIfNeeded(request.namespace)}`})`
-}
+export const homeOf = ({ binding }: BindingResult): string =>
+  binding.namespace === FILES_NAMESPACE ? 'its own namespace' : `namespace ${quoteIfNeeded(binding.namespace)}`
 
 /** Either the rules of the role are unknown, or who has them. */
 export function reasonOf({ given, rule, binding }: BindingResult): string {

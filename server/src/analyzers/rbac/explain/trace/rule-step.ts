@@ -4,6 +4,7 @@ import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { stepResult } from '../../../explanation.ts'
+import { quoteValue } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import type { EffectiveRule } from '../../aggregate.ts'
 import { evaluateRule } from '../../evaluate/evaluate-rule.ts'
@@ -56,6 +57,7 @@ function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
       : near
         ? `${reason} (near miss)`
         : reason,
+    ...(!isOpen && { brief: failed ? `lacks ${quoteValue(failed.had)}` : 'allows it' }),
     at: failed ? atValue(failed.at) : atEntry(rule.path),
     ...(near && { near }),
     ...objectOf(effective),

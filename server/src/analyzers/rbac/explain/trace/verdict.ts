@@ -1,72 +1,105 @@
-import { capital } from '../../../../base/wording.ts'
+import { counted } from '../../../../base/wording.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
-import { formatShortList, quoteIfNeeded } from '../../../quoting.ts'
+import type { Reason } from '../../../explanation.ts'
+import { quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import { type BindingResult, numberOf, type RbacDecision } from '../../evaluate/results.ts'
 import { UNNAMED_ROLE } from '../../rbac-index.ts'
-import { bindingInWords, elsewhereInWords, unknownInWords } from './binding-step.ts'
+import { subjectInWords } from '../../words.ts'
+import { bindingInWords, homeOf, unknownInWords } from './binding-step.ts'
+import { listInWords } from './list-words.ts'
 
-/**
- * "Allowed by ClusterRole viewer rule 1, granted by RoleBinding shop/b". With the condition under which this is the answer:
- * "Allowed if these files are applied to shop: by …".
- */
-export function verdictOf(decision: RbacDecision, request: RequestAttributes, condition?: string): string {
-  const when = condition === undefined ? '' : ` if ${condition}`
-  if (decision.bypass) return 'Allowed, because members of system:masters bypass authorization'
-  const { byDefault } = decision
-  if (byDefault) return `Allowed by ${byDefault.role}, which every cluster grants to ${byDefault.subject}`
-  if (request.user === undefined) return 'Denied: authentication failed, so there is no user'
-  if (decision.allowed)
-    return `Allowed${when}${allowedInWords(
-      decision.bindings.filter(({ answer }) => answer === true),
-      when,
-    )}`
-  const open = decision.bindings.filter(({ answer }) => hasConditions(answer))
-  const [first] = open
-  const denied = `denied${when}: ${deniedInWords(decision, request)}`
-  if (!first) return capital(denied)
-  const others = open.length > 1 ? `, and ${open.length - 1} more` : ''
-  if (first.rule || (first.given.role && !first.given.isCut))
-    return `Depends on what a template fills in: ${first.binding.title} ${bindingInWords(first, request)}${others}`
-  return `Unknown: ${first.binding.title} grants ${first.given.title}, ${unknownInWords(first.given)}${others}. Without it, ${denied}`
-}
-
-function allowedInWords(granting: readonly BindingResult[], when: string): string {
-  const [first] = granting
-  if (!first?.rule) return ''
-  const more = granting.length - 1
-  const number = numberOf(first) === undefined ? '' : ` rule ${first.rule.index + 1}`
-  const rule = `${first.given.title}${number}`
+/** "Rule 1 of ClusterRole viewer allows it" */
+export function decisionInWords(decision: RbacDecision, request: RequestAttributes): Reason {
+  const { bypass, byDefault, bindings } = decision
+  if (bypass) return { text: 'Members of system:masters bypass authorization' }
+  if (byDefault) return { text: `Every cluster grants ${byDefault.role} to ${byDefault.subject}` }
+  if (request.user === undefined) return { text: 'Authentication failed, so there is no user' }
+  const [first, ...more] = bindings.filter(({ answer }) => (decision.allowed ? answer === true : hasConditions(answer)))
+  if (!first) return { text: denialInWords(decision, request), remarks: namesakeRemarks(decision, request) }
+  const { binding, given, rule } = first
   const others =
-    more === 0 ? '' : `; ${more === 1 ? 'another binding also allows' : `${more} other bindings also allow`} it`
-  return `${when && ':'} by ${rule}, granted by ${first.binding.title}${others}`
+    more.length > 0
+      ? [`${counted(more.length, 'other binding')} ${decision.allowed ? 'can' : 'may'} also allow it`]
+      : []
+  if (decision.allowed)
+    return {
+      text: `${numberOf(first) === undefined || !rule ? '' : `Rule ${rule.index + 1} of `}${given.title} allows it`,
+      remarks: others,
+    }
+  if (rule || (given.role && !given.isCut))
+    return {
+      text: `A template fills in part of ${binding.title} or its role`,
+      remarks: [`It ${bindingInWords(first, request)}`, ...others],
+    }
+  return {
+    text: `${binding.title} grants ${given.title}, ${unknownInWords(given)}`,
+    remarks: [...others, `Otherwise it is denied: ${denialInWords(decision, request)}`],
+  }
 }
 
-function deniedInWords(decision: RbacDecision, request: RequestAttributes): string {
-  const { bindings, elsewhere, unbound } = decision
+/** The user's own binding that needs the smallest repair. Bindings of others never count, because they can be for administrators. */
+export function closestBinding(
+  { bindings, outside }: RbacDecision,
+  { namespace }: RequestAttributes,
+): BindingResult | undefined {
   const near = bindings.find(
     ({ answer, nearest, given }) => answer === false && (nearest() || !(given.role || given.isDefault)),
   )
-  if (near) return `${near.binding.title} ${bindingInWords(near, request)}`
-  const [other] = elsewhere
-  if (other) return `${other.binding.title} ${elsewhereInWords(other, request)}`
-  const [role, ...more] = unbound
-  if (role)
-    return `${role.title} allows it${more.length > 0 ? `, and ${more.length} more` : ''}, but no binding grants this role`
+  const misplaced = outside.find(({ rule }) => rule || bindings.length === 0)
+  return namespace === '' ? (misplaced ?? near) : (near ?? misplaced)
+}
+
+function denialInWords(decision: RbacDecision, request: RequestAttributes): string {
+  const { bindings, unbound } = decision
+  const closest = closestBinding(decision, request)
+  if (closest) return closest.scope === false ? outsideInWords(closest, request) : nearInWords(closest)
   const known = bindings.filter(({ answer }) => answer === false)
-  if (known.length > 0) return notGiven(known)
-  return bindings.length > 0 ? 'no other binding applies to this user' : `no binding applies to ${whoInWords(request)}`
+  if (known.length > 0) return notGranted(known)
+  if (bindings.length > 0) return 'No other binding applies to this user'
+  return unbound[0]
+    ? `${unbound[0].title} allows it, but no binding grants this role`
+    : 'No binding applies to this user or their groups'
 }
 
-function notGiven(bindings: readonly BindingResult[]): string {
+function outsideInWords(evaluation: BindingResult, { resourceRequest, namespace }: RequestAttributes): string {
+  const { title } = evaluation.binding
+  if (!resourceRequest) return `${title} cannot grant access to URLs, which needs a ClusterRoleBinding`
+  const start = `${title} applies only in ${homeOf(evaluation)}`
+  return namespace === ''
+    ? `${start}, and this request needs a ClusterRoleBinding`
+    : `${start}, not in ${quoteIfNeeded(namespace)}`
+}
+
+function nearInWords({ binding, given, nearest }: BindingResult): string {
+  const near = nearest()
+  if (!near) return `${binding.title} grants ${given.title}, which does not exist`
+  const { rule, list } = near
+  const where = given.role ? `Rule ${rule.effective.index + 1} of ${given.title}` : given.title
+  return list.cause.type === 'plain'
+    ? `${where} lacks ${quoteValue(list.had)} in its ${list.list}`
+    : `${where} does not allow it: ${listInWords(list)}`
+}
+
+function notGranted(bindings: readonly BindingResult[]): string {
   const unnamed = bindings.find(({ given }) => given.title === UNNAMED_ROLE)
-  if (unnamed) return `no role that ${unnamed.binding.title} can grant allows it`
+  if (unnamed) return `No role that ${unnamed.binding.title} can grant allows it`
   const titles = [...new Set(bindings.map(({ given }) => given.title))]
-  return `${formatShortList(titles, title => title)} ${titles.length === 1 ? 'does' : 'do'} not allow it`
+  return titles.length > 1
+    ? `None of the user's ${titles.length} roles allows it`
+    : `No rule of ${titles.join()} allows it`
 }
 
-/** "alice or dev, system:authenticated" */
-const whoInWords = ({ user = '', groups }: RequestAttributes): string =>
-  groups.length === 0
-    ? quoteIfNeeded(user)
-    : `${quoteIfNeeded(user)} or ${groups.length === 1 ? 'the group' : 'one of the groups'} ${formatShortList(groups)}`
+/** A subject with the wrong namespace or kind leaves the user without any binding. */
+function namesakeRemarks({ bindings, outside, forOthers }: RbacDecision, { user = '' }: RequestAttributes): string[] {
+  if (bindings.length + outside.length > 0) return []
+  const remarks = forOthers().flatMap(({ binding }) =>
+    binding.model.subjects
+      .filter(({ name }) => name === user.split(':').at(-1))
+      .map(
+        subject =>
+          `${binding.title} is for ${subjectInWords(subject, binding.namespace)}, which only has the same name`,
+      ),
+  )
+  return remarks.slice(0, 1)
+}

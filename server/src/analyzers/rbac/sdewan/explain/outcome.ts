@@ -1,4 +1,6 @@
 import type { RbacOutcome } from '../../../../api/explanation.ts'
+import { capital } from '../../../../base/wording.ts'
+import { type Reason, withRemarks } from '../../../explanation.ts'
 import type { BucketResult } from './results.ts'
 
 /** The decision of RBAC, and then of the webhook if it is called. */
@@ -11,15 +13,21 @@ export function withBucket(outcome: RbacOutcome, evaluated: BucketResult | undef
   return { ...both, allowed: 'depends', dependsOn: [unknown] }
 }
 
-/** The webhook's part of the answer, after that of RBAC; empty if the webhook is not called. */
-export function bucketInWords(evaluated: BucketResult | undefined): string[] {
-  if (!evaluated || evaluated.steps.length === 0 || evaluated.outcome.webhook === 'not-reached') return []
-  const { webhook, reason } = evaluated.outcome
-  const words = {
-    allow: 'The webhook allows',
-    deny: 'The webhook denies',
-    error: 'The webhook fails',
-  }
-  if (webhook === 'not-called') return [reason.replace(/^the /, 'The ')]
-  return [`${evaluated.depends ? 'Depends' : words[webhook]}: ${reason}`]
+export const isDeciding = (evaluated: BucketResult | undefined): boolean =>
+  evaluated?.outcome.rbac === true && (evaluated.depends || !evaluated.outcome.allowed)
+
+/** The reason of RBAC and that of the webhook, if it is called. The one that decides comes first. */
+export function withWebhook(rbac: Reason, evaluated: BucketResult | undefined): Reason {
+  if (!evaluated || evaluated.steps.length === 0 || evaluated.outcome.webhook === 'not-reached') return rbac
+  const { webhook, reason, by } = evaluated.outcome
+  if (webhook === 'not-called') return withRemarks(rbac, reason.replace(/^the /, 'The '))
+  if (!isDeciding(evaluated)) return withRemarks(rbac, `The webhook also allows it: ${reason}`)
+  const unknown =
+    by === 'unlabelled' ? "the object's labels, which are unknown" : 'an annotation that a template fills in'
+  const what = evaluated.depends
+    ? `reads ${unknown}`
+    : webhook === 'error'
+      ? 'fails'
+      : `denies bucket ${evaluated.denied?.bucket}`
+  return { text: `RBAC allows it, but the webhook ${what}`, remarks: [capital(reason)] }
 }
