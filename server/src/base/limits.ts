@@ -72,6 +72,8 @@ export const INPUT_LIMITS = {
 export const DISPLAY_LIMITS = {
   /** The steps of one answer in an editor. */
   steps: 1_000,
+  /** The characters of the reason of a verdict, which fit on one line of a terminal. */
+  reason: 100,
   /** The characters of a note at the end of a line. */
   brief: 40,
   /** The names in a sentence. */

@@ -27,7 +27,7 @@ import {
   allowedBy,
   portsOf,
   underAssumptions,
-  verdictByName,
+  reasonByName,
   withoutPolicies,
   withRejection,
 } from './conditional-answers.ts'
@@ -76,10 +76,7 @@ function* askDeployments(request: Request, analyzer: Analyzer, snapshot: Snapsho
   const { wordFor } = question
   const named = drafts.map(one => ({
     ...one,
-    reason() {
-      const text = wordFor && verdictByName(answer.byName(), wordFor)
-      return text ? { text } : one.reason()
-    },
+    reason: () => (wordFor && reasonByName(answer.byName(), wordFor)) ?? one.reason(),
   }))
   return (rejected ? withRejection(named, rejected) : named).map(one => ({ ...one, about }))
 }

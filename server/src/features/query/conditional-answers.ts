@@ -1,8 +1,9 @@
 /** Adds to an answer what it depends on, and what kube-apiserver rejects. */
 
-import { type ExplanationDraft, withRemarks } from '../../analyzers/explanation.ts'
+import { type ExplanationDraft, type Reason, withRemarks } from '../../analyzers/explanation.ts'
 import { joined } from '../../analyzers/quoting.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { capital } from '../../base/wording.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { nameOf } from '../../workspace/kustomize/resource.ts'
@@ -43,15 +44,18 @@ export function underAssumptions(answer: ExplanationDraft, assumptions: readonly
     : { ...answer, reason, outcome: { ...answer.outcome, ...changed } }
 }
 
-/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined if all have the same word. */
-export function verdictByName<T>(values: readonly NamedValue<T>[], wordFor: (value: T) => string): string | undefined {
+/** "Allowed in overlays/dev. Denied in overlays/prod"; undefined if all have the same word. Long lists become a remark. */
+export function reasonByName<T>(values: readonly NamedValue<T>[], wordFor: (value: T) => string): Reason | undefined {
   const byWord = groupBy(values, ({ value, isDefinite }) => (isDefinite ? wordFor(value) : 'depends'))
-  const sentences = Array.from(byWord, ([word, same]) => {
-    const names = same.flatMap(one => one.names)
-    const place = names.length > 0 ? joined(names, 'and', titleOfDeployment) : 'the others'
-    return `${capital(word)} in ${place}`
-  })
-  return sentences.length > 1 ? sentences.join('. ') : undefined
+  const sentences = (most: number) =>
+    Array.from(byWord, ([word, same]) => {
+      const names = same.flatMap(one => one.names)
+      const place = names.length > most ? `${names.length} deployments` : joined(names, 'and', titleOfDeployment)
+      return `${capital(word)} in ${place || 'the others'}`
+    }).join('. ')
+  if (byWord.size < 2) return undefined
+  const [all, short] = [sentences(Infinity), sentences(1)]
+  return all.length <= DISPLAY_LIMITS.reason || all === short ? { text: all } : { text: short, remarks: [all] }
 }
 
 /** "NetworkPolicy db" */

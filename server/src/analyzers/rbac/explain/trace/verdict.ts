@@ -20,7 +20,7 @@ export function decisionInWords(decision: RbacDecision, request: RequestAttribut
   const { binding, given, rule } = first
   const others =
     more.length > 0
-      ? [`${counted(more.length, 'other binding')} ${decision.allowed ? 'can' : 'may'} also allow it`]
+      ? [`${counted(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`]
       : []
   if (decision.allowed)
     return {
