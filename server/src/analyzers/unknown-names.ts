@@ -3,7 +3,7 @@ import { listAnd } from '../base/wording.ts'
 import { similarName } from '../kubernetes/similar-name.ts'
 import { titleIn } from '../objects/applied-to.ts'
 import { hasPlaceholder } from '../yaml/placeholder.ts'
-import { type Reason, withRemarks } from './explanation.ts'
+import type { Reason } from './explanation.ts'
 
 export interface UnknownName {
   title: string
@@ -40,5 +40,6 @@ export function unknownNamesInWords(names: readonly UnknownName[], remark = ''):
 /** With a mistake in a name, the reason is about something that was not meant. `irrelevance` says why a name does not matter. */
 export function withUnknownNames(reason: Reason, names: readonly UnknownName[], irrelevance = ''): Reason {
   if (names.some(({ isMistake }) => isMistake)) return { text: unknownNamesInWords(names) }
-  return names.length === 0 ? reason : withRemarks(reason, unknownNamesInWords(names, irrelevance))
+  if (names.length === 0) return reason
+  return { ...reason, remarks: [unknownNamesInWords(names, irrelevance), ...(reason.remarks ?? [])] }
 }

@@ -19,7 +19,7 @@ export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, a
     role: 'rule',
     label: `rule ${rule.index + 1}`,
     result: stepResult(matches),
-    reason: hasConditions(matches) ? `${reason}, if ${conditionsInWords(matches)}` : reason,
+    reason: hasConditions(matches) ? `${reason}, if ${conditionsInWords(matches)}` : isNear ? `${reason} (near miss)` : reason,
     at,
     ...(isNear && { near: true, brief: `not for ${miss}` }),
     ...(side.isDeciding && matches === true && { brief: 'allows it' }),
@@ -36,7 +36,9 @@ function distanceOf(
 ): number | undefined {
   if (matches !== false) return undefined
   if (portMatches === false) return peerMatches === false ? undefined : 2
-  return peers.some(peer => isNearPeer(peer, other)) ? 0 : ports.length > 0 ? 1 : undefined
+  const hasNearPeer = peers.some(peer => isNearPeer(peer, other))
+  if (ports.length > 0) return hasNearPeer ? 0 : 1
+  return hasNearPeer ? 3 : undefined
 }
 
 /** The rule that needs the smallest repair. */

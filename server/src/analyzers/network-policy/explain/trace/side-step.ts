@@ -80,13 +80,14 @@ function otherSteps(others: readonly IndexedPolicy[], { subject, verdict }: Side
   if (!first || subject.type !== 'pod') return []
   const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title }): StepDraft => {
     const unmet = unmetBy(subject.labels, policy.podSelector)
+    const isNear = unmet?.only && verdict === 'denied'
     return {
       role: 'policy',
       label: title,
       result: policy.podSelector.incomplete ? 'depends' : 'no-match',
-      reason: unmet ? `${subject.title} has ${unmetInWords(unmet)}` : 'does not select it',
+      reason: unmet ? `${subject.title} has ${unmetInWords(unmet)}${isNear ? ' (near miss)' : ''}` : 'does not select it',
       at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
-      ...(unmet?.only && verdict === 'denied' && { near: true }),
+      ...(isNear && { near: true }),
       object,
     }
   })
