@@ -93,7 +93,7 @@ function reasonOf(decision: PolicyDecision): Reason {
     return { text: 'The policy has no rules, so kube-apiserver rejects it' }
   const text = decided(decision)
   const remarks = rejection === undefined ? [] : [`kube-apiserver rejects the policy: ${rejection}`]
-  const cause = template ? 'template values' : 'text that is unreadable'
+  const cause = template ? 'template values' : 'unreadable text'
   if (open.length > 0) {
     const rules = `Rule${open.length > 1 ? 's' : ''} ${numbersOf(open.map(({ index }) => index))}`
     const otherwise = rule ? `rule ${rule.index + 1} matches, with ${levelInWords(rule)}` : 'no rule matches'

@@ -1,11 +1,11 @@
 import type { FsGroup, FsGroupReason } from './fs-group.ts'
 import type { SeLinuxReason } from './selinux.ts'
 
-export const FS_GROUP: Readonly<Record<FsGroupReason, string>> = {
+const FS_GROUP: Readonly<Record<FsGroupReason, string>> = {
   block: 'a raw block volume has no files',
   'no-group': 'the pod has no fsGroup',
   capability: 'the driver has VOLUME_MOUNT_GROUP and applies fsGroup itself, regardless of fsGroupPolicy',
-  'policy-none': 'fsGroupPolicy is None',
+  'policy-none': 'fsGroupPolicy None: the kubelet never applies fsGroup',
   'read-only': 'the volume is read-only',
   'policy-file': 'fsGroupPolicy is File, so fsType and access modes do not matter',
   'no-fs-type': 'fsGroupPolicy ReadWriteOnceWithFSType, but the volume has no fsType',

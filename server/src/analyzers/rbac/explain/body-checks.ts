@@ -69,7 +69,7 @@ function explainEscalation(
     `For ${permissionsInWords([asked])}: ${decisionInWords(authorize(asked, index), asked).text}`
   const denial = absentRole
     ? { text: `${absentRole} does not exist`, remarks: [create] }
-    : { text: limit, remarks: [`Missing: ${lacks}`, `Grant these, or ${instead}`] }
+    : { text: limit, remarks: [`${user} lacks ${lacks}`, `Grant these, or ${instead}`] }
   return answerOf(object, dependsOn, index, {
     limit,
     denial: () => withRemarks(denial, ...(first ? [why(first)] : [])),
@@ -141,7 +141,7 @@ function answerOf(
   return {
     kind: 'rbac',
     object,
-    reason: () => (isOpen ? { text: limit, remarks: dependsOn.map(one => `The answer depends on ${one}`) } : denial()),
+    reason: () => (isOpen ? { text: `The answer depends on ${listAnd(dependsOn)}`, remarks: [limit] } : denial()),
     outcome: { allowed: isOpen && 'depends', dependsOn, check },
     trace: () => needed.map(stepOf),
   }

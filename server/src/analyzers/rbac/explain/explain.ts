@@ -99,7 +99,7 @@ function explanationOf(
   const object = answering(decision) ?? fallback
   const dependsOn = decision.allowed ? required.flatMap(one => one.dependsOn ?? []) : []
   if (dependsOn.length > 0) {
-    const reason = () => ({ ...decisionInWords(decision, attributes), likely: 'allowed', gaps: dependsOn })
+    const reason = () => ({ text: `The answer depends on ${dependsOn.join(' and ')}` })
     const trace = () => traceOf(decision, attributes, object)
     return { kind: 'rbac', object, reason, outcome: { allowed: 'depends', dependsOn }, trace }
   }

@@ -8,10 +8,9 @@ import type { ExplanationDraft, Reason } from '../../../explanation.ts'
 import { formatShortList, quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { Unresolved } from '../facts.ts'
 import type { Mounted } from '../preview.ts'
-import { FS_GROUP } from '../reasons.ts'
 import type { ShownMount } from './shown-mount.ts'
 
-/** "vault.csi.example.com gets tokens for vault in secrets and pod info" */
+/** "vault.csi.example.com gets tokens for vault in secrets" */
 export function reasonOf(shown: ShownMount): Reason {
   const [text = '', ...remarks] = sentencesOf(shown)
   if (!shown.taken.incomplete) return { text, remarks }
@@ -34,41 +33,31 @@ function sentencesOf(shown: ShownMount): string[] {
       : 'has no CSIDriver, which inline volumes need'
     return [`${driver} ${cause}`, `The kubelet reports: ${lifecycle.error ?? ''}`]
   }
-  const got = [tokensInWords(mounted), infoInWords(mounted)].filter(part => part !== '')
+  const { fsGroup, attachment } = mounted
+  const isIgnored = facts.pod.fsGroup !== undefined && fsGroup.by === 'none'
+  const but = isIgnored ? `, but the kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply fsGroup ${facts.pod.fsGroup}` : ''
   return [
-    ...missingInWords(shown, mounted),
-    `${driver} gets ${got.join(', and ') || 'no tokens or pod info'}`,
-    `The volume is ${mounted.attachment.volumeAttachment ? 'attached first' : 'not attached'}`,
+    ...misplacedTokens(shown, mounted),
+    `${driver} gets ${tokensInWords(mounted)}${but}`,
+    `It gets ${hasPodInfo(mounted) ? '' : 'no '}pod info, and the volume is ${attachment.volumeAttachment ? 'attached first' : 'not attached'}`,
   ]
 }
 
-/** What the CSIDriver or the pod asks for, and will not get. */
-function missingInWords({ taken, facts }: ShownMount, { handover, fsGroup }: Mounted): string[] {
-  const { versions, pod } = facts
+/** The CSIDriver asks for tokens in secrets, and a component is too old for that. */
+function misplacedTokens({ taken, facts: { versions } }: ShownMount, { handover: { tokens } }: Mounted): string[] {
   const isDropped = taken.dropped.includes('spec.serviceAccountTokenInSecrets')
-  const tooOld = isDropped
-    ? `kube-apiserver ${formatMinor(versions.apiserver)} drops`
-    : `kubelet ${formatMinor(versions.kubelet)} ignores`
-  const isMoved = handover.tokens && (isDropped || handover.tokens.why === 'old-kubelet')
-  const isIgnored = pod.fsGroup !== undefined && fsGroup.by === 'none'
-  const unless = fsGroup.unlessDriver || fsGroup.unlessFsType
-  return [
-    ...(isMoved ? [`The tokens are not in secrets, because ${tooOld} serviceAccountTokenInSecrets`] : []),
-    ...(handover.noTokens === 'block' ? ['The driver gets no tokens for a raw block volume'] : []),
-    ...(isIgnored
-      ? [`fsGroup ${pod.fsGroup} ${unless ? 'may not be' : 'is not'} applied: ${FS_GROUP[fsGroup.why]}`]
-      : []),
-  ]
+  if (!tokens || !(isDropped || tokens.why === 'old-kubelet')) return []
+  const cause = isDropped ? `kube-apiserver ${formatMinor(versions.apiserver)} drops` : `kubelet ${formatMinor(versions.kubelet)} ignores`
+  return [`The tokens are not in secrets, because ${cause} serviceAccountTokenInSecrets`]
 }
 
-function tokensInWords({ handover: { tokens } }: Mounted): string {
-  if (!tokens) return ''
+function tokensInWords({ handover: { tokens, noTokens } }: Mounted): string {
+  if (!tokens) return noTokens === 'block' ? 'no tokens for a raw block volume' : 'no tokens'
   const audiences = [...tokens.tokens.keys()].map(audience => audience || 'the API server')
   return `tokens for ${formatShortList(audiences, audience => (audience === 'the API server' ? audience : inWords(audience)))} in ${tokens.way}`
 }
 
-const infoInWords = ({ handover }: Mounted): string =>
-  handover.volumeContext.some(({ from }) => from === 'pod-info') ? 'pod info' : ''
+const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')
 
 /** The answer if the files do not lead to a CSI volume. `other`: the place to show if `at` is undefined. */
 export function unresolved(found: Unresolved, other: KubernetesObject, cluster: ManifestCluster): ExplanationDraft {

@@ -1,3 +1,5 @@
+import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
+import { serviceAccountOf } from '../../../../kubernetes/identities.ts'
 import { counted } from '../../../../base/wording.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { Reason } from '../../../explanation.ts'
@@ -22,11 +24,7 @@ export function decisionInWords(decision: RbacDecision, request: RequestAttribut
     more.length > 0
       ? [`${counted(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`]
       : []
-  if (decision.allowed)
-    return {
-      text: `${numberOf(first) === undefined || !rule ? '' : `Rule ${rule.index + 1} of `}${given.title} allows it`,
-      remarks: others,
-    }
+  if (decision.allowed) return { text: grantInWords(first), remarks: others }
   if (rule || (given.role && !given.isCut))
     return {
       text: `A template fills in part of ${binding.title} or its role`,
@@ -36,6 +34,15 @@ export function decisionInWords(decision: RbacDecision, request: RequestAttribut
     text: `${binding.title} grants ${given.title}, ${unknownInWords(given)}`,
     remarks: [...others, `Otherwise it is denied: ${denialInWords(decision, request)}`],
   }
+}
+
+/** If the names are long, only the tree has the binding. */
+function grantInWords(evaluation: BindingResult): string {
+  const { binding, given } = evaluation
+  const number = numberOf(evaluation)
+  const short = `${number === undefined ? '' : `Rule ${number + 1} of `}${given.title} allows it`
+  const full = `${short}, through ${binding.title}`
+  return full.length > DISPLAY_LIMITS.reason ? short : full
 }
 
 /** The user's own binding that needs the smallest repair. Bindings of others never count, because they can be for administrators. */
@@ -56,10 +63,8 @@ function denialInWords(decision: RbacDecision, request: RequestAttributes): stri
   if (closest) return closest.scope === false ? outsideInWords(closest, request) : nearInWords(closest)
   const known = bindings.filter(({ answer }) => answer === false)
   if (known.length > 0) return notGranted(known)
-  if (bindings.length > 0) return 'No other binding applies to this user'
-  return unbound[0]
-    ? `${unbound[0].title} allows it, but no binding grants this role`
-    : 'No binding applies to this user or their groups'
+  if (unbound[0]) return `${unbound[0].title} allows it, but no binding grants this role`
+  return `No ${bindings.length > 0 ? 'other ' : ''}binding applies to this user or their groups`
 }
 
 function outsideInWords(evaluation: BindingResult, { resourceRequest, namespace }: RequestAttributes): string {
@@ -92,10 +97,11 @@ function notGranted(bindings: readonly BindingResult[]): string {
 
 /** A subject with the wrong namespace or kind leaves the user without any binding. */
 function namesakeRemarks({ bindings, outside, forOthers }: RbacDecision, { user = '' }: RequestAttributes): string[] {
-  if (bindings.length + outside.length > 0) return []
+  const account = serviceAccountOf(user)
+  if (!account || bindings.length + outside.length > 0) return []
   const remarks = forOthers().flatMap(({ binding }) =>
     binding.model.subjects
-      .filter(({ name }) => name === user.split(':').at(-1))
+      .filter(({ name }) => name === account.name)
       .map(
         subject =>
           `${binding.title} is for ${subjectInWords(subject, binding.namespace)}, which only has the same name`,
