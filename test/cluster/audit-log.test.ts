@@ -59,8 +59,8 @@ function explainLine(policy: string, line: string) {
 
 /** An answer that calls the request body optional names none for a request without one. */
 function outcomeFor(policy: string, line: string, { body }: SampleRequest): AuditOutcome {
-  const { verdict, outcome } = explainLine(policy, line)
-  if (body !== undefined || !verdict.includes('the request body is optional')) return outcome
+  const { trace, outcome } = explainLine(policy, line)
+  if (body !== undefined || !JSON.stringify(trace).includes('the request body is optional')) return outcome
   return { ...outcome, events: (outcome.events ?? []).map(event => ({ ...event, requestObject: false })) }
 }
 

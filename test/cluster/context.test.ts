@@ -119,19 +119,19 @@ const run = (...args: string[]) =>
 
 test('Answers are about all pages of the lists in the cluster', () => {
   const web = ['explain', '--context', 'alice', '--request', 'shop/web -> shop/db 80']
-  assert.match(run(...web).stdout, /Network {2}Allowed by .* {2}cluster alice: NetworkPolicy shop\/db$/m)
+  assert.match(run(...web).stdout, /^✓ Allowed .* {2}cluster alice: NetworkPolicy shop\/db$/ms)
   // The Deployment represents its pod.
   assert.deepEqual(run('reach', '--context', 'alice').stdout.match(/^shop\/\S+/gm), ['shop/db', 'shop/web'])
 })
 
 test('The address of a pod means the pod', () => {
-  assert.match(run('explain', '--context', 'alice', '--request', '10.0.0.7 -> shop/db 80').stdout, /Allowed by/)
+  assert.match(run('explain', '--context', 'alice', '--request', '10.0.0.7 -> shop/db 80').stdout, /^✓ Allowed /m)
 })
 
 test('Resources that the user may not list are reported, and questions about them have no answer', () => {
   const requests = ['--request', 'get pods -n shop --as carol', '--request', 'shop/web -> shop/db 80']
   const { stdout, stderr, status } = run('explain', '--context', 'bob', ...requests)
-  assert.match(stdout, /Allowed by/)
+  assert.match(stdout, /^✓ Allowed /m)
   assert.match(stdout, /no policy that was read applies/)
   assert.match(
     stderr,
@@ -162,14 +162,14 @@ test('A denial does not begin with the bindings of administrators', () => {
 
 test('Who can only read a namespace gets answers about it', () => {
   const ask = (request: string) => run('explain', '--context', 'dana', '--namespace', 'shop', request)
-  assert.match(ask('shop/web -> shop/db 80').stdout, /Network {2}Allowed by/)
+  assert.match(ask('shop/web -> shop/db 80').stdout, /^✓ Allowed .*\nIngress rule/)
   assert.match(ask('shop/web -> default/(app=db) 80').stdout, /if no object outside of namespace shop changes this/)
   assert.match(
     ask('list pods -n shop --as carol').stdout,
-    /Denied if no ClusterRole or ClusterRoleBinding changes this: .*Context dana cannot list ClusterRoles and ClusterRoleBindings\n$/s,
+    /It is denied if no ClusterRole or ClusterRoleBinding changes this\..*Context dana cannot list ClusterRoles and ClusterRoleBindings\n$/s,
   )
   const { stdout, status } = run('explain', '--context', 'dana', 'get secrets "{{ .name }}" -n shop --as carol')
-  assert.match(stdout, /Allowed by Role shop\/shell rule 3/)
+  assert.match(stdout, /Rule 3 of Role shop\/shell allows it/)
   assert.equal(status, 0)
 })
 

@@ -181,7 +181,7 @@ the audit log has the events that explain names:
   - cases: ["apply YAML: ResponseComplete"]
     whichrule: Request...
     real: no event
-    reason: kube-apiserver cannot encode an event whose request body is YAML that is not also JSON, and drops it. A line does not show the body, so the verdict only warns of this.
+    reason: kube-apiserver cannot encode an event whose request body is YAML that is not also JSON, and drops it. A line does not show the body, so the answer only warns of this.
 
 the audit policy sees the groups that explain assumes: []
 

@@ -58,7 +58,7 @@ test('Places are lines of the output, and answers name the deployment and what H
   assert.match(permissions, /^Deployment: overlays\/staging$/m)
   const request = 'default/ticketing-worker -> default/ticketing-cache 6379'
   const { stdout: answer } = run('ticketing', ['explain', request, '--external', '--helm', 'chart'])
-  assert.match(answer, /Denied.*<helm template chart>/)
+  assert.match(answer, /Denied.*<helm template chart>/s)
   assert.match(answer, /Deployment: chart\n.*chart ticketing with values\.yaml, release ticketing, namespace default/)
 })
 

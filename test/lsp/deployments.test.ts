@@ -124,7 +124,7 @@ test('A cluster answers in place of the files, and one that cannot be read chang
   assert.deepEqual(await ask('selectDeployment', { choice: { context: 'us' } }), { problem: 'no route' })
   assert.match(
     JSON.stringify(await ask('explain', { request: REQUEST })),
-    /"Denied at ingress.*whichrule:\/cluster%20eu/,
+    /"Denied: .*ingress.*whichrule:\/cluster%20eu/,
   )
   assert.deepEqual(await ask('renderedText'), { text })
 })

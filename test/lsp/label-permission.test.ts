@@ -58,7 +58,7 @@ test('A broken annotation in a block scalar is fixed, and the request is answere
   const broken = roles('"mwan3rules": ["app-intent"], }')
   const { client } = await openRoles(broken)
   const [before] = (await explained(client, 'kubectl create -f objects/web.yaml --as alice')).slice(-1)
-  assert.match(before ?? '', /^The webhook denies/)
+  assert.match(before ?? '', /^Denied: RBAC allows it, but the webhook denies/)
   const at = { line: 7, character: broken.split('\n')[7]?.indexOf(', }') ?? 0 }
   const actions = await ask<CodeAction[]>(client, 'textDocument/codeAction', {
     range: { start: at, end: at },
@@ -71,7 +71,7 @@ test('A broken annotation in a block scalar is fixed, and the request is answere
   assert.equal(corrected, roles('"mwan3rules": ["app-intent"] }'))
   client.change(2, [{ text: corrected }])
   const [after] = (await explained(client, 'kubectl create -f objects/web.yaml --as alice')).slice(-1)
-  assert.match(after ?? '', /The webhook allows: Role edge\/intents allows bucket app-intent of mwan3rules/)
+  assert.match(after ?? '', /The webhook also allows it: Role edge\/intents allows bucket app-intent of mwan3rules/)
 })
 
 test('After a character of two units, the hover has the range of the key', async () => {

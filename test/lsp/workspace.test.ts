@@ -132,16 +132,13 @@ test('A connection is explained across all files, with their current lines', asy
     [other]: `# first\n---\n${policy('other', 8080)}`,
   })
   client.open(policy('web', 8080), POLICY)
-  assert.match(
-    (await verdict(client)) ?? '',
-    /^Denied at ingress because no rule of shop\/other or shop\/web allows it/,
-  )
+  assert.match((await verdict(client)) ?? '', /^Denied: Ingress rule 1 of shop\/other allows TCP 8080, not TCP 80/)
   client.open(`\n\n${policy('other', 80)}`, other)
   assert.match((await verdict(client)) ?? '', /^Allowed/)
   const result = await ask(client, REQUEST)
   const [explanation] = result && 'answers' in result ? (result.answers[0]?.explanations ?? []) : []
   assert.equal(explanation?.uri, other)
-  const step = explanation?.trace[1]?.steps?.[0]
+  const step = explanation?.trace[0]?.steps?.[0]
   assert.deepEqual([step?.uri, step?.range.start.line], [other, 8])
 })
 
@@ -334,10 +331,10 @@ test('An expectation depends on a missing resource until it exists, even without
   const client = await withFiles(files)
   client.open(`# expect: ${REQUEST} => denied\n${isolated('web')}`, POLICY)
   const hasFailed = async () => (await codes(client)).some(code => String(code).startsWith('expect/'))
-  assert.match((await verdict(client)) ?? '', /^Denied if the objects from .*secret.yaml/)
+  assert.match((await verdict(client)) ?? '', /^Depends: It would be denied, but the objects from .*secret.yaml/)
   assert.ok(await hasFailed())
   files[`${ROOT}/secret.yaml`] = 'apiVersion: v1\nkind: Secret\nmetadata: {name: web}\n'
   await changed(client, `${ROOT}/secret.yaml`)
-  assert.match((await verdict(client)) ?? '', /^Denied at ingress/)
+  assert.match((await verdict(client)) ?? '', /^Denied: .*[Ii]ngress/)
   assert.ok(!(await hasFailed()))
 })

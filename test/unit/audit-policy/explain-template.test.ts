@@ -35,8 +35,8 @@ interface Case {
   results: string[]
 }
 
-const METADATA = 'Metadata by rule 2 of 2: RequestReceived, ResponseComplete; no bodies'
-const DEPENDS = 'Depends on template values'
+const METADATA = 'Logged at level Metadata: Rule 2 is the first of 2 that matches'
+const DEPENDS = 'Depends: Rule 1 may match, depending on template values. Otherwise rule 2 matches, with level Metadata'
 
 const cases: Case[] = [
   {
@@ -48,7 +48,7 @@ const cases: Case[] = [
   {
     what: 'a rule matches by what stands beside a hole',
     policy: { rules: [{ users: [PLACEHOLDER, 'alice'] }, {}] },
-    verdict: 'Metadata by rule 1 of 2: RequestReceived, ResponseComplete; no bodies',
+    verdict: 'Logged at level Metadata: Rule 1 is the first of 2 that matches',
     results: ['match', 'not-reached'],
   },
   {
@@ -60,37 +60,37 @@ const cases: Case[] = [
   {
     what: 'a rule whose users are filled in may match',
     policy: { rules: [{ users: [PLACEHOLDER], verbs: ['get'] }, {}] },
-    verdict: `${DEPENDS}; rule 1 may match, otherwise ${METADATA}`,
+    verdict: DEPENDS,
     results: ['depends', 'match'],
   },
   {
     what: 'a resource that is filled in may be any',
     policy: { rules: [{ resources: [{ resources: [`${PLACEHOLDER}/log`] }] }, {}] },
-    verdict: `${DEPENDS}; rule 1 may match, otherwise ${METADATA}`,
+    verdict: DEPENDS,
     results: ['depends', 'match'],
   },
   {
     what: 'a rule that a template may give more conditions may not match',
     policy: { incomplete: true, rules: [{ incomplete: true }, { incomplete: true, verbs: ['list'] }] },
-    verdict: `${DEPENDS}; rules 1, 2 may match, otherwise no rule matches: nothing is logged`,
+    verdict: 'Depends: Rules 1 and 2 may match, depending on template values. Otherwise no rule matches',
     results: ['depends', 'depends'],
   },
   {
     what: 'a template that may add rules decides too',
     policy: { incomplete: true, rules: [{ verbs: ['list'] }, {}] },
-    verdict: `${DEPENDS}; as written, ${METADATA}`,
+    verdict: `${METADATA}. Template values can change the answer`,
     results: ['no-match', 'match'],
   },
   {
     what: 'the level is filled in',
     policy: { rules: [{ level: PLACEHOLDER }] },
-    verdict: 'Rule 1 of 1 matches, at a level from the template',
+    verdict: 'Depends: The only rule matches, and it has a level from the template',
     results: ['match'],
   },
   {
     what: 'the stages are filled in',
     policy: { omitStages: [PLACEHOLDER], rules: [{}] },
-    verdict: 'Metadata by rule 1 of 1: the stages depend on template values',
+    verdict: 'Logged at level Metadata: The only rule matches, and its stages depend on template values',
     results: ['match'],
   },
 ]
@@ -109,7 +109,7 @@ for (const { what, policy, verdict, results } of cases) {
 test('of a policy that could not be read whole the verdict says so', () => {
   assert.equal(
     verdictOf(explained({ incomplete: true, rules: [{}] }, false)).verdict,
-    'Part of the policy is unreadable; as written, Metadata by rule 1 of 1: RequestReceived, ResponseComplete; no bodies',
+    'Logged at level Metadata: The only rule matches. Unreadable text can change the answer',
   )
 })
 

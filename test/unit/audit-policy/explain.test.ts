@@ -52,6 +52,7 @@ interface Case {
   what: string
   request: ApiRequest | string
   verdict: string
+  writes?: string
   /** Lines of the trace that must be there, in this order; others may be between them. */
   trace: string[]
 }
@@ -60,9 +61,10 @@ const cases: Case[] = [
   {
     what: 'the rule for pods does not include their logs, the one for pods/log does',
     request: { ...alice, verb: 'get', resource: 'pods', subresource: 'log', name: 'web-0', namespace: 'shop' },
-    verdict: 'Metadata by rule 5 of 9: ResponseStarted, ResponseComplete; no bodies',
+    verdict: 'Logged at level Metadata: Rule 5 is the first of 9 that matches',
+    writes: 'ResponseStarted, ResponseComplete; no bodies',
     trace: [
-      '✗ rule 1: users: alice is not system:kube-proxy @ rules[0].users',
+      '✗ rule 1: users: only for system:kube-proxy @ rules[0].users',
       '✗ rule 2: nonResourceURLs: this is a resource request @ rules[1].nonResourceURLs',
       '✗ rule 3: namespaces: shop is not kube-system @ rules[2].namespaces',
       '✗ rule 4: resources: pods does not include pods/log (near miss) @ rules[3].resources[0].resources[0]',
@@ -75,7 +77,8 @@ const cases: Case[] = [
   {
     what: 'the verbs alone keep a rule from matching',
     request: { ...alice, verb: 'list', resource: 'endpoints', namespace: 'shop' },
-    verdict: 'Metadata by rule 8 of 9: ResponseComplete; no bodies',
+    verdict: 'Logged at level Metadata: Rule 8 is the first of 9 that matches',
+    writes: 'ResponseComplete; no bodies',
     trace: [
       '✗ rule 7: verbs: list is not among create, update and 4 more (near miss) @ rules[6].verbs',
       '  ✗ verbs: list is not among create, update and 4 more @ rules[6].verbs',
@@ -88,7 +91,8 @@ const cases: Case[] = [
   {
     what: 'a body is named with the event that holds it',
     request: { ...bob, verb: 'create', resource: 'services', namespace: 'shop' },
-    verdict: 'Request by rule 7 of 9: ResponseComplete; request body in ResponseComplete if it succeeds',
+    verdict: 'Logged at level Request: Rule 7 is the first of 9 that matches',
+    writes: 'ResponseComplete; request body in ResponseComplete if it succeeds',
     trace: [
       '✗ rule 6: resources: services is not among secrets, configmaps @ rules[5].resources[0].resources',
       '✓ rule 7: Request @ rules[6]',
@@ -99,30 +103,31 @@ const cases: Case[] = [
   {
     what: 'both bodies are named together',
     request: { ...bob, verb: 'update', resource: 'pods', namespace: 'shop', name: 'web-0' },
-    verdict:
-      'RequestResponse by rule 4 of 9: ResponseComplete; request and response bodies in ResponseComplete if it succeeds',
+    verdict: 'Logged at level RequestResponse: Rule 4 is the first of 9 that matches',
+    writes: 'ResponseComplete; request and response bodies in ResponseComplete if it succeeds',
     trace: ['✓ rule 4: RequestResponse @ rules[3]'],
   },
   {
     what: 'the name of the object is the one thing that is wrong',
     request: { ...bob, verb: 'get', resource: 'secrets', namespace: 'shop', name: 'c' },
-    verdict: 'No rule matches: nothing is logged',
+    verdict: 'Not logged: No rule matches',
     trace: [
       '✗ rule 6: resourceNames: c is not among a, b (near miss) @ rules[5].resources[0].resourceNames',
-      '✗ rule 8: userGroups: qa is not among dev, ops @ rules[7].userGroups',
+      '✗ rule 8: userGroups: only for members of dev or ops @ rules[7].userGroups',
       '✗ rule 9: nonResourceURLs: this is a resource request @ rules[8].nonResourceURLs',
     ],
   },
   {
     what: 'a name that matches is shown',
     request: { ...bob, verb: 'get', resource: 'secrets', namespace: 'shop', name: 'b' },
-    verdict: 'Metadata by rule 6 of 9: ResponseComplete; no bodies',
+    verdict: 'Logged at level Metadata: Rule 6 is the first of 9 that matches',
+    writes: 'ResponseComplete; no bodies',
     trace: ['  ✓ resources: secrets (core) named b @ rules[5].resources[0].resources[0]'],
   },
   {
     what: 'a list of secrets has no name',
     request: { ...bob, verb: 'list', resource: 'secrets', namespace: 'shop' },
-    verdict: 'No rule matches: nothing is logged',
+    verdict: 'Not logged: No rule matches',
     trace: [
       '✗ rule 6: resourceNames: the request has no object name, expected a, b (near miss) @ rules[5].resources[0].resourceNames',
     ],
@@ -130,7 +135,7 @@ const cases: Case[] = [
   {
     what: 'the resource is named for a group that it has left',
     request: { ...bob, verb: 'patch', apiGroup: 'apps', resource: 'deployments', namespace: 'shop', name: 'web' },
-    verdict: 'No rule matches: nothing is logged',
+    verdict: 'Not logged: No rule matches',
     trace: [
       '✗ rule 4: resources: group apps is not "" (core) @ rules[3].resources',
       '✗ rule 7: resources: group apps is not extensions (near miss) @ rules[6].resources[1].group',
@@ -141,11 +146,11 @@ const cases: Case[] = [
   {
     what: 'of several groups none fits',
     request: { user: 'carol', groups: ['qa', 'hr'], verb: 'get', path: '/metrics' },
-    verdict: 'No rule matches: nothing is logged',
+    verdict: 'Not logged: No rule matches',
     trace: [
-      '✗ rule 2: userGroups: none of qa, hr is system:authenticated @ rules[1].userGroups',
+      '✗ rule 2: userGroups: only for members of system:authenticated @ rules[1].userGroups',
       '✗ rule 3: namespaces: this is a non-resource request @ rules[2].namespaces',
-      '✗ rule 8: userGroups: none of qa, hr is among dev, ops @ rules[7].userGroups',
+      '✗ rule 8: userGroups: only for members of dev or ops @ rules[7].userGroups',
       '✗ rule 9: nonResourceURLs: /metrics is not among /healthz, /livez @ rules[8].nonResourceURLs',
     ],
   },
@@ -153,7 +158,7 @@ const cases: Case[] = [
     what: 'a level of None is said to log nothing, and a missing user is told',
     request: 'GET /apis',
     verdict:
-      'None by rule 2 of 9: nothing is logged. No user was given, so this is the answer for any user in system:authenticated',
+      'Not logged: Rule 2 is the first of 9 that matches, and it has level None. No user was given, so this is the answer for any user in system:authenticated',
     trace: [
       '✓ rule 2: None @ rules[1]',
       '  ✓ userGroups: system:authenticated @ rules[1].userGroups[0]',
@@ -165,7 +170,8 @@ const cases: Case[] = [
     what: 'after a failed authentication rules for users never match',
     request: { user: null, verb: 'get', path: '/healthz' },
     verdict:
-      'RequestResponse by rule 9 of 9: ResponseStarted; response body in ResponseStarted. Authentication failed: there is no user, and rules with users or userGroups never match',
+      'Logged at level RequestResponse: Rule 9 is the first of 9 that matches. Authentication failed: there is no user, and rules with users or userGroups never match',
+    writes: 'ResponseStarted; response body in ResponseStarted',
     trace: [
       '✗ rule 1: users: authentication failed, so there is no user @ rules[0].users',
       '✗ rule 8: userGroups: authentication failed, so there is no user @ rules[7].userGroups',
@@ -175,18 +181,19 @@ const cases: Case[] = [
   {
     what: 'a user without groups is in none',
     request: { user: 'carol', groups: [], verb: 'list', resource: 'nodes' },
-    verdict: 'No rule matches: nothing is logged',
+    verdict: 'Not logged: No rule matches',
     trace: [
       '✗ rule 3: namespaces: no namespace, expected kube-system @ rules[2].namespaces',
-      '✗ rule 8: userGroups: no groups, expected dev, ops @ rules[7].userGroups',
+      '✗ rule 8: userGroups: only for members of dev or ops @ rules[7].userGroups',
     ],
   },
 ]
 
-for (const { what, request, verdict, trace } of cases) {
+for (const { what, request, verdict, writes, trace } of cases) {
   test(what, () => {
     const found = answer(POLICY, request)
     assert.equal(found.verdict, verdict)
+    if (writes) assert.ok(found.trace.some(line => line.includes(`writes: ${writes} @`)))
     assert.deepEqual(
       trace.filter(line => !found.trace.includes(line)),
       [],
@@ -216,18 +223,22 @@ test('a stage that is omitted everywhere leaves nothing to write', () => {
     'apiVersion: audit.k8s.io/v1\nkind: Policy\nomitStages: [RequestReceived, ResponseComplete]\nrules: [{level: Request}]\n'
   assert.equal(
     answer(text, { ...alice, verb: 'get', resource: 'pods' }).verdict,
-    'Request by rule 1 of 1: no events, because their stages are omitted',
+    'Not logged: The only rule matches, but all stages of the request are omitted',
   )
 })
 
 const rejected: [what: string, rules: string, verdict: string][] = [
-  ['no rules', '[]', 'The policy has no rules, so kube-apiserver rejects it'],
+  ['no rules', '[]', 'Not logged: The policy has no rules, so kube-apiserver rejects it'],
   [
     'a level in lower case',
     '[{level: metadata}]',
-    'Rule 1 of 1 matches, but kube-apiserver rejects the policy: metadata is not a level',
+    'Not logged: As written, the only rule matches, and it has the unknown level metadata. kube-apiserver rejects the policy: invalid rules[0].level',
   ],
-  ['no level', '[{verbs: [get]}]', 'Rule 1 of 1 matches, but kube-apiserver rejects the policy: the rule has no level'],
+  [
+    'no level',
+    '[{verbs: [get]}]',
+    'Not logged: As written, the only rule matches, and it has no level. kube-apiserver rejects the policy: invalid rules[0].level',
+  ],
 ]
 for (const [what, rules, verdict] of rejected) {
   test(`a policy with ${what} is explained as far as it goes`, () =>

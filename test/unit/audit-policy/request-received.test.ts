@@ -34,7 +34,7 @@ it.each([
   ['level: Metadata, omitStages: [RequestReceived]', false],
 ])('the answer says if a patch can leave no event: %s', (rule, expected) => {
   const [answer] = explain([policyWith(rule)], 'patch pods web -n shop --as alice')
-  assert.equal(answer?.verdict.includes('can leave no event'), expected)
+  assert.equal(JSON.stringify(answer?.trace).includes('can leave no event'), expected)
 })
 
 const OMITS = 'omitStages: [RequestReceived]'

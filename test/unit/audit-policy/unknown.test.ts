@@ -17,7 +17,10 @@ for (const [body, reason] of [
 ] as const) {
   test(`the answer says that kube-apiserver rejects a policy: ${reason}`, () => {
     const { verdict, outcome } = answerTo(body)
-    assert(verdict.startsWith(`kube-apiserver rejects the policy (${reason}). As written: `), verdict)
+    assert(
+      verdict.includes(': As written, ') && verdict.includes(`kube-apiserver rejects the policy: ${reason}`),
+      verdict,
+    )
     assert.match(outcome.dependsOn.join(), /rejects the policy/)
   })
 }

@@ -63,13 +63,13 @@ const verdictOf = (request: string, { snapshot, options } = open(ALL)) =>
   explainInput(request, snapshot, options)[0]?.verdict ?? ''
 
 test.each([
-  ['get pods/exec web-0 -n shop --as carol', /^Allowed by Role shop\/shell/],
-  ['GET /version as system:anonymous', /^Denied: no binding applies/],
+  ['get pods/exec web-0 -n shop --as carol', /^Allowed: Rule 1 of Role shop\/shell/],
+  ['GET /version as system:anonymous', /^Denied: No binding applies/],
   ['list pods -n shop --as erin', /^Denied: .* ClusterRole gone, which does not exist/],
-  ['list pods -n shop --as dana', /^Allowed by ClusterRole stored/],
+  ['list pods -n shop --as dana', /^Allowed: Rule 1 of ClusterRole stored/],
   ['list wd -n shop --as carol', /^Denied/],
   ['get secrets password -n shop --as carol', /^Denied/],
-  ['delete nodes a --as frank', /^Denied: no binding applies/],
+  ['delete nodes a --as frank', /^Denied: No binding applies/],
 ])('%s', (request, verdict) => assert.match(verdictOf(request), verdict))
 
 test('A kubectl command has the namespace of the context and the version of the cluster', () => {
@@ -108,7 +108,10 @@ test('What the user cannot list only matters to questions outside of the namespa
   const gap = { reason: 'the objects elsewhere', kinds: ['RoleBinding'], outside: 'shop', isClusterWide: true }
   const opened = open([...DEFAULTS, ...IN_SHOP], [gap])
   assert.match(verdictOf('list pods -n shop --as carol', opened), /^Denied: /)
-  assert.match(verdictOf('list pods -n bank --as carol', opened), /^Denied if the objects elsewhere/)
+  assert.match(
+    verdictOf('list pods -n bank --as carol', opened),
+    /^Depends: It would be denied, but the objects elsewhere/,
+  )
 })
 
 test('A default binding is only checked if it has another subject, and its place is its name', () => {

@@ -127,33 +127,42 @@ const steps = (all: readonly TraceStep[]): TraceStep[] => all.flatMap(step => [s
 const verdicts: [line: string, verdict: string][] = [
   [
     'mount shop/web volume creds',
-    'Mounted by vault.csi.example.com: tokens for vault in secrets, pod info; not attached',
+    'Mounted: vault.csi.example.com gets tokens for vault in secrets, but the kubelet does not apply fsGroup 2000. It gets pod info, and the volume is not attached',
   ],
   [
     'mount shop/web-5d9f7c-abcde volume data kubelet 1.34',
-    'Mounted by vault.csi.example.com: tokens for vault in volume_context, pod info; not attached',
+    'Mounted: The tokens are not in secrets, because kubelet 1.34 ignores serviceAccountTokenInSecrets. vault.csi.example.com gets tokens for vault in volume_context, but the kubelet does not apply fsGroup 2000. It gets pod info, and the volume is not attached',
   ],
   [
     'mount shop/web volume creds apiserver 1.34',
-    'Mounted by vault.csi.example.com: tokens for vault in volume_context, pod info; not attached',
+    'Mounted: The tokens are not in secrets, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets. vault.csi.example.com gets tokens for vault in volume_context, but the kubelet does not apply fsGroup 2000. It gets pod info, and the volume is not attached',
   ],
-  ['mount shop/web volume scratch', 'Mounted by disk.csi.example.com: no tokens or pod info; attached first'],
-  ['mount shop/db-0 volume files', 'Mounted by disk.csi.example.com: no tokens or pod info; attached first'],
-  ['mount shop/db volume files', 'Mounted by disk.csi.example.com: no tokens or pod info; attached first'],
-  ['mount shop/wbe volume creds', 'There is no pod shop/wbe in these files. Did you mean shop/web?'],
-  ['mount store/db volume files', 'There is no pod store/db in these files. Did you mean shop/db?'],
-  ['mount shop/web volume cred', 'Deployment shop/web has no volume cred. Did you mean creds?'],
+  [
+    'mount shop/web volume scratch',
+    'Mounted: disk.csi.example.com gets no tokens. It gets no pod info, and the volume is attached first',
+  ],
+  [
+    'mount shop/db-0 volume files',
+    'Mounted: disk.csi.example.com gets no tokens. It gets no pod info, and the volume is attached first',
+  ],
+  [
+    'mount shop/db volume files',
+    'Mounted: disk.csi.example.com gets no tokens. It gets no pod info, and the volume is attached first',
+  ],
+  ['mount shop/wbe volume creds', 'Depends: There is no pod shop/wbe in these files. Did you mean shop/web?'],
+  ['mount store/db volume files', 'Depends: There is no pod store/db in these files. Did you mean shop/db?'],
+  ['mount shop/web volume cred', 'Depends: Deployment shop/web has no volume cred. Did you mean creds?'],
   [
     'mount shop/web volume lost',
-    'These files have no claim shop/dat, nor a PersistentVolume bound to it. Did you mean shop/data?',
+    'Depends: These files have no claim shop/dat, nor a PersistentVolume bound to it. Did you mean shop/data?',
   ],
   [
     'mount shop/web volume slow',
-    'Claim shop/slow uses the storage class fats, which is not in these files. Did you mean fast?',
+    'Depends: Claim shop/slow uses the storage class fats, which is not in these files. Did you mean fast?',
   ],
   [
     'mount shop/web volume settings',
-    'Volume settings of shop/web is neither a CSI volume nor a PersistentVolumeClaim, so no CSI driver mounts it.',
+    'Not mounted: Volume settings of shop/web is neither a CSI volume nor a PersistentVolumeClaim, so no CSI driver mounts it.',
   ],
 ]
 for (const [line, verdict] of verdicts) {
@@ -309,5 +318,5 @@ test('a template is explained as written', () => {
     [{ uri: 'file:///driver.yaml', text }, ...texts.slice(1)],
     'mount shop/web volume creds',
   )
-  assert.ok(explanation?.verdict.startsWith('Depends on template values; as written: Mounted by'))
+  assert.ok(explanation?.verdict.startsWith('Depends: Template values can change the CSIDriver. As written: vault'))
 })

@@ -59,10 +59,11 @@ describe('the rollout of tokens in secrets', () => {
   it('an older kubelet hands the tokens on as before', () => {
     const texts = [read('step-5-switch.yaml'), read('pods.yaml')]
     const way = (line: string) => explain(texts, line)[0]?.verdict
-    const rest = 'pod info; not attached'
-    const by = 'Mounted by vault.csi.example.com: tokens for vault'
-    assert.equal(way('mount shop/web volume creds'), `${by} in secrets, ${rest}`)
-    assert.equal(way('mount shop/web volume creds kubelet 1.34'), `${by} in volume_context, ${rest}`)
+    assert.match(way('mount shop/web volume creds') ?? '', /^Mounted: vault\S+ gets tokens for vault in secrets/)
+    assert.match(
+      way('mount shop/web volume creds kubelet 1.34') ?? '',
+      /^Mounted: .*kubelet 1.34 ignores.* in volume_context/,
+    )
   })
 })
 
@@ -89,7 +90,7 @@ describe('the other examples of CSIDrivers', () => {
     .filter(text => !text.startsWith('#') && text !== '')) {
     it(`"${line}" is answered`, () => {
       const texts = [read('step-5-switch.yaml'), read('pods.yaml')]
-      assert.match(explain(texts, line)[0]?.verdict ?? '', /^Mounted by /)
+      assert.match(explain(texts, line)[0]?.verdict ?? '', /^Mounted: /)
     })
   }
 })

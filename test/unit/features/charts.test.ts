@@ -244,7 +244,10 @@ describe('A policy that asks for an API', () => {
 it('If the values cannot be read, the answer names the place and does not use the text of the templates', () => {
   const { allowed, verdict, trace } = ask('shop-web -> shop-db 5432', { 'values.yaml': 'port: [1\n' })
   assert.deepEqual([allowed, trace], ['depends', []])
-  assert.match(verdict, /^Allowed if chart shop, which cannot be rendered \(values\.yaml:\d: invalid YAML/)
+  assert.match(
+    verdict,
+    /^Depends: It would be allowed, but chart shop, which cannot be rendered \(values\.yaml:\d: invalid YAML/,
+  )
 })
 
 it('A rejected policy is named if it selects the pod of a denied connection', () => {

@@ -195,9 +195,9 @@ spec: { podSelector: { matchLabels: { app: web } } }
   }
   const overlay = (changes: string) => `namespace: storage\nresources: [../base]\n${changes}`
   const answers = (files: Record<string, string>, request: string) =>
-    explain(textsOf({ ...base, ...files }), request).map(({ outcome, verdict }) => [
+    explain(textsOf({ ...base, ...files }), request).map(({ outcome, reason }) => [
       'allowed' in outcome && outcome.allowed,
-      verdict.split(':')[0],
+      reason,
     ])
   const account = 'list pods -n web --as system:serviceaccount:storage:my-operator'
   const connection = 'storage/(app=api) -> storage/(app=web,env=prod) 80'
@@ -205,9 +205,9 @@ spec: { podSelector: { matchLabels: { app: web } } }
   it('are known if all overlays change them in the same way', () => {
     const files = { 'prod/kustomization.yaml': overlay('namePrefix: my-\ncommonLabels: { env: prod }\n') }
     assert.deepEqual(answers(files, account), [
-      [true, 'Allowed by ClusterRole my-reader rule 1, granted by ClusterRoleBinding my-readers'],
+      [true, 'Rule 1 of ClusterRole my-reader allows it, through ClusterRoleBinding my-readers'],
     ])
-    assert.deepEqual(answers(files, connection), [[false, 'Denied at ingress by storage/my-web']])
+    assert.deepEqual(answers(files, connection), [[false, 'storage/my-web denies all ingress of storage/my-web']])
     assert.equal(whoMay(textsOf({ ...base, ...files }), account).holders[0]?.name, 'my-operator')
   })
   it('make the overlay a condition only of answers that differ', () => {
@@ -216,7 +216,9 @@ spec: { podSelector: { matchLabels: { app: web } } }
       'test/kustomization.yaml': overlay(''),
     }
     assert.equal(answers(files, account)[0]?.[0], true)
-    assert.deepEqual(answers(files, 'list pods -n web --as alice'), [[false, 'Denied']])
+    assert.deepEqual(answers(files, 'list pods -n web --as alice'), [
+      [false, 'No binding applies to this user or their groups'],
+    ])
     assert.equal(answers(files, connection)[0]?.[0], false)
     assert.deepEqual(answers(files, connection.replace(',env=prod', '')), [
       ['depends', 'Allowed in prod. Denied in test'],

@@ -123,7 +123,7 @@ test.each([
 test('an audit policy sees the review of kubectl auth can-i, and not what it asks about', () => {
   const text = AUDIT.replace('[{', '[{level: None, resources: [{resources: [secrets]}]}, {')
   const [answer] = openWorkspace([{ uri: 'a.yaml', text }]).explain('kubectl auth can-i get secrets')
-  assert.match(answer?.verdict ?? '', /^Metadata/)
+  assert.match(answer?.verdict ?? '', /^Logged at level Metadata:/)
 })
 
 test('the level of an eviction by kubectl drain depends on rules for some namespaces', () => {
@@ -134,7 +134,7 @@ test('the level of an eviction by kubectl drain depends on rules for some namesp
       .join('\n')
   assert.match(
     verdicts(AUDIT.replace('[{', '[{level: None, namespaces: [db]}, {')),
-    /^Depends on the namespace of the pod. Except in db: Metadata/m,
+    /^Depends: The level is Metadata, unless the pod is in db/m,
   )
   assert.doesNotMatch(verdicts(AUDIT), /Depends/)
 })
@@ -150,7 +150,7 @@ test('kubectl drain depends on the namespaces of the pods if only a RoleBinding 
   const evicting = role('resources: [pods/eviction], verbs: [create]').replace('[apps]', '[""]')
   assert.match(
     eviction(evicting, 'alice'),
-    /^Depends on the namespaces of the pods: denied outside shop. In shop: Allowed/,
+    /^Depends: It is allowed if the pods are in shop\. Rule 1 of Role shop\/r allows it/,
   )
   assert.match(eviction(evicting, 'bob'), /^Denied/)
   assert.match(eviction(role(GET), 'alice'), /^Denied/)

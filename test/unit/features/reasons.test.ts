@@ -82,7 +82,10 @@ test('the direction that decides comes first, and only it has near misses and no
 
 test('the reason of a mount says what will be missing', () => {
   const request = 'mount shop/web volume keys'
-  assert.match(answerTo(request).reason, /gets tokens for vault in secrets, but the kubelet does not apply fsGroup 2000$/)
+  assert.match(
+    answerTo(request).reason,
+    /gets tokens for vault in secrets, but the kubelet does not apply fsGroup 2000$/,
+  )
   assert.equal(
     answerTo(request, '1.34').reason,
     'The tokens are not in secrets, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets',

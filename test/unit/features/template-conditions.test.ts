@@ -35,21 +35,18 @@ spec: { podSelector: { matchLabels: { app: db } } }
 
 describe('What a template only contains under a condition', () => {
   const answerTo = (request: string) =>
-    explain(texts, request).map(({ outcome, verdict }) => [
-      'allowed' in outcome && outcome.allowed,
-      verdict.split(':')[0],
-    ])
+    explain(texts, request).map(({ outcome, reason }) => ['allowed' in outcome && outcome.allowed, reason])
   const holds = "the template's conditions are true"
 
   it('is a condition of the answers that depend on it', () => {
-    assert.deepEqual(answerTo('get secrets db -n shop --as alice'), [['depends', `Allowed if ${holds}`]])
-    assert.deepEqual(answerTo('shop/(app=web) -> shop/(app=db) 5432'), [['depends', `Denied if ${holds}`]])
+    assert.deepEqual(answerTo('get secrets db -n shop --as alice'), [['depends', `It is allowed if ${holds}`]])
+    assert.deepEqual(answerTo('shop/(app=web) -> shop/(app=db) 5432'), [['depends', `It is denied if ${holds}`]])
   })
   it('is read as written', () => {
     assert.deepEqual(explain(texts, 'list pods -n shop --as alice')[0]?.assumptions, ['roles.yaml.j2 as written'])
   })
   it('does not matter to others', () => {
-    const allowed = 'Allowed by ClusterRole dev rule 1, granted by ClusterRoleBinding dev'
+    const allowed = 'Rule 1 of ClusterRole dev allows it, through ClusterRoleBinding dev'
     assert.deepEqual(answerTo('list pods -n shop --as alice'), [[true, allowed]])
     assert.deepEqual(answerTo('shop/(app=db) -> shop/(app=web) 80')[0]?.[0], true)
   })

@@ -62,17 +62,29 @@ describe('a connection without a port', () => {
     ),
   )
   itAnswers(workspace, [
-    ['web -> cache', true, /^Allowed on TCP 6379 by rule 1 of shop\/cache/],
-    ['web -> db', true, /^Allowed on TCP 5432, TCP 9090; for example on TCP 5432 by rule 1/],
-    ['db -> web', true, /^Allowed on every port: no policy isolates/],
-    ['db -> cache', false, /^Denied on every port at ingress by shop\/cache/],
-    ['web -> db UDP', false, /^Denied on every UDP port at ingress/],
-    ['jobs -> db', false, /^Denied on every port; for example on TCP 443 at ingress/],
-    ['web -> store', true, /^Allowed on TCP 80 by rule 1/],
+    ['web -> cache', true, /^Allowed on TCP 6379: Ingress rule 1 of shop\/cache/],
+    [
+      'web -> db',
+      true,
+      /^Allowed on TCP 5432, TCP 9090: Ingress rule 1 of shop\/db allows it\. The reason is for TCP 5432, as an example/,
+    ],
+    ['db -> web', true, /^Allowed on every port: No policy isolates/],
+    ['db -> cache', false, /^Denied: No ingress rule of shop\/cache allows it/],
+    [
+      'web -> db UDP',
+      false,
+      /^Denied: Ingress rule 1 of shop\/db allows TCP 5432, not UDP 1\. The answer is for every UDP port/,
+    ],
+    [
+      'jobs -> db',
+      false,
+      /^Denied: Ingress rule 2 of shop\/db allows TCP 9090, not TCP 443\. The reason is for TCP 443, as an example/,
+    ],
+    ['web -> store', true, /^Allowed on TCP 80: Ingress rule 1/],
     [
       'shop/stranger -> cache',
       'depends',
-      /^shop\/stranger is not in these files\. Denied on TCP 6379 if .*Other ports are denied/,
+      /^Depends: It is denied on TCP 6379 if .*shop\/stranger is not in these files\. Other ports are denied/,
     ],
   ])
 
@@ -97,14 +109,18 @@ describe('a connection without a port', () => {
       policy('shop/db', `podSelector: {}, ingress: [{ports: [{port: ${port}}]}]`),
     ].join('\n---\n')
   itAnswers(filesOf({ 'dev/all.yaml': allowing(1), 'prod/all.yaml': allowing(2) }), [
-    ['shop/web -> shop/db', 'depends', /^Allowed on TCP 1 in dev.*\. Allowed on TCP 2 in prod/],
+    [
+      'shop/web -> shop/db',
+      'depends',
+      /^Depends: Allowed on TCP 1 in dev\/all\.yaml\. Allowed on TCP 2 in prod\/all\.yaml/,
+    ],
   ])
 })
 
 describe('files without policies and roles', () => {
   itAnswers(workspaceOf(workload('shop/web'), workload('shop/db')), [
-    ['web -> db 80', true, /^Allowed: no policy isolates/],
-    ['get secrets -n shop --as shop/default', false, /^Denied: no binding applies[^.]*$/],
+    ['web -> db 80', true, /^Allowed: No policy isolates/],
+    ['get secrets -n shop --as shop/default', false, /^Denied: No binding applies[^.]*$/],
   ])
 })
 
@@ -116,14 +132,14 @@ describe('a workload that no file has', () => {
       object('Service', 'shop/store', 'spec: {selector: {app: x}}'),
     ),
     [
-      ['web -> cart 80', 'depends', /^Unknown: web is not in these files\. Did you mean shop\/prod-web\?$/],
+      ['web -> cart 80', 'depends', /^Depends: web is not in these files\. Did you mean shop\/prod-web\?$/],
       [
         'shop/web -> shop/crat',
         'depends',
-        /^Unknown: shop\/web and shop\/crat are .* Did you mean shop\/prod-web and shop\/cart\?$/,
+        /^Depends: shop\/web and shop\/crat are .* Did you mean shop\/prod-web and shop\/cart\?$/,
       ],
       ['shpo/cart -> prod-web 80', 'depends', /Did you mean shop\/cart\?$/],
-      ['cart -> stoer.shop.svc 80', 'depends', /^Unknown: Service shop\/stoer .* Did you mean shop\/store\?$/],
+      ['cart -> stoer.shop.svc 80', 'depends', /^Depends: Service shop\/stoer .* Did you mean shop\/store\?$/],
       ['cart -> shop/sts/prod-web 80', 'depends', /Did you mean shop\/Deployment\/prod-web\?$/],
       [
         'other/cart -> prod-web 80',
@@ -133,7 +149,7 @@ describe('a workload that no file has', () => {
       ['ops/probe -> cart 80', true, /^Allowed.*ops\/probe is not in these files; its labels do not matter$/],
       ['cart -> kube-system/kube-dns UDP 53', true, /^[^.]*$/],
       ['cart-6d4cf56db6-x2x8q -> store 80', true, /^[^.]*$/],
-      ['cart -> example.com 443', true, /^Allowed: no policy isolates shop\/cart for egress$/],
+      ['cart -> example.com 443', true, /^Allowed: No policy isolates shop\/cart for egress$/],
     ],
   )
 })
@@ -159,7 +175,7 @@ describe('the short name of a service account', () => {
     [
       'get secrets -n shop --as shop/backup',
       'depends',
-      /^Unknown: ServiceAccount shop\/backup .* Did you mean shop\/prod-backup\?$/,
+      /^Depends: ServiceAccount shop\/backup .* Did you mean shop\/prod-backup\?$/,
     ],
     ['get secrets -n shop --as shop/stranger', false, /^Denied.*ServiceAccount shop\/stranger is not in these files$/],
     ['get secrets -n shop --as kube-system/job-controller', false, /^(?!.*not in these files)/],
@@ -184,7 +200,7 @@ describe('the short name of a service account', () => {
 
   it('is a user if an audit policy names it', () => {
     const text = '{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Request, users: [shop/web]}]}'
-    assert.match(workspaceOf(text).explain('get pods --as shop/web')[0]?.verdict ?? '', /^Request/)
+    assert.match(workspaceOf(text).explain('get pods --as shop/web')[0]?.verdict ?? '', /^Logged at level Request:/)
   })
 
   it('holders of a request without a namespace are those of all namespaces', () => {
@@ -212,7 +228,7 @@ describe('a chart', () => {
     ].join('\n---\n'),
   })
   itAnswers(workspace, [
-    ['blog-notes -> blog-db', true, /^Allowed on TCP 5432 by/],
+    ['blog-notes -> blog-db', true, /^Allowed on TCP 5432: Ingress rule/],
     ['blog-notes -> blog-bd', 'depends', /Did you mean (default\/)?blog-db\?$/],
     ['get secrets -n blog --as blog/blog-notes', true, /^Allowed/],
     ['get secrets -n blog --as blog-notes', true, /^Allowed/],

@@ -18,11 +18,11 @@ const ifSet = (text: string, name: string) => `{{- if .Values.${name} }}\n${text
 const allowing = (length: number, wrap: typeof ifSet) =>
   Object.fromEntries(Array.from({ length }, (_, i) => [`a${i}.yaml`, wrap(ALLOW.replace('deny', `a${i}`), `a${i}`)]))
 
-const CASES: [title: string, files: Record<string, string>, verdict: string, notes?: string[]][] = [
+const CASES: [title: string, files: Record<string, string>, reason: string, notes?: string[]][] = [
   [
     'Folders without a common object are applied together',
     { 'apps/db.yaml': POD, 'policies/deny.yaml': DENY },
-    'Denied at ingress by shop/deny',
+    'shop/deny denies all ingress of shop/db',
   ],
   [
     'Files with the same object are alternatives',
@@ -32,7 +32,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
   [
     'Alternatives that agree give a definite answer',
     { 'db.yaml': POD, 'a.yaml': DENY, 'b.yaml': DENY },
-    'Denied at ingress by shop/deny',
+    'shop/deny denies all ingress of shop/db',
   ],
   [
     'Folders for different clusters are alternatives as a whole',
@@ -48,12 +48,12 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
   [
     'A resource that was not read can change the answer',
     { 'kustomization.yaml': 'resources: [db.yaml, deny.yaml, large.yaml]', 'db.yaml': POD, 'deny.yaml': DENY },
-    'Denied if the objects from large.yaml do not matter',
+    'It would be denied, but the objects from large.yaml can change that',
   ],
   [
     'A patch that was not read can change any object',
     { ...APPS, 'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: large.yaml }]' },
-    'Denied if the changes that apps makes to Pod db do not matter',
+    'It would be denied, but the changes that apps makes to Pod db can change that',
   ],
   [
     'A patch whose text an editor does not keep can change its target',
@@ -62,7 +62,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
       'apps/a.yaml': '',
       'apps/kustomization.yaml': 'resources: [db.yaml, deny.yaml]\npatches: [{ path: a.yaml, target: { name: deny } }]',
     },
-    'Denied if the changes that apps makes to NetworkPolicy deny do not matter',
+    'It would be denied, but the changes that apps makes to NetworkPolicy deny can change that',
   ],
   ...(['in (a, b)', 'notin (a)'] as const).map((condition, i): (typeof CASES)[number] => [
     `The target of a patch can have a label ${condition}`,
@@ -70,7 +70,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
       ...APPS,
       'apps/kustomization.yaml': `resources: [db.yaml, deny.yaml]\n${DELETE.replace('Policy', `Policy, labelSelector: "tier ${condition}"`)}`,
     },
-    i === 0 ? 'Denied at ingress by shop/deny' : 'Allowed',
+    i === 0 ? 'shop/deny denies all ingress of shop/db' : 'Allowed',
   ]),
   [
     'An empty resource changes nothing',
@@ -80,7 +80,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
       'deny.yaml': DENY,
       'a.yaml': '',
     },
-    'Denied at ingress by shop/deny',
+    'shop/deny denies all ingress of shop/db',
   ],
   [
     'Too many optional files are not all tried',
@@ -91,7 +91,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
   [
     'The last of too many conditions can deny',
     { 'db.yaml': POD, ...allowing(70, ifSet), 'deny.yaml': ifSet(DENY, 'deny') },
-    "Allowed if the template's conditions are true",
+    "It is allowed if the template's conditions are true",
   ],
   [
     'A folder in a comment is optional, and gets the namespace',
@@ -118,7 +118,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
   [
     'Flux changes nothing with the same namespace',
     { ...APPS, 'sync.yaml': `${FLUX}targetNamespace: shop` },
-    'Denied at ingress by shop/deny',
+    'shop/deny denies all ingress of shop/db',
   ],
   [
     'Argo CD can patch a folder',
@@ -148,7 +148,7 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
       'net/a.yaml': ALLOW,
       'net/b.yaml': DENY.replace('{}', '{ matchLabels: { app: db } }'),
     },
-    'Denied if net/b.yaml is applied',
+    'It is denied if net/b.yaml is applied',
   ],
   [
     'Values of vars are not known',
@@ -156,19 +156,19 @@ const CASES: [title: string, files: Record<string, string>, verdict: string, not
       'a/kustomization.yaml': 'resources: [db.yaml]\nvars: [{ name: A }]',
       'a/db.yaml': `${POD.replace('app: db', 'app: $(A)')}---\n${DENY}`,
     },
-    'Denied if the changes that a makes to Pod db do not matter',
+    'It would be denied, but the changes that a makes to Pod db can change that',
   ],
   [
     'Remote resources can contain policies',
     { 'kustomization.yaml': 'resources: [db.yaml, "github.com/a/b?ref=v1"]', 'db.yaml': POD },
-    'Allowed if the objects from github.com/a/b do not matter',
+    'It would be allowed, but the objects from github.com/a/b can change that',
   ],
 ]
 
-for (const [title, files, verdict, notes = []] of CASES)
+for (const [title, files, reason, notes = []] of CASES)
   it(title, () => {
     const [answer] = explain(textsOf(files), REQUEST)
-    assert.deepEqual([answer?.verdict.split(': ')[0], answer?.notes], [verdict, notes])
+    assert.deepEqual([answer?.word === 'Allowed' ? answer.word : answer?.reason, answer?.notes], [reason, notes])
   })
 
 it('Lists say which alternative has a row', () => {
@@ -240,8 +240,8 @@ it('A mount depends on the overlay that patches its driver', () => {
     'prod/inline.yaml': `${driver}spec: { volumeLifecycleModes: [Ephemeral] }`,
   })
   assert.deepEqual(
-    explain(texts, 'mount shop/db volume a').map(({ verdict }) => verdict.split(':')[0]),
-    ['If dev is applied', 'If prod is applied'],
+    explain(texts, 'mount shop/db volume a').map(({ reason }) => reason),
+    ['It is mounted if dev is applied', 'It is mounted if prod is applied'],
   )
 })
 
@@ -286,13 +286,13 @@ for (const [title, toUri] of Object.entries(PATHS)) {
       'café/kustomization.yaml': 'resources: [deny.yaml]\n',
       'café/deny.yaml': `${POD}---\n${DENY}`.replaceAll('shop', 'base'),
     }).map(({ uri, text }) => ({ uri: toUri(uri), text: text.replaceAll('\n', '\r\n') }))
-    assert.equal(explain(texts, REQUEST)[0]?.verdict, 'Denied at ingress by shop/deny')
+    assert.equal(explain(texts, REQUEST)[0]?.reason, 'shop/deny denies all ingress of shop/db')
   })
 }
 
 it('A variable of envsubst without braces can be any namespace', () => {
   const texts = textsOf({ 'db.yaml': POD, 'deny.yaml': DENY.replace('shop', '$NAMESPACE') })
-  assert.match(explain(texts, REQUEST)[0]?.verdict ?? '', /^Denied if /)
+  assert.match(explain(texts, REQUEST)[0]?.verdict ?? '', /^Depends: It is denied if /)
   assert.deepEqual(
     reach(texts).verdicts.filter(({ allowed }) => allowed === 'none'),
     [],

@@ -21,7 +21,7 @@ it('withFile changes, adds and removes a file, and leaves the workspace as it is
     workspace,
   ]
   assert.deepEqual(
-    all.map(one => one.explain(REQUEST)[0]?.verdict.split(' ')[0]),
+    all.map(one => one.explain(REQUEST)[0]?.word),
     ['Allowed', 'Allowed', undefined, 'Denied'],
   )
 })
@@ -76,7 +76,7 @@ it('An answer is not definite if a kustomization takes in itself', () => {
     DENY,
     { uri: 'base/kustomization.yaml', text: 'resources: [policy.yaml, ../base]' },
   ]).explain(REQUEST)
-  assert.match(answer?.verdict ?? '', /^Denied if .*takes in itself/)
+  assert.match(answer?.verdict ?? '', /^Depends: It would be denied, but .*takes in itself/)
 })
 
 it('Files without roles get an RBAC answer, unless an audit policy answers', () => {

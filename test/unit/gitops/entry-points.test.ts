@@ -586,7 +586,7 @@ test('A port becomes a number, and its place is still in the file', () => {
   assert.match(answer?.verdict ?? '', /^Allowed/)
   assert.deepEqual([answer?.outcome.dependsOn, answer?.deployments, answer?.assumptions], [[], ['home'], []])
   assert.ok(placesOf(answer?.trace ?? []).includes('apps/web/all.yaml:7'))
-  assert.match(open(files).explain('shop/web -> shop/db 80')[0]?.verdict ?? '', /^Denied at/)
+  assert.match(open(files).explain('shop/web -> shop/db 80')[0]?.verdict ?? '', /^Denied: .*[Ii]ngress/)
 })
 
 test('A problem of a patch or of values is reported where they are written', () => {

@@ -120,7 +120,10 @@ test('An answer by name says in which cluster it depends', () => {
     'apps/dev/all.yaml': binding('ada', 'edit', 'namespace: notes'),
     'apps/prod/all.yaml': join(binding('ada', 'view', 'namespace: notes'), NOTES),
   }
-  assert.equal(open(files).explain('delete pods -n notes --as ada')[0]?.verdict, 'Allowed in dev. Depends in prod')
+  assert.equal(
+    open(files).explain('delete pods -n notes --as ada')[0]?.verdict,
+    'Depends: Allowed in dev. Depends in prod',
+  )
 })
 
 const rbac = (kind: string, name: string, rest: string) =>

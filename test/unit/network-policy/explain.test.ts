@@ -264,14 +264,14 @@ describe('the trace of a connection', () => {
     } as const
     assert.equal(
       explanationFormats.text({ request, explanations: [answer] }, { color: false }),
-      `shop/web → db/postgres TCP 5432
-└ Network  Denied at ingress by db/p (rule 1: matches the peer, but allows TCP 5433, not TCP 5432)  a.yaml:5
-  ├ ✓ egress of shop/web      allowed: no policy isolates shop/web for egress
-  └ ✗ ingress of db/postgres  denied by db/p
-    └ ✗ db/p  does not allow it: rule 1 matches the peer but not the port
-      └ ✗ rule 1  matches the peer, but allows TCP 5433, not TCP 5432 (near miss)
-        ├ ✓ peer 1  selects shop/web
-        └ ✗ port 1  TCP 5433, not TCP 5432
+      `✗ Denied  shop/web → db/postgres TCP 5432
+Ingress rule 1 of db/p allows TCP 5433, not TCP 5432.
+├ ✗ ingress of db/postgres  1 policy isolates it
+│ └ ✗ db/p  no rule allows it  a.yaml:5
+│   └ ✗ rule 1  matches the peer, but allows TCP 5433, not TCP 5432 (near miss)  a.yaml:6
+│     ├ ✓ peer 1  selects shop/web
+│     └ ✗ port 1  TCP 5433, not TCP 5432
+└ ✓ egress of shop/web      no policy selects it  b.yaml:8
 `,
     )
   })
@@ -280,7 +280,7 @@ describe('the trace of a connection', () => {
     const other = `${HEAD}metadata: { name: other, namespace: db }\nspec: { podSelector: { matchLabels: { app: pg, tier: data } } }\n`
     const { trace, outcome } = ask(TO_POSTGRES, other, PODS)
     assert.equal(outcome.allowed, true)
-    assert.equal(stepNamed(trace, 'db/other').reason, 'db/postgres has no label "tier", expected tier=data (near miss)')
+    assert.equal(stepNamed(trace, 'db/other').reason, 'db/postgres has no label "tier", expected tier=data')
   })
 })
 
@@ -289,17 +289,17 @@ describe('the verdict of a denied connection', () => {
   const near = '{ from: [{ namespaceSelector: {} }], ports: [{ port: 5433 }] }'
 
   it('names the rule whose peers match before others that nearly do', () => {
-    const words = /\(rule 2: matches the peer, but allows TCP 5433, not TCP 5432\)$/
+    const words = /^Denied: Ingress rule 2 of db\/p allows TCP 5433, not TCP 5432/
     assert.match(ask(TO_POSTGRES, ingress(`[${far}, ${near}]`), PODS).verdict, words)
     assert.match(
       ask(TO_POSTGRES, ingress(`[${far}]`), PODS).verdict,
-      /\(rule 1: the labels match, but the peer selects only pods in db/,
+      /^Denied: Ingress rule 1 of db\/p allows every port, but not from shop\/web\. Peer 1: the labels match, but the peer selects only pods in db, the policy's namespace; this pod is in shop/,
     )
   })
 
   it('names none where none is near', () => {
     const rules = '[{ from: [{ podSelector: {} }] }]'
-    assert.equal(ask(TO_POSTGRES, ingress(rules), PODS).verdict, 'Denied at ingress by db/p')
+    assert.equal(ask(TO_POSTGRES, ingress(rules), PODS).verdict, 'Denied: No ingress rule of db/p allows it')
   })
 })
 
@@ -307,7 +307,7 @@ describe('an answer about a connection', () => {
   it('needs no policy', () => {
     const { outcome, verdict, uri } = ask(TO_POSTGRES, PODS)
     assert.deepEqual(outcome.defaultAllow, ['egress', 'ingress'])
-    assert.match(verdict, /^Allowed: no policy isolates shop\/web for egress or db\/postgres for ingress$/)
+    assert.match(verdict, /^Allowed: No policy isolates shop\/web for egress or db\/postgres for ingress$/)
     assert.equal(uri, 'a.yaml')
   })
 
@@ -331,8 +331,8 @@ describe('an answer about a connection', () => {
     const agent = POSTGRES.replace('spec:', 'spec:\n  hostNetwork: true')
     const { outcome, verdict, trace } = ask(TO_POSTGRES, ingress('[]'), `${WEB}---${agent}`)
     assert.deepEqual([outcome.allowed, outcome.egress, outcome.ingress], ['depends', 'allowed', 'depends'])
-    assert.match(verdict, /^Depends on the network plugin: db\/postgres uses hostNetwork/)
-    assert.equal(trace[1]?.result, 'depends')
+    assert.match(verdict, /^Depends: db\/postgres uses hostNetwork, where the effect of policies is undefined/)
+    assert.equal(trace[0]?.result, 'depends')
   })
 
   it('takes the address of a pod for the pod', () => {
@@ -344,26 +344,20 @@ describe('an answer about a connection', () => {
 
   it('shows template values in names as {{…}}', () => {
     const policy = ingress('[{}]').replace('name: p', 'name: "{{ .Release.Name }}-db"')
-    assert.equal(
-      ask(TO_POSTGRES, policy, PODS).verdict,
-      'Allowed by rule 1 of db/{{…}}-db; no policy isolates shop/web for egress',
-    )
+    assert.equal(ask(TO_POSTGRES, policy, PODS).verdict, 'Allowed: Ingress rule 1 of db/{{…}}-db allows it')
   })
 
   it('says what a template leaves open', () => {
     const rules = '[{ from: [{ podSelector: { matchLabels: { app: {{ .Values.app }} } } }] }]'
     const { verdict, trace, outcome } = ask('db/(app=x) -> db/postgres 5432', ingress(rules), PODS)
-    assert.match(verdict, /^Allowed if the template values match: by rule 1 of db\/p/)
+    assert.match(verdict, /^Depends: It is allowed if the template values match\. Ingress rule 1 of db\/p allows it/)
     assert.equal(stepNamed(trace, 'rule 1').result, 'depends')
     assert.equal(outcome.allowed, 'depends')
   })
 
   it('is sure of what a template cannot take back', () => {
     const rules = '[{ from: [{ podSelector: { matchLabels: { app: {{ .Values.app }} } } }] }, {}]'
-    assert.match(
-      ask(TO_POSTGRES, ingress(rules), PODS).verdict,
-      /^Allowed by rule 2 of db\/p; no policy isolates shop\/web for egress$/,
-    )
+    assert.match(ask(TO_POSTGRES, ingress(rules), PODS).verdict, /^Allowed: Ingress rule 2 of db\/p allows it/)
   })
 })
 
@@ -371,5 +365,8 @@ it('the answer for an unknown pod names the labels with which a policy allows th
   const policyFor = (name: string, port: number) =>
     `${HEAD}metadata: { name: ${name}, namespace: db }\nspec: { podSelector: { matchLabels: { app: ${name} } }, ingress: [{ ports: [{ port: ${port} }] }] }\n`
   const { verdict } = ask('10.0.0.1 -> db/main-0 TCP 80', `${policyFor('other', 81)}---\n${policyFor('main', 80)}`)
-  assert.match(verdict, /^db\/main-0 is not in these files\. Allowed if db\/main-0 has app=main: by rule 1 of db\/main/)
+  assert.match(
+    verdict,
+    /^Depends: It is allowed if db\/main-0 has app=main\. Ingress rule 1 of db\/main allows it\. db\/main-0 is not in these files/,
+  )
 })

@@ -11,16 +11,16 @@ const closed = (namespace: string) =>
   `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny, namespace: ${namespace}}, spec: {podSelector: {}}}`
 
 const ROWS: [request: string, objects: string[], verdict: RegExp][] = [
-  ['10.0.0.1 -> db 80', [pod('a/db'), pod('b/db'), closed('a'), closed('b')], /^Denied at ingress/],
-  ['10.0.0.1 -> db 80', [pod('a/db'), pod('b/db'), closed('b')], /^Allowed if db is in a/],
-  ['10.0.0.1 -> db 80', [pod('a/db'), closed('a'), closed('b')], /^Denied at ingress by a\/deny/],
-  ['web -> db 80', [pod('a/web'), pod('b/web'), pod('b/db'), closed('b')], /^Denied at ingress by b\/deny/],
-  ['10.0.0.1 -> db 80', [closed('a')], /^Denied if db is in a: at ingress by a\/deny/],
-  ['a/web -> db 80', [closed('b'), closed('a')], /^Denied if db is in a: at ingress by a\/deny/],
-  ['web -> db 80', [closed('a')], /^Denied if web and db are in a: at ingress by a\/deny/],
-  ['10.0.0.1 -> (app=db) 80', [closed('a')], /^Denied if the pod is in a: at ingress by a\/deny/],
-  ['b/web -> db.a 80', [closed('a')], /^Denied at ingress by a\/deny/],
-  ['b/web -> db.a 80', [closed('c')], /^Allowed: no policy isolates b\/web for egress/],
+  ['10.0.0.1 -> db 80', [pod('a/db'), pod('b/db'), closed('a'), closed('b')], /^Denied: .*[Ii]ngress/],
+  ['10.0.0.1 -> db 80', [pod('a/db'), pod('b/db'), closed('b')], /^Depends: It is allowed if db is in a/],
+  ['10.0.0.1 -> db 80', [pod('a/db'), closed('a'), closed('b')], /^Denied: a\/deny denies all ingress/],
+  ['web -> db 80', [pod('a/web'), pod('b/web'), pod('b/db'), closed('b')], /^Denied: b\/deny denies all ingress/],
+  ['10.0.0.1 -> db 80', [closed('a')], /^Depends: It is denied if db is in a\. a\/deny denies all ingress/],
+  ['a/web -> db 80', [closed('b'), closed('a')], /^Depends: It is denied if db is in a\. a\/deny denies all ingress/],
+  ['web -> db 80', [closed('a')], /^Depends: It is denied if web and db are in a\. a\/deny denies all ingress/],
+  ['10.0.0.1 -> (app=db) 80', [closed('a')], /^Depends: It is denied if the pod is in a\. a\/deny denies all ingress/],
+  ['b/web -> db.a 80', [closed('a')], /^Denied: a\/deny denies all ingress/],
+  ['b/web -> db.a 80', [closed('c')], /^Allowed: No policy isolates b\/web for egress/],
 ]
 
 for (const [request, objects, verdict] of ROWS) {

@@ -10,14 +10,22 @@ const policy = (port: string) =>
   `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web, namespace: shop}, spec: {podSelector: {}, ingress: [{ports: [${port}]}]}}`
 
 const ROWS: [what: string, objects: string[], verdict: RegExp][] = [
-  ['two workloads with the port', [SERVICE, deployment('web', 8080), deployment('canary', 8080)], /^Allowed by rule 1/],
+  [
+    'two workloads with the port',
+    [SERVICE, deployment('web', 8080), deployment('canary', 8080)],
+    /^Allowed: Ingress rule 1/,
+  ],
   [
     'two workloads with different ports',
     [SERVICE, deployment('web', 8080), deployment('canary', 81)],
-    /^Allowed if the/,
+    /^Depends: It is allowed if the/,
   ],
-  ['no workload', [SERVICE], /^Allowed if the targetPort of shop\/web is 8080: /],
-  ['no Service', [], /^Service shop\/web is not in these files\. Allowed if the targetPort of shop\/web is 8080: /],
+  ['no workload', [SERVICE], /^Depends: It is allowed if the targetPort of shop\/web is 8080/],
+  [
+    'no Service',
+    [],
+    /^Depends: It is allowed if the targetPort of shop\/web is 8080\. Ingress rule 1 of shop\/web allows it\. Service shop\/web is not in these files/,
+  ],
 ]
 for (const [what, objects, verdict] of ROWS) {
   test(`the port of a Service, with ${what}`, () => {
@@ -27,7 +35,7 @@ for (const [what, objects, verdict] of ROWS) {
 }
 
 test('a rule with the name of the targetPort allows it, whatever its number is', () =>
-  assert.match(verdictOf([policy('{port: http}'), SERVICE].join('\n---\n')), /^Allowed by rule 1/))
+  assert.match(verdictOf([policy('{port: http}'), SERVICE].join('\n---\n')), /^Allowed: Ingress rule 1/))
 
 test('a rule for another protocol does not allow it', () =>
   assert.match(verdictOf(policy('{port: 80, protocol: UDP}')), /^Denied/))

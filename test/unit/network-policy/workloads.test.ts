@@ -43,9 +43,9 @@ describe('The labels of a Pod with an owner', () => {
     explain(filesOf(...objects, fromWeb(labels)), `shop/web -> shop/${name} 8080`)[0]?.verdict ?? ''
 
   it('count in explain', () => {
-    assert.match(allowed({ role: 'primary' }, 'db-0'), /^Allowed by rule 1 of shop\/from-web/)
-    assert.match(allowed({ role: 'primary' }, 'db-1'), /^Denied at ingress/)
-    assert.match(allowed({ 'controller-revision-hash': 'db-5d' }, 'db-1'), /^Allowed by/)
+    assert.match(allowed({ role: 'primary' }, 'db-0'), /^Allowed: Ingress rule 1 of shop\/from-web/)
+    assert.match(allowed({ role: 'primary' }, 'db-1'), /^Denied: .*[Ii]ngress/)
+    assert.match(allowed({ 'controller-revision-hash': 'db-5d' }, 'db-1'), /^Allowed: Ingress rule/)
   })
 
   it('make it an end of its own in reach, unless its controller added them', () =>

@@ -25,5 +25,8 @@ for (const row of ADMISSIONS) {
 
 test('the signer is unknown if requests with the same name differ in it', () => {
   const requests = signingRequest('example.com/signer') + signingRequest('example.com/other')
-  assert.match(verdictsOf(ADMISSIONS.at(-1) ?? assert.fail(), requests), /^Depends on whether the signerName is/m)
+  assert.match(
+    verdictsOf(ADMISSIONS.at(-1) ?? assert.fail(), requests),
+    /^Depends: The answer depends on whether the signerName is/m,
+  )
 })

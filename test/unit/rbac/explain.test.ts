@@ -46,34 +46,31 @@ const cases: { says: string; documents: string[]; request: ApiRequest; verdict: 
     says: 'the binding, role and rule that allow',
     documents: bound,
     request: pods('get'),
-    verdict: 'Allowed by Role shop/reader rule 1, granted by RoleBinding shop/b',
+    verdict: 'Allowed: Rule 1 of Role shop/reader allows it, through RoleBinding shop/b',
   },
   {
     says: 'which verbs the role has instead',
     documents: bound,
     request: pods('watch'),
-    verdict:
-      'Denied: RoleBinding shop/b grants Role shop/reader, which does not allow it (rule 1, verbs: watch is not among get, list)',
+    verdict: 'Denied: Rule 1 of Role shop/reader lacks "watch" in its verbs',
   },
   {
     says: 'that a resource does not cover its subresource',
     documents: bound,
     request: pods('get', { subresource: 'log' }),
-    verdict:
-      'Denied: RoleBinding shop/b grants Role shop/reader, which does not allow it (rule 1, resources: pods does not include pods/log)',
+    verdict: 'Denied: Rule 1 of Role shop/reader does not allow it: pods does not include pods/log',
   },
   {
     says: 'that the binding is for another namespace',
     documents: bound,
     request: pods('get', { namespace: 'billing' }),
-    verdict:
-      'Denied: RoleBinding shop/b would allow it with Role shop/reader, but applies only in namespace shop (requested: billing)',
+    verdict: 'Denied: RoleBinding shop/b applies only in namespace shop, not in billing',
   },
   {
     says: 'that the binding is for another subject',
     documents: [reader, binding('RoleBinding', 'b', 'Role reader', '{kind: ServiceAccount, name: web}')],
     request: pods('get'),
-    verdict: 'Denied: RoleBinding shop/b would allow it with Role shop/reader, but is only for ServiceAccount shop/web',
+    verdict: 'Denied: No binding applies to this user or their groups',
   },
   {
     says: 'that no binding grants the role',
@@ -85,90 +82,89 @@ const cases: { says: string; documents: string[]; request: ApiRequest; verdict: 
     says: 'that nothing is for the user at all',
     documents: [binding('RoleBinding', 'b', 'Role reader', '{kind: User, name: bob}'), role('Role', 'reader', '[]')],
     request: pods('get'),
-    verdict: 'Denied: no binding applies to alice or the group system:authenticated',
+    verdict: 'Denied: No binding applies to this user or their groups',
   },
   {
     says: 'that the role is not in the files, and what is called so',
     documents: [binding('RoleBinding', 'b', 'ClusterRole reader', ALICE), reader],
     request: pods('get'),
     verdict:
-      'Unknown: RoleBinding shop/b grants ClusterRole reader, which is not in these files (Role shop/reader is). Without it, denied: Role shop/reader allows it, but no binding grants this role',
+      'Depends: RoleBinding shop/b grants ClusterRole reader, which is not in these files (Role shop/reader is). Otherwise it is denied: Role shop/reader allows it, but no binding grants this role',
   },
   {
     says: 'that a template decides which role is granted',
     documents: [reader, binding('RoleBinding', 'b', '{{.Values.kind}} reader', ALICE)],
     request: pods('get'),
     verdict:
-      'Unknown: RoleBinding shop/b grants a role, which is not named in these files. Without it, denied: Role shop/reader allows it, but no binding grants this role',
+      'Depends: RoleBinding shop/b grants a role, which is not named in these files. Otherwise it is denied: Role shop/reader allows it, but no binding grants this role',
   },
   {
     says: 'what a default role of the cluster does not allow',
     documents: [binding('RoleBinding', 'b', 'ClusterRole view', ALICE)],
     request: { ...pods('get'), resource: 'secrets' },
-    verdict: 'Denied: ClusterRole view does not allow it',
+    verdict: 'Denied: No rule of ClusterRole view allows it',
   },
   {
     says: 'that operators may add their resources to a default role',
     documents: [binding('RoleBinding', 'b', 'ClusterRole view', ALICE)],
     request: pods('get', WIDGETS),
     verdict:
-      'Unknown: RoleBinding shop/b grants ClusterRole view, a default role, to which operators can add rules for their resources. Without it, denied: no other binding applies to this user',
+      'Depends: RoleBinding shop/b grants ClusterRole view, a default role, to which operators can add rules for their resources. Otherwise it is denied: No other binding applies to this user or their groups',
   },
   {
     says: 'what every cluster grants without a binding in the files',
     documents: [binding('RoleBinding', 'b', 'ClusterRole view', ALICE)],
     request: { user: 'bob', groups: ['system:authenticated'], verb: 'get', path: '/version' },
-    verdict: 'Allowed by ClusterRole system:discovery, which every cluster grants to Group system:authenticated',
+    verdict: 'Allowed: Every cluster grants ClusterRole system:discovery to Group system:authenticated',
   },
   {
     says: 'that cluster-admin allows everything though no file shows it',
     documents: [binding('RoleBinding', 'b', 'ClusterRole cluster-admin', ALICE)],
     request: pods('deletecollection'),
-    verdict: 'Allowed by ClusterRole cluster-admin, granted by RoleBinding shop/b',
+    verdict: 'Allowed: ClusterRole cluster-admin allows it, through RoleBinding shop/b',
   },
   {
     says: 'that edit also has the rules of ClusterRoles with the label of view',
     documents: [binding('RoleBinding', 'b', 'ClusterRole edit', ALICE), widgetViewer],
     request: pods('get', WIDGETS),
-    verdict: 'Allowed by ClusterRole edit, granted by RoleBinding shop/b',
+    verdict: 'Allowed: ClusterRole edit allows it, through RoleBinding shop/b',
   },
   {
     says: 'that the rules for a custom resource are known if the files add some',
     documents: [binding('RoleBinding', 'b', 'ClusterRole edit', ALICE), widgetViewer],
     request: pods('delete', WIDGETS),
-    verdict: 'Denied: RoleBinding shop/b grants ClusterRole edit, which does not allow it (verbs: delete is not get)',
+    verdict: 'Denied: ClusterRole edit lacks "delete" in its verbs',
   },
   {
     says: 'that members of system:masters are never asked about',
     documents: bound,
     request: pods('delete', { groups: ['system:masters'] }),
-    verdict: 'Allowed, because members of system:masters bypass authorization',
+    verdict: 'Allowed: Members of system:masters bypass authorization',
   },
   {
     says: 'that without a user nothing is allowed',
     documents: bound,
     request: pods('get', { user: null }),
-    verdict: 'Denied: authentication failed, so there is no user',
+    verdict: 'Denied: Authentication failed, so there is no user',
   },
   {
     says: 'the answer for the impersonated user',
     documents: bound,
     request: pods('get', { user: 'someone', actingAs: { name: 'alice' } }),
-    verdict: 'Allowed by Role shop/reader rule 1, granted by RoleBinding shop/b',
+    verdict: 'Allowed: Rule 1 of Role shop/reader allows it, through RoleBinding shop/b',
   },
   {
     says: 'that the user may not act as another',
     documents: bound,
     request: pods('get', { user: 'bob', actingAs: { name: 'alice' } }),
-    verdict:
-      'Denied: bob needs impersonate on users alice. Denied: no binding applies to bob or the group system:authenticated',
+    verdict: 'Denied: bob needs impersonate on users alice. No binding applies to this user or their groups',
   },
   {
     says: 'what depends on a template',
     documents: [reader, binding('RoleBinding', 'b', 'Role reader', '{kind: User, name: "{{ .Values.user }}"}')],
     request: pods('get'),
     verdict:
-      'Depends on what a template fills in: RoleBinding shop/b grants Role shop/reader: rule 1 allows it, if the template fills in this user',
+      'Depends: A template fills in part of RoleBinding shop/b or its role. It grants Role shop/reader: rule 1 allows it, if the template fills in this user',
   },
 ]
 

@@ -66,14 +66,18 @@ const COMMANDS: [text: string, line: string, says: RegExp][] = [
     'create rolebinding x --clusterrole cluster-admin --user bob',
     /^Denied.* bind on clusterroles\S+ cluster-admin/,
   ],
-  [ADMIN, 'create rolebinding x --role other --user bob', /^Depends on the rules of Role shop\/other/],
+  [
+    ADMIN,
+    'create rolebinding x --role other --user bob',
+    /^Depends: The answer depends on the rules of Role shop\/other/,
+  ],
   [ADMIN, 'auth can-i create rolebindings', /^Allowed/],
   [approver(''), 'certificate approve c', /^Denied.* approve on signers/],
   [approver(`${SIGNERS}}`), 'certificate approve c', /^Allowed/],
   [
     approver(`${SIGNERS}, resourceNames: [a.io/b]}`),
     'certificate deny c',
-    /^Depends on whether the signerName is a.io\/b/,
+    /^Depends: The answer depends on whether the signerName is a.io\/b/,
   ],
 ]
 for (const [text, line, says] of COMMANDS) {
@@ -85,7 +89,10 @@ test('a binding does not justify itself', () => {
   const own = bound('RoleBinding', 'cluster-admin')
   const verdictOf = (command: string, text: string) =>
     answerTo(`kubectl ${command} -f new.yaml --as alice`, text, own).verdict
-  assert.match(verdictOf('replace', approver('')), /^Depends on whether RoleBinding shop\/b is already applied/)
+  assert.match(
+    verdictOf('replace', approver('')),
+    /^Depends: The answer depends on whether RoleBinding shop\/b is already applied/,
+  )
   assert.match(verdictOf('create', approver('')), /^Denied: alice can only grant (?!.*Allowed)/)
   const onlyBinds = `${BINDER.replace('create, ', '')}\n---\n${bound('ClusterRoleBinding', 'binder')}`
   assert.match(verdictOf('create', onlyBinds), /^Denied/)
@@ -104,16 +111,16 @@ const PATCHER = approver(', {apiGroups: ["*"], resources: ["*"], verbs: [patch]}
 test.each([
   ['label role nodes a=b', ADMIN, /^Denied.* lacks get on nodes/],
   ['annotate role pods a=b', ADMIN, /^Allowed[^.]*$/],
-  ['label role other a=b', ADMIN, /^Depends on the rules of Role shop\/other/],
-  ['label roles --all a=b', ADMIN, /^Depends on the rules of the selected roles/],
+  ['label role other a=b', ADMIN, /^Depends: The answer depends on the rules of Role shop\/other/],
+  ['label roles --all a=b', ADMIN, /^Depends: The answer depends on the rules of the selected roles/],
   ['label clusterrole view a=b', PATCHER, /^Denied.* lacks every verb on every resource/],
-  ['patch role pods -p {}', ADMIN, /^Depends on what is written/],
-  ['edit role nodes', ADMIN, /^Depends on what is written/],
+  ['patch role pods -p {}', ADMIN, /^Depends: The answer depends on what is written/],
+  ['edit role nodes', ADMIN, /^Depends: The answer depends on what is written/],
   ['edit role nodes', ROOT, /^Allowed[^.]*$/],
   ['label rolebinding b a=b', ADMIN, /^Allowed[^.]*$/],
   ['label rolebinding root a=b', ADMIN, /^Denied/],
-  ['edit rolebinding root', ADMIN, /^Depends on whether only ownerReferences or finalizers change/],
-  ['edit rolebinding other', ADMIN, /^Depends on the role of the binding/],
+  ['edit rolebinding root', ADMIN, /^Depends: The answer depends on whether only ownerReferences or finalizers change/],
+  ['edit rolebinding other', ADMIN, /^Depends: The answer depends on the role of the binding/],
   [
     'create rolebinding x --clusterrole cluster-admin',
     PATCHER,
@@ -129,7 +136,10 @@ const errorAbout = (resource: string) =>
 test('the error of escalation prevention is answered with the permissions of the files', () => {
   assert.match(answerTo(errorAbout('nodes'), ADMIN).verdict, /^Denied.* lacks get and list on nodes/)
   assert.match(answerTo(JSON.stringify({ error: errorAbout('nodes') }), ADMIN).verdict, /lacks get and list on nodes/)
-  assert.match(answerTo(errorAbout('pods'), ADMIN).verdict, /^Depends on whether the object is in the namespace of/)
+  assert.match(
+    answerTo(errorAbout('pods'), ADMIN).verdict,
+    /^Depends: The answer depends on whether the object is in the namespace of/,
+  )
   assert.match(answerTo(`Name: "x", Namespace: "shop"\n${errorAbout('pods')}`, ADMIN).verdict, /^Allowed/)
   assert.match(answerTo(errorAbout('pods'), bound('ClusterRoleBinding', 'view')).verdict, /^Allowed/)
 })

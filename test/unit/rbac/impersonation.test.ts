@@ -23,7 +23,12 @@ const ROWS: [mode: string, line: string, version: string, says: RegExp][] = [
   ['serviceaccount', `pods --as ${SENDER}`, '1.36', /^Allowed/],
   ['serviceaccount', 'pods --as alice', '1.36', /^Denied/],
   ['arbitrary-node', 'pods --as system:node:a', '1.36', /^Allowed/],
-  ['associated-node', 'pods --as system:node:a', '1.36', /^Depends on whether the token is that of a pod on node a/],
+  [
+    'associated-node',
+    'pods --as system:node:a',
+    '1.36',
+    /^Depends: The answer depends on whether the token is that of a pod on node a/,
+  ],
 ]
 for (const [mode, line, kubernetesVersion, says] of ROWS) {
   test(`${mode} in ${kubernetesVersion}: kubectl get ${line}`, () => {

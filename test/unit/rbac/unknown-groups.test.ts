@@ -16,7 +16,7 @@ const rows: [title: string, group: string, request: string, verdict: RegExp][] =
     'a person depends on the groups',
     'dev',
     error('alice'),
-    /^Depends on whether alice is in the group dev.*Allowed by/,
+    /^Depends: The error does not say whether alice is in the group dev\. In dev: ClusterRole view allows it, through RoleBinding shop\/b/,
   ],
   ['another namespace is denied', 'dev', error('alice', 'db'), /^Denied/],
   ['a service account is denied', 'dev', error('system:serviceaccount:shop:web'), /^Denied/],

@@ -26,8 +26,8 @@ import type { SupportedObject } from '../../workspace/supported-objects.ts'
 import {
   allowedBy,
   portsOf,
-  underAssumptions,
   reasonByName,
+  underAssumptions,
   withoutPolicies,
   withRejection,
 } from './conditional-answers.ts'

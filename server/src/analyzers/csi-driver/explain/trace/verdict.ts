@@ -35,7 +35,9 @@ function sentencesOf(shown: ShownMount): string[] {
   }
   const { fsGroup, attachment } = mounted
   const isIgnored = facts.pod.fsGroup !== undefined && fsGroup.by === 'none'
-  const but = isIgnored ? `, but the kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply fsGroup ${facts.pod.fsGroup}` : ''
+  const but = isIgnored
+    ? `, but the kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply fsGroup ${facts.pod.fsGroup}`
+    : ''
   return [
     ...misplacedTokens(shown, mounted),
     `${driver} gets ${tokensInWords(mounted)}${but}`,
@@ -47,7 +49,9 @@ function sentencesOf(shown: ShownMount): string[] {
 function misplacedTokens({ taken, facts: { versions } }: ShownMount, { handover: { tokens } }: Mounted): string[] {
   const isDropped = taken.dropped.includes('spec.serviceAccountTokenInSecrets')
   if (!tokens || !(isDropped || tokens.why === 'old-kubelet')) return []
-  const cause = isDropped ? `kube-apiserver ${formatMinor(versions.apiserver)} drops` : `kubelet ${formatMinor(versions.kubelet)} ignores`
+  const cause = isDropped
+    ? `kube-apiserver ${formatMinor(versions.apiserver)} drops`
+    : `kubelet ${formatMinor(versions.kubelet)} ignores`
   return [`The tokens are not in secrets, because ${cause} serviceAccountTokenInSecrets`]
 }
 

@@ -19,7 +19,11 @@ export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, a
     role: 'rule',
     label: `rule ${rule.index + 1}`,
     result: stepResult(matches),
-    reason: hasConditions(matches) ? `${reason}, if ${conditionsInWords(matches)}` : isNear ? `${reason} (near miss)` : reason,
+    reason: hasConditions(matches)
+      ? `${reason}, if ${conditionsInWords(matches)}`
+      : isNear
+        ? `${reason} (near miss)`
+        : reason,
     at,
     ...(isNear && { near: true, brief: `not for ${miss}` }),
     ...(side.isDeciding && matches === true && { brief: 'allows it' }),

@@ -85,7 +85,9 @@ function otherSteps(others: readonly IndexedPolicy[], { subject, verdict }: Side
       role: 'policy',
       label: title,
       result: policy.podSelector.incomplete ? 'depends' : 'no-match',
-      reason: unmet ? `${subject.title} has ${unmetInWords(unmet)}${isNear ? ' (near miss)' : ''}` : 'does not select it',
+      reason: unmet
+        ? `${subject.title} has ${unmetInWords(unmet)}${isNear ? ' (near miss)' : ''}`
+        : 'does not select it',
       at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
       ...(isNear && { near: true }),
       object,

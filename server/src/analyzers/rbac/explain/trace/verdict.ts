@@ -1,6 +1,6 @@
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
-import { serviceAccountOf } from '../../../../kubernetes/identities.ts'
 import { counted } from '../../../../base/wording.ts'
+import { serviceAccountOf } from '../../../../kubernetes/identities.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import type { Reason } from '../../../explanation.ts'
 import { quoteIfNeeded, quoteValue } from '../../../quoting.ts'
@@ -22,7 +22,9 @@ export function decisionInWords(decision: RbacDecision, request: RequestAttribut
   const { binding, given, rule } = first
   const others =
     more.length > 0
-      ? [`${counted(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`]
+      ? [
+          `${counted(more.length, 'other binding')} ${decision.allowed ? `also allow${more.length > 1 ? '' : 's'}` : 'may also allow'} it`,
+        ]
       : []
   if (decision.allowed) return { text: grantInWords(first), remarks: others }
   if (rule || (given.role && !given.isCut))
