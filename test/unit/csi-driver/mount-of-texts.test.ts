@@ -318,5 +318,5 @@ test('a template is explained as written', () => {
     [{ uri: 'file:///driver.yaml', text }, ...texts.slice(1)],
     'mount shop/web volume creds',
   )
-  assert.ok(explanation?.verdict.startsWith('Depends: Template values can change the CSIDriver. As written: vault'))
+  assert.match(explanation?.verdict ?? '', /^Mounted: vault.*\. Template values can change the answer\./)
 })

@@ -241,7 +241,7 @@ it('A mount depends on the overlay that patches its driver', () => {
   })
   assert.deepEqual(
     explain(texts, 'mount shop/db volume a').map(({ reason }) => reason),
-    ['It is mounted if dev is applied', 'It is mounted if prod is applied'],
+    ['It is not mounted if dev is applied', 'It is mounted if prod is applied'],
   )
 })
 

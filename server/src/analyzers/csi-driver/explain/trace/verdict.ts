@@ -15,7 +15,7 @@ export function reasonOf(shown: ShownMount): Reason {
   const [text = '', ...remarks] = sentencesOf(shown)
   if (!shown.taken.incomplete) return { text, remarks }
   const cause = shown.object?.document.template ? 'Template values' : 'An unreadable part of the files'
-  return { text: `${cause} can change the CSIDriver`, remarks: [`As written: ${text}`, ...remarks] }
+  return { text, remarks: [`${cause} can change the answer`, ...remarks] }
 }
 
 function sentencesOf(shown: ShownMount): string[] {

@@ -33,7 +33,7 @@ export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, a
 
 type StepDetails = Pick<StepDraft, 'reason' | 'at'>
 
-/** How far a rule is from allowing the connection; undefined if it is no near miss. The right port counts more than the right peer. */
+/** How far a rule is from allowing the connection, if it is a near miss. The right port counts more than the right peer. */
 function distanceOf(
   { peers, ports, matches, peerMatches, portMatches }: NetworkPolicyRuleResult,
   { other }: SideResult,
