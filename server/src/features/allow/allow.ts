@@ -17,6 +17,7 @@ import { fileOfText } from '../../workspace/source-file.ts'
 import { createDocument, printDocument } from '../../yaml/print.ts'
 import { answersTo } from '../query/answers.ts'
 import { readInput } from '../query/explain.ts'
+import { verdictOf } from '../query/verdict.ts'
 import {
   type Attempt,
   editedDeployments,
@@ -199,9 +200,11 @@ function* stillDenied(
     if (attempt.printed.length > 0 && !(yield* firstObstacle(attempt, [request], options))) continue
     const answers = yield* answersTo(request, attempt.snapshot, { ...options, auditPolicies: [] })
     if (answers.length === 0) denied.set(request, 'The files have no objects that decide it')
-    for (const { outcome, verdict } of answers) {
+    for (const answer of answers) {
+      const { outcome } = answer
       const result = 'published' in outcome ? outcome.published : 'allowed' in outcome && outcome.allowed
-      if (result === false || (result === 'depends' && !edited.has(request))) denied.set(request, verdict())
+      if (result === false || (result === 'depends' && !edited.has(request)))
+        denied.set(request, verdictOf(answer).verdict)
     }
   }
   return denied

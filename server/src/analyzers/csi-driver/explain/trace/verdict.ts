@@ -4,43 +4,64 @@ import { searchedIn } from '../../../../cluster/gap.ts'
 import { formatMinor } from '../../../../kubernetes/version.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry } from '../../../../yaml/path.ts'
-import type { ExplanationDraft } from '../../../explanation.ts'
+import type { ExplanationDraft, Reason } from '../../../explanation.ts'
 import { formatShortList, quoteIfNeeded as inWords } from '../../../quoting.ts'
 import type { Unresolved } from '../facts.ts'
 import type { Mounted } from '../preview.ts'
 import type { ShownMount } from './shown-mount.ts'
 
-/** "Mounted by vault.csi.example.com: tokens for vault in secrets, pod info; not attached" */
-export function verdictOf(shown: ShownMount): string {
-  const { taken, object } = shown
-  const answer = answerOf(shown)
-  if (!taken.incomplete) return answer
-  const cause = object?.document.template ? 'Depends on template values' : 'Part of the files is unreadable'
-  return `${cause}; as written: ${answer}`
+/** "vault.csi.example.com gets tokens for vault in secrets" */
+export function reasonOf(shown: ShownMount): Reason {
+  const [text = '', ...remarks] = sentencesOf(shown)
+  if (!shown.taken.incomplete) return { text, remarks }
+  const cause = shown.object?.document.template ? 'Template values' : 'An unreadable part of the files'
+  return { text, remarks: [`${cause} can change the answer`, ...remarks] }
 }
 
-function answerOf({ taken, preview, facts }: ShownMount): string {
-  const { volume, versions } = facts
+function sentencesOf(shown: ShownMount): string[] {
+  const { taken, preview, facts, object } = shown
+  const driver = inWords(facts.volume.driver)
   if (!preview)
-    return `Not mounted: kube-apiserver ${formatMinor(versions.apiserver)} rejects the CSIDriver: ${taken.errors[0] ?? ''}`
+    return [
+      `kube-apiserver ${formatMinor(facts.versions.apiserver)} rejects the CSIDriver`,
+      ...taken.errors.slice(0, 1),
+    ]
   const { mounted, lifecycle } = preview
-  if (!mounted) return `Not mounted: ${lifecycle.error ?? ''}`
-  const got = [tokensInWords(mounted), infoInWords(mounted)].filter(part => part !== '')
-  const around = attachInWords(mounted)
-  return `Mounted by ${inWords(volume.driver)}: ${[...(got.length > 0 ? [got.join(', ')] : ['no tokens or pod info']), around].join('; ')}`
+  if (!mounted) {
+    const cause = object
+      ? `does not list ${lifecycle.mode} in volumeLifecycleModes`
+      : 'has no CSIDriver, which inline volumes need'
+    return [`${driver} ${cause}`, `The kubelet reports: ${lifecycle.error ?? ''}`]
+  }
+  const { fsGroup, attachment } = mounted
+  const isIgnored = facts.pod.fsGroup !== undefined && fsGroup.by === 'none'
+  const but = isIgnored
+    ? `, but the kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply fsGroup ${facts.pod.fsGroup}`
+    : ''
+  return [
+    ...misplacedTokens(shown, mounted),
+    `${driver} gets ${tokensInWords(mounted)}${but}`,
+    `It gets ${hasPodInfo(mounted) ? '' : 'no '}pod info, and the volume is ${attachment.volumeAttachment ? 'attached first' : 'not attached'}`,
+  ]
 }
 
-function tokensInWords({ handover: { tokens } }: Mounted): string {
-  if (!tokens) return ''
+/** The CSIDriver asks for tokens in secrets, and a component is too old for that. */
+function misplacedTokens({ taken, facts: { versions } }: ShownMount, { handover: { tokens } }: Mounted): string[] {
+  const isDropped = taken.dropped.includes('spec.serviceAccountTokenInSecrets')
+  if (!tokens || !(isDropped || tokens.why === 'old-kubelet')) return []
+  const cause = isDropped
+    ? `kube-apiserver ${formatMinor(versions.apiserver)} drops`
+    : `kubelet ${formatMinor(versions.kubelet)} ignores`
+  return [`The tokens are not in secrets, because ${cause} serviceAccountTokenInSecrets`]
+}
+
+function tokensInWords({ handover: { tokens, noTokens } }: Mounted): string {
+  if (!tokens) return noTokens === 'block' ? 'no tokens for a raw block volume' : 'no tokens'
   const audiences = [...tokens.tokens.keys()].map(audience => audience || 'the API server')
   return `tokens for ${formatShortList(audiences, audience => (audience === 'the API server' ? audience : inWords(audience)))} in ${tokens.way}`
 }
 
-const infoInWords = ({ handover }: Mounted): string =>
-  handover.volumeContext.some(({ from }) => from === 'pod-info') ? 'pod info' : ''
-
-const attachInWords = ({ attachment }: Mounted): string =>
-  attachment.volumeAttachment ? 'attached first' : 'not attached'
+const hasPodInfo = ({ handover }: Mounted): boolean => handover.volumeContext.some(({ from }) => from === 'pod-info')
 
 /** The answer if the files do not lead to a CSI volume. `other`: the place to show if `at` is undefined. */
 export function unresolved(found: Unresolved, other: KubernetesObject, cluster: ManifestCluster): ExplanationDraft {
@@ -53,7 +74,7 @@ export function unresolved(found: Unresolved, other: KubernetesObject, cluster: 
   return {
     kind: 'csi-driver',
     object,
-    verdict: () => problem,
+    reason: () => ({ text: problem }),
     outcome:
       missing === undefined
         ? { published: false, dependsOn: [] }
