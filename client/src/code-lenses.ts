@@ -1,5 +1,15 @@
-import { commands, type ExtensionContext } from 'vscode'
+import { type Command, commands, type ExtensionContext } from 'vscode'
 import type { Middleware } from 'vscode-languageclient'
+
+const ICONS: Readonly<Record<string, string>> = {
+  'whichrule.explain': '$(play)',
+  'whichrule.showCoverage': '$(table)',
+  'whichrule.showDiff': '$(diff)',
+}
+
+/** A summary alone does not look like something to click, so the action, which is the tooltip, comes first. */
+const titleOf = ({ command, title, tooltip = title }: Command): string =>
+  `${ICONS[command] ?? ''} ${tooltip === title ? title : `${tooltip} · ${title}`}`
 
 /**
  * Gives each lens a command without arguments. VS Code 1.139 releases the arguments of a lens that is out of view during
@@ -17,7 +27,7 @@ export function codeLenses({ subscriptions }: ExtensionContext): Middleware {
       if (!registered.has(id))
         subscriptions.push(commands.registerCommand(id, () => commands.executeCommand(command, ...values)))
       registered.add(id)
-      lens.command = { ...shown, command: id }
+      lens.command = { ...shown, title: titleOf(lens.command), command: id }
       return lens
     },
   }

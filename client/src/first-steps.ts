@@ -34,7 +34,8 @@ async function showExample(extension: Uri, kind: unknown): Promise<Uri | undefin
   const example = (typeof kind === 'string' ? EXAMPLES[kind] : undefined) ?? (await chooseExample())
   if (!example) return undefined
   const bytes = await workspace.fs.readFile(Uri.joinPath(extension, 'examples', example.path))
-  const content = new TextDecoder().decode(bytes)
+  // VS Code names an untitled file after its first line, which would be half a comment.
+  const content = `\n${new TextDecoder().decode(bytes)}`
   // The walkthrough stays visible. The focus moves first, because VS Code opens an unsaved file in the active group.
   if (typeof kind === 'string') await commands.executeCommand('workbench.action.focusSecondEditorGroup')
   const document =

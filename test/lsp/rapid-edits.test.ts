@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import type { CodeLens, Diagnostic, DocumentSymbol, FoldingRange, Position, Range } from 'vscode-languageserver'
 import type { Problem } from '../../server/src/api/problem.ts'
-import { lensRangesOf } from '../../server/src/features/editor/code-lens.ts'
+import { lensPlacesOf } from '../../server/src/features/editor/code-lens.ts'
 import { foldingRangesOf } from '../../server/src/features/editor/folding.ts'
 import { symbolsOf } from '../../server/src/features/editor/symbols.ts'
 import { check } from '../../server/src/index.ts'
@@ -129,7 +129,7 @@ test('After any number of edits outline, folding and lenses are those of the tex
       assert.deepEqual(symbols.map(nameAndPlace), symbolsOf(URI, stream).map(nameAndPlace), where)
       assert.deepEqual(await about<FoldingRange>('foldingRange'), foldingRangesOf(stream), where)
       const lenses = (await about<CodeLens>('codeLens')).map(({ range }) => range)
-      assert.deepEqual(lenses, lensRangesOf(URI, stream), where)
+      assert.deepEqual(lenses, lensPlacesOf(URI, stream).flatMap(({ range, hasCoverage }) => (hasCoverage ? [range, range] : [range])), where)
     }
   }
 })

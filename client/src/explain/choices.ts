@@ -1,3 +1,5 @@
+import { headlineOf, RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
+import type { Explanation } from '../../../server/src/api/explanation.ts'
 import type { RequestProblem } from '../../../server/src/api/request.ts'
 import type { Question } from '../../../server/src/lsp/protocol.ts'
 import type { Form } from './kind-texts.ts'
@@ -20,7 +22,7 @@ export type ParsedInput =
   | null
 
 interface ExplainedVerdicts {
-  explanations: readonly { verdict: string }[]
+  explanations: readonly (Explanation | { verdict: string })[]
 }
 
 export interface RequestSuggestion {
@@ -52,7 +54,10 @@ export function requestChoices(offer: RequestSuggestion): ChoiceGroup[] {
   const groups = groupsFor(offer, text).filter(group => group.choices.length > 0)
   // A request that can be continued is unfinished, not wrong, so Enter continues it.
   const isUnfinished = !!offer.said && 'problem' in offer.said && (offer.completions ?? []).length > 0
-  if (text !== '' && !isUnfinished) return [{ heading: '', choices: [typedChoice(text, offer.said)] }, ...groups]
+  // The answer for half a name would be about someone else.
+  const isInWord = offer.completions?.some(line => !line.startsWith(`${text} `))
+  if (text !== '' && !isUnfinished)
+    return [{ heading: '', choices: [typedChoice(text, isInWord ? undefined : offer.said)] }, ...groups]
   const [first, ...more] = groups
   const [choice, ...others] = first?.choices ?? []
   if (!first || !choice) return []
@@ -73,7 +78,7 @@ function groupsFor(offer: RequestSuggestion, text: string): ChoiceGroup[] {
       heading: 'at the cursor',
       choices: text === '' ? questions.map(question => ({ kind: 'question', label: question.title, question })) : [],
     },
-    { heading: 'in these files', choices: completions.map(line => asked('completion', line)) },
+    { heading: 'suggestions', choices: completions.map(line => asked('completion', line)) },
     { heading: 'recent', choices: recent.filter(contains).map(request => asked('recent', request)) },
     { heading: 'clipboard', choices: clipboard === undefined ? [] : [asked('clipboard', clipboard)] },
     {
@@ -114,9 +119,12 @@ function typedChoice(text: string, said: ParsedInput | undefined): RequestChoice
   }
 }
 
-/** "Metadata by rule 2 of 9: …"; of several requests, the one that the command is for. */
+/** "✗ Denied · No role allows it"; of several requests, the one that the command is for. */
 function verdicts(answers: readonly ExplainedVerdicts[], deciding = 0): string {
-  const all = answers[deciding]?.explanations.map(({ verdict }) => verdict) ?? []
+  const all =
+    answers[deciding]?.explanations.map(one =>
+      'word' in one ? `${SIGNS[RESULT_OF_WORD[one.word]]} ${headlineOf(one)} · ${one.reason}` : one.verdict,
+    ) ?? []
   const text = all.join(' · ') || 'no policy in this file applies'
   return answers.length > 1 ? `${text} (request ${deciding + 1} of ${answers.length})` : text
 }

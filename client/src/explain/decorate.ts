@@ -1,6 +1,7 @@
 import {
   type DecorationOptions,
   type ExtensionContext,
+  MarkdownString,
   OverviewRulerLane,
   Range,
   type TextEditor,
@@ -8,7 +9,7 @@ import {
   window,
 } from 'vscode'
 import { visibleExplanations } from './explained.ts'
-import { type LineRange, type Marks, marksOf, type Note, TONES } from './marks.ts'
+import { fitNote, type LineRange, type Marks, marksOf, NOTE_MARGIN, type Note, TONES } from './marks.ts'
 import type { ExplainSession } from './session.ts'
 
 /**
@@ -17,7 +18,7 @@ import type { ExplainSession } from './session.ts'
  */
 const MARGIN = 80
 
-const NOTHING: Marks = { matching: [], faded: [], notes: [] }
+const NOTHING: Marks = { matching: [], denying: [], faded: [], notes: [] }
 
 /** Shows the answer in every editor that has one of the files open. */
 export function decorate(context: ExtensionContext, session: ExplainSession): void {
@@ -25,11 +26,16 @@ export function decorate(context: ExtensionContext, session: ExplainSession): vo
   let marks = new Map<string, Marks>()
 
   const draw = (editor: TextEditor) => {
-    const { matching, faded, notes } = marks.get(editor.document.uri.toString()) ?? NOTHING
-    const inView = notes.filter(note => isInView(editor, note))
+    const { matching, denying, faded, notes } = marks.get(editor.document.uri.toString()) ?? NOTHING
+    const inView = notes.filter(note => note.line < editor.document.lineCount && isInView(editor, note))
     editor.setDecorations(types.matching, matching.map(rangeOf))
+    editor.setDecorations(types.denying, denying.map(rangeOf))
     editor.setDecorations(types.faded, faded.map(rangeOf))
-    for (const tone of TONES) editor.setDecorations(types[tone], inView.filter(note => note.tone === tone).map(behind))
+    for (const tone of TONES)
+      editor.setDecorations(
+        types[tone],
+        inView.filter(note => note.tone === tone).map(note => behind(editor, note)),
+      )
   }
   context.subscriptions.push(
     ...Object.values(types),
@@ -46,16 +52,21 @@ export function decorate(context: ExtensionContext, session: ExplainSession): vo
   )
 }
 
-const decorationTypes = () => ({
-  matching: window.createTextEditorDecorationType({
+const ruleType = (background: string, foreground: string) =>
+  window.createTextEditorDecorationType({
     isWholeLine: true,
-    backgroundColor: new ThemeColor('whichrule.matchBackground'),
+    backgroundColor: new ThemeColor(background),
     borderStyle: 'solid',
     borderWidth: '0 0 0 3px',
     borderColor: new ThemeColor('whichrule.matchBorder'),
-    overviewRulerColor: new ThemeColor('whichrule.matchForeground'),
+    overviewRulerColor: new ThemeColor(foreground),
     overviewRulerLane: OverviewRulerLane.Full,
-  }),
+  })
+
+const decorationTypes = () => ({
+  matching: ruleType('whichrule.matchBackground', 'whichrule.matchForeground'),
+  denying: ruleType('whichrule.deniedBackground', 'whichrule.deniedForeground'),
+  denied: noteType('whichrule.deniedForeground'),
   faded: window.createTextEditorDecorationType({ opacity: '0.5' }),
   match: noteType('whichrule.matchForeground'),
   near: noteType('whichrule.nearForeground'),
@@ -64,14 +75,15 @@ const decorationTypes = () => ({
 
 const noteType = (color: string) =>
   window.createTextEditorDecorationType({
-    after: { color: new ThemeColor(color), margin: '0 0 0 3ch', fontStyle: 'italic' },
+    after: { color: new ThemeColor(color), margin: `0 0 0 ${NOTE_MARGIN}ch`, fontStyle: 'italic' },
   })
 
 const rangeOf = ({ first, last }: LineRange): Range => new Range(first, 0, last, Number.MAX_SAFE_INTEGER)
 
-const behind = ({ line, text }: Note): DecorationOptions => ({
+const behind = ({ document }: TextEditor, { line, text, hover }: Note): DecorationOptions => ({
   range: new Range(line, Number.MAX_SAFE_INTEGER, line, Number.MAX_SAFE_INTEGER),
-  renderOptions: { after: { contentText: text } },
+  renderOptions: { after: { contentText: fitNote(text, document.lineAt(line).text.length) } },
+  hoverMessage: hover.map(reason => new MarkdownString().appendText(reason)),
 })
 
 const isInView = ({ visibleRanges }: TextEditor, { line }: Note): boolean =>

@@ -14,25 +14,17 @@ export interface ExplainedRequest {
 export type Answered = Answers['answers'][number]
 
 export interface Explained extends ExplainedRequest {
-  /** `chosen`: the index of the answer that is shown in the editor; `text`: the answer for all requests together. */
-  result: { problem: string } | { answers: Answered[]; chosen: number; text?: string; followUps?: Answers['followUps'] }
+  /** `chosen`: the index of the answer that is shown in the editor. */
+  result: { problem: string } | (Omit<Answers, 'request'> & { chosen: number })
 }
 
 /** The server's answer, ready to show. The selected answer stays selected while the request and the number of answers are the same. */
 export function explained(question: ExplainedRequest, said: ExplainResult | undefined, before?: Explained): Explained {
   if (!said) return { ...question, result: { problem: 'The language server has not read this file yet.' } }
   if ('problem' in said) return { ...question, result: { problem: said.problem.message } }
-  const { answers, text, followUps } = said
+  const { request: _, ...answers } = said
   const last = before?.request === question.request ? before : undefined
-  return {
-    ...question,
-    result: {
-      answers,
-      chosen: chosenOf(said, last),
-      ...(text !== undefined && { text }),
-      ...(followUps && { followUps }),
-    },
-  }
+  return { ...question, result: { ...answers, chosen: chosenOf(said, last) } }
 }
 
 function chosenOf({ answers, deciding }: Answers, before: Explained | undefined): number {

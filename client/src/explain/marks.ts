@@ -1,10 +1,13 @@
+import { RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
-import { shorten } from '../../../server/src/base/wording.ts'
+import { wrapWords } from '../../../server/src/base/wording.ts'
 
 /** The decorations of one file. Lines count from 0, and spans include their last line. */
 export interface Marks {
   matching: LineRange[]
+  /** A rule that matches, and so keeps the request out of the log. */
+  denying: LineRange[]
   faded: LineRange[]
   notes: Note[]
 }
@@ -19,40 +22,52 @@ export interface Note {
   line: number
   text: string
   tone: Tone
+  /** The whole reason of each step on the line. */
+  hover: string[]
 }
 
-export type Tone = 'match' | 'near' | 'other'
+/** In order of importance. */
+export const TONES = ['denied', 'match', 'near', 'other'] as const
 
-const SIGNS: Record<TraceStep['result'], string> = { match: '✓', 'no-match': '✗', 'not-reached': '–', depends: '?' }
+export type Tone = (typeof TONES)[number]
 
-/** The request or connection is not allowed. */
-export const isRejection = (outcome: Explanation['outcome']): boolean =>
-  'allowed' in outcome && outcome.allowed === false
+/** If a request is not allowed, the direction or the check that allows it does not decide. */
+export const decidingBranches = ({ word, trace }: Explanation): TraceStep[] =>
+  word === 'Not logged' || RESULT_OF_WORD[word] === 'match' ? trace : trace.filter(({ result }) => result !== 'match')
 
 /** The steps with notes. Conditions have none, because the reason of their rule names the one that decides. */
 const notable = (trace: readonly TraceStep[]): TraceStep[] =>
   trace.flatMap(step => [
     ...(step.role === 'policy' || step.role === 'rule' ? [step] : []),
-    ...notable(step.steps ?? []),
+    // Objects that are about other pods or users decide nothing.
+    ...(step.role === 'group' && step.result === 'not-reached' ? [] : notable(step.steps ?? [])),
   ])
 
-/** The decorations for each file in the explanations, by URI. */
+type TonedStep = TraceStep & { tone: Tone }
+
+/** The decorations for each file, by URI. */
 export function marksOf(explanations: readonly Explanation[]): Map<string, Marks> {
-  const steps = explanations.flatMap(({ trace, outcome }) =>
-    // The reason of a rule that logs is only a level.
-    notable(trace).map(step => ('level' in outcome && step.result === 'match' ? withRequest(step) : step)),
+  const steps = explanations.flatMap(one =>
+    notable(decidingBranches(one)).map(step => ({ ...step, tone: toneOf(step, one) })),
   )
   const uris = new Set(steps.map(({ uri }) => uri))
   return new Map(Array.from(uris, uri => [uri, marksOfText(steps.filter(step => step.uri === uri))]))
 }
 
-const withRequest = (step: TraceStep): TraceStep => ({ ...step, reason: `${step.reason} · this request` })
+/** Only a request that gets through has green marks. */
+function toneOf({ role, result, near }: TraceStep, { word }: Explanation): Tone {
+  const verdict = RESULT_OF_WORD[word]
+  if (result === 'match') return verdict === 'match' ? 'match' : word === 'Not logged' ? 'denied' : 'other'
+  const isDenied = result === 'no-match' && verdict === 'no-match' && word !== 'Not logged'
+  if (isDenied && (near || role === 'policy' || word === 'Not mounted')) return 'denied'
+  return near || result === 'depends' ? 'near' : 'other'
+}
 
-const marksOfText = (steps: readonly TraceStep[]): Marks => ({
-  matching: outermost(steps.filter(isMatch).map(stepLines)),
-  faded: steps.filter(({ result }) => result === 'not-reached').map(stepLines),
-  notes: notesOf(steps),
-})
+function marksOfText(steps: readonly TonedStep[]): Marks {
+  const matches = (tone: Tone) => outermost(steps.filter(step => isMatch(step) && step.tone === tone).map(stepLines))
+  const faded = steps.filter(({ result }) => result === 'not-reached').map(stepLines)
+  return { matching: matches('match'), denying: matches('denied'), faded, notes: notesOf(steps) }
+}
 
 /** A matching rule with its conditions, but not the policy that contains it. */
 const isMatch = ({ role, result }: TraceStep): boolean => role === 'rule' && result === 'match'
@@ -68,9 +83,9 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
   )
 
 /** What to show first: the rules that match. If nothing is allowed, near misses and what denies the request. */
-export function deciding({ outcome, trace }: Explanation): TraceStep[] {
-  const steps = notable(trace)
-  const order = isRejection(outcome) ? [isNear, isMiss, isMatch] : [isMatchWithConditions, isNear, isMatch]
+export function deciding(explanation: Explanation): TraceStep[] {
+  const steps = notable(decidingBranches(explanation))
+  const order = explanation.word === 'Denied' ? [isNear, isMiss, isMatch] : [isMatchWithConditions, isNear, isMatch]
   return order.flatMap(isFirst => steps.filter(isFirst))
 }
 
@@ -87,35 +102,27 @@ const stepLines = ({ range: { start, end } }: TraceStep): LineRange => ({
   last: end.character === 0 && end.line > start.line ? end.line - 1 : end.line,
 })
 
-/**
- * One note per line. If several steps are on the same line, the one that matches, otherwise the first. Steps about
- * different subjects are shown next to each other.
- */
-function notesOf(steps: readonly TraceStep[]): Note[] {
-  const lines = new Map<number, Map<string | undefined, TraceStep>>()
+/** One note per line, for its most important step. */
+function notesOf(steps: readonly TonedStep[]): Note[] {
+  const notes = new Map<number, Note>()
   for (const step of steps) {
-    const { line } = step.range.start
-    const onLine = lines.get(line) ?? new Map<string | undefined, TraceStep>()
-    if (!onLine.has(step.subject) || step.result === 'match') onLine.set(step.subject, step)
-    lines.set(line, onLine)
+    const { result, label, reason, subject, brief, tone, range } = step
+    const { line } = range.start
+    const text = `${SIGNS[result]} ${result === 'not-reached' ? `${label} ${reason}` : (brief ?? withoutAsides(reason))}`
+    const before = notes.get(line)
+    const shown = before && TONES.indexOf(before.tone) <= TONES.indexOf(tone) ? before : { line, text, tone }
+    notes.set(line, { ...shown, hover: [...(before?.hover ?? []), `${SIGNS[result]} ${subject ?? label}: ${reason}`] })
   }
-  return Array.from(lines, ([line, onLine]) => noteOf(line, [...onLine.values()]))
+  return [...notes.values()]
 }
 
-const noteOf = (line: number, steps: readonly TraceStep[]): Note => ({
-  line,
-  text: shortened(steps.map(markText).join('  ')),
-  tone: steps.map(toneOf).toSorted((one, other) => TONES.indexOf(one) - TONES.indexOf(other))[0] ?? 'other',
-})
+const withoutAsides = (reason: string): string => reason.replaceAll(/ \([^()]*\)/g, '')
 
-function markText({ result, label, reason, subject, brief }: TraceStep): string {
-  const text = result === 'not-reached' ? `${label} ${reason}` : (brief ?? reason)
-  return `${SIGNS[result]} ${subject === undefined ? '' : `${subject}: `}${text}`
+/** The words of a note that fit after a line of this length, and at least its sign. */
+export function fitNote(text: string, lineLength: number): string {
+  const [first = '', ...rest] = wrapWords(text, DISPLAY_LIMITS.narrowColumns - lineLength - NOTE_MARGIN)
+  return rest.length > 0 ? `${first.replace(/[,;:]$/, '')}…` : first
 }
 
-/** In order of importance. */
-export const TONES: readonly Tone[] = ['match', 'near', 'other']
-
-const toneOf = ({ result, near }: TraceStep): Tone => (result === 'match' ? 'match' : near ? 'near' : 'other')
-
-const shortened = (text: string): string => shorten(text, DISPLAY_LIMITS.hintLength)
+/** The characters between a line and its note. */
+export const NOTE_MARGIN = 2

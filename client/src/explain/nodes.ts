@@ -1,9 +1,11 @@
-import { deploymentLines } from '../../../server/src/api/answer-notes.ts'
-import type { TraceStep } from '../../../server/src/api/explanation.ts'
+import { deploymentLines, headlineOf, RESULT_OF_WORD } from '../../../server/src/api/answer-notes.ts'
+import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 import type { Range } from '../../../server/src/api/text.ts'
+import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
+import { wrapWords } from '../../../server/src/base/wording.ts'
 import type { Answered, Explained } from './explained.ts'
 import { fileNames } from './file-names.ts'
-import { isRejection } from './marks.ts'
+import { decidingBranches } from './marks.ts'
 
 /** A row of the tree, as data. */
 export interface TreeRow {
@@ -22,38 +24,66 @@ export interface TreeRow {
   spoken?: string
 }
 
-export type Icon = 'request' | 'fix' | 'engine' | 'problem' | 'near' | TraceStep['result']
+export type Icon =
+  | `verdict-${'match' | 'no-match' | 'depends'}`
+  | 'fix'
+  | 'text'
+  | 'problem'
+  | 'near'
+  | TraceStep['result']
 
-/** The top rows: a request, or several if a kubectl command sends several. */
+/** The verdict, its reason, what it assumes, what to ask next, and the steps. Other kinds follow, folded. */
 export function treeRowsOf({ request, result }: Explained): TreeRow[] {
-  if ('problem' in result)
-    return [{ ...leaf(request, 'request'), open: true, children: [leaf(result.problem, 'problem')] }]
-  const followUps = (result.followUps ?? []).map(({ title, request }) => ({ ...leaf(title, 'fix'), request }))
-  return [...followUps, ...result.answers.map((answer, index) => answerNode(answer, index, result.chosen === index))]
+  if ('problem' in result) return [leaf(request, 'problem'), ...textRows(result.problem)]
+  const { answers, deciding, followUps = [] } = result
+  const { title = request, explanations = [], others = [] } = answers[deciding] ?? {}
+  const [first, ...more] = explanations
+  if (!first) return [leaf(title, 'problem'), ...textRows('No policy in this file applies to this request.')]
+  return [
+    verdictRow(first, title),
+    ...reasonRows(first),
+    ...followUps.map(({ title, request }) => ({ ...leaf(title, 'fix'), request })),
+    ...(answers.length > 1 ? answers.map((one, i) => requestRow(one, i, i === deciding)) : stepRows(first)),
+    ...[...more, ...others].map(one => ({
+      ...verdictRow(one, one.engine),
+      children: [...reasonRows(one), ...stepRows(one)],
+    })),
+  ]
 }
 
-function answerNode({ title, explanations, others = [] }: Answered, answer: number, open: boolean): TreeRow {
-  const asked = explanations.length > 0 ? explanations.map(engineNode) : [leaf(NOTHING, 'problem')]
-  return { label: title, icon: 'request', open, answer, children: [...asked, ...othersNodes(others)] }
+const verdictRow = (verdict: Explanation, about: string): TreeRow => ({
+  ...leaf(headlineOf(verdict), `verdict-${RESULT_OF_WORD[verdict.word]}`),
+  description: about,
+  spoken: `${headlineOf(verdict)}: ${about}. ${verdict.reason}.`,
+})
+
+/** The editor dims descriptions, but not labels. */
+const reasonRows = (explanation: Explanation): TreeRow[] => [
+  ...textRows(`${explanation.reason}.`),
+  ...[deploymentLines(explanation).join(' · '), ...explanation.remarks]
+    .filter(line => line !== '')
+    .map(line => ({ ...leaf('', 'text'), description: line, spoken: line })),
+]
+
+/** A row cannot wrap, and the view's message, which can, would come before the verdict. */
+const textRows = (text: string): TreeRow[] =>
+  wrapWords(text, DISPLAY_LIMITS.narrowColumns).map(line => leaf(line, 'text'))
+
+/** One of the requests that a command sends. */
+function requestRow({ title, explanations: [first] }: Answered, answer: number, open: boolean): TreeRow {
+  if (!first) return { ...leaf(title, 'not-reached'), answer }
+  const icon = RESULT_OF_WORD[first.word]
+  return { label: title, description: headlineOf(first), icon, open, answer, children: stepRows(first) }
 }
 
-/** Their verdicts are also folded away, because "Denied" below an audit level reads like a part of the answer. */
-function othersNodes(others: Answered['explanations']): TreeRow[] {
-  const engines = [...new Set(others.map(({ engine }) => engine))].join(' and ')
-  return others.length > 0 ? [{ ...leaf(`${engines} in these files`, 'engine'), children: others.map(engineNode) }] : []
-}
-
-const NOTHING = 'No policy in this file applies to this request.'
-
-function engineNode({ engine, verdict, uri, trace, outcome, ...about }: Answered['explanations'][number]): TreeRow {
+function stepRows(explanation: Explanation): TreeRow[] {
+  const { uri, trace } = explanation
   const names = fileNames([uri, ...urisIn(trace)])
-  const description = names.size === 1 ? `${verdict}  ${names.get(uri)}` : verdict
-  const top = { names, isTop: true, isRejected: isRejection(outcome) }
-  const around: Around = names.size === 1 ? { ...top, uri } : top
-  // The editor dims descriptions, but not labels.
-  const named = deploymentLines(about).map(line => ({ ...leaf('', 'engine'), description: line, spoken: line }))
-  const children = [...trace.map(step => stepNode(step, around)), ...named]
-  return { label: engine, description, icon: 'engine', open: true, children }
+  const deciding = decidingBranches(explanation)
+  return trace.map(step => {
+    const row = stepNode(step, { names, ...(names.size === 1 && { uri }) })
+    return { ...row, open: row.open && deciding.includes(step) }
+  })
 }
 
 const urisIn = (trace: readonly TraceStep[]): string[] =>
@@ -63,34 +93,29 @@ interface Around {
   /** The file that the rows above name. */
   uri?: string
   names: ReadonlyMap<string, string>
-  isTop: boolean
-  /** The whole answer is a denial. */
-  isRejected: boolean
 }
 
 /** A row names its file if it differs from the one above. Rows that only group others do not. */
 function stepNode(step: TraceStep, around: Around): TreeRow {
   const { role, label, reason, result, near, uri, range, steps = [] } = step
   const isNamed = uri !== around.uri && role !== 'group' && role !== 'note'
-  const inner: Around = { ...around, isTop: false, ...(isNamed && { uri }) }
+  const inner: Around = { ...around, ...(isNamed && { uri }) }
   return {
     label,
     description: isNamed ? `${reason}  ${around.names.get(uri)}` : reason,
     icon: near ? 'near' : result,
     ...(role !== 'note' && { place: { uri, range } }),
-    open: isExpanded(step, around),
+    open: isExpanded(step),
     children: steps.map(one => stepNode(one, inner)),
     spoken: `${label}, ${near ? 'almost matches' : SPOKEN[result]}: ${reason}`,
   }
 }
 
-/**
- * Expands the steps that decide, and near misses. If the request is denied, the half that allows it stays collapsed.
- */
-function isExpanded(step: TraceStep, { isTop, isRejected }: Around): boolean {
-  if (isTop && step.result === 'match') return !isRejected
-  return step.result === 'match' || (step.role === 'group' && step.result !== 'not-reached') || holdsNear(step)
-}
+const isExpanded = (step: TraceStep): boolean =>
+  step.result === 'match' ||
+  step.result === 'depends' ||
+  (step.role === 'group' && step.result !== 'not-reached') ||
+  holdsNear(step)
 
 const holdsNear = ({ near, steps = [] }: TraceStep): boolean => near === true || steps.some(holdsNear)
 

@@ -7,10 +7,10 @@ import {
   TreeItem,
   TreeItemCollapsibleState,
   type TreeView,
+  Uri,
   window,
 } from 'vscode'
 import type { Explained } from './explained.ts'
-import { headlineOf } from './headline.ts'
 import { type Icon, rowIds, type TreeRow, treeRowsOf } from './nodes.ts'
 import type { ExplainSession } from './session.ts'
 
@@ -25,10 +25,10 @@ export function openView(context: ExtensionContext, session: ExplainSession): Ex
   const view: TreeView<TreeRow> = window.createTreeView('whichrule.explain', { treeDataProvider: tree })
   context.subscriptions.push(
     view,
-    session.onDidChange(explained => {
-      view.description = explained?.request
-      view.message = explained && headlineOf(explained)
-      tree.set(explained)
+    session.onDidChange(tree.set),
+    // Only the decoration of a resource can color a label.
+    window.registerFileDecorationProvider({
+      provideFileDecoration: ({ scheme, path }) => (scheme === VERDICT ? { color: new ThemeColor(path) } : undefined),
     }),
     view.onDidChangeSelection(({ selection: [node] }) => {
       const answer = node && tree.answerOf(node)
@@ -76,7 +76,7 @@ function openTree(): Tree {
       ids = rowIds(roots)
       changed.fire(undefined)
     },
-    answerOf: node => (roots.length > 1 ? path(node)[0]?.answer : undefined),
+    answerOf: node => path(node)[0]?.answer,
     onDidChangeTreeData: changed.event,
     getChildren: node => (node ? node.children : roots),
     getParent: node => parents.get(node),
@@ -93,18 +93,23 @@ function itemOf(node: TreeRow, id: string | undefined): TreeItem {
   const item = new TreeItem(label, children.length > 0 ? state : TreeItemCollapsibleState.None)
   if (id !== undefined) item.id = id
   item.iconPath = ICONS[icon]
+  if (icon.startsWith('verdict')) item.resourceUri = Uri.from({ scheme: VERDICT, path: ICONS[icon].color?.id })
   if (description !== undefined) item.description = description
-  item.tooltip = description === undefined ? label : `${label}: ${description}`
+  item.tooltip = [label, description].filter(Boolean).join(': ')
   if (spoken !== undefined) item.accessibilityInformation = { label: spoken }
   if (place) item.command = { command: 'whichrule.reveal', title: '', arguments: [place.uri, place.range] }
   if (node.request) item.command = { command: 'whichrule.followUp', title: '', arguments: [node.request] }
   return item
 }
 
+const VERDICT = 'whichrule-verdict'
+
 const ICONS: Record<Icon, ThemeIcon> = {
-  request: new ThemeIcon('arrow-right'),
+  'verdict-match': new ThemeIcon('pass-filled', new ThemeColor('whichrule.matchForeground')),
+  'verdict-no-match': new ThemeIcon('error', new ThemeColor('whichrule.deniedForeground')),
+  'verdict-depends': new ThemeIcon('question', new ThemeColor('whichrule.nearForeground')),
   fix: new ThemeIcon('lightbulb'),
-  engine: new ThemeIcon('checklist'),
+  text: new ThemeIcon('blank'),
   problem: new ThemeIcon('info'),
   match: new ThemeIcon('check', new ThemeColor('whichrule.matchForeground')),
   near: new ThemeIcon('close', new ThemeColor('whichrule.nearForeground')),

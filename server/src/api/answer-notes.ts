@@ -36,7 +36,7 @@ export const bindingInWords = ({ via, onlyIn }: { via: string; onlyIn?: readonly
   onlyIn ? `${via}, only in ${onlyIn.join(' and ')}` : via
 
 /** The sign and the color of a verdict are those of a step with this result. */
-export const RESULT_OF_WORD: Readonly<Record<VerdictWord, TraceStep['result']>> = {
+export const RESULT_OF_WORD: Readonly<Record<VerdictWord, Exclude<TraceStep['result'], 'not-reached'>>> = {
   Allowed: 'match',
   Logged: 'match',
   Mounted: 'match',

@@ -24,6 +24,17 @@ export const capital = (text: string): string => text.slice(0, 1).toUpperCase() 
 export const shorten = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text
 
+/** Lines of at most this length, unless a word is longer. */
+export function wrapWords(text: string, length: number): string[] {
+  const lines: string[] = []
+  for (const word of text.split(/\s+/)) {
+    const last = lines.at(-1)
+    if (last !== undefined && last.length + word.length < length) lines[lines.length - 1] = `${last} ${word}`
+    else lines.push(word)
+  }
+  return lines
+}
+
 /** Ascending indexes as people count: "4", "4 to 13", "4, 6 and 9 to 12". */
 export function numbersOf(indexes: readonly number[]): string {
   const runs: { from: number; to: number }[] = []

@@ -1,3 +1,4 @@
+import { wrapWords } from '../base/wording.ts'
 import { nearest } from '../kubernetes/nearest.ts'
 import { ruleById, ruleIds, rulePages } from '../rules/index.ts'
 import { docsPage, presetOf, type RulePage } from '../rules/rule-page.ts'
@@ -69,15 +70,6 @@ function describe(rule: RulePage, paint: Paint): string {
 
 const WIDTH = 96
 
-/** Lines of at most 96 characters, broken at spaces. */
-function wrapped(text: string): string {
-  const lines: string[] = []
-  for (const word of text.split(/\s+/)) {
-    const last = lines.at(-1)
-    if (last !== undefined && last.length + 1 + word.length <= WIDTH) lines[lines.length - 1] = `${last} ${word}`
-    else lines.push(word)
-  }
-  return lines.join('\n')
-}
+const wrapped = (text: string): string => wrapWords(text, WIDTH).join('\n')
 
 const indented = (text: string): string => text.trimEnd().replaceAll(/^(?=.)/gm, '    ')

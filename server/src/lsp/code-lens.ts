@@ -1,7 +1,6 @@
 import type { CodeLens } from 'vscode-languageserver'
-import type { Range } from '../api/text.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
-import { lensRangesOf, renderedSummaryAt, summaryOf } from '../features/editor/code-lens.ts'
+import { type LensPlace, lensPlacesOf, renderedSummaryAt, summaryOf } from '../features/editor/code-lens.ts'
 import { objectAt } from '../features/editor/object-at.ts'
 import { documentAt } from '../yaml/position.ts'
 import { renderingOf } from './asked.ts'
@@ -13,9 +12,9 @@ import type { OpenText } from './session.ts'
 import { moveRange } from './to-diagnostic.ts'
 
 /** The places of lenses in the client's characters. */
-const createLenses = (converter: Converter): PerDocument<Range[]> =>
+const createLenses = (converter: Converter): PerDocument<LensPlace[]> =>
   perSettings(converter, ({ uri, stream, fileContext, toClient }) =>
-    lensRangesOf(uri, stream, fileContext).map(toClient),
+    lensPlacesOf(uri, stream, fileContext).map(one => ({ ...one, range: toClient(one.range) })),
   )
 
 /** Only if the setting is on: the commands belong to the client, and most clients do not have them. */
@@ -23,9 +22,20 @@ export function* codeLenses({ session, uri, stream, scope, options }: OpenText):
   if (scope.settings.codeLens !== true) return []
   const lenses = session.memo(createLenses)
   return yield* flatMapTask(stream.documents, at => {
-    const ranges = lenses.of(uri, at, options).map(range => moveRange(range, at.line))
+    const places = lenses.of(uri, at, options).map(one => ({ ...one, range: moveRange(one.range, at.line) }))
+    const own = places.flatMap(({ range, hasCoverage }) =>
+      (hasCoverage ? ['explain', 'coverage'] : ['summary']).map(shows => ({ range, data: { uri, shows } })),
+    )
     // A long summary would push the change out of view.
-    return [...changeLenses(session, uri, at, ranges), ...ranges.map(range => ({ range, data: { uri } }))]
+    return [
+      ...changeLenses(
+        session,
+        uri,
+        at,
+        places.map(({ range }) => range),
+      ),
+      ...own,
+    ]
   })
 }
 
@@ -36,6 +46,9 @@ export const lensUri = (lens: unknown): string | undefined =>
 export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   const { session, uri, stream, scope, fileContext, features } = text
   const { start } = rangeIn(lens)
+  const { shows } = isObject(lens.data) ? lens.data : {}
+  const explain = { title: 'Explain...', command: 'whichrule.explain', arguments: [uri, start] }
+  if (shows === 'explain') return { ...lens, command: explain }
   const position = session.converter.position(stream, start)
   const settings = {
     bucketPermission: features.bucketPermission,
@@ -47,8 +60,7 @@ export function* resolveLens(text: OpenText, lens: CodeLens): Task<CodeLens> {
   const at = documentAt(stream, position)
   const summary =
     deployed && at ? renderedSummaryAt(at, position, { ...options, deployed }) : found && summaryOf(found, options)
-  const title = summary ?? EXPLAIN
-  return { ...lens, command: { title, tooltip: EXPLAIN, command: 'whichrule.explain', arguments: [uri, start] } }
+  const command =
+    shows === 'coverage' ? { title: 'Show coverage', command: 'whichrule.showCoverage', arguments: [uri] } : explain
+  return { ...lens, command: { ...command, title: summary ?? command.title, tooltip: command.title } }
 }
-
-const EXPLAIN = 'Explain...'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
-import { lensRangesOf } from '../../../server/src/features/editor/code-lens.ts'
+import { lensPlacesOf } from '../../../server/src/features/editor/code-lens.ts'
 import { requestExamplesOf } from '../../../server/src/features/editor/request-examples.ts'
 import { supportedObjects } from '../../../server/src/workspace/supported-objects.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
@@ -12,8 +12,8 @@ const setIn = (text: string, by: number): string => text.replaceAll(/^(?=.)/gm, 
 /** "LINE TEXT" */
 function lenses(text: string): string[] {
   const lines = text.split('\n')
-  return lensRangesOf('file:///policy.yaml', parseStream(text)).map(
-    range => `${range.start.line}: ${lines[range.start.line]?.slice(range.start.character)}`,
+  return lensPlacesOf('file:///policy.yaml', parseStream(text)).map(
+    ({ range }) => `${range.start.line}: ${lines[range.start.line]?.slice(range.start.character)}`,
   )
 }
 

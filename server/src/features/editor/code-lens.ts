@@ -16,11 +16,19 @@ import { coverageOf } from '../query/coverage.ts'
 import { coverageInWords } from '../query/coverage-rows.ts'
 import { objectsAt, policiesAmong } from './deployed-objects.ts'
 
-/** One lens for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
-export const lensRangesOf = (uri: string, stream: YamlStream, options: CheckOptions = {}): Range[] =>
+export interface LensPlace {
+  range: Range
+  /** The summary is a figure of the coverage page, so it is a lens of its own. */
+  hasCoverage: boolean
+}
+
+/** One for each object that answers requests. Their places do not depend on other objects, unlike their titles. */
+export const lensPlacesOf = (uri: string, stream: YamlStream, options: CheckOptions = {}): LensPlace[] =>
   stream.documents.flatMap(document =>
     supportedObjects(uri, document, options).flatMap(({ object, analyzer }) =>
-      hasKind(object, analyzer) && analyzer.editing.forms.length > 0 ? [startOf(object)] : [],
+      hasKind(object, analyzer) && analyzer.editing.forms.length > 0
+        ? [{ range: startOf(object), hasCoverage: analyzer.id === 'audit-policy' }]
+        : [],
     ),
   )
 

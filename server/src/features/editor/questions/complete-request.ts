@@ -1,7 +1,11 @@
 import type { RequestPart } from '../../../analyzers/editing.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { builtInResources, servedAt } from '../../../kubernetes/resources.ts'
+import { NEWEST } from '../../../kubernetes/version.ts'
+import { resourceVerbs } from '../../../kubernetes/well-known.ts'
 import { FILES_NAMESPACE } from '../../../objects/applied-to.ts'
+import { resourceNamed } from '../../../request/resource-words.ts'
 import { quoteWord } from '../../../request/words.ts'
 import type { FeatureOptions } from '../../../workspace/feature-options.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
@@ -21,7 +25,9 @@ export function completeRequest(typed: string, snapshot: Snapshot, options: Feat
   const lines = (): string[] => {
     if (text.startsWith('mount ') || kind === 'csi-driver') return mounts(text, cluster)
     const isSource = kind === 'network-policy' && !text.includes(' ')
-    return isSource || ARROW.test(text) ? connections(text, cluster) : apiRequests(text, snapshot, options)
+    return isSource || ARROW.test(text)
+      ? connections(text, cluster)
+      : [...verbsAndResources(text, cluster), ...apiRequests(text, snapshot, options)]
   }
   return text === ''
     ? []
@@ -60,6 +66,24 @@ function connections(text: string, { workloads, services }: ManifestCluster): st
     })
 }
 
+/** The first two words of a request. A word that is complete is left alone. */
+function verbsAndResources(text: string, { definitions }: ManifestCluster): string[] {
+  const [verb = '', word, ...rest] = text.split(' ')
+  const continued = (start: string, names: readonly string[]) =>
+    names.includes(start) ? [] : names.filter(name => name.startsWith(start))
+  if (word === undefined) return continued(verb, [...resourceVerbs]).map(name => `${name} `)
+  if (!resourceVerbs.has(verb) || rest.length > 0) return []
+  const [type = '', subresource] = word.split('/')
+  const names =
+    subresource === undefined
+      ? [
+          ...builtInResources.filter(one => servedAt(one, NEWEST)).map(({ resource }) => resource),
+          ...definitions.map(({ resource, group }) => `${resource}.${group}`),
+        ]
+      : Array.from(resourceNamed(type).known?.subresources.keys() ?? [], name => `${type}/${name}`)
+  return continued(word, names).map(name => `${verb} ${name} `)
+}
+
 /** The names that can follow a flag or keyword. */
 const PARTS = new Map<string, RequestPart>([
   ['--as', 'User'],
@@ -72,11 +96,16 @@ const PARTS = new Map<string, RequestPart>([
 
 function apiRequests(text: string, snapshot: Snapshot, options: FeatureOptions): string[] {
   const [word = '', flag = ''] = text.split(/[ =]/).reverse()
+  const [verb = '', ...words] = text.trim().split(' ')
+  const lacksUser =
+    resourceVerbs.has(verb) && words.length > 0 && word === '' && !flag.startsWith('-') && !/ (?:--)?as\b/.test(text)
   const part = PARTS.get(flag)
-  const names = (part ? namesIn(snapshot, part, options) : [])
+  const known = part ? namesIn(snapshot, part, options) : []
+  const names = (known.includes(word) ? [] : known)
     .filter(name => name !== '' && name.includes(word) && !hasPlaceholder(name))
     .map(name => `${text.slice(0, text.length - word.length)}${quoteWord(name)} `)
   const [unlabeled = '', label = ''] = text.split(/ -l(?: |$)/)
   const labeled = withLabels(unlabeled, snapshot, options).map(({ request }) => request)
-  return [...names, ...labeled.filter(line => line.includes(label.trim(), unlabeled.length))]
+  const users = lacksUser && !part ? apiRequests(`${text}--as `, snapshot, options) : []
+  return [...names, ...users, ...labeled.filter(line => line.includes(label.trim(), unlabeled.length))]
 }
