@@ -9,7 +9,7 @@ const ICONS: Readonly<Record<string, string>> = {
 
 /** A summary alone does not look like something to click, so the action, which is the tooltip, comes first. */
 const titleOf = ({ command, title, tooltip = title }: Command): string =>
-  `${ICONS[command] ?? ''} ${tooltip === title ? title : `${tooltip} · ${title}`}`
+  `${ICONS[command] ?? ''}\u00a0${tooltip === title ? title : `${tooltip} · ${title}`}`
 
 /**
  * Gives each lens a command without arguments. VS Code 1.139 releases the arguments of a lens that is out of view during

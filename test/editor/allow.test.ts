@@ -71,7 +71,7 @@ async function paste(code: VsCode, error: string): Promise<void> {
 }
 
 const seeAnswer = (code: VsCode, verdict: RegExp): Promise<void> =>
-  eventually(async () => assert.match((await code.tree('Whichrule'))[1]?.description ?? '', verdict))
+  eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
 
 /** If there are several edits, it takes the first. */
 async function seePreview(code: VsCode): Promise<void> {

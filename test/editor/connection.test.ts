@@ -44,7 +44,7 @@ test('a person asks from a workload what it reaches, and is offered the names', 
     })
     await code.screenshot('workload-names')
     await code.input.pick('shop/web -> db/postgres TCP 5432')
-    await eventually(async () => assert.match((await rows(code))[1] ?? '', /Denied/))
+    await eventually(async () => assert.match((await rows(code))[0] ?? '', /^Denied/))
     await code.screenshot('workload-answer')
     await code.open('workloads.yaml')
     await code.input.openBy(() => code.clickTitleAction('Explain...'))
@@ -60,7 +60,7 @@ const rows = async (code: VsCode): Promise<string[]> =>
   (await code.tree(view)).map(({ level, label, description }) => `${'  '.repeat(level - 1)}${label} | ${description}`)
 
 async function askFromLens(code: VsCode): Promise<void> {
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Selects web']))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain... · Selects web']))
   await code.input.openBy(() => code.clickLens('Selects web'))
   await eventually(async () => {
     const { placeholder, rows } = await code.input.read()
@@ -72,40 +72,35 @@ async function askFromLens(code: VsCode): Promise<void> {
   })
   await code.screenshot('connection-ask')
   await code.input.answer('shop/web -> db/postgres TCP 5432')
-  await eventually(async () =>
-    assert.deepEqual(await notes(code), [
-      '7 ✓ egress of shop/web: allows it',
-      '13 ✗ matches neither the peer nor the port',
-      '24 ✓ allows it (peer 1 selects db/postgres; TCP 5432)',
-    ]),
-  )
 }
 
 async function readTree(code: VsCode): Promise<void> {
   await eventually(async () => {
     const shown = await rows(code)
-    assert.deepEqual(shown.slice(2, 6), [
-      '    egress of shop/web | allowed: rule 2 of shop/web-egress allows it',
-      '    ingress of db/postgres | denied because no rule of db/default-deny or db/from-shop allows it',
-      '      db/default-deny | does not allow it: no rules  default-deny.yaml',
-      '      db/from-shop | does not allow it: rule 2 matches the peer but not the port  from-shop.yaml',
+    assert.equal(shown[0], 'Denied | shop/web → db/postgres TCP 5432')
+    assert.deepEqual(shown.slice(3, 5), [
+      'ingress of db/postgres | 2 policies isolate it',
+      '  db/from-shop | no rule allows it  from-shop.yaml',
     ])
   })
+  assert.deepEqual(await notes(code), [], 'The open policy is for egress, which does not decide.')
   await code.screenshot('connection')
 }
 
 /** The answer is drawn into every text that it speaks of. */
 async function followIntoAnotherFile(code: VsCode): Promise<void> {
   await eventually(async () => {
-    await code.clickTree(view, 'rule 2', 'near miss')
+    await code.clickTree(view, 'rule 2', 'TCP 5433')
     assert.ok((await code.status()).some(text => text.startsWith('Ln 28, ')))
   })
   await eventually(async () =>
     assert.deepEqual((await notes(code)).slice(-2), [
-      '16 ✗ the namespace has kubernetes.io/metadata.name=shop, expected kubernetes.io/metadata.name=analytics',
-      '28 ✗ matches the peer, but allows TCP 5433, not TCP 5432 (near miss)',
+      '16 ✗ …',
+      '28 ✗ not for TCP 5432',
     ]),
   )
+  await code.page.locator('.view-line', { hasText: '5433' }).locator('span > span').last().hover()
+  await code.page.locator('.monaco-hover', { hasText: 'allows TCP 5433, not TCP 5432' }).waitFor()
   await code.screenshot('connection-followed')
 }
 
@@ -114,7 +109,7 @@ async function mendWhatNearlyMatches(code: VsCode): Promise<void> {
   await code.replace('5433', '5432')
   await eventually(async () => {
     const shown = await notes(code)
-    assert.equal(shown.at(-1), '20 ✓ allows it (peer 1 selects shop/web; TCP 5432)')
+    assert.equal(shown.at(-1), '20 ✓ allows it')
   })
   await code.screenshot('connection-mended')
 }

@@ -37,7 +37,7 @@ test('a person asks in a template, selects values and a release, and finds them 
     await shows(code, 'blog-prod')
     assert.match(readFileSync(join(code.folder, '.whichrule.yaml'), 'utf8'), /blog-prod:\n +helm: shop\n +values:/)
     await code.open('shop/templates/rbac.yaml')
-    await eventually(async () => assert.equal((await code.lenses())[0], 'Bound to Role default/blog-reader'))
+    await eventually(async () => assert.equal((await code.lenses())[0], 'Explain... · Bound to Role default/blog-reader'))
     await code.run('Whichrule: Show User Permissions...')
     await code.input.pick('system:serviceaccount:default:blog-app')
     await code.page.locator('.tab', { hasText: 'Permissions of' }).waitFor()
@@ -46,7 +46,7 @@ test('a person asks in a template, selects values and a release, and finds them 
 
 async function askInTemplate(code: VsCode): Promise<void> {
   await shows(code, 'shop')
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Selects shop-db']))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain... · Selects shop-db']))
   await code.input.openBy(() => code.clickLens('Selects shop-db'))
   await code.input.answer('blog-web -> blog-db 6432')
   await says(code, /^Denied/)
@@ -62,7 +62,7 @@ async function selectRelease(code: VsCode): Promise<void> {
   await choose(code, 'Release Name...')
   await eventually(async () => assert.match((await code.input.read()).message, /each question can tell it/))
   await code.input.answer('blog')
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Selects blog-db']))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain... · Selects blog-db']))
   assert.match((await code.lines()).find(({ line }) => line === 13)?.decorations.join() ?? '', /^✓/)
   await code.screenshot('deployment-marks')
   await code.input.openBy(() => statusOf(code).click())

@@ -10,7 +10,7 @@ const command = 'Whichrule: Explain...'
 
 test('a person asks which rule matches, and sees why the others do not', async () => {
   await inWindow({ folder, file: 'policy.yaml' }, async code => {
-    await eventually(async () => assert.match((await code.lenses()).join('|'), /^Records \d+ of \d+ operations[^|]*$/))
+    await eventually(async () => assert.match((await code.lenses()).join('|'), /^Explain\.{3}\|Show coverage · Records \d+ of \d+ operations[^|]*$/))
     await answerInComment(code)
     await askFromPalette(code)
     await readTree(code)
@@ -56,16 +56,18 @@ async function askFromPalette(code: VsCode): Promise<void> {
   await code.input.type('get sekrets')
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /sekrets/))
   await code.screenshot('ask-wrong')
+  await code.input.type('delete dep')
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /^delete deployments/))
   await code.input.type('get secrets db -n shop --as alice')
   await eventually(async () => {
     const { rows } = await code.input.read()
-    assert.equal(rows[0], 'get secrets db -n shop --as alice Metadata by rule 3 of 4: ResponseComplete; no bodies')
+    assert.equal(rows[0], 'get secrets db -n shop --as alice ✓ Logged at level Metadata · Rule 3 is the first of 4 that matches')
   })
   await code.page.keyboard.press('Enter')
   await notesAre(code, [
-    '7 ✗ users: alice is not system:kube-proxy',
-    '13 ✗ resources: secrets is not pods',
-    '15 ✓ Metadata · this request',
+    '7 ✗ only for…',
+    '13 ✗ secrets is not pods',
+    '15 ✓ matches this request',
     '20 – rule 4 not reached',
   ])
 }
@@ -73,14 +75,14 @@ async function askFromPalette(code: VsCode): Promise<void> {
 async function readTree(code: VsCode): Promise<void> {
   await eventually(async () =>
     assert.deepEqual(await rows(code), [
-      'get secrets db in shop · alice | ',
-      '  Audit | Metadata by rule 3 of 4: ResponseComplete; no bodies  policy.yaml',
-      '    rule 1 | users: alice is not system:kube-proxy',
-      '    rule 2 | resources: secrets is not pods',
-      '    rule 3 | Metadata',
-      '      resources | secrets (core)',
-      '      writes | ResponseComplete; no bodies',
-      '    rule 4 | not reached',
+      'Logged at level Metadata | get secrets db in shop · alice',
+      'Rule 3 is the first of 4 that matches. | ',
+      'rule 1 | users: only for system:kube-proxy',
+      'rule 2 | resources: secrets is not pods',
+      'rule 3 | Metadata',
+      '  resources | secrets (core)',
+      '  writes | ResponseComplete; no bodies',
+      'rule 4 | not reached',
     ]),
   )
   await code.screenshot('explained')
@@ -104,14 +106,14 @@ async function reveals(code: VsCode, row: string, place: string): Promise<void> 
 async function followEdits(code: VsCode): Promise<void> {
   await code.replace('"secrets", ', '')
   await notesAre(code, [
-    '7 ✗ users: alice is not system:kube-proxy',
-    '13 ✗ resources: secrets is not pods',
-    '18 ✗ resources: secrets is not configmaps',
-    '20 ✓ Metadata · this request',
+    '7 ✗ only for…',
+    '13 ✗ secrets is not pods',
+    '18 ✗ secrets is not…',
+    '20 ✓ matches this request',
   ])
   await eventually(async () => {
     const shown = await rows(code)
-    assert.ok(shown.includes('    rule 4 | Metadata'), shown.join('\n'))
+    assert.ok(shown.includes('rule 4 | Metadata'), shown.join('\n'))
   })
   await code.screenshot('edited')
 }
@@ -124,7 +126,7 @@ async function dismiss(code: VsCode): Promise<void> {
 
 async function askFromLens(code: VsCode): Promise<void> {
   await code.goTo(1, 1)
-  await code.input.openBy(() => code.clickLens('Records'))
+  await code.input.openBy(() => code.clickLens('Explain'))
   await eventually(async () => {
     const { rows } = await code.input.read()
     assert.ok(
@@ -135,7 +137,7 @@ async function askFromLens(code: VsCode): Promise<void> {
   await code.input.answer('kubectl exec web-0 -n shop')
   await eventually(async () =>
     assert.deepEqual(
-      (await code.tree(view)).filter(({ level }) => level === 1).map(({ label }) => label),
+      (await code.tree(view)).filter(({ label }) => label.startsWith('get ')).map(({ label }) => label),
       ['get pods web-0 in shop · someone', 'get pods/exec web-0 in shop · someone'],
     ),
   )
@@ -145,21 +147,21 @@ async function askFromLens(code: VsCode): Promise<void> {
 async function askFromTitle(code: VsCode): Promise<void> {
   await code.input.openBy(() => code.clickTitleAction('Explain...'))
   await code.input.answer('watch endpointslices -n shop --as system:kube-proxy')
-  await eventually(async () => assert.ok((await notes(code)).includes('6 ✓ None · this request')))
+  await eventually(async () => assert.ok((await notes(code)).includes('6 ✓ matches this request')))
 }
 
 /** The answer stays with its file, also after its tab is closed, and can still be asked in the other meaning. */
 async function keepAnswer(code: VsCode): Promise<void> {
-  const headline = async () => (await code.page.locator('.part.panel .message:visible').textContent()) ?? ''
+  const headline = async () => (await rows(code)).join('\n')
   await code.input.openBy(() => code.clickTitleAction('Explain...'))
   await code.input.answer('kubectl get configmaps app -n shop --as jun')
-  await eventually(async () => assert.match(await headline(), /Audit sees the sender, not jun.*policy\.yaml:15/))
+  await eventually(async () => assert.match(await headline(), /Audit sees the sender, not jun/))
   await code.run('View: Revert and Close Editor')
   await code.open('configmap.yaml')
-  await eventually(async () => assert.equal((await code.lenses()).length, 1))
+  await eventually(async () => assert.equal((await code.lenses()).length, 2))
   await code.screenshot('kept')
   await code.clickTree(view, 'Ask for jun as the sender')
-  await eventually(async () => assert.match(await headline(), /^Metadata by rule 3 .*no bodies \(policy\.yaml:15\)$/))
+  await eventually(async () => assert.match(await headline(), /^Logged at level Metadata .* · jun.*\nRule 3 /))
   await notesAre(code, [])
 }
 
@@ -171,19 +173,19 @@ async function seeWhatDecides(code: VsCode): Promise<void> {
   await code.run(command)
   await code.input.answer('get configmaps app -n shop --as alice')
   await code.page.locator('.part.panel').waitFor()
-  await eventually(async () => assert.ok((await notes(code)).includes('29 ✓ Metadata · this request')))
+  await eventually(async () => assert.ok((await notes(code)).includes('29 ✓ matches this request')))
   await code.screenshot('decides')
 }
 
 /** A lens that comes back into view still has the command from before the last edit. */
 async function askFromOldLens(code: VsCode): Promise<void> {
   await code.goTo(1, 1)
-  await eventually(async () => assert.match((await code.lenses()).join(), /^Records/))
+  await eventually(async () => assert.match((await code.lenses()).join(), /Records/))
   await code.page.keyboard.press('Control+End')
   await code.type('#')
   // Nothing on the screen shows when VS Code releases the old lenses.
   await code.page.waitForTimeout(2_000)
   await code.page.keyboard.press('Control+Home')
-  await code.clickLens('Records')
+  await code.clickLens('Explain')
   await eventually(async () => assert.notDeepEqual((await code.input.read()).rows, []))
 }

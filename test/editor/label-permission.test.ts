@@ -38,21 +38,12 @@ async function askWhy(code: VsCode): Promise<void> {
   await code.input.openBy(() => code.clickLens('Used by'))
   await code.input.answer(request)
   await eventually(async () => {
-    const [, verdict = '', ...steps] = await rows(code)
-    assert.ok(
-      verdict.startsWith(`  RBAC | The webhook denies: ${DENIED}. RBAC: allowed by Role edge/app-intent rule 1`),
-    )
-    assert.deepEqual(steps.slice(-3), [
-      `    Webhook | ${DENIED}`,
-      '      RoleBinding edge/app-intent | the annotation of Role edge/app-intent is not valid and is ignored (near miss)  bindings.yaml',
-      '        Role edge/app-intent | not valid  app-intent.yaml',
-    ])
+    const [verdict = '', reason, ...steps] = await rows(code)
+    assert.match(verdict, /^Denied/)
+    assert.equal(reason, 'RBAC allows it, but the webhook denies bucket app-intent. | ')
+    assert.ok(steps.includes(`Webhook | ${DENIED}`), steps.join('\n'))
   })
-  await eventually(async () => {
-    const [broken, rule] = await notes(code)
-    assert.equal(broken, '8 ✗ not valid')
-    assert.match(rule ?? '', RULE)
-  })
+  await eventually(async () => assert.deepEqual(await notes(code), ['8 ✗ not valid']))
   await code.screenshot('permission-denied')
 }
 
@@ -64,13 +55,13 @@ async function fix(code: VsCode): Promise<void> {
   await code.applyFix(', ],', 'Remove the trailing comma')
   await eventually(async () => assert.deepEqual(await code.underlined(), []))
   await eventually(async () => {
-    const [, verdict = '', ...steps] = await rows(code)
-    assert.match(verdict, /Allowed by Role edge\/app-intent rule 1.*The webhook allows: Role edge\/app-intent allows/)
+    const [verdict = '', ...steps] = await rows(code)
+    assert.match(verdict, /^Allowed/)
     assert.deepEqual(steps.slice(-4), [
-      '        Role edge/app-intent | 2 entries  app-intent.yaml',
-      '          mwan3rules | matches the resource and the bucket',
-      '            app-intent | matches the bucket',
-      '          mwan3policies | does not match the resource',
+      '    Role edge/app-intent | 2 entries  app-intent.yaml',
+      '      mwan3rules | matches the resource and the bucket',
+      '        app-intent | matches the bucket',
+      '      mwan3policies | does not match the resource',
     ])
   })
   await eventually(async () => {
@@ -78,8 +69,8 @@ async function fix(code: VsCode): Promise<void> {
     assert.match(rule, RULE)
     assert.deepEqual(entries.reverse(), [
       '8 ✓ 2 entries',
-      '10 ✓ matches the resource and the bucket',
-      '11 ✗ does not match the resource',
+      '10 ✓ matches the…',
+      '11 ✗ does not match…',
     ])
   })
   await code.screenshot('permission-allowed')

@@ -43,7 +43,7 @@ async function preview(code: VsCode): Promise<void> {
   await code.input.answer('mount shop/web volume creds')
   await eventually(async () => {
     const rows = (await code.tree(view)).map(({ label, description }) => `${label} | ${description}`)
-    assert.match(rows[1] ?? '', /^Mount \| Mounted by vault\.csi\.example\.com: tokens for vault in secrets/)
+    assert.match(rows.join('\n'), /^Mounted .*\nvault\.csi\.example\.com gets tokens for vault in secrets/)
     assert.ok(
       rows.some(row => row.startsWith('csi.storage.k8s.io/pod.name | web')),
       rows.join('\n'),

@@ -14,7 +14,7 @@ test('a user chooses an overlay, and answers follow unsaved edits', { retry: 1 }
     await eventually(async () => assert.equal(await status(code), '2 deployments'))
     await code.run('Whichrule: Explain...')
     await code.input.answer('bookshop/catalog -> bookshop/database 5432')
-    await eventually(async () => assert.match(await verdict(code), /^Allowed by/))
+    await eventually(async () => assert.match(await verdict(code), /^Allowed/))
     await code.input.openBy(() => item(code).click())
     await eventually(async () => {
       const { rows } = await code.input.read()
@@ -25,7 +25,7 @@ test('a user chooses an overlay, and answers follow unsaved edits', { retry: 1 }
     })
     await code.screenshot('deployment-choices')
     await code.input.pick('overlays/production')
-    await eventually(async () => assert.match(await verdict(code), /^Allowed by/))
+    await eventually(async () => assert.match(await verdict(code), /^Allowed/))
     await eventually(async () => assert.equal(await status(code), 'overlays/production'))
     await code.screenshot('deployment-answer')
     await code.replace('port: 5432', 'port: 5433')
@@ -36,4 +36,4 @@ test('a user chooses an overlay, and answers follow unsaved edits', { retry: 1 }
 const item = ({ page }: VsCode) => page.locator('[id$="whichrule.deployment"] a').first()
 const status = async (code: VsCode) => (await item(code).textContent())?.trim()
 const verdict = async (code: VsCode) =>
-  (await code.tree('Whichrule')).find(({ label }) => label === 'Network')?.description ?? ''
+  (await code.tree('Whichrule'))[0]?.label ?? ''

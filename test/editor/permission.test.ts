@@ -23,7 +23,7 @@ async function seeColours(code: VsCode): Promise<void> {
 
 async function seeWhoMay(code: VsCode): Promise<void> {
   await eventually(async () =>
-    assert.deepEqual(await code.lenses(), ['Used by 1 binding, for User ines and ServiceAccount edge/builder']),
+    assert.deepEqual(await code.lenses(), ['Explain... · Used by 1 binding, for User ines and ServiceAccount edge/builder']),
   )
   await code.input.openBy(() => code.clickLens('Used by'))
   await code.input.pick('Who has access to...')
@@ -48,7 +48,7 @@ async function seeWhoMay(code: VsCode): Promise<void> {
 
 async function seeWhatAccountMay(code: VsCode): Promise<void> {
   await code.open('account.yaml')
-  await eventually(async () => assert.deepEqual(await code.lenses(), ['Bound to Role edge/app-intent']))
+  await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain... · Bound to Role edge/app-intent']))
   await code.input.openBy(() => code.clickLens('Bound to'))
   await code.input.pick('What can builder do?')
   await eventually(async () =>

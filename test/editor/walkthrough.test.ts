@@ -28,7 +28,7 @@ test('without a folder each step of the walkthrough works, and is done after its
     assert.ok(!(await isDone(code, 'check')))
     await press(code, 'check')
     await eventually(async () => assert.ok(await isDone(code, 'check')))
-    assert.equal(await code.page.locator('.tab[data-resource-name^="Untitled"]').count(), 2)
+    assert.equal(await code.page.locator('.tab .label-name', { hasText: /^Untitled/ }).count(), 2)
     await eventually(async () => assert.ok((await code.problems()).length >= 9))
   })
 })

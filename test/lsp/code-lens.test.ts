@@ -13,7 +13,7 @@ const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]
     'Records 3 of 42 operations that matter, and 21 more in part',
     ['- level: Metadata', '- {level: Metadata, verbs: [create]}'],
   ],
-  ['audit', 'Explain...', ['Metadata', '{{ .Values.level }}']],
+  ['audit', 'Show coverage', ['Metadata', '{{ .Values.level }}']],
   ['role', 'Used by 2 bindings, for User jun and ServiceAccount shop/builder'],
   ['role', 'No binding in these files names it', ['writer', 'other']],
   ['role', 'Explain...', ['  namespace: shop\n', '']],
@@ -25,14 +25,19 @@ const CASES: [file: ShopFile, title: string, change?: [from: string, to: string]
 ]
 
 for (const [file, title, change] of CASES)
-  test(`The only lens in ${file}.yaml says "${title}"`, async () => {
+  test(`The last lens in ${file}.yaml says "${title}"`, async () => {
     const { connection } = await openShop(change && { [file]: SHOP[file].replace(...change) }, { codeLens: true })
-    const [lens, ...more] = (await connection.sendRequest(CodeLensRequest.type, inFile(file))) ?? []
-    assert.ok(lens && more.length === 0)
+    const lenses = (await connection.sendRequest(CodeLensRequest.type, inFile(file))) ?? []
+    const lens = lenses.at(-1)
+    assert.ok(lens && lenses.length === (file === 'audit' ? 2 : 1))
     assert.equal(lens.command, undefined, 'A title is only computed for a lens in view.')
     const { command } = await connection.sendRequest(CodeLensResolveRequest.type, lens)
     assert.equal(command?.title, title)
-    assert.deepEqual(command.arguments, [inFile(file).textDocument.uri, lens.range.start])
+    const { uri } = inFile(file).textDocument
+    assert.deepEqual(
+      [command.command, command.arguments],
+      file === 'audit' ? ['whichrule.showCoverage', [uri]] : ['whichrule.explain', [uri, lens.range.start]],
+    )
   })
 
 test('There are no lenses unless the setting is on', async () => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
 import { explained } from '../../client/src/explain/explained.ts'
-import { headlineOf } from '../../client/src/explain/headline.ts'
 import { treeRowsOf } from '../../client/src/explain/nodes.ts'
 import { ExplainRequest, QuestionsRequest, RequestCompletionsRequest } from '../../server/src/lsp/protocol.ts'
 import { inFile, openShop, type ShopFile } from './shop.ts'
@@ -33,6 +32,11 @@ const COMPLETIONS: [typed: string, lines: string[]][] = [
   ['cart -> orders 99', []],
   ['-> shop/cart TCP 8080', ['shop/orders -> shop/cart TCP 8080']],
   ['mount ke', ['mount shop/cart volume keys']],
+  ['delete dep', ['delete deployments ']],
+  ['get pods', []],
+  ['get pods/l', ['get pods/log ']],
+  ['get pods ', ['get pods --as jun ', `get pods --as ${BUILDER} `]],
+  ['get pods --as jun', []],
   ['get pods -n s', ['get pods -n shop ']],
   ['get pods --as ', ['get pods --as jun ', `get pods --as ${BUILDER} `]],
   [UPDATE, ['basic', 'video'].map(bucket => `${UPDATE} -l sdewan-bucket-type=${bucket}`)],
@@ -46,43 +50,43 @@ for (const [request, lines] of COMPLETIONS)
     assert.deepEqual(await connection.sendRequest(RequestCompletionsRequest, params), lines)
   })
 
+test('The start of a verb is continued', async () => {
+  const { connection } = await openShop()
+  const lines = await connection.sendRequest(RequestCompletionsRequest, { ...inFile('role'), request: 'del' })
+  assert.deepEqual(lines, ['delete ', 'deletecollection '])
+})
+
 /** The answer as the view shows it. */
 async function ask(file: ShopFile, request: string) {
   const { connection } = await openShop()
   const said = await connection.sendRequest(ExplainRequest, { ...inFile(file), request })
-  const answer = explained({ ...inFile(file).textDocument, request }, said)
-  return { headline: headlineOf(answer) ?? '', rows: treeRowsOf(answer) }
+  return treeRowsOf(explained({ ...inFile(file).textDocument, request }, said))
 }
 
-test('The first line says what was decided, by what, and where', async () => {
-  assert.match((await ask('cart', 'cart -> orders 8082')).headline, /^Denied .*shop\/back.* \(network.yaml:4\)$/)
-  assert.match(
-    (await ask('people', 'get pods a -n shop --as jun')).headline,
-    /^Allowed by Role .* \(people.yaml:5, role.yaml:8\)$/,
-  )
+test('The first row says what was decided, and the next one by what', async () => {
+  const [verdict, reason] = await ask('people', 'get pods a -n shop --as jun')
+  assert.equal(`${verdict?.label} ${verdict?.description}`, 'Allowed get pods a in shop · jun')
+  assert.match(reason?.label ?? '', /Role shop\/writer/)
 })
 
 test('RBAC is folded away below an audit question, and does not choose the request that is shown', async () => {
-  const { headline, rows } = await ask('audit', 'kubectl logs cart -n shop')
-  assert.match(headline, /^Metadata by rule 2 .* \(audit.yaml:5\)$/)
-  const shown = rows.find(({ open }) => open)
-  assert.match(shown?.label ?? '', /^get pods\/log/)
+  const verdicts = (await ask('audit', 'kubectl logs cart -n shop')).filter(({ icon }) => icon.startsWith('verdict'))
   assert.deepEqual(
-    shown?.children.map(({ label, open }) => `${label}: ${open}`),
-    ['Audit: true', 'RBAC in these files: false'],
+    verdicts.map(({ label, description, open }) => `${label}: ${description?.split(' in ')[0]}, ${open}`),
+    ['Logged at level Metadata: get pods/log cart, false', 'Denied: RBAC, false'],
   )
 })
 
-test('The first line says that --as impersonates, and a row asks for the other meaning', async () => {
-  const { headline, rows } = await ask('audit', 'kubectl logs cart -n shop --as jun')
-  assert.match(headline, /^Metadata by rule 2 .*Audit sees the sender, not jun/)
-  assert.equal(rows[0]?.request, 'get pods/log cart -n shop --as jun')
+test('The answer says that --as impersonates, and a row asks for the other meaning', async () => {
+  const rows = await ask('audit', 'kubectl logs cart -n shop --as jun')
+  assert.match(rows.map(({ spoken }) => spoken).join(), /Audit sees the sender, not jun/)
+  assert.equal(rows.find(({ request }) => request)?.request, 'get pods/log cart -n shop --as jun')
 })
 
 test('If the answer depends on the bucket, a row asks for each one', async () => {
-  const [basic, video] = (await ask('role', UPDATE.replace(' wan ', ' lan '))).rows
-  assert.match((await ask('role', basic?.request ?? '')).headline, /^The webhook denies/)
-  assert.match((await ask('role', video?.request ?? '')).headline, /^Allowed/)
+  const [basic, video] = (await ask('role', UPDATE.replace(' wan ', ' lan '))).flatMap(({ request }) => request ?? [])
+  assert.equal((await ask('role', basic ?? ''))[0]?.label, 'Denied')
+  assert.equal((await ask('role', video ?? ''))[0]?.label, 'Allowed')
 })
 
 const NEAR: [file: ShopFile, request: string, isNear: boolean][] = [
@@ -95,6 +99,6 @@ const NEAR: [file: ShopFile, request: string, isNear: boolean][] = [
 ]
 for (const [file, request, isNear] of NEAR)
   test(`"${request}" is ${isNear ? 'a' : 'not a'} near miss in ${file}.yaml`, async () => {
-    const { rows } = await ask(file, `${request} a -n shop --as jun`)
-    assert.equal(JSON.stringify(rows[0]?.children[0]).includes('near miss'), isNear)
+    const rows = await ask(file, `${request} a -n shop --as jun`)
+    assert.equal(JSON.stringify(rows.filter(({ icon }) => !icon.startsWith('verdict'))).includes('"icon":"near"'), isNear)
   })

@@ -43,15 +43,22 @@ const notable = (trace: readonly TraceStep[]): TraceStep[] =>
     ...(step.role === 'group' && step.result === 'not-reached' ? [] : notable(step.steps ?? [])),
   ])
 
-type TonedStep = TraceStep & { tone: Tone }
+type TonedStep = TraceStep & { brief: string; tone: Tone }
 
 /** The decorations for each file, by URI. */
 export function marksOf(explanations: readonly Explanation[]): Map<string, Marks> {
   const steps = explanations.flatMap(one =>
-    notable(decidingBranches(one)).map(step => ({ ...step, tone: toneOf(step, one) })),
+    notable(decidingBranches(one)).map(step => ({ ...step, brief: briefOf(step, one), tone: toneOf(step, one) })),
   )
   const uris = new Set(steps.map(({ uri }) => uri))
   return new Map(Array.from(uris, uri => [uri, marksOfText(steps.filter(step => step.uri === uri))]))
+}
+
+/** Without a brief, the reason without its asides, and without the key that the line shows. */
+function briefOf({ brief, label, reason, result }: TraceStep, { kind }: Explanation): string {
+  if (result === 'not-reached') return `${label} ${reason}`
+  if (kind === 'audit-policy' && result === 'match') return 'matches this request'
+  return brief ?? reason.replaceAll(/^\w+: | \([^()]*\)/g, '')
 }
 
 /** Only a request that gets through has green marks. */
@@ -108,7 +115,7 @@ function notesOf(steps: readonly TonedStep[]): Note[] {
   for (const step of steps) {
     const { result, label, reason, subject, brief, tone, range } = step
     const { line } = range.start
-    const text = `${SIGNS[result]} ${result === 'not-reached' ? `${label} ${reason}` : (brief ?? withoutAsides(reason))}`
+    const text = `${SIGNS[result]} ${brief}`
     const before = notes.get(line)
     const shown = before && TONES.indexOf(before.tone) <= TONES.indexOf(tone) ? before : { line, text, tone }
     notes.set(line, { ...shown, hover: [...(before?.hover ?? []), `${SIGNS[result]} ${subject ?? label}: ${reason}`] })
@@ -116,12 +123,12 @@ function notesOf(steps: readonly TonedStep[]): Note[] {
   return [...notes.values()]
 }
 
-const withoutAsides = (reason: string): string => reason.replaceAll(/ \([^()]*\)/g, '')
-
 /** The words of a note that fit after a line of this length, and at least its sign. */
 export function fitNote(text: string, lineLength: number): string {
   const [first = '', ...rest] = wrapWords(text, DISPLAY_LIMITS.narrowColumns - lineLength - NOTE_MARGIN)
-  return rest.length > 0 ? `${first.replace(/[,;:]$/, '')}…` : first
+  if (rest.length === 0) return first
+  // One word, such as "the", says nothing.
+  return first.split(' ').length > 2 ? `${first.replace(/[,;:]$/, '')}…` : `${text[0]} …`
 }
 
 /** The characters between a line and its note. */

@@ -1,8 +1,9 @@
-import { deploymentLines, headlineOf, RESULT_OF_WORD } from '../../../server/src/api/answer-notes.ts'
+import { deploymentLines, headlineOf, RESULT_OF_WORD, withPeriod } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 import type { Range } from '../../../server/src/api/text.ts'
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
 import { wrapWords } from '../../../server/src/base/wording.ts'
+import type { Answers } from '../../../server/src/lsp/protocol.ts'
 import type { Answered, Explained } from './explained.ts'
 import { fileNames } from './file-names.ts'
 import { decidingBranches } from './marks.ts'
@@ -39,9 +40,10 @@ export function treeRowsOf({ request, result }: Explained): TreeRow[] {
   const { title = request, explanations = [], others = [] } = answers[deciding] ?? {}
   const [first, ...more] = explanations
   if (!first) return [leaf(title, 'problem'), ...textRows('No policy in this file applies to this request.')]
+  const verdict = forCommand(first, result)
   return [
-    verdictRow(first, title),
-    ...reasonRows(first),
+    verdictRow(verdict, title),
+    ...reasonRows(verdict),
     ...followUps.map(({ title, request }) => ({ ...leaf(title, 'fix'), request })),
     ...(answers.length > 1 ? answers.map((one, i) => requestRow(one, i, i === deciding)) : stepRows(first)),
     ...[...more, ...others].map(one => ({
@@ -51,16 +53,23 @@ export function treeRowsOf({ request, result }: Explained): TreeRow[] {
   ]
 }
 
+/** A command has the verdict of the request that decides, unless it does not always send that request. */
+function forCommand(deciding: Explanation, { text, condition }: Pick<Answers, 'text' | 'condition'>): Explanation {
+  if (text === undefined || deciding.kind !== 'rbac') return deciding
+  if (condition) return { ...deciding, word: 'Depends', reason: `It can fail if ${condition}. ${deciding.reason}` }
+  return deciding.word === 'Allowed' ? { ...deciding, remarks: [text, ...deciding.remarks] } : deciding
+}
+
 const verdictRow = (verdict: Explanation, about: string): TreeRow => ({
   ...leaf(headlineOf(verdict), `verdict-${RESULT_OF_WORD[verdict.word]}`),
   description: about,
-  spoken: `${headlineOf(verdict)}: ${about}. ${verdict.reason}.`,
+  spoken: `${headlineOf(verdict)}: ${about}. ${withPeriod(verdict.reason)}`,
 })
 
 /** The editor dims descriptions, but not labels. */
 const reasonRows = (explanation: Explanation): TreeRow[] => [
-  ...textRows(`${explanation.reason}.`),
-  ...[deploymentLines(explanation).join(' · '), ...explanation.remarks]
+  ...textRows(withPeriod(explanation.reason)),
+  ...[deploymentLines(explanation).join(' · '), ...explanation.remarks.map(withPeriod)]
     .filter(line => line !== '')
     .map(line => ({ ...leaf('', 'text'), description: line, spoken: line })),
 ]
@@ -82,7 +91,7 @@ function stepRows(explanation: Explanation): TreeRow[] {
   const deciding = decidingBranches(explanation)
   return trace.map(step => {
     const row = stepNode(step, { names, ...(names.size === 1 && { uri }) })
-    return { ...row, open: row.open && deciding.includes(step) }
+    return { ...row, open: deciding.includes(step) && (row.open || (step === trace[0] && step.role === 'policy')) }
   })
 }
 
@@ -115,7 +124,7 @@ const isExpanded = (step: TraceStep): boolean =>
   step.result === 'match' ||
   step.result === 'depends' ||
   (step.role === 'group' && step.result !== 'not-reached') ||
-  holdsNear(step)
+  (step.steps ?? []).some(holdsNear)
 
 const holdsNear = ({ near, steps = [] }: TraceStep): boolean => near === true || steps.some(holdsNear)
 

@@ -95,7 +95,7 @@ export const DISPLAY_LIMITS = {
   /** The characters of a text at the end of a line. */
   hintLength: 120,
   /** The characters that fit next to the side bar: in the editor of a window of 1,000 pixels, and in the panel of one of 800. */
-  narrowColumns: 66,
+  narrowColumns: 60,
   /** The characters of a message. */
   messageLength: 1_000,
   /** The characters of an audit policy whose code lens shows its coverage. A longer one would delay the next keystroke. */

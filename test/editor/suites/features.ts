@@ -208,8 +208,8 @@ describe('a policy that is written', () => {
     await eventually(async () => {
       const lenses = await commands.executeCommand<CodeLens[]>('vscode.executeCodeLensProvider', document.uri, 9)
       assert.deepEqual(
-        lenses.map(({ command }) => command?.title.split(' ')[0]),
-        ['Records'],
+        lenses.map(({ command }) => command?.title.split(/\s/, 2).join(' ')),
+        ['$(play) Explain...', '$(table) Show'],
       )
     })
   })

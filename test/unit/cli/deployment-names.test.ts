@@ -46,6 +46,6 @@ test('pages and the tree name the deployment', () => {
   assert.match(holdersPage('', { ...whoMay(files, request), deployments }, 'n'), note)
   const explanations = explain(files, request).map(one => ({ ...one, deployments, engine: 'RBAC' }))
   const result = { deciding: 0, request: [], answers: [{ title: '', explanations }] }
-  const [root] = treeRowsOf(explained({ request: '', uri: 'all.yaml' }, result))
-  assert.equal(root?.children[0]?.children.at(-1)?.description, 'Deployment: <prod>')
+  const rows = treeRowsOf(explained({ request: '', uri: 'all.yaml' }, result))
+  assert.equal(rows.find(({ label }) => label === '')?.description, 'Deployment: <prod>')
 })

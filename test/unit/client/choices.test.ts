@@ -87,9 +87,17 @@ test("the typed text is the first choice, with the policy's answer", () => {
       kind: 'typed',
       label: typed,
       request: typed,
-      detail: 'Metadata by rule 1 of 1: RequestReceived, ResponseComplete; no bodies',
+      detail: '✓ Logged at level Metadata · Rule 1 is the only rule, and it matches',
     },
   ])
+})
+
+test('half a name gets completions, and no answer', () => {
+  const typed = 'get pods --as ju'
+  const detail = (line: string) =>
+    requestChoices({ ...nothing, typed, said: answersTo(typed), completions: [line] })[0]?.choices[0]?.detail
+  assert.equal(detail(`${typed}n `), undefined)
+  assert.match(detail(`${typed} -l a=b`) ?? '', /Logged/)
 })
 
 test('an invalid request shows the reason and the place of the error', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'vitest'
-import { deciding, type Marks, marksOf } from '../../../client/src/explain/marks.ts'
+import { deciding, fitNote, type Marks, marksOf } from '../../../client/src/explain/marks.ts'
 import type { TraceStep } from '../../../server/src/api/explanation.ts'
 import { explain } from '../../../server/src/index.ts'
 import { editorFiles } from './editor-files.ts'
@@ -33,16 +33,23 @@ test('the rule that matches is highlighted from its first to its last line', () 
 test('the rules after it fade, with the text between them', () =>
   assert.deepEqual(marks(POLICY, LOG).faded, [{ first: 8, last: 11 }]))
 
-test('each rule has its reason at the line that decides', () =>
-  assert.deepEqual(marks(POLICY, LOG).notes, [
-    { line: 4, text: '✗ resources: pods does not include pods/log (near miss)', tone: 'near' },
-    { line: 5, text: '✓ Metadata · this request', tone: 'match' },
-    { line: 8, text: '– rules 3 and 4 not reached', tone: 'other' },
-  ]))
+test('each rule has a few words at the line that decides, and the hover has the rest', () => {
+  const { notes } = marks(POLICY, LOG)
+  assert.deepEqual(
+    notes.map(({ line, tone, text }) => `${line} ${tone} ${text}`),
+    ['4 near ✗ pods does not include pods/log', '5 match ✓ matches this request', '8 other – rules 3 and 4 not reached'],
+  )
+  assert.match(notes[0]?.hover.join() ?? '', /^✗ rule 1: resources: pods does not include pods\/log/)
+})
 
 test('if several reasons belong to one line, that of the matching rule is shown', () => {
   const text = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None, users: [bob]}, {level: Metadata}]\n'
-  assert.deepEqual(marks(text, LOG).notes, [{ line: 2, text: '✓ Metadata · this request', tone: 'match' }])
+  assert.deepEqual(marks(text, LOG).notes.map(({ text, hover }) => [text, hover.length]), [['✓ matches this request', 2]])
+})
+
+test('the rule that keeps a request out of the log is red', () => {
+  const { matching, denying } = marks(POLICY.replace('Metadata', 'None'), LOG)
+  assert.deepEqual([matching, denying], [[], [{ first: 5, last: 7 }]])
 })
 
 test('nothing is highlighted or fades if no rule matches', () => {
@@ -54,14 +61,14 @@ test('nothing is highlighted or fades if no rule matches', () => {
   assert.equal(notes.length, 4)
 })
 
-test('a reason is never longer than a line', () => {
-  const users = Array.from({ length: 3 }, (_, n) => `"${String(n).repeat(70)}"`)
-  const text = POLICY.replace('users: [bob]', `users: [${users}]`).replace(
-    '- level: Request\n',
-    '- level: None\n    users: [eve]\n',
-  )
-  for (const note of marks(text, 'GET /healthz as alice').notes) assert(note.text.length <= 120, note.text)
-})
+for (const [lineLength, shown] of [
+  [10, '✗ matches the peer, but not the port'],
+  [36, '✗ matches the peer…'],
+  [48, '✗ …'],
+  [200, '✗ …'],
+] as const)
+  test(`after ${lineLength} characters, a note is "${shown}"`, () =>
+    assert.equal(fitNote('✗ matches the peer, but not the port', lineLength), shown))
 
 test('each file has its own notes', () => {
   const texts = ['a.yaml', 'b.yaml'].map(uri => ({ uri, text: POLICY }))
@@ -82,14 +89,10 @@ const across: [what: string, folder: string, request: string, drawn: string[]][]
     'connections',
     'shop/web -> db/postgres TCP 5432',
     [
-      'policies/web-egress.yaml:24-32',
-      'policies/web-egress.yaml:7 match ✓ egress of shop/web: allows it',
-      'policies/web-egress.yaml:13 other ✗ matches neither the peer nor the port',
-      'policies/web-egress.yaml:24 match ✓ allows it (peer 1 selects db/postgres; TCP 5432)',
-      'policies/default-deny.yaml:8 other ✗ ingress of db/postgres: does not allow it: no rules',
-      'policies/from-shop.yaml:7 other ✗ ingress of db/postgres: does not allow it: rule 2 matches the peer but not the port',
-      'policies/from-shop.yaml:16 other ✗ the namespace has kubernetes.io/metadata.name=shop, expected kubernetes.io/metadata.name=analytics',
-      'policies/from-shop.yaml:28 near ✗ matches the peer, but allows TCP 5433, not TCP 5432 (near miss)',
+      'policies/from-shop.yaml:7 denied ✗ isolates the pod for ingress',
+      'policies/from-shop.yaml:16 denied ✗ not for shop/web',
+      'policies/from-shop.yaml:28 denied ✗ not for TCP 5432',
+      'policies/default-deny.yaml:8 denied ✗ isolates the pod for ingress',
     ],
   ],
   ['a connection that no policy is about', 'connections', 'analytics/(app=report) -> 10.0.0.7 443', []],
@@ -98,12 +101,8 @@ const across: [what: string, folder: string, request: string, drawn: string[]][]
     'permissions',
     'create mwan3rules.batch.sdewan.akraino.org video -n edge --as ines',
     [
-      'binding.yaml:11-13',
-      'binding.yaml:6 match ✓ grants Role edge/app-intent: rule 1 allows it  ✗ Webhook: the annotation of Role edge/app-intent is not valid and is …',
-      'binding.yaml:11 match ✓ User ines',
-      'role.yaml:14-16',
-      'role.yaml:14 match ✓ allows create on mwan3rules (batch.sdewan.akraino.org)',
-      'role.yaml:8 other ✗ not valid',
+      'binding.yaml:6 denied ✗ the annotation of Role edge/app-intent is not valid and is ignored',
+      'role.yaml:8 denied ✗ not valid',
     ],
   ],
   [
@@ -128,7 +127,7 @@ for (const [what, folder, request, wanted] of across) {
 
 test('near misses are shown first if nothing is allowed', () => {
   const [rejected] = explain(editorFiles('connections'), 'shop/web -> db/postgres TCP 5432').flatMap(deciding)
-  assert.deepEqual([rejected?.uri, rejected?.range.start.line], ['policies/from-shop.yaml', 27])
+  assert.deepEqual([rejected?.uri, rejected?.range.start.line], ['policies/from-shop.yaml', 15])
   const [allowed] = explain(editorFiles('connections'), 'shop/gateway -> shop/web TCP 80').flatMap(deciding)
   assert.deepEqual([allowed?.uri, allowed?.range.start.line], ['policies/gateway.yaml', 11])
   const [rule] = explain([{ uri: 'policy.yaml', text: POLICY }], LOG).flatMap(deciding)

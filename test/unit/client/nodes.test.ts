@@ -32,87 +32,74 @@ const lines = (nodes: readonly TreeRow[], indent = ''): string[] =>
     ...lines(children, `${indent}  `),
   ])
 
-test('a request is a row with its engines, their rules, and the conditions of the rule that matches', () =>
+test('the verdict comes first, then its reason, and then the rules', () =>
   assert.deepEqual(lines(treeRowsOf(asked('get pods web-0 in shop · alice'))), [
-    'v request get pods web-0 in shop · alice',
-    '  v engine Audit: Metadata by rule 2 of 3: ResponseComplete; no bodies  my policy.yaml',
-    '      no-match rule 1: users: alice is not bob',
-    '    v match rule 2: Metadata',
-    '        match verbs: get',
-    '        match writes: ResponseComplete; no bodies',
-    '      not-reached rule 3: not reached',
+    '  verdict-match Logged at level Metadata: get pods web-0 in shop · alice',
+    '  text Rule 2 is the first of 3 that matches.',
+    '  no-match rule 1: users: only for bob',
+    'v match rule 2: Metadata',
+    '    match verbs: get',
+    '    match writes: ResponseComplete; no bodies',
+    '  not-reached rule 3: not reached',
   ]))
 
-test('a connection has two branches, whose policies name their files; the one that decides is open', () => {
+test('a long reason has several rows, policies name their files, and only the direction that decides is open', () => {
   const request = 'shop/web -> db/postgres TCP 5432'
   const explanations = explain(editorFiles('connections'), request).map(one => ({ ...one, engine: 'Network' }))
-  const [root] = treeRowsOf(
+  const rows = treeRowsOf(
     explained(
       { request, uri: 'policies/web-egress.yaml' },
       { deciding: 0, request: [], answers: [{ title: request, explanations }] },
     ),
   )
-  assert.deepEqual(lines(root?.children[0]?.children ?? []), [
-    '> match egress of shop/web: allowed: rule 2 of shop/web-egress allows it',
+  assert.deepEqual(lines(rows).filter(line => !line.startsWith('    ')), [
+    `  verdict-no-match Denied: ${request}`,
+    '  text Ingress rule 1 of db/from-shop allows TCP 5432, but not from',
+    '  text shop/web.',
+    'v no-match ingress of db/postgres: 2 policies isolate it',
+    '  v no-match db/from-shop: no rule allows it  from-shop.yaml',
+    '> match egress of shop/web: 1 policy isolates it',
     '  v match shop/web-egress: allows it  web-egress.yaml',
-    '    > no-match rule 1: matches neither the peer nor the port',
-    '        no-match peer 1: the namespace has kubernetes.io/metadata.name=db, expected kubernetes.io/metadata.name=kube-system',
-    '        no-match port 1: UDP 53, not TCP 5432',
-    '        no-match port 2: TCP 53, not TCP 5432',
-    '    v match rule 2: allows it (peer 1 selects db/postgres; TCP 5432)',
-    '        match peer 1: selects db/postgres',
-    '        match port 1: TCP 5432',
-    'v no-match ingress of db/postgres: denied because no rule of db/default-deny or db/from-shop allows it',
-    '    no-match db/default-deny: does not allow it: no rules  default-deny.yaml',
-    '  v no-match db/from-shop: does not allow it: rule 2 matches the peer but not the port  from-shop.yaml',
-    '    > no-match rule 1: the namespace has kubernetes.io/metadata.name=shop, expected kubernetes.io/metadata.name=analytics',
-    '        no-match peer 1: the namespace has kubernetes.io/metadata.name=shop, expected kubernetes.io/metadata.name=analytics',
-    '        match port 1: TCP 5432',
-    '    v near rule 2: matches the peer, but allows TCP 5433, not TCP 5432 (near miss)',
-    '        match peer 1: selects shop/web',
-    '        no-match port 1: TCP 5433, not TCP 5432',
   ])
 })
 
-test('of several requests the one that is drawn into the text is open', () => {
-  const several = asked('first', 'second')
+test('several requests have one verdict, and the one that decides is open', () =>
   assert.deepEqual(
-    treeRowsOf(several).map(({ label, open, answer }) => [label, open, answer]),
+    treeRowsOf(asked('first', 'second')).map(({ icon, open, answer }) => [icon, open, answer]),
     [
-      ['first', true, 0],
-      ['second', false, 1],
+      ['verdict-match', false, undefined],
+      ['text', false, undefined],
+      ['match', true, 0],
+      ['match', false, 1],
     ],
-  )
-})
+  ))
 
 test('a rule leads to its condition', () => {
-  const [request] = treeRowsOf(asked('request'))
-  const place = request?.children[0]?.children[0]?.place
+  const place = treeRowsOf(asked('request'))[2]?.place
   assert.deepEqual([place?.uri, place?.range.start], [question.uri, { line: 5, character: 11 }])
 })
 
-test('a screen reader hears the result, which others see as a sign', () => {
-  const [request] = treeRowsOf(asked('request'))
+test('a screen reader hears the verdict and the results, which others see as signs', () =>
   assert.deepEqual(
-    request?.children[0]?.children.map(({ spoken }) => spoken),
+    treeRowsOf(asked('request')).flatMap(({ spoken }) => spoken ?? []),
     [
-      'rule 1, does not match: users: alice is not bob',
+      'Logged at level Metadata: request. Rule 2 is the first of 3 that matches.',
+      'rule 1, does not match: users: only for bob',
       'rule 2, matches: Metadata',
       'rule 3, not reached: not reached',
     ],
-  )
-})
+  ))
 
 test('a text that is not a request is answered with the reason', () =>
   assert.deepEqual(lines(treeRowsOf(explained(question, { problem: { message: 'No such verb.', offset: 0 } }))), [
-    'v request get pods web-0 -n shop --as alice',
-    '    problem No such verb.',
+    '  problem get pods web-0 -n shop --as alice',
+    '  text No such verb.',
   ]))
 
 test('a request that nothing answers says so', () =>
   assert.deepEqual(
     lines(treeRowsOf(explained(question, { deciding: 0, request: [], answers: [{ title: 'a', explanations: [] }] }))),
-    ['v request a', '    problem No policy in this file applies to this request.'],
+    ['  problem a', '  text No policy in this file applies to this request.'],
   ))
 
 test('a server that does not answer is reported', () =>
@@ -120,13 +107,14 @@ test('a server that does not answer is reported', () =>
 
 test('the choice among several answers survives a change of the file, not of the request or their number', () => {
   const answers = (titles: string[]) => titles.map(title => ({ title, explanations: [] }))
-  const chosen: Explained = { ...question, result: { answers: answers(['first', 'second']), chosen: 1 } }
+  const chosen: Explained = { ...question, result: { answers: answers(['first', 'second']), deciding: 0, chosen: 1 } }
   const again = (titles: string[], request = question.request) =>
     explained({ ...question, request }, { deciding: 0, request: [], answers: answers(titles) }, chosen).result
-  assert.deepEqual(again(['first', 'second']), { answers: answers(['first', 'second']), chosen: 1 })
-  assert.deepEqual(again(['first']), { answers: answers(['first']), chosen: 0 })
+  assert.deepEqual(again(['first', 'second']), { answers: answers(['first', 'second']), deciding: 0, chosen: 1 })
+  assert.deepEqual(again(['first']), { answers: answers(['first']), deciding: 0, chosen: 0 })
   assert.deepEqual(again(['first', 'second'], 'kubectl exec web-0'), {
     answers: answers(['first', 'second']),
+    deciding: 0,
     chosen: 0,
   })
 })
@@ -134,7 +122,7 @@ test('the choice among several answers survives a change of the file, not of the
 test('of several requests, the one that decides is shown, with the answer for all of them', () => {
   const answers = ['get', 'patch'].map(title => ({ title, explanations: [] }))
   const { result } = explained(question, { deciding: 1, text: 'Denied: patch', request: [], answers })
-  assert.deepEqual(result, { answers, chosen: 1, text: 'Denied: patch' })
+  assert.deepEqual(result, { answers, deciding: 1, chosen: 1, text: 'Denied: patch' })
 })
 
 for (const [uri, name] of [

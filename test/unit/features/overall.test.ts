@@ -99,7 +99,8 @@ for (const [title, text, deciding, answer, command = COMMAND, version] of rows) 
     assert('requests' in parsed)
     const explain = openWorkspace([{ uri: 'a.yaml', text }]).explain
     const answers = parsed.requests.map(request => ({ request, explanations: explain(request) }))
-    assert.deepEqual(overall(answers, parsed.main), { deciding, ...(answer !== undefined && { text: answer }) })
+    const condition = /^Depends on whether (.*)\. If so/.exec(answer ?? '')?.[1]
+    assert.deepEqual(overall(answers, parsed.main), { deciding, ...(answer !== undefined && { text: answer }), ...(condition && { condition }) })
   })
 }
 

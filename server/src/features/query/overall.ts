@@ -11,6 +11,8 @@ export interface Overall {
   deciding: number
   /** "Denied: patch deployments.apps/scale web in shop · alice"; undefined if RBAC is not in the files. */
   text?: string
+  /** That request only makes the command fail in this state of the cluster. */
+  condition?: string
 }
 
 type CommandAnswers = readonly { request: Request; explanations: readonly (Explanation | ExplanationDraft)[] }[]
@@ -20,7 +22,7 @@ export function overall(answers: CommandAnswers, main = 0): Overall {
   const verdicts = answers.map(verdictsOf)
   if (verdicts.filter(({ length }) => length > 0).length < 2) return { deciding: main }
   const { deciding, failure, condition } = decideCommand(answers, main)
-  if (failure) return { deciding, text: failureInWords(failure, condition) }
+  if (failure) return { deciding, text: failureInWords(failure, condition), ...(condition && { condition }) }
   const dispensable = verdicts.findIndex(own => own.some(one => one !== 'Allowed'))
   const request = answers[dispensable]?.request
   return request
