@@ -93,12 +93,7 @@ async function followIntoAnotherFile(code: VsCode): Promise<void> {
     await code.clickTree(view, 'rule 2', 'TCP 5433')
     assert.ok((await code.status()).some(text => text.startsWith('Ln 28, ')))
   })
-  await eventually(async () =>
-    assert.deepEqual((await notes(code)).slice(-2), [
-      '16 ✗ …',
-      '28 ✗ not for TCP 5432',
-    ]),
-  )
+  await eventually(async () => assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ …', '28 ✗ not for TCP 5432']))
   await code.page.locator('.view-line', { hasText: '5433' }).locator('span > span').last().hover()
   await code.page.locator('.monaco-hover', { hasText: 'allows TCP 5433, not TCP 5432' }).waitFor()
   await code.screenshot('connection-followed')

@@ -15,7 +15,7 @@ const shows = (code: VsCode, text: string) =>
   eventually(async () => assert.equal((await statusOf(code).allInnerTexts()).join().trim(), text))
 
 const says = (code: VsCode, verdict: RegExp) =>
-  eventually(async () => assert.match((await code.tree('Whichrule'))[1]?.description ?? '', verdict))
+  eventually(async () => assert.match((await code.tree('Whichrule'))[0]?.label ?? '', verdict))
 
 async function choose(code: VsCode, label: string): Promise<void> {
   await code.input.openBy(() => statusOf(code).click())
@@ -37,7 +37,9 @@ test('a person asks in a template, selects values and a release, and finds them 
     await shows(code, 'blog-prod')
     assert.match(readFileSync(join(code.folder, '.whichrule.yaml'), 'utf8'), /blog-prod:\n +helm: shop\n +values:/)
     await code.open('shop/templates/rbac.yaml')
-    await eventually(async () => assert.equal((await code.lenses())[0], 'Explain... · Bound to Role default/blog-reader'))
+    await eventually(async () =>
+      assert.equal((await code.lenses())[0], 'Explain... · Bound to Role default/blog-reader'),
+    )
     await code.run('Whichrule: Show User Permissions...')
     await code.input.pick('system:serviceaccount:default:blog-app')
     await code.page.locator('.tab', { hasText: 'Permissions of' }).waitFor()

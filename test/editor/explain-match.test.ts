@@ -10,7 +10,12 @@ const command = 'Whichrule: Explain...'
 
 test('a person asks which rule matches, and sees why the others do not', async () => {
   await inWindow({ folder, file: 'policy.yaml' }, async code => {
-    await eventually(async () => assert.match((await code.lenses()).join('|'), /^Explain\.{3}\|Show coverage · Records \d+ of \d+ operations[^|]*$/))
+    await eventually(async () =>
+      assert.match(
+        (await code.lenses()).join('|'),
+        /^Explain\.{3}\|Show coverage · Records \d+ of \d+ operations[^|]*$/,
+      ),
+    )
     await answerInComment(code)
     await askFromPalette(code)
     await readTree(code)
@@ -61,7 +66,10 @@ async function askFromPalette(code: VsCode): Promise<void> {
   await code.input.type('get secrets db -n shop --as alice')
   await eventually(async () => {
     const { rows } = await code.input.read()
-    assert.equal(rows[0], 'get secrets db -n shop --as alice ✓ Logged at level Metadata · Rule 3 is the first of 4 that matches')
+    assert.equal(
+      rows[0],
+      'get secrets db -n shop --as alice ✓ Logged at level Metadata · Rule 3 is the first of 4 that matches',
+    )
   })
   await code.page.keyboard.press('Enter')
   await notesAre(code, [

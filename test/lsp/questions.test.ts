@@ -100,5 +100,8 @@ const NEAR: [file: ShopFile, request: string, isNear: boolean][] = [
 for (const [file, request, isNear] of NEAR)
   test(`"${request}" is ${isNear ? 'a' : 'not a'} near miss in ${file}.yaml`, async () => {
     const rows = await ask(file, `${request} a -n shop --as jun`)
-    assert.equal(JSON.stringify(rows.filter(({ icon }) => !icon.startsWith('verdict'))).includes('"icon":"near"'), isNear)
+    assert.equal(
+      JSON.stringify(rows.filter(({ icon }) => !icon.startsWith('verdict'))).includes('"icon":"near"'),
+      isNear,
+    )
   })

@@ -129,7 +129,11 @@ test('After any number of edits outline, folding and lenses are those of the tex
       assert.deepEqual(symbols.map(nameAndPlace), symbolsOf(URI, stream).map(nameAndPlace), where)
       assert.deepEqual(await about<FoldingRange>('foldingRange'), foldingRangesOf(stream), where)
       const lenses = (await about<CodeLens>('codeLens')).map(({ range }) => range)
-      assert.deepEqual(lenses, lensPlacesOf(URI, stream).flatMap(({ range, hasCoverage }) => (hasCoverage ? [range, range] : [range])), where)
+      assert.deepEqual(
+        lenses,
+        lensPlacesOf(URI, stream).flatMap(({ range, hasCoverage }) => (hasCoverage ? [range, range] : [range])),
+        where,
+      )
     }
   }
 })

@@ -87,7 +87,7 @@ test("the typed text is the first choice, with the policy's answer", () => {
       kind: 'typed',
       label: typed,
       request: typed,
-      detail: '✓ Logged at level Metadata · Rule 1 is the only rule, and it matches',
+      detail: '✓ Logged at level Metadata · The only rule matches',
     },
   ])
 })

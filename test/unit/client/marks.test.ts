@@ -37,14 +37,21 @@ test('each rule has a few words at the line that decides, and the hover has the 
   const { notes } = marks(POLICY, LOG)
   assert.deepEqual(
     notes.map(({ line, tone, text }) => `${line} ${tone} ${text}`),
-    ['4 near ✗ pods does not include pods/log', '5 match ✓ matches this request', '8 other – rules 3 and 4 not reached'],
+    [
+      '4 near ✗ pods does not include pods/log',
+      '5 match ✓ matches this request',
+      '8 other – rules 3 and 4 not reached',
+    ],
   )
   assert.match(notes[0]?.hover.join() ?? '', /^✗ rule 1: resources: pods does not include pods\/log/)
 })
 
 test('if several reasons belong to one line, that of the matching rule is shown', () => {
   const text = 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None, users: [bob]}, {level: Metadata}]\n'
-  assert.deepEqual(marks(text, LOG).notes.map(({ text, hover }) => [text, hover.length]), [['✓ matches this request', 2]])
+  assert.deepEqual(
+    marks(text, LOG).notes.map(({ text, hover }) => [text, hover.length]),
+    [['✓ matches this request', 2]],
+  )
 })
 
 test('the rule that keeps a request out of the log is red', () => {
@@ -141,10 +148,10 @@ test('the server says what a step is about, also for an object in a List', () =>
     steps.flatMap(({ role, label, steps = [] }) => [`${role} ${label}`, ...rolesOf(steps)])
   const [found] = explain([{ uri: 'list.yaml', text: list }], '10.0.0.1 -> shop/(app=web) TCP 80')
   assert.deepEqual(rolesOf(found?.trace ?? []), [
-    'note egress of 10.0.0.1',
     'group ingress of shop/(app=web)',
     'policy shop/web',
     'rule rule 1',
     'condition port 1',
+    'note egress of 10.0.0.1',
   ])
 })

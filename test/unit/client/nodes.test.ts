@@ -52,15 +52,18 @@ test('a long reason has several rows, policies name their files, and only the di
       { deciding: 0, request: [], answers: [{ title: request, explanations }] },
     ),
   )
-  assert.deepEqual(lines(rows).filter(line => !line.startsWith('    ')), [
-    `  verdict-no-match Denied: ${request}`,
-    '  text Ingress rule 1 of db/from-shop allows TCP 5432, but not from',
-    '  text shop/web.',
-    'v no-match ingress of db/postgres: 2 policies isolate it',
-    '  v no-match db/from-shop: no rule allows it  from-shop.yaml',
-    '> match egress of shop/web: 1 policy isolates it',
-    '  v match shop/web-egress: allows it  web-egress.yaml',
-  ])
+  assert.deepEqual(
+    lines(rows).filter(line => !line.startsWith('    ')),
+    [
+      `  verdict-no-match Denied: ${request}`,
+      '  text Ingress rule 1 of db/from-shop allows TCP 5432, but not from',
+      '  text shop/web.',
+      'v no-match ingress of db/postgres: 2 policies isolate it',
+      '  v no-match db/from-shop: no rule allows it  from-shop.yaml',
+      '> match egress of shop/web: 1 policy isolates it',
+      '  v match shop/web-egress: allows it  web-egress.yaml',
+    ],
+  )
 })
 
 test('several requests have one verdict, and the one that decides is open', () =>

@@ -100,7 +100,11 @@ for (const [title, text, deciding, answer, command = COMMAND, version] of rows) 
     const explain = openWorkspace([{ uri: 'a.yaml', text }]).explain
     const answers = parsed.requests.map(request => ({ request, explanations: explain(request) }))
     const condition = /^Depends on whether (.*)\. If so/.exec(answer ?? '')?.[1]
-    assert.deepEqual(overall(answers, parsed.main), { deciding, ...(answer !== undefined && { text: answer }), ...(condition && { condition }) })
+    assert.deepEqual(overall(answers, parsed.main), {
+      deciding,
+      ...(answer !== undefined && { text: answer }),
+      ...(condition && { condition }),
+    })
   })
 }
 

@@ -52,7 +52,8 @@ export const textEditor = (page: Page, folder: string) => {
   }
 
   /** Titles of the code lenses in view, from top to bottom. */
-  const lenses = async (): Promise<string[]> => (await active.locator('.codelens-decoration a').allInnerTexts()).map(title => title.trim())
+  const lenses = async (): Promise<string[]> =>
+    (await active.locator('.codelens-decoration a').allInnerTexts()).map(title => title.trim())
 
   /** Clicks a code lens in view. */
   const clickLens = async (title: string): Promise<void> =>
