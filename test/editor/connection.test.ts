@@ -94,8 +94,7 @@ async function followIntoAnotherFile(code: VsCode): Promise<void> {
     assert.ok((await code.status()).some(text => text.startsWith('Ln 28, ')))
   })
   await eventually(async () => assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ …', '28 ✗ not for TCP 5432']))
-  await code.page.locator('.view-line', { hasText: '5433' }).locator('span > span').last().hover()
-  await code.page.locator('.monaco-hover', { hasText: 'allows TCP 5433, not TCP 5432' }).waitFor()
+  assert.match(await code.hover('5433'), /allows TCP 5433, not TCP 5432/)
   await code.screenshot('connection-followed')
 }
 

@@ -81,7 +81,7 @@ const noteType = (color: string) =>
 const rangeOf = ({ first, last }: LineRange): Range => new Range(first, 0, last, Number.MAX_SAFE_INTEGER)
 
 const behind = ({ document }: TextEditor, { line, text, hover }: Note): DecorationOptions => ({
-  range: new Range(line, Number.MAX_SAFE_INTEGER, line, Number.MAX_SAFE_INTEGER),
+  range: document.lineAt(line).range,
   renderOptions: { after: { contentText: fitNote(text, document.lineAt(line).text.length) } },
   hoverMessage: hover.map(reason => new MarkdownString().appendText(reason)),
 })
