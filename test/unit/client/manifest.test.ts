@@ -96,7 +96,7 @@ test('menus use context keys that the extension sets', () => {
 test('all declared colors are used, and all used ones are declared', () =>
   assert.deepEqual(
     sorted(colors.map(({ id }) => id)),
-    sorted(all(/'(whichrule\.(?:match|near|reason)\w+)'/g, sources)),
+    sorted(all(/'(whichrule\.(?:denied|match|near|reason)\w+)'/g, sources)),
   ))
 
 test('files that the manifest names exist', () => {
