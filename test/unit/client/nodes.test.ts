@@ -77,6 +77,14 @@ test('several requests have one verdict, and the one that decides is open', () =
     ],
   ))
 
+test('a command depends on the cluster if it does not always send the request that is denied', () => {
+  const request = 'get secrets -n edge --as ines'
+  const explanations = explain(editorFiles('permissions'), request).map(one => ({ ...one, engine: 'RBAC' }))
+  const said = { deciding: 0, request: [], answers: [{ title: request, explanations }], text: '' }
+  const word = (condition?: string) => treeRowsOf(explained(question, { ...said, condition }))[0]?.label
+  assert.deepEqual([word(), word('the object is new')], ['Denied', 'Depends'])
+})
+
 test('a rule leads to its condition', () => {
   const place = treeRowsOf(asked('request'))[2]?.place
   assert.deepEqual([place?.uri, place?.range.start], [question.uri, { line: 5, character: 11 }])
