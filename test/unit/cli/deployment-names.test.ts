@@ -34,8 +34,11 @@ function textsFor(deployments: string[]): string[] {
   ]
 }
 
-test('texts end with one dimmed line that names the deployments, if there are any', () => {
-  for (const text of textsFor(['dev', 'prod'])) assert(text.endsWith(`${dim('Deployments: dev, prod')}\n`), text)
+test('texts have one dimmed line that names the deployments, if there are any', () => {
+  const [answer = '', ...lists] = textsFor(['dev', 'prod'])
+  const line = dim('Deployments: dev, prod')
+  assert.equal(answer.split('\n')[2], line)
+  for (const text of lists) assert(text.endsWith(`${line}\n`), text)
   for (const text of textsFor([])) assert.doesNotMatch(text, /Deployment/)
 })
 
