@@ -1,12 +1,15 @@
 /** Packages the built extension and the npm package. With the name of a .vsix file, only the extension. */
 import { execSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { root } from './setup.mjs'
 
 const { name, version } = JSON.parse(readFileSync(`${root}package.json`, 'utf8'))
+
+/** On an extension's page, VS Code only loads pictures by https. It removes the address of a packed file, and data URLs. */
+const withoutLocalLinks = page => page.replace(/^!\[.*\n+/gm, '').replace(/\[([^\]]*)\]\((?!https:)[^)]*\)/g, '$1')
 
 /**
  * Writes the .vsix and returns its path. Marketplaces need absolute links in README, which a release gets from the
@@ -22,6 +25,7 @@ export function packageExtension(file = `${root}${name}-${version}.vsix`) {
   const copy = mkdtempSync(join(tmpdir(), 'whichrule-pack-'))
   const named = readFileSync(`${root}.vscodeignore`, 'utf8').match(/(?<=^!)[^*\r\n]+/gm)
   for (const path of ['.vscodeignore', ...named]) cpSync(root + path, join(copy, path), { recursive: true })
+  if (!address) writeFileSync(`${copy}/README.md`, withoutLocalLinks(readFileSync(`${root}README.md`, 'utf8')))
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [`${root}node_modules/@vscode/vsce/vsce`, 'package', ...options],

@@ -1,6 +1,6 @@
-/** Takes the screenshots of Explain for README and docs in a real VS Code: docs/images. An argument names one. */
+/** Takes the pictures of README and docs in a real VS Code: docs/images. An argument names one. */
 import assert from 'node:assert/strict'
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { eventually, startVsCode, type VsCode, withWindow } from '../test/editor/vscode/index.ts'
@@ -9,62 +9,72 @@ import { command } from './install/command.ts'
 import { root } from './paths.ts'
 
 interface Picture {
-  /** The name of the created file in docs/images. */
-  name: string
   /** Relative to examples. */
   folder: string
   file: string
-  request: string
   height: number
-  /** The other files of the folder that are used. Default: all. */
-  others?: readonly string[]
-  /** For a moving picture: a text that is replaced while the answer is shown. */
-  edit?: [from: string, to: string]
+  /** Several frames make an animation. */
+  take(code: VsCode, addFrame: (seconds?: number) => Promise<void>): Promise<void>
 }
 
-const PICTURES: readonly Picture[] = [
-  {
-    name: 'explain-match',
-    folder: 'audit-policies',
-    file: 'documentation-policy.yaml',
-    request: 'get pods/log web-0 -n shop --as alice --as-group dev',
-    height: 790,
-  },
-  {
-    name: 'explain-connection',
-    folder: 'network-policies',
-    file: 'namespace-by-name.yaml',
-    request: 'monitoring/prometheus-0 -> shop/web 8080',
-    height: 860,
-  },
-  {
-    name: 'explain-access',
+const FORBIDDEN =
+  'secrets "cache" is forbidden: User "alice" cannot get resource "secrets" in API group "" in the namespace "bookstore"'
+
+const PICTURES: Readonly<Record<string, Picture>> = {
+  'allow.gif': {
     folder: 'bookstore',
     file: 'access.yaml',
-    request: 'get secrets db -n bookstore --as alice',
-    height: 660,
+    height: 560,
+    async take(code, addFrame) {
+      await explain(code, FORBIDDEN, addFrame)
+      await addFrame(4)
+      await code.run('Whichrule: Allow This')
+      await eventually(async () => {
+        const { placeholder, rows } = await code.input.read()
+        if (rows.length > 1) await code.page.keyboard.press('Enter')
+        assert.match(placeholder, /^Press Enter to apply/)
+      })
+      await code.page.locator('.multiDiffEntry .line-insert').first().waitFor()
+      await addFrame(4)
+      await code.page.keyboard.press('Enter')
+      await code.page.locator('.part.panel', { hasText: 'Allowed' }).waitFor()
+      await addFrame(4)
+    },
   },
-  {
-    name: 'explain-mount',
-    folder: 'csi-driver',
-    file: 'step-5-switch.yaml',
-    request: 'mount shop/web volume creds',
-    height: 760,
-    others: ['pods.yaml'],
+  'chart.png': {
+    folder: 'charts',
+    file: 'shop/templates/network-policy.yaml',
+    height: 680,
+    async take(code, addFrame) {
+      await explain(code, 'shop-reports -> shop-db 5432')
+      await addFrame()
+    },
   },
-  {
-    name: 'explain',
+  'diff.png': {
     folder: 'bookstore',
-    file: 'audit-policy.yaml',
-    request: 'get secrets db -n bookstore --as alice',
-    height: 440,
-    edit: ['get, list', 'list'],
+    file: 'access.yaml',
+    height: 340,
+    async take(code, addFrame) {
+      const author = ['-c', 'user.name=Alice', '-c', 'user.email=alice@example.com', '-c', 'commit.gpgsign=false']
+      for (const words of ['init', 'add .', 'commit -m Start'])
+        await command('git', [...author, ...words.split(' ')], { cwd: code.folder })
+      await code.replace('resourceNames', '# resourceNames')
+      await code.run('Whichrule: Show What Changed')
+      await code.page
+        .frameLocator('iframe.webview.ready')
+        .frameLocator('#active-frame')
+        .locator('.danger')
+        .first()
+        .waitFor()
+      await addFrame()
+    },
   },
-]
+}
 
 /** More pixels than the page's default, so that text is sharp. The extension contains the pictures, so they have few colors. */
-const WIDTH = 900
+const WIDTH = 1000
 const SCALE = 1.25
+const PANEL_HEIGHT = 270
 
 /** Only the editor and the view below it. */
 const settings = {
@@ -73,7 +83,10 @@ const settings = {
   'editor.occurrencesHighlight': 'off',
   'editor.renderLineHighlight': 'none',
   'editor.stickyScroll.enabled': false,
+  'editor.wordWrap': 'on',
+  'git.enabled': true,
   'window.commandCenter': false,
+  'window.title': '${activeEditorMedium}',
   'workbench.activityBar.location': 'hidden',
   'workbench.colorTheme': 'Default Dark Modern',
   'workbench.editor.showTabs': 'none',
@@ -83,51 +96,58 @@ const settings = {
 
 const { imagemagick } = await findPrograms(['imagemagick'])
 const temporary = mkdtempSync(join(tmpdir(), 'whichrule-pictures-'))
+const { address, stop } = await startVsCode({ version: '1.139', settings })
 try {
-  for (const picture of PICTURES.filter(({ name }) => name === (process.argv[2] ?? name))) {
-    const { name, file, height, others } = picture
-    const folder = join(temporary, name)
-    for (const path of others ? [file, ...others] : ['.'])
-      cpSync(join(root, 'examples', picture.folder, path), join(folder, path), { recursive: true })
-    const size = { width: WIDTH, height, scale: SCALE }
-    const own = { ...settings, 'window.title': file }
-    const { address, stop } = await startVsCode({ version: '1.139', settings: own })
-    await withWindow(address, { folder, file, size }, code => take(code, picture)).finally(stop)
+  for (const [name, picture] of Object.entries(PICTURES).filter(([name]) => name.startsWith(process.argv[2] ?? ''))) {
+    const size = { width: WIDTH, height: picture.height, scale: SCALE }
+    const folder = join(root, 'examples', picture.folder)
+    await withWindow(address, { folder, file: picture.file, size }, code => save(code, name, picture))
   }
 } finally {
+  await stop()
   rmSync(temporary, { recursive: true })
 }
 
-async function take(code: VsCode, { name, request, edit }: Picture): Promise<void> {
+async function save(code: VsCode, name: string, { take }: Picture): Promise<void> {
   const frames: string[] = []
-  const addFrame = async (seconds: number) => {
-    const path = join(temporary, `${frames.length}.png`)
-    await code.page.waitForTimeout(1_000)
-    await code.page.screenshot({ path, animations: 'disabled', caret: 'hide' })
-    frames.push('-delay', String(seconds * 100), path)
-    return path
-  }
   await code.page.keyboard.press('Control+B')
   await code.page.locator('.part.sidebar').waitFor({ state: 'hidden' })
-  await eventually(async () => assert.ok((await code.lenses()).length > 0))
-  await addFrame(1.5)
+  await code.page.locator('.codelens-decoration a').first().waitFor({ timeout: 180_000 })
+  await take(code, async (seconds = 0) => {
+    const path = join(temporary, `${frames.length}.png`)
+    await code.page.mouse.move(4, 4)
+    await eventually(async () => assert.equal(await code.page.locator('.monaco-progress-container.active').count(), 0))
+    await code.page.waitForTimeout(2_000)
+    await code.page.screenshot({ path, animations: 'disabled', caret: 'hide' })
+    frames.push('-delay', String(seconds * 100), path)
+  })
+  // An animation ends after a few rounds, for people who are bothered by motion.
+  const animation = name.endsWith('.gif') ? ['-loop', '3', '-layers', 'Optimize'] : []
+  await command(imagemagick, [
+    ...frames,
+    '+dither',
+    '-strip',
+    '-colors',
+    '128',
+    ...animation,
+    `${root}/docs/images/${name}`,
+  ])
+}
+
+/** Leaves the answer in a panel that is high enough for its tree. */
+async function explain(code: VsCode, request: string, whenTyped?: (seconds: number) => Promise<void>): Promise<void> {
+  const { keyboard, mouse } = code.page
   await code.run('Whichrule: Explain...')
-  await addFrame(1)
-  await code.page.keyboard.insertText(request)
-  await addFrame(2)
-  await code.input.answer(request)
-  await eventually(async () => assert.ok((await code.tree('Whichrule')).length > 2))
+  await eventually(async () => assert.doesNotMatch((await code.input.read()).value, /^>/))
+  await keyboard.insertText(request)
+  await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
+  await whenTyped?.(3)
+  await keyboard.press('Enter')
+  const panel = await code.page.locator('.part.panel', { hasText: 'Denied' }).boundingBox()
+  assert.ok(panel)
+  await mouse.move(WIDTH / 2, panel.y - 1)
+  await mouse.down()
+  await mouse.move(WIDTH / 2, panel.y + panel.height - PANEL_HEIGHT)
+  await mouse.up()
   await code.goTo(1, 1)
-  await code.page.mouse.move(WIDTH / 2, 4)
-  await eventually(async () => assert.equal((await code.lines())[0]?.line, 1))
-  await eventually(async () => assert.equal(await code.page.locator('.monaco-progress-container.active').count(), 0))
-  const answer = await addFrame(3)
-  const file = `${root}/docs/images/${name}`
-  const colors = ['+dither', '-strip', '-colors', '64']
-  if (!edit) return void (await command(imagemagick, [answer, ...colors, `${file}.png`]))
-  await code.replace(...edit)
-  await code.goTo(1, 1)
-  await addFrame(4)
-  // It ends after a few rounds, for people who are bothered by motion.
-  await command(imagemagick, ['-loop', '3', ...frames, ...colors, '-layers', 'Optimize', `${file}.gif`])
 }

@@ -25,16 +25,28 @@ const SECTIONS = {
   Background: { 'How it works': 'how-it-works', Performance: 'performance', Security: 'security' },
 }
 
+// With a target, the link leaves the pages that VitePress knows.
+const PLAYGROUND = { link: '/playground/index.html', target: '_self' }
+const description = 'Which rule of a Kubernetes policy matches this request, and why not the others?'
+const actions = [
+  { text: 'Try it in your browser', ...PLAYGROUND },
+  { text: 'Install', link: '#install', theme: 'alt' },
+]
+
 export default defineConfig({
   title: 'Whichrule',
-  description: 'Which rule of a Kubernetes policy matches this request, and why not the others?',
+  description,
   // scripts/site.ts copies the pages there.
   srcDir: 'out',
   outDir: 'dist',
+  // Front matter in the page itself would be shown wherever else it is read.
+  transformPageData: ({ relativePath }) =>
+    relativePath === 'index.md'
+      ? { frontmatter: { layout: 'home', hero: { name: 'Whichrule', tagline: description, actions } } }
+      : undefined,
   themeConfig: {
     search: { provider: 'local' },
-    // With a target, the link leaves the pages that VitePress knows.
-    nav: [{ text: 'Playground', link: '/playground/index.html', target: '_self' }],
+    nav: [{ text: 'Playground', ...PLAYGROUND }],
     sidebar: Object.entries(SECTIONS).map(([text, pages]) => ({
       text,
       items: Object.entries(pages).map(([text, page]) => ({ text, link: `/${page}` })),

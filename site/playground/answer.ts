@@ -1,5 +1,7 @@
+import { deploymentLines, headlineOf, RESULT_OF_WORD, SIGNS } from '../../server/src/api/answer-notes.ts'
 import { overall } from '../../server/src/features/query/overall.ts'
 import {
+  type Explanation,
   explain,
   type Problem,
   parseRequest,
@@ -12,26 +14,41 @@ import { requestFilesOf } from '../../server/src/workspace/request-files.ts'
 import { createSnapshot } from '../../server/src/workspace/snapshot.ts'
 import { fileOfText } from '../../server/src/workspace/source-file.ts'
 
-/** A line for each answer, and their steps. A kubectl command can send several requests. */
-export function answerTo(request: string, file: SourceText): { verdicts: string[]; steps: TraceStep[] } {
+type Result = TraceStep['result']
+type Reveal = (range: Range) => void
+
+/** A kubectl command can send several requests. Each has its verdicts, and `deciding` is about the one that matters. */
+export function answerTo(request: string, file: SourceText): { verdicts: HTMLElement[]; deciding: Explanation[] } {
   const parsed = parseRequest(request, requestFilesOf(createSnapshot([fileOfText(file)])))
-  if ('problem' in parsed) return { verdicts: [parsed.problem.message], steps: [] }
+  if ('problem' in parsed) return { verdicts: [element('p', {}, parsed.problem.message)], deciding: [] }
   const answers = parsed.requests.map(one => ({ request: one, explanations: explain([file], one) }))
   const { deciding, text } = overall(answers, parsed.main)
-  const verdicts = answers.flatMap(({ request, explanations }) =>
-    explanations.map(({ verdict }) => (answers.length > 1 ? `${requestTitle(request)}: ${verdict}` : verdict)),
-  )
-  if (text) verdicts.unshift(text)
-  return {
-    verdicts: verdicts.length > 0 ? verdicts : ['No policy or role in the editor applies to this request.'],
-    steps: answers[deciding]?.explanations.flatMap(({ trace }) => trace) ?? [],
-  }
+  const verdicts = answers.flatMap(one => one.explanations.map(answer => verdictOf(answer, requestTitle(one.request))))
+  const summary = verdicts.length > 0 ? text : 'No policy or role in the editor applies to this request.'
+  if (summary) verdicts.unshift(element('p', {}, summary))
+  return { verdicts, deciding: answers[deciding]?.explanations ?? [] }
 }
 
-export const matchingRules = (steps: readonly TraceStep[]): Range[] =>
+function verdictOf(answer: Explanation, request: string): HTMLElement {
+  const result = RESULT_OF_WORD[answer.word]
+  const sign = element('span', { ariaHidden: 'true' }, `${SIGNS[result]} `)
+  return element(
+    'div',
+    { className: `verdict ${result}` },
+    element('p', {}, element('strong', {}, sign, headlineOf(answer)), ' ', element('code', {}, request)),
+    element('p', {}, `${answer.reason}.`),
+    ...[...deploymentLines(answer), ...answer.remarks].map(line => element('p', { className: 'dim' }, line)),
+  )
+}
+
+/** A rule that matches can also be the reason for "Not logged". */
+const decides = ({ role, result, near }: TraceStep, verdict: Result): boolean =>
+  role === 'rule' ? result === 'match' || (near === true && verdict !== 'match') : result === verdict
+
+export const decidingRules = (steps: readonly TraceStep[], verdict: Result): Range[] =>
   steps
-    .filter(({ result }) => result === 'match')
-    .flatMap(({ role, range, steps = [] }) => (role === 'rule' ? [range] : matchingRules(steps)))
+    .filter(step => decides(step, verdict))
+    .flatMap(({ role, range, steps = [] }) => (role === 'rule' ? [range] : decidingRules(steps, verdict)))
 
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
@@ -43,25 +60,25 @@ export function element<Tag extends keyof HTMLElementTagNameMap>(
   return made
 }
 
-const RESULTS = {
-  match: ['✓', 'matches'],
-  'no-match': ['✗', 'does not match'],
-  depends: ['?', 'depends'],
-  'not-reached': ['–', 'not reached'],
-} as const
+const RESULT_WORDS: Readonly<Record<Result, string>> = {
+  match: 'matches',
+  'no-match': 'does not match',
+  depends: 'depends',
+  'not-reached': 'not reached',
+}
 
-type Reveal = (range: Range) => void
-
-export const stepList = (steps: readonly TraceStep[], reveal: Reveal): HTMLElement =>
+/** Only what decides is open. */
+export const stepList = (steps: readonly TraceStep[], verdict: Result, reveal: Reveal): HTMLElement =>
   element(
     'ul',
     {},
-    ...steps.map(({ result, label, reason, range, role, near, steps = [] }) => {
-      const [sign, ariaLabel] = RESULTS[result]
-      const mark = element('span', { className: result, role: 'img', ariaLabel }, sign)
-      const row = element('button', { onclick: () => reveal(range) }, mark, ' ', element('b', {}, label), ` ${reason}`)
-      const isOpen = steps.length > 0 && (role !== 'rule' || result === 'match' || near)
-      return element('li', {}, row, ...(isOpen ? [stepList(steps, reveal)] : []))
+    ...steps.map(step => {
+      const { result, label, reason, range, steps = [] } = step
+      const sign = element('span', { className: result, role: 'img', ariaLabel: RESULT_WORDS[result] }, SIGNS[result])
+      const text = element('span', {}, `${label} `, element('span', { className: 'dim' }, reason))
+      const row = element('button', { onclick: () => reveal(range) }, sign, text)
+      const isOpen = steps.length > 0 && decides(step, verdict)
+      return element('li', {}, row, ...(isOpen ? [stepList(steps, verdict, reveal)] : []))
     }),
   )
 

@@ -22,6 +22,7 @@ export function openEditor(parent: HTMLElement, onChange: () => void) {
       basicSetup,
       yaml(),
       marks,
+      EditorView.lineWrapping,
       EditorView.contentAttributes.of({ 'aria-label': 'Manifests' }),
       EditorView.updateListener.of(({ docChanged }) => docChanged && onChange()),
     ],
@@ -57,10 +58,12 @@ export function openEditor(parent: HTMLElement, onChange: () => void) {
       view.dispatch({ selection: { anchor: offsetOf(start) }, scrollIntoView: true })
       view.focus()
     },
-    show(problems: readonly Problem[], deciding: readonly Range[]) {
-      const spans = deciding.map(spanOf).filter(({ from, to }) => from < to)
+    show(problems: readonly Problem[], deciding: readonly { range: Range; result: string }[]) {
+      const spans = deciding
+        .map(({ range, result }) => ({ ...spanOf(range), result }))
+        .filter(({ from, to }) => from < to)
       const marked = Decoration.set(
-        spans.map(({ from, to }) => Decoration.mark({ class: 'deciding' }).range(from, to)),
+        spans.map(({ from, to, result }) => Decoration.mark({ class: `deciding ${result}` }).range(from, to)),
         true,
       )
       view.dispatch(setDiagnostics(view.state, problems.map(toDiagnostic)), {

@@ -1,8 +1,11 @@
 import audit from '../../examples/audit-policies/documentation-policy.yaml'
 import access from '../../examples/bookstore/access.yaml'
 import network from '../../examples/bookstore/network.yaml'
+import pods from '../../examples/csi-driver/pods.yaml'
+import driver from '../../examples/csi-driver/step-5-switch.yaml'
+import { RESULT_OF_WORD } from '../../server/src/api/answer-notes.ts'
 import { check } from '../../server/src/index.ts'
-import { answerTo, element, matchingRules, problemRow, stepList } from './answer.ts'
+import { answerTo, decidingRules, element, problemRow, stepList } from './answer.ts'
 import { openEditor } from './editor.ts'
 import { fromFragment, type Question, toFragment } from './link.ts'
 
@@ -10,6 +13,7 @@ const EXAMPLES = {
   'Audit policy': { text: audit, request: 'get pods/log web-0 -n shop --as alice' },
   NetworkPolicy: { text: network, request: 'bookstore/reports -> bookstore/db 5432' },
   RBAC: { text: access, request: 'get secrets db -n bookstore --as alice' },
+  CSIDriver: { text: `${driver}---\n${pods}`, request: 'mount shop/web volume creds' },
 }
 
 const PAUSE_MS = 200
@@ -29,18 +33,20 @@ function update(): void {
   const file = { uri: 'playground.yaml', text: editor.text() }
   const problems = check([file], { presets: ['security', 'tidy'] })
   const shown = problems.slice(0, MAX_PROBLEMS)
-  const { verdicts, steps } = answerTo(input.value, file)
+  const { verdicts, deciding } = answerTo(input.value, file)
+  const traces = deciding.map(({ trace, word }) => ({ trace, result: RESULT_OF_WORD[word] }))
   const rest =
     problems.length === 0
       ? 'None found. Only audit policies, NetworkPolicies, RBAC objects and CSIDrivers are checked.'
       : problems.length > shown.length
         ? `${problems.length - shown.length} more`
         : ''
-  editor.show(shown, matchingRules(steps))
+  const rules = traces.flatMap(({ trace, result }) => decidingRules(trace, result).map(range => ({ range, result })))
+  editor.show(shown, rules)
   // A screen reader reads this part whenever it is replaced.
-  if (byId('verdict').textContent !== verdicts.join(''))
-    byId('verdict').replaceChildren(...verdicts.map(line => element('p', {}, line)))
-  byId('trace').replaceChildren(stepList(steps, editor.reveal))
+  if (byId('verdict').textContent !== verdicts.map(one => one.textContent).join(''))
+    byId('verdict').replaceChildren(...verdicts)
+  byId('trace').replaceChildren(...traces.map(({ trace, result }) => stepList(trace, result, editor.reveal)))
   byId('problems').replaceChildren(
     ...shown.map(one => problemRow(one, editor.reveal)),
     ...(rest ? [element('li', {}, rest)] : []),

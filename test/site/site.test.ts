@@ -39,8 +39,32 @@ test('The search finds a rule without another server, and the pages lead to the 
   await page.locator('a.result[href*="netpol/dns-blocked"]').first().click()
   await page.getByRole('heading', { level: 1, name: 'netpol/dns-blocked' }).waitFor()
   await page.getByRole('link', { name: 'Playground' }).click()
-  await verdict('Metadata by rule 2')
+  await verdict('✓ Logged at level Metadata')
   assert.deepEqual(failures, [])
+})
+
+test('The first screen has a picture, and a button for the playground', async () => {
+  const { page, failures, verdict } = await open('', { viewport: { width: 1440, height: 900 } })
+  const picture = await page.getByRole('img', { name: '403 error' }).boundingBox()
+  assert.ok(picture && picture.y < 500 && picture.height > 300, JSON.stringify(picture))
+  await page.getByRole('link', { name: 'Try it in your browser' }).click()
+  await verdict('Logged')
+  assert.deepEqual(failures, [])
+})
+
+test.each(['light', 'dark'] as const)('The playground has an example of each kind, in %s colors', async colorScheme => {
+  const { page, verdict } = await open('playground/', { colorScheme })
+  const examples = { NetworkPolicy: '✗ Denied', RBAC: '✓ Allowed', CSIDriver: '✓ Mounted', 'Audit policy': '✓ Logged' }
+  const tones = new Set<string>()
+  for (const [name, headline] of Object.entries(examples)) {
+    await page.getByRole('button', { name, exact: true }).click()
+    await verdict(headline)
+    assert.ok((await page.locator(`.deciding.${headline.startsWith('✓') ? 'match' : 'no-match'}`).count()) > 0, name)
+    tones.add(await page.evaluate('getComputedStyle(document.querySelector("strong")).color'))
+  }
+  assert.equal(tones.size, 2)
+  const background = await page.evaluate('getComputedStyle(document.body).backgroundColor')
+  assert.equal(background === 'rgb(255, 255, 255)', colorScheme === 'light')
 })
 
 test('The playground answers about pasted text, and shares it by a link without sending it', async () => {
@@ -51,14 +75,14 @@ test('The playground answers about pasted text, and shares it by a link without 
     '# <b> & ü+%\napiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: Request, verb: [get] }]',
   )
   await page.getByLabel('Request', { exact: true }).fill('delete pods a -n shop')
-  await verdict('Request by rule 1 of 1')
+  await verdict('✓ Logged at level Request')
   assert.match((await page.locator('#problems').textContent()) ?? '', /Line 4, error: .*Did you mean "verbs"/)
   assert.match((await page.locator('.deciding').allInnerTexts()).join(''), /level: Request/)
   await page.getByRole('button', { name: 'Copy link' }).click()
   await page.waitForURL(/#request=/)
   assert.deepEqual([requests.length, failures], [loaded, []])
   const other = await open(page.url())
-  await other.verdict('Request by rule 1 of 1')
+  await other.verdict('✓ Logged at level Request')
   assert.match((await other.page.locator('.cm-content').textContent()) ?? '', /# <b> & ü\+%/)
   assert.deepEqual(other.requests, requests)
 })
@@ -76,8 +100,8 @@ test('The playground works with the keyboard alone, in high contrast and in a na
     for (const key of keys.split(' ')) await page.keyboard.press(key)
   }
   await press('Tab Tab Tab Enter')
-  await verdict('Denied at ingress')
-  await press('Tab Tab Tab Tab Tab')
+  await verdict('✗ Denied')
+  await press('Tab Tab Tab Tab Tab Tab')
   await page.keyboard.insertText('bookstore/web -> bookstore/db 5432')
   await verdict('Allowed')
   await press('Tab Enter')

@@ -49,4 +49,10 @@ test('the package contains what the extension needs to run, its documentation, a
   assert.deepEqual([...new Set(kinds)].sort(), CONTENTS)
 })
 
+test("without the address of a repository, the extension's page has no picture or link that VS Code cannot open", () => {
+  const page = Buffer.from(unzipSync(readFileSync(vsix))['extension/readme.md'] ?? []).toString()
+  assert.match(page, /^# Whichrule\n.*npm start.*SECURITY\.md lists/s)
+  assert.doesNotMatch(page, /\]\((?!https:)/)
+})
+
 test('the package is small: under 1.5 MB', () => assert(statSync(vsix).size < 1_500_000))

@@ -1,0 +1,3 @@
+db:
+  port: 5432
+  clients: [web]
