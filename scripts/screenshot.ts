@@ -18,15 +18,15 @@ interface Picture {
 }
 
 const FORBIDDEN =
-  'secrets "cache" is forbidden: User "alice" cannot get resource "secrets" in API group "" in the namespace "bookstore"'
+  'configmaps is forbidden: User "system:serviceaccount:shop:web" cannot list resource "configmaps" in API group "" in the namespace "shop"'
 
 const PICTURES: Readonly<Record<string, Picture>> = {
   'allow.gif': {
-    folder: 'bookstore',
+    folder: 'forbidden',
     file: 'access.yaml',
-    height: 560,
+    height: 530,
     async take(code, addFrame) {
-      await explain(code, FORBIDDEN, addFrame)
+      await explain(code, FORBIDDEN)
       await addFrame(4)
       await code.run('Whichrule: Allow This')
       await eventually(async () => {
@@ -38,6 +38,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
       await addFrame(4)
       await code.page.keyboard.press('Enter')
       await code.page.locator('.part.panel', { hasText: 'Allowed' }).waitFor()
+      await code.goTo(1, 1)
       await addFrame(4)
     },
   },
@@ -53,7 +54,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   'diff.png': {
     folder: 'bookstore',
     file: 'access.yaml',
-    height: 340,
+    height: 420,
     async take(code, addFrame) {
       const author = ['-c', 'user.name=Alice', '-c', 'user.email=alice@example.com', '-c', 'commit.gpgsign=false']
       for (const words of ['init', 'add .', 'commit -m Start'])
@@ -79,16 +80,17 @@ const PANEL_HEIGHT = 270
 /** Only the editor and the view below it. */
 const settings = {
   'breadcrumbs.enabled': false,
+  'editor.bracketPairColorization.enabled': false,
   'editor.minimap.enabled': false,
   'editor.occurrencesHighlight': 'off',
   'editor.renderLineHighlight': 'none',
   'editor.stickyScroll.enabled': false,
-  'editor.wordWrap': 'on',
   'git.enabled': true,
   'window.commandCenter': false,
   'window.title': '${activeEditorMedium}',
   'workbench.activityBar.location': 'hidden',
   'workbench.colorTheme': 'Default Dark Modern',
+  'workbench.editor.openSideBySideDirection': 'down',
   'workbench.editor.showTabs': 'none',
   'workbench.layoutControl.enabled': false,
   'workbench.statusBar.visible': false,
@@ -116,8 +118,8 @@ async function save(code: VsCode, name: string, { take }: Picture): Promise<void
   await take(code, async (seconds = 0) => {
     const path = join(temporary, `${frames.length}.png`)
     await code.page.mouse.move(4, 4)
-    await eventually(async () => assert.equal(await code.page.locator('.monaco-progress-container.active').count(), 0))
     await code.page.waitForTimeout(2_000)
+    await eventually(async () => assert.equal(await code.page.locator('.monaco-progress-container.active').count(), 0))
     await code.page.screenshot({ path, animations: 'disabled', caret: 'hide' })
     frames.push('-delay', String(seconds * 100), path)
   })
@@ -135,13 +137,12 @@ async function save(code: VsCode, name: string, { take }: Picture): Promise<void
 }
 
 /** Leaves the answer in a panel that is high enough for its tree. */
-async function explain(code: VsCode, request: string, whenTyped?: (seconds: number) => Promise<void>): Promise<void> {
+async function explain(code: VsCode, request: string): Promise<void> {
   const { keyboard, mouse } = code.page
   await code.run('Whichrule: Explain...')
   await eventually(async () => assert.doesNotMatch((await code.input.read()).value, /^>/))
   await keyboard.insertText(request)
   await eventually(async () => assert.match((await code.input.read()).rows[0] ?? '', /Denied/))
-  await whenTyped?.(3)
   await keyboard.press('Enter')
   const panel = await code.page.locator('.part.panel', { hasText: 'Denied' }).boundingBox()
   assert.ok(panel)

@@ -1,4 +1,4 @@
-import { deploymentLines, headlineOf, RESULT_OF_WORD, SIGNS } from '../../server/src/api/answer-notes.ts'
+import { deploymentLines, headlineOf, RESULT_OF_WORD, SIGNS, withPeriod } from '../../server/src/api/answer-notes.ts'
 import { overall } from '../../server/src/features/query/overall.ts'
 import {
   type Explanation,
@@ -36,19 +36,14 @@ function verdictOf(answer: Explanation, request: string): HTMLElement {
     'div',
     { className: `verdict ${result}` },
     element('p', {}, element('strong', {}, sign, headlineOf(answer)), ' ', element('code', {}, request)),
-    element('p', {}, `${answer.reason}.`),
-    ...[...deploymentLines(answer), ...answer.remarks].map(line => element('p', { className: 'dim' }, line)),
+    element('p', {}, withPeriod(answer.reason)),
+    ...[...deploymentLines(answer), ...answer.remarks.map(withPeriod)].map(line => element('p', { className: 'dim' }, line)),
   )
 }
 
 /** A rule that matches can also be the reason for "Not logged". */
 const decides = ({ role, result, near }: TraceStep, verdict: Result): boolean =>
   role === 'rule' ? result === 'match' || (near === true && verdict !== 'match') : result === verdict
-
-export const decidingRules = (steps: readonly TraceStep[], verdict: Result): Range[] =>
-  steps
-    .filter(step => decides(step, verdict))
-    .flatMap(({ role, range, steps = [] }) => (role === 'rule' ? [range] : decidingRules(steps, verdict)))
 
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
@@ -75,8 +70,8 @@ export const stepList = (steps: readonly TraceStep[], verdict: Result, reveal: R
     ...steps.map(step => {
       const { result, label, reason, range, steps = [] } = step
       const sign = element('span', { className: result, role: 'img', ariaLabel: RESULT_WORDS[result] }, SIGNS[result])
-      const text = element('span', {}, `${label} `, element('span', { className: 'dim' }, reason))
-      const row = element('button', { onclick: () => reveal(range) }, sign, text)
+      const why = element('span', { className: 'dim' }, reason && ` · ${reason}`)
+      const row = element('button', { onclick: () => reveal(range) }, sign, label, why)
       const isOpen = steps.length > 0 && decides(step, verdict)
       return element('li', {}, row, ...(isOpen ? [stepList(steps, verdict, reveal)] : []))
     }),

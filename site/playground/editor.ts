@@ -3,11 +3,12 @@ import { type Diagnostic, setDiagnostics } from '@codemirror/lint'
 import { StateEffect, StateField } from '@codemirror/state'
 import { Decoration, type DecorationSet } from '@codemirror/view'
 import { basicSetup, EditorView } from 'codemirror'
+import type { LineRange, Marks } from '../../client/src/explain/marks.ts'
 import type { Position, Problem, Range } from '../../server/src/index.ts'
 
 const setMarks = StateEffect.define<DecorationSet>()
 
-/** The rules that decide. They move with the text until there is a new answer. */
+/** The rules that decide, and the notes. They move with the text until there is a new answer. */
 const marks = StateField.define({
   create: () => Decoration.none,
   update: (old, { effects, changes }) => effects.find(one => one.is(setMarks))?.value ?? old.map(changes),
@@ -32,6 +33,8 @@ export function openEditor(parent: HTMLElement, onChange: () => void) {
     return Math.min(from + character, to)
   }
   const spanOf = ({ start, end }: Range) => ({ from: offsetOf(start), to: offsetOf(end) })
+  const highlight = ({ first, last }: LineRange, tone: string) =>
+    Decoration.mark({ class: `deciding ${tone}` }).range(view.state.doc.line(first + 1).from, view.state.doc.line(last + 1).to)
 
   function toDiagnostic({ range, severity, message, rule, fixes }: Problem): Diagnostic {
     const { doc } = view.state
@@ -58,16 +61,16 @@ export function openEditor(parent: HTMLElement, onChange: () => void) {
       view.dispatch({ selection: { anchor: offsetOf(start) }, scrollIntoView: true })
       view.focus()
     },
-    show(problems: readonly Problem[], deciding: readonly { range: Range; result: string }[]) {
-      const spans = deciding
-        .map(({ range, result }) => ({ ...spanOf(range), result }))
-        .filter(({ from, to }) => from < to)
-      const marked = Decoration.set(
-        spans.map(({ from, to, result }) => Decoration.mark({ class: `deciding ${result}` }).range(from, to)),
-        true,
-      )
+    show(problems: readonly Problem[], { matching = [], denying = [], notes = [] }: Partial<Marks> = {}) {
+      const marked = [
+        ...matching.map(lines => highlight(lines, 'match')),
+        ...denying.map(lines => highlight(lines, 'denied')),
+        ...notes.map(({ line, text, tone }) =>
+          Decoration.line({ class: tone, attributes: { 'data-note': text } }).range(offsetOf({ line, character: 0 })),
+        ),
+      ]
       view.dispatch(setDiagnostics(view.state, problems.map(toDiagnostic)), {
-        effects: setMarks.of(marked),
+        effects: setMarks.of(Decoration.set(marked, true)),
       })
     },
   }

@@ -1,3 +1,4 @@
+import { marksOf } from '../../client/src/explain/marks.ts'
 import audit from '../../examples/audit-policies/documentation-policy.yaml'
 import access from '../../examples/bookstore/access.yaml'
 import network from '../../examples/bookstore/network.yaml'
@@ -5,7 +6,7 @@ import pods from '../../examples/csi-driver/pods.yaml'
 import driver from '../../examples/csi-driver/step-5-switch.yaml'
 import { RESULT_OF_WORD } from '../../server/src/api/answer-notes.ts'
 import { check } from '../../server/src/index.ts'
-import { answerTo, decidingRules, element, problemRow, stepList } from './answer.ts'
+import { answerTo, element, problemRow, stepList } from './answer.ts'
 import { openEditor } from './editor.ts'
 import { fromFragment, type Question, toFragment } from './link.ts'
 
@@ -34,19 +35,17 @@ function update(): void {
   const problems = check([file], { presets: ['security', 'tidy'] })
   const shown = problems.slice(0, MAX_PROBLEMS)
   const { verdicts, deciding } = answerTo(input.value, file)
-  const traces = deciding.map(({ trace, word }) => ({ trace, result: RESULT_OF_WORD[word] }))
   const rest =
     problems.length === 0
       ? 'None found. Only audit policies, NetworkPolicies, RBAC objects and CSIDrivers are checked.'
       : problems.length > shown.length
         ? `${problems.length - shown.length} more`
         : ''
-  const rules = traces.flatMap(({ trace, result }) => decidingRules(trace, result).map(range => ({ range, result })))
-  editor.show(shown, rules)
+  editor.show(shown, marksOf(deciding).get(file.uri))
   // A screen reader reads this part whenever it is replaced.
   if (byId('verdict').textContent !== verdicts.map(one => one.textContent).join(''))
     byId('verdict').replaceChildren(...verdicts)
-  byId('trace').replaceChildren(...traces.map(({ trace, result }) => stepList(trace, result, editor.reveal)))
+  byId('trace').replaceChildren(...deciding.map(one => stepList(one.trace, RESULT_OF_WORD[one.word], editor.reveal)))
   byId('problems').replaceChildren(
     ...shown.map(one => problemRow(one, editor.reveal)),
     ...(rest ? [element('li', {}, rest)] : []),

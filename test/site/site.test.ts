@@ -59,7 +59,7 @@ test.each(['light', 'dark'] as const)('The playground has an example of each kin
   for (const [name, headline] of Object.entries(examples)) {
     await page.getByRole('button', { name, exact: true }).click()
     await verdict(headline)
-    assert.ok((await page.locator(`.deciding.${headline.startsWith('✓') ? 'match' : 'no-match'}`).count()) > 0, name)
+    assert.ok((await page.locator(`[data-note].${headline.startsWith('✓') ? 'match' : 'denied'}`).count()) > 0, name)
     tones.add(await page.evaluate('getComputedStyle(document.querySelector("strong")).color'))
   }
   assert.equal(tones.size, 2)
