@@ -45,7 +45,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
   'chart.png': {
     folder: 'charts',
     file: 'shop/templates/network-policy.yaml',
-    height: 680,
+    height: 640,
     async take(code, addFrame) {
       await explain(code, 'shop-reports -> shop-db 5432')
       await addFrame()

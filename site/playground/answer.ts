@@ -37,7 +37,9 @@ function verdictOf(answer: Explanation, request: string): HTMLElement {
     { className: `verdict ${result}` },
     element('p', {}, element('strong', {}, sign, headlineOf(answer)), ' ', element('code', {}, request)),
     element('p', {}, withPeriod(answer.reason)),
-    ...[...deploymentLines(answer), ...answer.remarks.map(withPeriod)].map(line => element('p', { className: 'dim' }, line)),
+    ...[...deploymentLines(answer), ...answer.remarks.map(withPeriod)].map(line =>
+      element('p', { className: 'dim' }, line),
+    ),
   )
 }
 

@@ -34,7 +34,10 @@ export function openEditor(parent: HTMLElement, onChange: () => void) {
   }
   const spanOf = ({ start, end }: Range) => ({ from: offsetOf(start), to: offsetOf(end) })
   const highlight = ({ first, last }: LineRange, tone: string) =>
-    Decoration.mark({ class: `deciding ${tone}` }).range(view.state.doc.line(first + 1).from, view.state.doc.line(last + 1).to)
+    Decoration.mark({ class: `deciding ${tone}` }).range(
+      view.state.doc.line(first + 1).from,
+      view.state.doc.line(last + 1).to,
+    )
 
   function toDiagnostic({ range, severity, message, rule, fixes }: Problem): Diagnostic {
     const { doc } = view.state

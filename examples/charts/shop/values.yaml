@@ -1,3 +1,3 @@
 db:
   port: 5432
-  clients: [web]
+  client: web

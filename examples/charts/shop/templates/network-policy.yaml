@@ -1,17 +1,15 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}-db
+  name: "{{ .Release.Name }}-db"
 spec:
   podSelector:
     matchLabels: {app: db}
   policyTypes: [Ingress]
   ingress:
     - from:
-        {{- range .Values.db.clients }}
         - podSelector:
             matchLabels:
-              app: {{ . }}
-        {{- end }}
+              app: {{ .Values.db.client }}
       ports:
         - port: {{ .Values.db.port }}
