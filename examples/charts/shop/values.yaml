@@ -1,3 +1,2 @@
-db:
-  port: 5432
-  client: web
+client: web
+port: 5432

@@ -7,9 +7,9 @@ spec:
     matchLabels: {app: db}
   policyTypes: [Ingress]
   ingress:
-    - from:
-        - podSelector:
-            matchLabels:
-              app: {{ .Values.db.client }}
-      ports:
-        - port: {{ .Values.db.port }}
+  - from:
+    - podSelector:
+        matchLabels:
+          app: {{ .Values.client }}
+    ports:
+    - port: {{ .Values.port }}
