@@ -119,8 +119,7 @@ async function save(code: VsCode, name: string, { take }: Picture): Promise<void
     const path = join(temporary, `${frames.length}.png`)
     await code.page.mouse.move(4, 4)
     await code.page.waitForTimeout(2_000)
-    await eventually(async () => assert.equal(await code.page.locator('.monaco-progress-container.active').count(), 0))
-    await code.page.screenshot({ path, animations: 'disabled', caret: 'hide' })
+    await code.page.screenshot({ path, animations: 'disabled', caret: 'hide', style: '.progress-bit { display: none !important }' })
     frames.push('-delay', String(seconds * 100), path)
   })
   // An animation ends after a few rounds, for people who are bothered by motion.

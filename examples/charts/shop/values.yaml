@@ -1,2 +1,1 @@
-client: web
 port: 5432

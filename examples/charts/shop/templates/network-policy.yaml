@@ -10,6 +10,6 @@ spec:
   - from:
     - podSelector:
         matchLabels:
-          app: {{ .Values.client }}
+          app: web
     ports:
     - port: {{ .Values.port }}
