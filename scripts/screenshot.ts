@@ -119,7 +119,12 @@ async function save(code: VsCode, name: string, { take }: Picture): Promise<void
     const path = join(temporary, `${frames.length}.png`)
     await code.page.mouse.move(4, 4)
     await code.page.waitForTimeout(2_000)
-    await code.page.screenshot({ path, animations: 'disabled', caret: 'hide', style: '.progress-bit { display: none !important }' })
+    await code.page.screenshot({
+      path,
+      animations: 'disabled',
+      caret: 'hide',
+      style: '.progress-bit { display: none !important }',
+    })
     frames.push('-delay', String(seconds * 100), path)
   })
   // An animation ends after a few rounds, for people who are bothered by motion.

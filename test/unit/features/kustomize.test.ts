@@ -207,7 +207,9 @@ spec: { podSelector: { matchLabels: { app: web } } }
     assert.deepEqual(answers(files, account), [
       [true, 'Rule 1 of ClusterRole my-reader allows it, through ClusterRoleBinding my-readers'],
     ])
-    assert.deepEqual(answers(files, connection), [[false, 'storage/my-web denies all ingress of storage/(app=web,env=prod)']])
+    assert.deepEqual(answers(files, connection), [
+      [false, 'storage/my-web denies all ingress of storage/(app=web,env=prod)'],
+    ])
     assert.equal(whoMay(textsOf({ ...base, ...files }), account).holders[0]?.name, 'my-operator')
   })
   it('make the overlay a condition only of answers that differ', () => {
