@@ -123,7 +123,7 @@ async function save(code: VsCode, name: string, { take }: Picture): Promise<void
       path,
       animations: 'disabled',
       caret: 'hide',
-      style: '.progress-bit { display: none !important }',
+      style: '.progress-bit, .panel .badge { display: none !important }',
     })
     frames.push('-delay', String(seconds * 100), path)
   })
