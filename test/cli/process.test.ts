@@ -75,7 +75,7 @@ test('a reader that stops early, as head does, is not an error', () => {
     env: { PATH: process.env.PATH, NODE: process.execPath, CLI },
     encoding: 'utf8',
   })
-  assert.deepEqual([stdout, stderr], ['get /healthz \u00b7 alice (g0)\n', ''])
+  assert.deepEqual([stdout, stderr], ['✓ Logged at level Metadata  get /healthz \u00b7 alice (g0)\n', ''])
 })
 
 test('the last line of a request file needs no line break', () => {

@@ -77,7 +77,7 @@ test('every command uses the files that it can read, and ends with status 2', ()
   )
   write('closed.yaml', POLICY, 0)
   for (const [command, answer] of [
-    ["explain --request 'GET /healthz as alice'", /Metadata by rule 1/],
+    ["explain --request 'GET /healthz as alice'", /Logged at level Metadata/],
     ['reach', /shop\/web/],
     ['permissions --as alice', /get on pods/],
   ] as const) {
@@ -170,7 +170,7 @@ test('shell pipes are read like standard input', () => {
     )
   }
   const { stdout } = run(`whichrule explain --request 'GET /healthz as alice' <(sed s/metadata/Metadata/ a.yaml)`)
-  assert.match(stdout, /Metadata by rule 1/)
+  assert.match(stdout, /Logged at level Metadata/)
 })
 
 test('a large file is read if it is named, otherwise skipped with a message', () => {
