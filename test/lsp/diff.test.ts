@@ -61,11 +61,14 @@ test('The diff and the lens follow unsaved edits and commits', async () => {
     'app/roles.yaml:11 + get on secrets',
     'app/roles.yaml:11 + get on configmaps',
   ])
-  editor.edit('app/roles.yaml', 'services', 'services, pods')
+  editor.edit('app/roles.yaml', 'name: cart', 'name: cart, labels: {team: shop}')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [
     'No change in effect',
     '+2 permissions for shop/web, 1 dangerous',
   ])
+  // A binding that no file shows can grant this role.
+  editor.edit('app/roles.yaml', 'services', 'services, pods')
+  assert.equal((await editor.changeLenses('app/roles.yaml'))[0], 'Show what changed')
   await editor.commit({ 'app/roles.yaml': editor.textOf('app/roles.yaml') })
   assert.equal((await editor.diff())?.totals, 'No change')
   assert.deepEqual(await editor.changeLenses('app/roles.yaml'), [])

@@ -23,9 +23,10 @@ import { policies, workloads } from '../network-policy/reach/random-manifests.ts
 import { binding, different, documents, request, role } from '../rbac/random-roles.ts'
 
 /** The edits for a request that is denied, each with the answers after it. */
-function editsFor(text: string, denied: Request) {
+function editsFor(text: string, denied: Request, hasPodWithoutLabels = false) {
   const { edits, remaining } = openWorkspace([{ uri: 'a.yaml', text }]).allow(denied)
-  assert.notEqual(edits.length, 0, remaining[0]?.reason)
+  const reason = remaining[0]?.reason ?? ''
+  assert.ok(edits.length > 0 || (hasPodWithoutLabels && reason.includes('have no labels')), reason)
   const textAfter = ({ files, objects }: AllowEdit) =>
     [...(files.some(({ uri }) => uri === 'a.yaml') ? [] : [text]), ...files.map(one => one.text), objects ?? ''].join(
       '\n---\n',
@@ -98,7 +99,10 @@ it('connections', () => {
     const keys = ['from', 'to', 'protocol', 'port'] as const
     const near = all.filter(one => keys.filter(key => one[key] !== asked[key]).length === 1)
     const others: typeof all = [...near, ...sample.filter(one => one !== asked)]
-    for (const { is, alsoOpens, title } of editsFor(text, requestOf(asked)))
+    const hasPodWithoutLabels = [asked.from, asked.to].some(end =>
+      JSON.stringify(byTitle.get(end) ?? '').includes('"labels":{}'),
+    )
+    for (const { is, alsoOpens, title } of editsFor(text, requestOf(asked), hasPodWithoutLabels))
       for (const one of others) {
         const [old, now] = [was(requestOf(one)), is(requestOf(one))]
         if (old === 'depends' || now === 'depends') continue

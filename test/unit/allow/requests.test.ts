@@ -141,7 +141,7 @@ table('buckets', [
     `${ANNOTATED}. It also allows update on mwan3rules (${GROUP}) in bucket b for alice`,
   ],
   [writer('{}', 'get'), WRITE, `Add create on mwan3rules (${GROUP}) to Role edge/writer. ${ANNOTATED}`],
-  [writer('{}'), WRITE.replace('create', 'deletecollection'), /^None: The webhook fails/],
+  [writer('{}'), WRITE.replace('create', 'deletecollection'), /^None: Denied: RBAC allows it, but the webhook fails/],
 ])
 
 const MOUNT = 'mount shop/web volume certs'
