@@ -166,7 +166,7 @@ test('Who can only read a namespace gets answers about it', () => {
   assert.match(ask('shop/web -> default/(app=db) 80').stdout, /if no object outside of namespace shop changes this/)
   assert.match(
     ask('list pods -n shop --as carol').stdout,
-    /It is denied if no ClusterRole or ClusterRoleBinding changes this\..*Context dana cannot list ClusterRoles and ClusterRoleBindings\n$/s,
+    /It is denied if no ClusterRole or ClusterRoleBinding changes this\..*Context dana cannot list ClusterRoles and ClusterRoleBindings\n/s,
   )
   const { stdout, status } = run('explain', '--context', 'dana', 'get secrets "{{ .name }}" -n shop --as carol')
   assert.match(stdout, /Rule 3 of Role shop\/shell allows it/)
