@@ -55,6 +55,7 @@ async function editRole(code: VsCode): Promise<void> {
   await eventually(() => code.clickLens(totals))
   await seeTotals(code, totals)
   await page(code).locator('.danger', { hasText: 'Secrets' }).first().waitFor()
+  await page(code).getByText('Compared with the last commit.').waitFor()
   await code.screenshot('diff')
 }
 

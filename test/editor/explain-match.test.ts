@@ -73,7 +73,7 @@ async function askFromPalette(code: VsCode): Promise<void> {
   })
   await code.page.keyboard.press('Enter')
   await notesAre(code, [
-    '7 ✗ only for…',
+    '7 ✗ only for system:kube-proxy',
     '13 ✗ secrets is not pods',
     '15 ✓ matches this request',
     '20 – rule 4 not reached',
@@ -114,9 +114,9 @@ async function reveals(code: VsCode, row: string, place: string): Promise<void> 
 async function followEdits(code: VsCode): Promise<void> {
   await code.replace('"secrets", ', '')
   await notesAre(code, [
-    '7 ✗ only for…',
+    '7 ✗ only for system:kube-proxy',
     '13 ✗ secrets is not pods',
-    '18 ✗ secrets is not…',
+    '18 ✗ secrets is not configmaps',
     '20 ✓ matches this request',
   ])
   await eventually(async () => {

@@ -5,6 +5,7 @@ import type { CodeAction } from 'vscode-languageserver'
 import { AllowRequest, ExplainRequest } from '../../server/src/lsp/protocol.ts'
 import { withEdits } from '../unit/ranges.ts'
 import { applyEdit } from './apply.ts'
+import { openChart } from './chart.ts'
 import { type Setup, startClient, URI, VSCODE } from './client.ts'
 
 const RBAC = readFileSync(new URL('../editor/allow/rbac.yaml', import.meta.url), 'utf8')
@@ -45,6 +46,16 @@ test.each([RBAC, RBAC.trimEnd()])('After an edit that adds objects, the request 
   }
   const answer = await client.connection.sendRequest(ExplainRequest, { textDocument, request })
   assert.match(JSON.stringify(answer), /"allowed":true/)
+})
+
+test('Objects without a place start with comments, and the danger has its own line', async () => {
+  const files = { 'app/kustomization.yaml': 'namespace: shop\nresources: [rbac.yaml]\n', 'app/rbac.yaml': RBAC }
+  const { client, uriOf } = await openChart(files)
+  client.open(RBAC, uriOf('app/rbac.yaml'))
+  const asked = { textDocument: { uri: uriOf('app/rbac.yaml') }, request: 'list secrets -n other --as ada' }
+  const { edits = [] } = (await client.connection.sendRequest(AllowRequest, asked)) ?? {}
+  const objects = edits.find(one => one.objects)?.objects ?? ''
+  assert.match(objects, /^# .*\n# Dangerous: can .*\n(#.*\n)*# Apply these objects.*\napiVersion: /)
 })
 
 test('Without an edit, there is a reason', async () => {

@@ -24,7 +24,6 @@ export function offerEdits(context: ExtensionContext, server: Server, session: E
     if (files.length > 0 && !((await confirm(title, files)) && (await applyFiles(files)))) return
     if (content === undefined) return
     await window.showTextDocument(await workspace.openTextDocument({ language: 'yaml', content }))
-    window.showInformationMessage(l10n.t('These objects have no place in the files. Apply them yourself: {0}', title))
   }
 
   context.subscriptions.push(

@@ -22,7 +22,8 @@ export function openDiff(context: ExtensionContext, server: Server, lastCommit: 
           : await server.ask<DiffResult | null>('whichrule/diff', {}, token)
       if (!found) return undefined
       const hidden = workspace.getConfiguration('git').get('untrackedChanges') === 'hidden' ? [UNTRACKED_HIDDEN] : []
-      return diffPage(title, { ...found, notes: [...problems, ...hidden, ...found.notes] }, nonce, place => ({
+      const notes = [...(problems.length < folders.length ? [COMPARED] : []), ...problems, ...hidden, ...found.notes]
+      return diffPage(title, { ...found, notes }, nonce, place => ({
         text: `${workspace.asRelativePath(Uri.parse(place.uri))}:${place.range.start.line + 1}`,
         place: { uri: place.isRemoved ? lastCommit.uriOf(place.uri) : place.uri, range: place.range },
       }))
@@ -35,6 +36,8 @@ export function openDiff(context: ExtensionContext, server: Server, lastCommit: 
     }),
   )
 }
+
+const COMPARED = 'Compared with the last commit.'
 
 const NO_FOLDER = 'Open a folder that is in a Git repository.'
 

@@ -54,8 +54,8 @@ export function requestChoices(offer: RequestSuggestion): ChoiceGroup[] {
   const groups = groupsFor(offer, text).filter(group => group.choices.length > 0)
   // A request that can be continued is unfinished, not wrong, so Enter continues it.
   const isUnfinished = !!offer.said && 'problem' in offer.said && (offer.completions ?? []).length > 0
-  // The answer for half a name would be about someone else.
-  const isInWord = offer.completions?.some(line => !line.startsWith(`${text} `))
+  // The answer for half a name would be about someone else. A port is whole, even if a longer one starts with it.
+  const isInWord = !/[\s:/]\d+$/.test(text) && offer.completions?.some(line => !line.startsWith(`${text} `))
   if (text !== '' && !isUnfinished)
     return [{ heading: '', choices: [typedChoice(text, isInWord ? undefined : offer.said)] }, ...groups]
   const [first, ...more] = groups

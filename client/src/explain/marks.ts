@@ -1,7 +1,6 @@
 import { RESULT_OF_WORD, SIGNS } from '../../../server/src/api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../../server/src/api/explanation.ts'
 import { DISPLAY_LIMITS } from '../../../server/src/base/limits.ts'
-import { wrapWords } from '../../../server/src/base/wording.ts'
 
 /** The decorations of one file. Lines count from 0, and spans include their last line. */
 export interface Marks {
@@ -123,13 +122,14 @@ function notesOf(steps: readonly TonedStep[]): Note[] {
   return [...notes.values()]
 }
 
-/** The words of a note that fit after a line of this length, and at least its sign. */
+/** The words of a note that fit after a line of this length, and at least enough of them to say something. */
 export function fitNote(text: string, lineLength: number): string {
-  const [first = '', ...rest] = wrapWords(text, DISPLAY_LIMITS.narrowColumns - lineLength - NOTE_MARGIN)
-  if (rest.length === 0) return first
-  // One word, such as "the", says nothing.
-  return first.split(' ').length > 2 ? `${first.replace(/[,;:]$/, '')}…` : `${text[0]} …`
+  const ends = Array.from(text.matchAll(/[,;:]? |$/g), ({ index }) => index).filter(end => end >= SHORTEST_NOTE)
+  const end = ends.findLast(one => lineLength + NOTE_MARGIN + one <= DISPLAY_LIMITS.narrowColumns) ?? ends[0]
+  return end === undefined || end === text.length ? text : `${text.slice(0, end)}…`
 }
+
+const SHORTEST_NOTE = 18
 
 /** The characters between a line and its note. */
 export const NOTE_MARGIN = 2

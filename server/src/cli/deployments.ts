@@ -1,4 +1,5 @@
 import type { DeploymentSummary } from '../api/deployment.ts'
+import { printable } from '../base/printable.ts'
 import { runSync } from '../base/task.ts'
 import { listDeployments } from '../features/query/deployments.ts'
 import { readArguments } from './arguments.ts'
@@ -9,7 +10,6 @@ import { PATHS_HELP } from './files.ts'
 import { readFilesToCheck } from './files-to-check.ts'
 import { openGroup } from './group.ts'
 import { choiceOption, NAMESPACE_HELP, NAMESPACE_OPTION, namespaceOption, oneVersion, VERSION_HELP } from './options.ts'
-import { printable } from './printable.ts'
 import type { View } from './report.ts'
 import type { Terminal } from './terminal.ts'
 

@@ -1,10 +1,5 @@
+import { REPLACEMENT } from '../base/printable.ts'
 import { COLOUR_CODES } from './color.ts'
-
-/** One line of any text, without the characters that control a terminal. */
-export const printable = (text: string): string =>
-  text.replace(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu, char => (char === '\n' ? ' ' : REPLACEMENT))
-
-const REPLACEMENT = '\ufffd'
 
 /** Control characters and those that end or reorder a line, and color codes as one match. */
 const UNPRINTABLE = /(?![\n\t])([\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}])((?:\[\d\d?m)?)/gu

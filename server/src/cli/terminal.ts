@@ -1,6 +1,7 @@
 import { once } from 'node:events'
+import { printable } from '../base/printable.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
-import { printable, printableOutput } from './printable.ts'
+import { printableOutput } from './printable.ts'
 
 /**
  * The part of its process that a command uses. File names, values and system messages can contain anything, so control

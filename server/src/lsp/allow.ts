@@ -5,6 +5,7 @@ import { AUDIT_LEVELS } from '../api/explanation.ts'
 import type { Task } from '../base/task.ts'
 import { allowRequests } from '../features/allow/allow.ts'
 import { logRequest } from '../features/allow/log.ts'
+import { objectsToApply, sideEffectsComment, titleComment } from '../output/edit-comments.ts'
 import { parseRequest } from '../request/parse-request.ts'
 import { requestFilesIn } from '../workspace/request-files.ts'
 import { type Asked, askedIn, askedNow } from './asked.ts'
@@ -30,10 +31,10 @@ function* editsFrom({ snapshot, options }: Asked, text: OpenText, params: unknow
   const done = level ? `The request already has level ${level}.` : 'Nothing in the files denies the request.'
   const reasons = remaining.map(({ request, reason }) => `No edit for ${request}. ${reason.replace(/\.?$/, '.')}`)
   return {
-    edits: edits.map(({ title, files, objects }) => ({
-      title,
-      objects,
-      files: files.map(({ uri, text: after }) => editedFile(uri, snapshot.files.get(uri)?.text(), after, text)),
+    edits: edits.map(edit => ({
+      title: edit.title,
+      objects: edit.objects && titleComment(edit) + sideEffectsComment(edit) + objectsToApply(edit),
+      files: edit.files.map(({ uri, text: after }) => editedFile(uri, snapshot.files.get(uri)?.text(), after, text)),
     })),
     reason: reasons.join(' ') || (edits.length === 0 ? done : undefined),
   }

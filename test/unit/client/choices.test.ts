@@ -100,6 +100,11 @@ test('half a name gets completions, and no answer', () => {
   assert.match(detail(`${typed} -l a=b`) ?? '', /Logged/)
 })
 
+test.each(['7070', '70'])('the port %s gets an answer, whichever port is suggested', port => {
+  const offer = { ...nothing, typed: `a -> b ${port}`, said: answersTo('get pods'), completions: ['a -> b TCP 7070'] }
+  assert.ok(requestChoices(offer)[0]?.choices[0]?.detail)
+})
+
 test('an invalid request shows the reason and the place of the error', () => {
   const [first] = requestChoices({
     ...nothing,

@@ -70,9 +70,10 @@ test('nothing is highlighted or fades if no rule matches', () => {
 
 for (const [lineLength, shown] of [
   [10, '✗ matches the peer, but not the port'],
+  [30, '✗ matches the peer, but not…'],
   [36, '✗ matches the peer…'],
-  [48, '✗ …'],
-  [200, '✗ …'],
+  [48, '✗ matches the peer…'],
+  [200, '✗ matches the peer…'],
 ] as const)
   test(`after ${lineLength} characters, a note is "${shown}"`, () =>
     assert.equal(fitNote('✗ matches the peer, but not the port', lineLength), shown))

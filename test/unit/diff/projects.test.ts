@@ -103,7 +103,7 @@ it.each<[string, Files, Files, string[]]>([
     { 'a.yaml': policy(81) },
     [
       'a.yaml:6 pods with app=db in shop + from pods with app=web in shop on TCP 81',
-      'a.yaml:6 pods with app=db in shop - from pods with app=web in shop on TCP 80',
+      'a.yaml:6 pods with app=db in shop - no longer from pods with app=web in shop on TCP 80',
     ],
   ],
   [
@@ -119,7 +119,7 @@ it.each<[string, Files, Files, string[]]>([
     [
       'a.yaml:4 ServiceAccount web, in the namespace of these files + list on pods',
       'c.yaml:6 db + from web on TCP 81',
-      'c.yaml:6 db - from web on TCP 80',
+      'c.yaml:6 db - no longer from web on TCP 80',
     ],
   ],
 ])('%s', (_, before, edits, lines) => {
@@ -171,6 +171,18 @@ it('many rules with millions of permissions together are not broken down', () =>
   assert.deepEqual(
     found.permissions.map(one => one.dependsOn?.length),
     [undefined, 1],
+  )
+})
+
+it('lists what opens before what closes, in plain words', () => {
+  const before = { 'a.yaml': pod('db', ''), 'b.yaml': role(), 'c.yaml': binding(), 'z.yaml': '' }
+  const isolating = policy(80, '').replace(/podSelector.*\n.*/, 'podSelector: {}')
+  const lines = linesOf(diffAfter(before, { 'b.yaml': role('list'), 'z.yaml': isolating }))
+  assert.match(lines.join('\n'), /every pod in the same namespace - no longer from every pod$/m)
+  const opened = linesOf(diffAfter({ ...ACCESS, ...NETWORK }, { 'a/binding.yaml': null, 'policy.yaml': policy(81) }))
+  assert.deepEqual(
+    opened.map(line => / ([-+] \w+)/.exec(line)?.[1]),
+    ['+ from', '- no', '- get'],
   )
 })
 

@@ -1,9 +1,9 @@
 import { decidingRuleInWords, levelInWords } from '../../analyzers/recordings.ts'
 import type { Coverage } from '../../api/coverage.ts'
+import { printable } from '../../base/printable.ts'
 import { coverageGroups } from '../../features/query/coverage-rows.ts'
 import { type LogWords, logInWords } from '../../node/audit-log/words.ts'
 import { type Paint, paintFor } from '../color.ts'
-import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 
 export const COVERAGE_FORMATS = ['text', 'markdown', 'json'] as const

@@ -2,10 +2,10 @@ import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Diff } from '../../api/diff.ts'
 import { groupBy } from '../../base/group-by.ts'
 import { code } from '../../base/markdown.ts'
+import { printable } from '../../base/printable.ts'
 import type { Line } from '../../output/diff/lines.ts'
 import { type Block, blocksOf, totalsOf } from '../../output/diff/plan.ts'
 import { type Paint, paintFor } from '../color.ts'
-import { printable } from '../printable.ts'
 
 export const DIFF_FORMATS = ['text', 'markdown', 'json'] as const
 

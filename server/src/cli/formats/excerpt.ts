@@ -1,5 +1,5 @@
 import type { Range } from '../../api/text.ts'
-import { printable } from '../printable.ts'
+import { printable } from '../../base/printable.ts'
 
 /** A line of a file as a terminal shows it, and the carets below it. */
 export interface Excerpt {

@@ -1,10 +1,10 @@
 import { deploymentLines, headlineOf, RESULT_OF_WORD, SIGNS, withPeriod } from '../../api/answer-notes.ts'
 import type { Explanation, TraceStep } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
+import { printable } from '../../base/printable.ts'
 import { overall } from '../../features/query/overall.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { type Paint, paintFor } from '../color.ts'
-import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 import { jsonText } from './json.ts'
 

@@ -10,11 +10,11 @@ import type { Holder, Holders, Permissions } from '../../api/permissions.ts'
 import type { ApiRequest } from '../../api/request.ts'
 import type { Range } from '../../api/text.ts'
 import { groupBy } from '../../base/group-by.ts'
+import { printable } from '../../base/printable.ts'
 import { countRuleFromOne } from '../../kubernetes/rule-number.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { ANY_NAMESPACE } from '../../request/normalize.ts'
 import { type Paint, paintFor } from '../color.ts'
-import { printable } from '../printable.ts'
 import type { View } from '../report.ts'
 
 /** What a user can do: one line for each rule, with the namespace, the grant and its place. */

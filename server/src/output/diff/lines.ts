@@ -69,12 +69,15 @@ function describeConnection(entry: ConnectionChange): Described {
     return { entry, title: from.name, lines: [lineOf('+', text, entry)] }
   }
   const peer = side === 'egress' ? `to ${to.name}` : `from ${from.name}`
-  const linesFor = (sign: Sign, ports: readonly PortRange[]) =>
-    ports.length > 0 ? [lineOf(sign, `${peer} on ${changedPorts(ports)}`, entry)] : []
+  const on = (ports: readonly PortRange[]) => `${peer} on ${changedPorts(ports)}`
+  // With a gap, the line starts with "may lose".
+  const closed = `${entry.dependsOn ? '' : 'no longer '}${otherPorts(before).length > 0 ? on(before) : peer}`
+  const linesFor = (sign: Sign, ports: readonly PortRange[], text: string) =>
+    ports.length > 0 ? [lineOf(sign, text, entry)] : []
   return {
     entry,
     title: (side === 'egress' ? from : to).name,
-    lines: [...linesFor('+', after), ...linesFor('-', before)],
+    lines: [...linesFor('+', after, on(after)), ...linesFor('-', before, closed)],
   }
 }
 

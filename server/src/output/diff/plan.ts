@@ -15,7 +15,7 @@ export interface Block {
   lines: Line[]
 }
 
-/** Blocks with a dangerous line come first, and those that are not compared last. */
+/** Blocks with a dangerous line come first, then those that open something. Those that are not compared are last. */
 export function blocksOf(diff: Diff): Block[] {
   const own = groupBy(describeEntries(diff), ({ entry, title }) =>
     JSON.stringify([entry.deployment, entry.location, title]),
@@ -25,7 +25,7 @@ export function blocksOf(diff: Diff): Block[] {
       const [{ entry, title }] = same as [(typeof same)[number]]
       const lines = same.flatMap(one => one.lines).toSorted((a, b) => rankOf(a) - rankOf(b))
       return { title, location: entry.location as DiffLocation | undefined, deployment: entry.deployment, lines }
-    }),
+    }).sort((a, b) => Math.min(...a.lines.map(rankOf)) - Math.min(...b.lines.map(rankOf))),
     ...Array.from(groupBy(diff.notCompared, one => JSON.stringify([one.deployment, one.location])).values(), same => {
       const [{ deployment, location }] = same as [(typeof same)[number]]
       const lines = same.map(({ reason }): Line => ({ sign: '?', text: reason }))
@@ -43,7 +43,7 @@ export function blocksOf(diff: Diff): Block[] {
         lines,
       }
     },
-  ).toSorted((a, b) => Number(hasDanger(b)) - Number(hasDanger(a)))
+  )
 }
 
 /** New subjects of one binding are one cause. Otherwise it is the line, because overlays can rename the object. */
@@ -53,8 +53,6 @@ const causeOf = (location: DiffLocation | undefined) =>
 const distinct = <T>(all: readonly T[]): T[] => [...new Set(all)]
 
 const rankOf = ({ sign, danger }: Line): number => (danger ? -1 : '+?~-'.indexOf(sign))
-
-export const hasDanger = ({ lines }: Block): boolean => lines.some(({ danger }) => danger !== undefined)
 
 export const entriesOf = ({ permissions, connections, audit, drivers }: Diff): DiffEntry[] => [
   ...permissions,

@@ -75,6 +75,21 @@ describe('a picture as SVG', () => {
     assertWellFormed(svg)
   })
 
+  it('highlights the focused workload, between its callers and its targets', () => {
+    const pod = (app: string) =>
+      `{apiVersion: v1, kind: Pod, metadata: {name: ${app}, namespace: shop, labels: {app: ${app}}}}`
+    const peer = (app: string) => `podSelector: {matchLabels: {app: ${app}}}`
+    const rules = `ingress: [{from: [{${peer('web')}}]}, {from: [{${peer('job')}}], ports: [{port: 1}]}], egress: [{to: [{${peer('db')}}]}]`
+    const policy = `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p, namespace: shop}, spec: {${peer('api')}, ${rules}}}`
+    const texts = [{ uri: 'a.yaml', text: [...['api', 'db', 'job', 'web'].map(pod), policy].join('\n---\n') }]
+    const boxes = svgOf(reach(texts, { workload: 'shop/api' })).matchAll(/class="node( focus)?"><title>shop\/(\w+)/g)
+    assert.deepEqual(
+      Array.from(boxes, ([, focus = '', name]) => name + focus),
+      ['job', 'web', 'api focus', 'db'],
+    )
+    assert.doesNotMatch(svgOf(reach(texts)), /node focus/)
+  })
+
   it('has only the ports on an arrow', () => {
     const labels = svgOf(hostile('web')).matchAll(/<g class="edge">.*/g)
     assert.deepEqual(

@@ -2,10 +2,11 @@ import type { ConnectionEnd } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { countAddresses, type IpRange } from '../../../kubernetes/ip-ranges.ts'
-import { identity, joined, namespaceName } from '../../quoting.ts'
+import { identity, joined } from '../../quoting.ts'
 import { addressesInWords } from '../reach/address-words.ts'
 import { OTHER_POD } from '../reach/endpoints.ts'
 import type { Member } from './ends.ts'
+import { namespaceOfPods } from './unseen-pods.ts'
 
 /** Names some of these pods in few words: "every pod in shop but shop/db". */
 export function createPodNamer(all: readonly Member[]): (members: readonly Member[]) => ConnectionEnd {
@@ -17,7 +18,7 @@ export function createPodNamer(all: readonly Member[]): (members: readonly Membe
       const isWhole =
         namespace !== '' && own.some(isWithoutLabels) && missing.length <= (canExclude ? own.length - 1 : 0)
       if (!isWhole) return titlesOf(own)
-      return `${canExclude ? 'every pod' : 'those'} in ${namespaceName(namespace)}${but(titlesOf(missing))}`
+      return `${canExclude ? 'every pod' : 'those'} in ${namespaceOfPods(namespace)}${but(titlesOf(missing))}`
     })
   return members => {
     const isIn = new Set(members)

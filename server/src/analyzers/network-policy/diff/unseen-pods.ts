@@ -57,7 +57,10 @@ function variantsOf(selector: LabelSelector | undefined): LabelSelector[] {
   return variants.length > 0 ? variants.map(matchExpressions => ({ ...selector, matchExpressions })) : [selector]
 }
 
+export const namespaceOfPods = (namespace: string): string =>
+  namespace === FILES_NAMESPACE ? 'the same namespace' : namespaceName(namespace)
+
 const withoutLabels = (namespace: string): PodEndpoint => ({
   ...podOf({ namespace, namespaceLabels: new Map([[NAMESPACE_NAME_LABEL, namespace]]), labels: new Map(), ports: [] }),
-  title: `other pods in ${namespace === FILES_NAMESPACE ? namespace : namespaceName(namespace)}`,
+  title: `other pods in ${namespaceOfPods(namespace)}`,
 })

@@ -23,11 +23,11 @@ interface Drawn {
 }
 
 /** Workloads have corners. Nodes for several ends are round and have a dashed border. */
-export function drawNode({ type }: PictureNode, marks: readonly string[], drawn: Drawn): string {
+export function drawNode(type: PictureNode['type'] | 'focus', marks: readonly string[], drawn: Drawn): string {
   const { box, words, description, href } = drawn
-  const rect = rectangle('box', box, type === 'workload' ? 4 : 12)
+  const name = type === 'workload' ? 'node' : type === 'focus' ? 'node focus' : 'node crowd'
+  const rect = rectangle('box', box, name === 'node crowd' ? 12 : 4)
   const lines = linesIn(box, [...words, ...marks], i => (i < words.length ? 'name' : 'dim'))
-  const name = type === 'workload' ? 'node' : 'node crowd'
   return linked(href, element('g', { class: name }, tooltip(description) + rect + lines))
 }
 

@@ -1,5 +1,5 @@
 import type { Reach } from '../../../api/reach.ts'
-import { type Picture, type PictureEdge, pictureOf } from '../picture/picture.ts'
+import { type Picture, type PictureEdge, type PictureNode, pictureOf } from '../picture/picture.ts'
 import { allowedPortsInWords, numbersOfAllowingRules, reasonInWords } from '../words.ts'
 import { drawArrow, drawNode, round, textLine } from './draw.ts'
 import { type Arrow, diagramLayout, NOWHERE } from './layout.ts'
@@ -24,7 +24,7 @@ const MIN_WIDTH = 320
 
 /** A picture of allowed connections with ports on the arrows, for light and dark themes. */
 export function svgOf(reach: Reach, options: SvgOptions = {}): string {
-  const picture = pictureOf(reach)
+  const picture = aroundFocus(reach, pictureOf(reach))
   const drawing = drawPicture(reach, picture, options)
   const width = Math.max(drawing.width, MIN_WIDTH)
   const title = wrapText(picture.title, MIN_WIDTH - 2 * LINE)
@@ -41,6 +41,19 @@ export function svgOf(reach: Reach, options: SvgOptions = {}): string {
   ]
   const height = top + drawing.height + (notes.length > 0 ? LINE * (notes.length + 1) : 0) + MARGIN
   return `${element('svg', root(width + 2 * MARGIN, height, options), content.join('\n'))}\n`
+}
+
+/** The workload that the picture is about, if there is only one. */
+const isFocus = ({ scope, inScope }: Reach, { type, end }: PictureNode): boolean =>
+  scope !== '' && inScope === 1 && type === 'workload' && end === 0
+
+/** Its callers are above it, and the others below. */
+function aroundFocus(reach: Reach, picture: Picture): Picture {
+  const focus = picture.nodes.findIndex(node => isFocus(reach, node))
+  const callers = picture.edges.flatMap(({ from, to }) => (to === focus ? from : []))
+  const order = [...new Set([...callers, focus, ...picture.nodes.keys()])].filter(i => i >= 0)
+  const edges = picture.edges.map(edge => ({ ...edge, from: order.indexOf(edge.from), to: order.indexOf(edge.to) }))
+  return { ...picture, nodes: order.flatMap(i => picture.nodes[i] ?? []), edges }
 }
 
 const TITLE = 'whichrule-reach-title'
@@ -79,7 +92,7 @@ function drawPicture(reach: Reach, picture: Picture, { ruleLink, endLink }: SvgO
   // Lines leave a box together, and the one that turns first is on top.
   const outerFirst = lines.sort((a, b) => b.lane - a.lane).map(({ xml }) => xml)
   const boxes = nodes.map(({ node, words, marks }, i) =>
-    drawNode(node, marks, {
+    drawNode(isFocus(reach, node) ? 'focus' : node.type, marks, {
       box: layout.boxes[i] ?? NOWHERE,
       words,
       description: [node.title, ...node.marks].join('; '),
@@ -121,6 +134,7 @@ const STYLE = `
 .whichrule-reach .title { font-weight: 600; }
 .whichrule-reach .box { fill: var(--wr-node); stroke: var(--wr-edge); }
 .whichrule-reach .crowd .box { stroke-dasharray: 4 3; }
+.whichrule-reach .focus .box { stroke: var(--wr-mark); stroke-width: 3; fill: var(--wr-mark); fill-opacity: 0.15; }
 .whichrule-reach .common { color: var(--wr-line); stroke-width: 1; }
 .whichrule-reach .lane0 { color: #2f81f7; } .whichrule-reach .lane1 { color: #c96a12; } .whichrule-reach .lane2 { color: #1f9688; } .whichrule-reach .lane3 { color: #b55bd6; } .whichrule-reach .lane4 { color: #948a00; }
 .whichrule-reach .edge { stroke-width: 1.8; }
