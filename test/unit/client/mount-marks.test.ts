@@ -14,7 +14,7 @@ const CASES = [
   { notes: [MODE, `${SWITCH} ✓ tokens in secrets`, VOLUME], crossed: [] },
   { without: SWITCH, notes: [MODE, 'tokenRequests ✓ tokens in volume_context', VOLUME], crossed: ['warning'] },
   { without: 'volumeLifecycleModes', notes: ['spec ✗ does not allow inline volumes'], crossed: ['Ephemeral'] },
-  { asked: 'kubelet 1.34', notes: [MODE, `${SWITCH} ✗ ignored by kubelet 1.34`, VOLUME], crossed: ['tokens'] },
+  { asked: 'kubelet 1.34', notes: [`${SWITCH} ✗ ignored by kubelet 1.34`, MODE, VOLUME], crossed: ['tokens'] },
 ]
 
 const flatten = (steps: readonly TraceStep[] = []): TraceStep[] => steps.flatMap(one => [one, ...flatten(one.steps)])

@@ -38,8 +38,8 @@ metadata: {name: keys.example.com}
 spec: {volumeLifecycleModes: [Ephemeral], tokenRequests: [{audience: vault}], serviceAccountTokenInSecrets: true}`,
 ]
 
-function answerTo(request: string, kubernetesVersion = '1.36') {
-  const files = [{ uri: 'all.yaml', text: OBJECTS.join('\n---\n') }]
+function answerTo(request: string, kubernetesVersion = '1.36', objects = OBJECTS) {
+  const files = [{ uri: 'all.yaml', text: objects.join('\n---\n') }]
   const [answer] = openWorkspace(files).explain(request, { kubernetesVersion })
   assert(answer)
   return answer
@@ -52,7 +52,7 @@ const REASONS = {
   'list pods -n shop --as shop/web': 'Denied: Rule 1 of ClusterRole reader lacks "list" in its verbs',
   'get pods -n bank --as shop/web': 'Denied: RoleBinding shop/web applies only in namespace shop, not in bank',
   'get nodes --as shop/web':
-    'Denied: RoleBinding shop/web applies only in namespace shop, and this request needs a ClusterRoleBinding',
+    'Denied: No role allows it cluster-wide, and RoleBinding shop/web applies only in its namespace',
   'get pods -n shop --as shop/jobs': 'Denied: No binding applies to this user or their groups',
   'shop/web -> shop/db 5432': 'Denied: Ingress rule 2 of shop/db allows TCP 5432, but not from shop/web',
   'shop/web -> shop/db 80': 'Denied: Ingress rule 1 of shop/db allows TCP 9090, not TCP 80',
@@ -90,4 +90,62 @@ test('the reason of a mount says what will be missing', () => {
     answerTo(request, '1.34').reason,
     'The tokens are not in secrets, because kube-apiserver 1.34 drops serviceAccountTokenInSecrets',
   )
+})
+
+const answerWith = (request: string, ...objects: string[]) => answerTo(request, '1.36', objects)
+
+test.each([
+  ['list namespaces', 'cluster-admin', 'only in namespace shop'],
+  ['get /metrics', 'cluster-admin', 'only in namespace shop'],
+  ['list nodes', 'view', 'no rule allows it'],
+])('the answer to %s does not advise binding %s cluster-wide', (request, role, brief) => {
+  const answer = answerWith(`${request} --as shop/web`, binding('RoleBinding', role, 'web'))
+  assert.match(answer.reason, /^No role allows it cluster-wide, and RoleBinding shop\/web applies only/)
+  assert.equal(answer.trace[0]?.brief, brief)
+  assert.doesNotMatch(JSON.stringify(answer), /ClusterRoleBinding/)
+})
+
+test.each([
+  ['apiGroups: [apps], resources: [pods], verbs: [list]', 'not the core group', true],
+  ['apiGroups: [""], resources: [pods], verbs: [list], resourceNames: [a]', 'only for some names', true],
+  ['apiGroups: [""], resources: [pods], verbs: [get]', 'lacks "list"', true],
+  ['apiGroups: [""], resources: [secrets], verbs: [get]', 'lacks "pods"', undefined],
+  ['apiGroups: [apps], resources: [deployments], verbs: [list]', 'lacks "pods"', undefined],
+])('the brief of the rule {%s} is: %s', (lists, brief, near) => {
+  const role = `${RBAC}\nkind: ClusterRole\nmetadata: {name: reader}\nrules: [{${lists}}]`
+  const { reason, trace } = answerWith('list pods -n shop --as shop/web', role, binding('RoleBinding', 'reader', 'web'))
+  const step = allSteps(trace).find(({ label }) => label === 'rule 1')
+  assert.deepEqual([trace[0]?.brief, step?.brief, step?.near], ['no rule allows it', brief, near])
+  assert.doesNotMatch(reason, /lacks ""/)
+})
+
+test.each(['shop/webb -> shop/db 5432', 'get pods -n shop --as shop/webb'])(
+  '%s has a typo, and so no tree',
+  request => {
+    const account = 'apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: web, namespace: shop}'
+    const { reason, trace } = answerWith(request, ...OBJECTS, account)
+    assert.match(reason, /Did you mean/)
+    assert.deepEqual(trace, [])
+  },
+)
+
+test.each([
+  ['cache', `[${rule('from', 'api', 80)}]`, undefined],
+  ['cache', '[]', true],
+  ['databse', `[${rule('from', 'api', 80)}]`, true],
+])('whether a policy for %s is a near miss if the pod has the rules %s', (other, rules, near) => {
+  const policies = [policy('database', `ingress: ${rules}`), policy(other, 'ingress: [{}]')]
+  const chart = [pod('web'), pod('database'), ...policies].map(text => text.replace('{app:', '{release: shop, app:'))
+  const { trace } = answerWith('shop/web -> shop/database 5432', ...chart)
+  const step = allSteps(trace).find(({ label }) => label === `shop/${other}`)
+  assert.deepEqual([step?.result, step?.near], ['no-match', near])
+})
+
+test('what a mount lacks comes first in its tree', () => {
+  const request = 'mount shop/web volume keys'
+  const withoutTokens = OBJECTS.map(text => text.replace(/, tokenRequests.*/, '}'))
+  const first = ({ trace }: { trace: TraceStep[] }) => trace.slice(0, 2).map(({ label }) => label)
+  assert.deepEqual(first(answerTo(request)), ['fsGroup 2000', 'kube-apiserver 1.36'])
+  assert.deepEqual(first(answerTo(request, '1.34')), ['kube-apiserver 1.34', 'fsGroup 2000'])
+  assert.deepEqual(first(answerWith(request, ...withoutTokens)), ['tokens', 'fsGroup 2000'])
 })

@@ -80,6 +80,7 @@ function explanationOf(
     reason: () => reasonOf(evaluated, unknown, cluster, condition),
     outcome,
     trace() {
+      if (unknown.some(({ isMistake }) => isMistake)) return []
       const deciding = decidingSides(evaluated)
       const sides = new Set([...deciding, egress, ingress])
       return Array.from(sides, side => sideStep({ ...side, isDeciding: deciding.includes(side) }, asking, object))

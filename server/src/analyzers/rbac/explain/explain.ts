@@ -71,12 +71,11 @@ function withUnknownAccount(answer: ExplanationDraft, found: readonly UnknownNam
   const { outcome } = answer
   const unknown = outcome.allowed === true ? found.map(one => ({ ...one, isMistake: false })) : found
   const reasons = mistakeReasons(unknown)
-  return {
-    ...answer,
-    reason: () => withUnknownNames(answer.reason(), unknown),
-    outcome:
-      reasons.length > 0 ? { ...outcome, allowed: 'depends', dependsOn: [...reasons, ...outcome.dependsOn] } : outcome,
-  }
+  const named = { ...answer, reason: () => withUnknownNames(answer.reason(), unknown) }
+  const dependsOn = [...reasons, ...outcome.dependsOn]
+  return reasons.length > 0
+    ? { ...named, outcome: { ...outcome, allowed: 'depends', dependsOn }, trace: () => [] }
+    : named
 }
 
 /** An answer needs an object to point to. */

@@ -6,10 +6,11 @@ import { aroundSteps, lifecycleStep } from './around-steps.ts'
 import { fsGroupStep, republishStep, seLinuxStep, tokenStep } from './file-steps.ts'
 import { publishStep } from './publish-step.ts'
 import { deciding, fieldPlace, type ShownMount, sourceOfMount } from './shown-mount.ts'
+import { ignoresFsGroup } from './verdict.ts'
 
 /**
- * The steps from the CSIDriver to the mounted volume, in their order. A step that does not take place is not reached,
- * because "no match" would make a correct setting look like a mistake.
+ * What the reason says is missing, then the steps from the CSIDriver to the mounted volume. A step that does not take
+ * place is not reached, because "no match" would make a correct setting look like a mistake.
  */
 export function traceOf(shown: ShownMount): StepDraft[] {
   const { preview } = shown
@@ -18,17 +19,14 @@ export function traceOf(shown: ShownMount): StepDraft[] {
   const lifecycle = lifecycleStep(shown, preview)
   if (!preview.mounted) return [head, lifecycle, ...versionStep(shown)]
   const mounted = { ...shown, mounted: preview.mounted }
-  return [
-    head,
-    lifecycle,
-    ...aroundSteps(mounted),
-    publishStep(mounted),
-    tokenStep(mounted),
-    fsGroupStep(mounted),
-    seLinuxStep(mounted),
-    republishStep(mounted),
-    ...versionStep(shown),
+  const [tokens, fsGroup] = [tokenStep(mounted), fsGroupStep(mounted)]
+  const missing = [
+    ...(shown.taken.dropped.includes('spec.serviceAccountTokenInSecrets') ? [head] : []),
+    ...(tokens.result === 'match' ? [] : [tokens]),
+    ...(ignoresFsGroup(shown, preview.mounted) ? [fsGroup] : []),
   ]
+  const steps = [head, lifecycle, ...aroundSteps(mounted), publishStep(mounted), tokens, fsGroup, seLinuxStep(mounted)]
+  return [...new Set([...missing, ...steps]), republishStep(mounted), ...versionStep(shown)]
 }
 
 /** The versions with a different answer. */

@@ -34,8 +34,7 @@ function sentencesOf(shown: ShownMount): string[] {
     return [`${driver} ${cause}`, `The kubelet reports: ${lifecycle.error ?? ''}`]
   }
   const { fsGroup, attachment } = mounted
-  const isIgnored = facts.pod.fsGroup !== undefined && fsGroup.by === 'none'
-  const but = isIgnored
+  const but = ignoresFsGroup(shown, mounted)
     ? `, but the kubelet ${fsGroup.unlessFsType ? 'might' : 'does'} not apply fsGroup ${facts.pod.fsGroup}`
     : ''
   return [
@@ -44,6 +43,9 @@ function sentencesOf(shown: ShownMount): string[] {
     `It gets ${hasPodInfo(mounted) ? '' : 'no '}pod info, and the volume is ${attachment.volumeAttachment ? 'attached first' : 'not attached'}`,
   ]
 }
+
+export const ignoresFsGroup = ({ facts }: ShownMount, { fsGroup }: Mounted): boolean =>
+  facts.pod.fsGroup !== undefined && fsGroup.by === 'none'
 
 /** The CSIDriver asks for tokens in secrets, and a component is too old for that. */
 function misplacedTokens({ taken, facts: { versions } }: ShownMount, { handover: { tokens } }: Mounted): string[] {

@@ -4,6 +4,7 @@ import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import { nearLabel } from '../../unmatched-selector.ts'
 import { unmetBy } from '../peer-result.ts'
 import type { PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
@@ -16,7 +17,6 @@ const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as 
 /** One end of the connection: its policies and their rules. The policy that decides comes first. */
 export function sideStep(evaluated: ShownSide, asking: ResolvedConnection, fallback: KubernetesObject): StepDraft {
   const { verdict, policies, others } = evaluated
-  const { object, at } = sidePlace(evaluated, fallback)
   const first = policies.find(policyAllows) ?? closestRule(evaluated)?.policy
   const sorted = first ? [first, ...policies.filter(one => one !== first)] : policies
   const steps = [...sorted.map(policy => policyStep(policy, evaluated, asking)), ...otherSteps(others(), evaluated)]
@@ -26,8 +26,7 @@ export function sideStep(evaluated: ShownSide, asking: ResolvedConnection, fallb
     label: sideTitle(evaluated),
     result: RESULTS[verdict],
     reason: reasonOf(evaluated),
-    at,
-    object,
+    ...sidePlace(evaluated, fallback),
     ...(steps.length > 0 && { steps }),
   }
 }
@@ -75,12 +74,15 @@ function reasonOfPolicy({ rules, allows }: PolicyResult): string {
   return rules.length === 0 ? 'no rules' : 'no rule allows it'
 }
 
-function otherSteps(others: readonly IndexedPolicy[], { subject, verdict }: SideResult): StepDraft[] {
+function otherSteps(others: readonly IndexedPolicy[], { subject, verdict, policies }: SideResult): StepDraft[] {
   const [first] = others
   if (!first || subject.type !== 'pod') return []
   const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title }): StepDraft => {
     const unmet = unmetBy(subject.labels, policy.podSelector)
-    const isNear = unmet?.only && verdict === 'denied'
+    // The policies of a chart all differ in one label, which only matters if the pod has no rules or if it is a typo.
+    const mayBeMeant =
+      policies.every(({ rules }) => rules.length === 0) || nearLabel(policy.podSelector, [subject.labels])
+    const isNear = unmet?.only && verdict === 'denied' && mayBeMeant
     return {
       role: 'policy',
       label: title,

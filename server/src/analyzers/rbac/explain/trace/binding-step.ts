@@ -1,8 +1,7 @@
 import { FILES_NAMESPACE } from '../../../../objects/applied-to.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atKey, atValue } from '../../../../yaml/path.ts'
-import type { StepDraft } from '../../../explanation.ts'
-import { stepResult } from '../../../explanation.ts'
+import { type StepDraft, stepResult } from '../../../explanation.ts'
 import { quoteIfNeeded } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import { absenceOfRules } from '../../evaluate/granted.ts'
@@ -15,7 +14,6 @@ import { ruleSteps } from './rule-step.ts'
 export function bindingStep(evaluation: BindingResult, request: RequestAttributes): StepDraft {
   const { binding, answer, subject } = evaluation
   const { object, model, title } = binding
-  const near = answer === false && evaluation.nearest()
   const subjectStep: StepDraft[] = subject
     ? [
         {
@@ -28,16 +26,15 @@ export function bindingStep(evaluation: BindingResult, request: RequestAttribute
         },
       ]
     : []
-  const reason = bindingInWords(evaluation, request)
   return {
     role: 'policy',
     label: title,
     result: stepResult(answer),
-    reason,
-    ...(!hasConditions(answer) && { brief: answer ? 'grants the role' : 'its role does not allow it' }),
+    reason: bindingInWords(evaluation, request),
+    ...(!hasConditions(answer) && { brief: answer ? 'grants the role' : 'no rule allows it' }),
     at: atEntry([...model.path, 'roleRef']),
     object,
-    ...(near && { near: true as const }),
+    ...(answer === false && evaluation.nearest() && { near: true as const }),
     steps: [...subjectStep, roleStep(evaluation, request)],
   }
 }
@@ -101,7 +98,7 @@ export function outsideStep(evaluation: BindingResult, request: RequestAttribute
     label: title,
     result: 'no-match',
     reason: `applies only in ${homeOf(evaluation)}`,
-    brief: request.namespace === '' ? 'needs a ClusterRoleBinding' : `only in ${homeOf(evaluation)}`,
+    brief: evaluation.answer === false ? 'no rule allows it' : `only in ${homeOf(evaluation)}`,
     ...(evaluation.rule && { near: true }),
     at: atKey([...model.metadata.path, 'namespace']),
     object,

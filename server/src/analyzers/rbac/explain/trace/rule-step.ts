@@ -2,8 +2,7 @@ import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import type { RequestAttributes } from '../../../../request/normalize.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
-import type { StepDraft } from '../../../explanation.ts'
-import { stepResult } from '../../../explanation.ts'
+import { type StepDraft, stepResult } from '../../../explanation.ts'
 import { quoteValue } from '../../../quoting.ts'
 import { hasConditions } from '../../../truth.ts'
 import type { EffectiveRule } from '../../aggregate.ts'
@@ -20,16 +19,15 @@ export function ruleSteps(rules: readonly EffectiveRule[], request: RequestAttri
   const asked = allowing < 0 ? evaluated : evaluated.slice(0, allowing + 1)
   const shown = asked.length <= DISPLAY_LIMITS.items ? asked : nearest(asked)
   const rest = asked.length - shown.length
-  const steps = shown.map(ruleStep)
   const [first] = asked
-  if (rest === 0 || !first) return steps
+  if (rest === 0 || !first) return shown.map(ruleStep)
   const others: StepDraft = {
     label: `${rest} other ${rest === 1 ? 'rule' : 'rules'}`,
     result: 'no-match',
     reason: `${rest === 1 ? 'does' : 'do'} not allow it either`,
     at: atEntry(first.effective.rule.path),
   }
-  return [...steps, { ...others, ...objectOf(first.effective) }]
+  return [...shown.map(ruleStep), { ...others, ...objectOf(first.effective) }]
 }
 
 /** The rule that allows the request, near misses, and then the first rules. */
@@ -44,10 +42,10 @@ function nearest(evaluated: readonly RuleResult[]): readonly RuleResult[] {
 
 function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
   const { rule, index, from } = effective
-  const failed = lists.find(one => one.answer === false) ?? lists.find(one => hasConditions(one.answer))
+  const missed = lists.filter(one => one.answer === false)
+  const failed = missed.find(isTarget) ?? missed[0] ?? lists.find(one => hasConditions(one.answer))
   const isOpen = hasConditions(answer)
   const reason = failed && !isOpen ? `${failed.list}: ${listInWords(failed)}` : grantInWords(rule, lists)
-  const steps = near || answer === true ? { steps: lists.map(listStep) } : {}
   return {
     role: 'rule',
     label: `rule ${index + 1}${from ? ` (from ${from.title})` : ''}`,
@@ -57,13 +55,19 @@ function ruleStep({ effective, answer, lists, near }: RuleResult): StepDraft {
       : near
         ? `${reason} (near miss)`
         : reason,
-    ...(!isOpen && { brief: failed ? `lacks ${quoteValue(failed.had)}` : 'allows it' }),
+    ...(!isOpen && { brief: failed ? briefOf(failed) : 'allows it' }),
     at: failed ? atValue(failed.at) : atEntry(rule.path),
     ...(near && { near }),
     ...objectOf(effective),
-    ...steps,
+    ...((near || answer === true) && { steps: lists.map(listStep) }),
   }
 }
+
+/** If a rule is about something else, its verbs do not matter. */
+const isTarget = ({ list }: ListResult): boolean => list === 'resources' || list === 'nonResourceURLs'
+
+const briefOf = ({ list, had }: ListResult): string =>
+  had !== '' ? `lacks ${quoteValue(had)}` : list === 'apiGroups' ? 'not the core group' : 'only for some names'
 
 /** An aggregated rule is located in the role that it comes from. */
 const objectOf = ({ from }: EffectiveRule): { object?: KubernetesObject } => (from ? { object: from.object } : {})

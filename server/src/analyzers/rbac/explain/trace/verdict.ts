@@ -69,14 +69,11 @@ function denialInWords(decision: RbacDecision, request: RequestAttributes): stri
   return `No ${bindings.length > 0 ? 'other ' : ''}binding applies to this user or their groups`
 }
 
-function outsideInWords(evaluation: BindingResult, { resourceRequest, namespace }: RequestAttributes): string {
-  const { title } = evaluation.binding
-  if (!resourceRequest) return `${title} cannot grant access to URLs, which needs a ClusterRoleBinding`
-  const start = `${title} applies only in ${homeOf(evaluation)}`
-  return namespace === ''
-    ? `${start}, and this request needs a ClusterRoleBinding`
-    : `${start}, not in ${quoteIfNeeded(namespace)}`
-}
+/** Never advises a ClusterRoleBinding: the role may allow far more than the request. */
+const outsideInWords = (evaluation: BindingResult, { namespace }: RequestAttributes): string =>
+  namespace === ''
+    ? `No role allows it cluster-wide, and ${evaluation.binding.title} applies only in its namespace`
+    : `${evaluation.binding.title} applies only in ${homeOf(evaluation)}, not in ${quoteIfNeeded(namespace)}`
 
 function nearInWords({ binding, given, nearest }: BindingResult): string {
   const near = nearest()
@@ -84,7 +81,7 @@ function nearInWords({ binding, given, nearest }: BindingResult): string {
   const { rule, list } = near
   const where = given.role ? `Rule ${rule.effective.index + 1} of ${given.title}` : given.title
   return list.cause.type === 'plain'
-    ? `${where} lacks ${quoteValue(list.had)} in its ${list.list}`
+    ? `${where} lacks ${list.had === '' ? 'the core group' : quoteValue(list.had)} in its ${list.list}`
     : `${where} does not allow it: ${listInWords(list)}`
 }
 
