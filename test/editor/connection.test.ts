@@ -93,7 +93,9 @@ async function followIntoAnotherFile(code: VsCode): Promise<void> {
     await code.clickTree(view, 'rule 2', 'TCP 5433')
     assert.ok((await code.status()).some(text => text.startsWith('Ln 28, ')))
   })
-  await eventually(async () => assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ not for shop/web', '28 ✗ not for TCP 5432']))
+  await eventually(async () =>
+    assert.deepEqual((await notes(code)).slice(-2), ['16 ✗ not for shop/web', '28 ✗ not for TCP 5432']),
+  )
   assert.match(await code.hover('5433'), /allows TCP 5433, not TCP 5432/)
   await code.screenshot('connection-followed')
 }
