@@ -1,10 +1,14 @@
 /** Adds lines to a template. Its tree lacks the conditions, so this reads the text. */
+
 import { type KubernetesObject, sourceOf } from '../../objects/object.ts'
 import { prefixOf } from '../../workspace/charts/find-charts.ts'
 import { installedChartOf } from '../../workspace/charts/install.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { breakOf, lineEnd, lineStart } from '../../yaml/edit/lines.ts'
+import { applyEdits, deletion } from '../../yaml/edit/span-edit.ts'
 import type { Path } from '../../yaml/path.ts'
+import { type Branch, branchesIn } from '../../yaml/template/branches.ts'
+import { findParts } from '../../yaml/template/find-parts.ts'
 import { type FileEdit, isInFolder, offsetOf } from './file-edit.ts'
 
 export interface TemplateKey {
@@ -30,27 +34,28 @@ export function keyInTemplate(built: KubernetesObject, path: Path, snapshot: Sna
 
 export const columnAt = (text: string, offset: number): number => offset - lineStart(text, offset)
 
-const CONTROL = /\{\{-?\s*(?:\/\*[\s\S]*?\*\/|(if|else|end|range|with|define|block)\b)[\s\S]*?\}\}/g
+/** The conditions and loops that start before a place and contain it: "if .Values.enabled". */
+export const blocksAt = ({ text, offset }: Omit<TemplateKey, 'uri'>): Branch => branchesIn(text, [])(offset - 1)
 
-/** The blocks that are open, each with its offset: "if 120". */
-export function blocksAt({ text, offset }: Omit<TemplateKey, 'uri'>): string[] {
-  const open: string[] = []
-  for (const { 1: word, index } of text.slice(0, offset).matchAll(CONTROL)) {
-    const closed = word === 'end' || word === 'else' ? open.pop() : undefined
-    if (word && word !== 'end') open.push(`${closed ?? word} ${index}`)
-  }
-  return open
+/** The line without the parts that print nothing. */
+function printedOf(line: string): string {
+  const silent = findParts(line).filter(({ kind }) => kind !== 'output')
+  return applyEdits(
+    line,
+    silent.map(({ start, end }) => deletion(start, end)),
+  )
 }
 
 /** The lines that can print the value of a key at `column`, and the last end of a line that has only the key's conditions. */
 export function linesOfValue({ text, offset }: TemplateKey, column: number): { lines: string[]; end: number } {
-  const own = blocksAt({ text, offset })
+  const branchAt = branchesIn(text, [])
+  const own = branchAt(offset)
   const lines: string[] = []
   let [end, isPending] = [lineEnd(text, offset), false]
   const start = end
   for (const { 0: line, index } of text.slice(start).matchAll(/.+/g)) {
-    const blocks = blocksAt({ text, offset: start + index + line.length })
-    const content = line.replace(CONTROL, '')
+    const blocks = branchAt(start + index + line.length)
+    const content = printedOf(line)
     const indent = Number(/indent (\d+)/.exec(content)?.[1] ?? content.search(/\S/))
     const isContent = !/^\s*(?:#|$)/.test(content)
     const isInside = isContent && (indent > column || (indent === column && /^\s*- /.test(content)))
@@ -77,7 +82,7 @@ export function hasLogicInItem(list: TemplateKey, key: TemplateKey): boolean {
       starts.find(start => start > at),
     )
     .split('\n')
-  const last = lines.findLastIndex(line => line.replace(CONTROL, '').trim() !== '')
+  const last = lines.findLastIndex(line => printedOf(line).trim() !== '')
   return lines.slice(0, last + 1).some(line => line.includes('{{'))
 }
 
