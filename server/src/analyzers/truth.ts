@@ -49,3 +49,8 @@ export const FILLED_IN: Condition = {
 export const IF_FILLED_IN: readonly Condition[] = [FILLED_IN]
 /** For a part that a template can change, and that has this result as written. */
 export const filledIn = (isAsWritten: boolean): readonly Condition[] => [{ ...FILLED_IN, isAsWritten }]
+
+/** True under one condition. */
+export const onlyIf = (on: string, holds: string, isAsWritten = false): readonly Condition[] => [
+  { on, holds: () => holds, isAsWritten },
+]

@@ -122,20 +122,26 @@ export interface ConnectionOutcome {
   byPolicies: {
     direction: 'egress' | 'ingress'
     policy: string
-    effect: 'allow' | 'isolate'
+    /** 'isolate': it denies what no rule allows. 'deny' and 'pass' are those of a rule. */
+    effect: 'allow' | 'isolate' | 'deny' | 'pass'
+    /** Counted from 0 in its list; Cilium's rules that deny have a list of their own. */
     rule?: number
+    /** Only for the policies of administrators. */
+    tier?: 'Admin' | 'Baseline'
+    priority?: number
     reason?: 'no-rules' | 'no-peer-match' | 'ports-mismatch' | 'named-port-unmatched'
   }[]
-  /** The directions for which no policy selects the pod. */
+  /** The directions for which no policy isolates the pod, and no rule decides. */
   defaultAllow: ('egress' | 'ingress')[]
   /**
    * Assumptions where network plugins differ. A pod with a known status.podIP matches an ipBlock by that address,
    * others match none ('ipBlock-pod-ip'). Traffic from the destination's node ('node-local') and from a pod to itself
    * ('loopback') is allowed by definition. An ipBlock on a Service address is answered literally ('service-ip').
    * kube-apiserver connects from another node ('apiserver-node'). TCP between pods with the label of Istio's ambient mode
-   * uses port 15008, and other TCP does not ('ambient-mesh').
+   * uses port 15008, and other TCP does not ('ambient-mesh'). A cluster with a policy of Cilium runs Cilium 1.17 or
+   * later with its default options ('cilium-defaults').
    */
-  assumes: ('ipBlock-pod-ip' | 'node-local' | 'loopback' | 'service-ip' | 'apiserver-node' | 'ambient-mesh')[]
+  assumes: ('ipBlock-pod-ip' | 'node-local' | 'loopback' | 'service-ip' | 'apiserver-node' | 'ambient-mesh' | 'cilium-defaults')[]
 }
 
 export interface RbacOutcome {

@@ -1,3 +1,4 @@
+import { type CidrGroup, type ClusterNode, readCidrGroup, readNode } from './read-addresses.ts'
 import { groupBy } from '../base/group-by.ts'
 import { createMemo, memoizeByObject, memoizeLast } from '../base/memoize.ts'
 import { appliedTo, dependsOnTargetNamespace, FILES_NAMESPACE } from '../objects/applied-to.ts'
@@ -25,6 +26,8 @@ export interface ClusterPart {
   namespaces: Namespace[]
   services: Service[]
   routes: Route[]
+  nodes: ClusterNode[]
+  cidrGroups: CidrGroup[]
   storage: StorageObject[]
   access: AccessObject[]
   otherPolicies: OtherPolicy[]
@@ -46,6 +49,8 @@ export interface ManifestCluster {
   replicas: readonly Workload[]
   services: readonly Service[]
   routes: readonly Route[]
+  nodes: readonly ClusterNode[]
+  cidrGroups: readonly CidrGroup[]
   storage: Storage
   access: readonly AccessObject[]
   otherPolicies: readonly OtherPolicy[]
@@ -73,6 +78,8 @@ export const EMPTY_PART: ClusterPart = {
   namespaces: [],
   services: [],
   routes: [],
+  nodes: [],
+  cidrGroups: [],
   storage: [],
   access: [],
   otherPolicies: [],
@@ -88,9 +95,11 @@ export function clusterPart(all: readonly KubernetesObject[]): ClusterPart {
     namespaces: objects.flatMap(object => readNamespace(object) ?? []),
     services: objects.flatMap(object => readService(object) ?? []),
     routes: objects.flatMap(object => readRoute(object) ?? readCaller(object) ?? []),
+    nodes: objects.flatMap(object => readNode(object) ?? []),
+    cidrGroups: objects.flatMap(object => readCidrGroup(object) ?? []),
     storage: objects.flatMap(object => readStorage(object) ?? []),
     access: objects.flatMap(object => readAccess(object) ?? []),
-    otherPolicies: objects.flatMap(object => readOtherPolicy(object)),
+    otherPolicies: objects.flatMap(object => readOtherPolicy(object) ?? []),
     definitions: objects.flatMap(object => readDefinition(object) ?? []),
   }
   const isUsed = Object.values(part).some((list: readonly unknown[]) => list.length > 0)
@@ -127,6 +136,8 @@ export function clusterOf(given: readonly ClusterPart[], applied = FILES_NAMESPA
     replicas,
     services,
     routes: latest(parts.flatMap(part => part.routes)),
+    nodes: parts.flatMap(part => part.nodes),
+    cidrGroups: parts.flatMap(part => part.cidrGroups),
     storage: storageOf(parts.flatMap(part => part.storage)),
     access: parts.flatMap(part => part.access),
     otherPolicies: parts.flatMap(part => part.otherPolicies),

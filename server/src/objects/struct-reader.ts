@@ -26,6 +26,8 @@ export interface StructReader {
   textMap(key: string): Map<string, string>
   /** The items of a list, with their paths. */
   items(key: string): { node: Node; path: Path; index: number }[]
+  /** The items of a list of structs. */
+  structs(key: string): StructReader[]
   /** A struct that is set, including {}. */
   struct(key: string): StructReader | undefined
   /** Whether anything read so far was incomplete, templated or of the wrong type. Call it after reading. */
@@ -92,6 +94,10 @@ class NodeReader implements StructReader {
 
   items(key: string): { node: Node; path: Path; index: number }[] {
     return this.#list(key).map(({ value }, index) => ({ node: value, path: [...this.path, key, index], index }))
+  }
+
+  structs(key: string): StructReader[] {
+    return this.items(key).map(({ node, path }) => readerOf(node, path))
   }
 
   struct(key: string): StructReader | undefined {

@@ -4,15 +4,11 @@ import fc from 'fast-check'
 import { describe, it } from 'vitest'
 import {
   differenceOf,
-  EVERY_PORT,
-  everyPort,
   includesPort,
   intersectionOf,
-  type PortSet,
   reasonsAt,
   unionOf,
 } from '../../../server/src/analyzers/network-policy/evaluate/port-set.ts'
-import { decideByTiers, type Tier, verdictAt } from '../../../server/src/analyzers/network-policy/evaluate/tiers.ts'
 import { PROTOCOLS } from '../../../server/src/analyzers/port-ranges.ts'
 
 describe('There is one evaluator of connections', () => {
@@ -56,19 +52,4 @@ it('Union, intersection and difference of port sets are right for each port, wit
       }
     }),
   )
-})
-
-it('A tier decides only about the ports that the tiers before it pass on', () => {
-  const tcp = (port: number): PortSet<never> => [{ protocol: 'TCP', first: port, last: port, reasons: [] }]
-  const tierOf = (mayAllow: PortSet<never>, mayDeny: PortSet<never>): Tier => ({
-    select: () => [],
-    decide: () => ({ mayAllow, mayDeny, mayPass: differenceOf(EVERY_PORT, unionOf([...mayAllow, ...mayDeny])) }),
-  })
-  const verdicts = (...tiers: Tier[]) => {
-    const decision = decideByTiers(tiers.map(tier => ({ tier, policies: [], matched: [] })))
-    return [1, 2, 3, 4].map(port => verdictAt(decision, { protocol: 'TCP', port }))
-  }
-  const [first, second] = [tierOf(tcp(1), tcp(2)), tierOf(unionOf([...tcp(2), ...tcp(3)]), tcp(1))]
-  assert.deepEqual(verdicts(first, second), ['allowed', 'denied', 'allowed', 'allowed'])
-  assert.deepEqual(verdicts(first, second, tierOf([], everyPort())), ['allowed', 'denied', 'allowed', 'denied'])
 })

@@ -9,7 +9,7 @@ import { connectionObstacle } from './allow/obstacle.ts'
 import { analyze } from './analyze.ts'
 import { connectionChanges } from './diff/connection-changes.ts'
 import { editing } from './editor/editing.ts'
-import { namespaceIn, neighborKey } from './evaluate/policies.ts'
+import { partitionKey } from './evaluate/policies.ts'
 import { connectionExplainer } from './explain/explain.ts'
 import type { NetworkPolicy } from './model.ts'
 import { allRules } from './parts.ts'
@@ -46,7 +46,7 @@ export default defineAnalyzer<PolicyContext>({
   },
   editing,
   references: selectorReferences,
-  partitionKey: object => neighborKey(namespaceIn(object)),
+  partitionKey,
   explain: (objects, context) => connectionExplainer(objects, object => policyOf(object, context), context),
   reach: (objects, context, scope) => reachIn(context.cluster, evaluatorFor(objects, context), scope),
   obstacle: connectionObstacle,

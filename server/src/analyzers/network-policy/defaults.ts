@@ -11,7 +11,7 @@ export function policyTypesOf({ policyTypes, egress }: NetworkPolicy): string[] 
 
 /** Whether the policy isolates its pods in this direction, so that only traffic that a rule allows passes. */
 export const isolates = (policy: NetworkPolicy, direction: Direction): boolean =>
-  policyTypesOf(policy).includes(direction)
+  (policy.extension?.isolates ?? policyTypesOf(policy)).includes(direction)
 
 /** TCP if no protocol is set; "" stays "". */
 export const protocolOf = ({ protocol }: PolicyPort): string => protocol ?? 'TCP'

@@ -9,5 +9,5 @@ export const canReachDns = (target: PolicyContext, protocol: DnsProtocol): boole
   // If the policy has a rule for DNS itself, no other policy can take that away.
   (isolates(target.policy, 'Egress') && target.policy.egress.some(rule => isForDns(rule, protocol))) ||
   selectedPods(target).every(
-    pod => mayReachDns(pod, protocol, target) || isElsewhereDecided(pod, 'Egress', target.cluster),
+    pod => mayReachDns(pod, protocol, target) || isElsewhereDecided(pod, 'Egress', target),
   )

@@ -10,7 +10,7 @@ import { DNS_LABELS, dnsPorts } from './dns-pod.ts'
 import { type Endpoint, type PodEndpoint, podOf } from './evaluate/endpoint.ts'
 import type { Evaluator } from './evaluate/evaluator.ts'
 import type { SelectedPolicy } from './evaluate/selection.ts'
-import { verdictAt } from './evaluate/tiers.ts'
+import { verdictAt } from './evaluate/decision.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
 import { sectionPath } from './parts.ts'
 

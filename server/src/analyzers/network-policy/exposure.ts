@@ -20,11 +20,11 @@ export interface Exposure extends SensitivePort {
 
 /** The ingress rules that open a sensitive port to everyone, each with the first such port. */
 export function exposuresOf(target: PolicyContext): ReadonlyMap<NetworkPolicyRule, Exposure> {
-  const { policy, object, cluster } = target
+  const { policy, object } = target
   const found = new Map<NetworkPolicyRule, Exposure>()
   const wide = policy.ingress.filter(rule => isWide(rule, target))
   if (wide.length === 0 || policy.incomplete || !isFinal(object) || !isolates(policy, 'Ingress')) return found
-  const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', cluster))
+  const pods = selectedPods(target).filter(pod => !pod.hostNetwork && !isElsewhereDecided(pod, 'Ingress', target))
   if (pods.length === 0) return found
   const workloads = pods.flatMap(({ workload }) =>
     workload && isWrittenFor(target, workload, target.areTogether) ? [workload] : [],

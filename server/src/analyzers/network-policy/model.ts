@@ -1,3 +1,5 @@
+import type { IpAddress } from '../../kubernetes/ip.ts'
+import type { Truth } from '../truth.ts'
 import type { ObjectMeta } from '../../objects/object-meta.ts'
 import type { LabelSelector } from '../../objects/selectors.ts'
 import type { Path } from '../../yaml/path.ts'
@@ -22,7 +24,34 @@ export interface NetworkPolicy {
   open: boolean
   /** `open`, or one of its parts is partial, so nothing can be reported about the whole policy. */
   incomplete: boolean
+  /** Only if it is read from another kind. */
+  extension?: PolicyExtension
 }
+
+/** The tiers, in the order in which they decide. Cilium's policies are in that of NetworkPolicies. */
+export const TIERS = ['Admin', 'NetworkPolicy', 'Baseline'] as const
+
+export type Tier = (typeof TIERS)[number]
+
+/** What administrator policies and Cilium's policies have in addition to a NetworkPolicy. */
+export interface PolicyExtension {
+  tier: Tier
+  /** The lowest decides first. Only in the tiers Admin and Baseline, and not in a BaselineAdminNetworkPolicy. */
+  priority?: number | undefined
+  /** The namespaces of the pods that it selects, in addition to `podSelector`. */
+  namespaceSelector?: LabelSelector | undefined
+  /** What else has to be true for it to select a pod. */
+  when?: Truth
+  /** It replaces `policyTypes`. */
+  isolates: readonly Direction[]
+  /** It selects nodes instead of pods. */
+  isForNodes?: boolean
+  /** Why it has no effect although kube-apiserver stores it: "a rule has two kinds of peers". */
+  rejection?: string | undefined
+}
+
+/** Pass skips the rest of the tier. */
+export type Action = 'Accept' | 'Deny' | 'Pass'
 
 export type Direction = 'Ingress' | 'Egress'
 
@@ -42,6 +71,18 @@ export interface NetworkPolicyRule {
   open: boolean
   /** `open`, or one of its peers or ports is partial, so it is unknown what the rule allows. */
   incomplete: boolean
+  /** Default: Accept. Only other kinds have this and the following members. */
+  action?: Action
+  /** Default: "rule 2". */
+  label?: string
+  /** Why it matches no connection, whatever `peers` and `ports` are: "has an empty list of peers". */
+  noMatch?: string | undefined
+  /** What else has to be true for it to match. */
+  when?: Truth
+  /** A proxy filters the requests on the connections that it allows. */
+  hasProxy?: boolean
+  /** The patterns of the DNS names whose addresses Cilium learns through it. */
+  lookups?: readonly string[]
 }
 
 /** Pods by their labels and those of their namespace, or a range of addresses. undefined: missing or null. */
@@ -52,7 +93,19 @@ export interface Peer {
   namespaceSelector: LabelSelector | undefined
   ipBlock: IPBlock | undefined
   incomplete: boolean
+  /** Instead of the selectors and the block. Only other kinds have this and `when`. */
+  target?: PeerTarget
+  /** What else has to be true for it to match. */
+  when?: Truth
 }
+
+export type PeerTarget =
+  /** One of Cilium's names for a kind of ends: "world", "kube-apiserver". */
+  | { type: 'entity'; name: string }
+  /** `pattern` is in Cilium's syntax. */
+  | { type: 'domain'; written: string; pattern: string }
+  /** The addresses of the selected Nodes; undefined if the files have no Node. */
+  | { type: 'nodes'; selector: LabelSelector; addresses: readonly IpAddress[] | undefined }
 
 export interface IPBlock {
   path: Path
@@ -71,7 +124,30 @@ export interface PolicyPort {
   port: number | string | undefined
   endPort: number | undefined
   incomplete: boolean
+  /** It is for all protocols, which only other kinds can say. */
+  isAnyProtocol?: boolean
 }
 
 export const rulesForDirection = (policy: NetworkPolicy, direction: Direction): NetworkPolicyRule[] =>
   direction === 'Ingress' ? policy.ingress : policy.egress
+
+export const actionOf = ({ action }: NetworkPolicyRule): Action => action ?? 'Accept'
+
+export const ruleLabel = ({ label, index }: NetworkPolicyRule): string => label ?? `rule ${index + 1}`
+
+/** The selector of a policy or a peer without one. If it is partial, a template or another file can add one. */
+export const everything = (path: Path, incomplete = false): LabelSelector => ({
+  path,
+  matchLabels: new Map(),
+  matchExpressions: [],
+  incomplete,
+})
+
+/** A peer with only some of its members. */
+export const peerOf = (given: Pick<Peer, 'index' | 'path'> & Partial<Peer>): Peer => ({
+  podSelector: undefined,
+  namespaceSelector: undefined,
+  ipBlock: undefined,
+  incomplete: false,
+  ...given,
+})

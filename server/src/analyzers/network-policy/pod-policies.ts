@@ -10,7 +10,7 @@ import { holdsAsWritten } from '../truth.ts'
 import { isolates } from './defaults.ts'
 import { type PodEndpoint, podOf } from './evaluate/endpoint.ts'
 import type { IndexedPolicy, PolicyIndex } from './evaluate/policies.ts'
-import { findOtherEngine, selectPolicies, sideOf } from './evaluate/selection.ts'
+import { findUnread, selectPolicies, sideOf } from './evaluate/selection.ts'
 import type { PodLookup } from './lookup.ts'
 import type { Direction } from './model.ts'
 
@@ -25,16 +25,15 @@ type LabeledPod = Pick<Workload, 'namespace' | 'labels'>
 const toEndpoint = ({ namespace, labels }: LabeledPod, cluster: ManifestCluster): PodEndpoint =>
   podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] })
 
-/** Policies of other engines can allow or deny whatever NetworkPolicies say, and a gap can add further ones. */
-export const isElsewhereDecided = (pod: LabeledPod, direction: Direction, cluster: ManifestCluster): boolean =>
+/** Policies of other engines can allow or deny whatever the evaluator says, and a gap can add further ones. */
+export const isElsewhereDecided = (pod: LabeledPod, direction: Direction, { cluster, index }: ClusterContext): boolean =>
   mayProvide(cluster, ['NetworkPolicy'], pod.namespace) ||
-  (cluster.otherPolicies.length > 0 &&
-    findOtherEngine(toEndpoint(pod, cluster), cluster.otherPolicies, sideOf(direction)) !== undefined)
+  (index.others.length > 0 && findUnread(toEndpoint(pod, cluster), index, sideOf(direction)) !== undefined)
 
-/** The policies that select a pod as written, in either direction. */
+/** The NetworkPolicies that select a pod as written, in either direction. */
 export const policiesAsWritten = (pod: LabeledPod, { cluster, index }: ClusterContext): IndexedPolicy[] =>
   selectPolicies(toEndpoint(pod, cluster), index).flatMap(({ indexed, selects }) =>
-    holdsAsWritten(selects) ? [indexed] : [],
+    holdsAsWritten(selects) && !indexed.policy.extension ? [indexed] : [],
   )
 
 /**
@@ -47,7 +46,7 @@ export function isolatingPolicies(
   context: ClusterContext,
 ): IndexedPolicy[] | undefined {
   const { namespace, labels } = pod
-  if (context.lookup.hasOpenSelectors(namespace) || isElsewhereDecided(pod, direction, context.cluster))
+  if (context.lookup.hasOpenSelectors(namespace) || isElsewhereDecided(pod, direction, context) || selectPolicies(toEndpoint(pod, context.cluster), context.index, sideOf(direction)).some(({ indexed }) => indexed.policy.extension))
     return undefined
   const policiesIn = (name: string) => policiesAsWritten({ namespace: name, labels }, context)
   const unplaced = namespace === 'default' ? [] : policiesIn('default').filter(one => !one.policy.metadata.namespace)

@@ -58,7 +58,7 @@ export function clusterContextOf(deployed: DeployedObjects): ClusterContext {
       : partition(name)
   return clusterContextFrom(
     cluster,
-    indexPolicies(objectsIn, object => object.memo(readWhole)),
+    indexPolicies(objectsIn, object => object.memo(readWhole), cluster),
     deployed,
   )
 }

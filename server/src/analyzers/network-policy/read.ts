@@ -1,10 +1,10 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { readObjectMeta } from '../../objects/object-meta.ts'
-import { type LabelSelector, readSelector } from '../../objects/selectors.ts'
+import { readSelector } from '../../objects/selectors.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import type { Direction, IPBlock, NetworkPolicy, NetworkPolicyRule, Peer, PolicyPort } from './model.ts'
+import { type Direction, everything, type IPBlock, type NetworkPolicy, type NetworkPolicyRule, type Peer, type PolicyPort } from './model.ts'
 
 /** The path of the object, and whether all of its text is readable. */
 export interface PolicyLocation {
@@ -41,14 +41,6 @@ export function readPolicy(root: MappingNode, { path, complete, endPort }: Polic
     incomplete: open || parts.some(part => part.incomplete),
   }
 }
-
-/** The selector of a policy without one. If it is partial, a template or another file can add one. */
-const everything = (path: Path, incomplete: boolean): LabelSelector => ({
-  path,
-  matchLabels: new Map(),
-  matchExpressions: [],
-  incomplete,
-})
 
 const readRules = (spec: StructReader, direction: Direction, endPort: boolean): NetworkPolicyRule[] =>
   spec

@@ -111,8 +111,10 @@ function gapsOfConnection(
     if ('ip' in end) return []
     const places = namespacesOf(subjectAt(end), deployments)
     const hasType = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
-    const own = gaps.filter(gap => canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places))
-    return { own, result: outcome?.[direction], isOpen: outcome?.defaultAllow.includes(direction) ?? true }
+    const isFinal = outcome?.byPolicies.some(one => one.direction === direction && isFinalRule(one))
+    const own = gaps.filter(gap => !isFinal && canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places))
+    const isBaseline = outcome?.byPolicies.some(one => one.direction === direction && one.tier === 'Baseline')
+    return { own, result: outcome?.[direction], isOpen: isBaseline || (outcome?.defaultAllow.includes(direction) ?? true) }
   })
   // The labels of a Namespace can change what any policy allows.
   const ofLabels = gaps.filter(({ kinds }) => kinds?.includes('Namespace'))
@@ -121,3 +123,7 @@ function gapsOfConnection(
   const open = sides.filter(({ result, isOpen }) => isOpen || result !== 'allowed' || outcome?.ports !== undefined)
   return [...(denied.length > 0 ? denied : open).flatMap(({ own }) => own), ...ofLabels]
 }
+
+/** No NetworkPolicy overrides a rule of the Admin tier, or a rule of Cilium that denies. */
+const isFinalRule = ({ effect, tier }: ConnectionOutcome['byPolicies'][number]): boolean =>
+  tier === 'Admin' ? effect !== 'pass' : tier === undefined && effect === 'deny'

@@ -13,7 +13,7 @@ import { portsAsWritten } from '../diff/port-changes.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { matchPeers } from '../evaluate/peer.ts'
-import { type IndexedPolicy, namespaceIn } from '../evaluate/policies.ts'
+import { type IndexedPolicy, namespacesWithPolicies } from '../evaluate/policies.ts'
 import { includesPort } from '../evaluate/port-set.ts'
 import { directionOf, SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import { rulesForDirection } from '../model.ts'
@@ -45,7 +45,7 @@ export function connectionObstacle(
 ): Obstacle | undefined {
   const { cluster } = context
   const evaluator = evaluatorFor(objects, context)
-  for (const needed of neededConnections(requests, cluster, [...new Set(objects.map(namespaceIn))])) {
+  for (const needed of neededConnections(requests, cluster, namespacesWithPolicies(objects))) {
     const sides = denyingSides(needed, evaluator)
     if (sides.length === 0) continue
     const { request, from, to, ports } = needed

@@ -11,7 +11,7 @@ import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import { isEnd, type NeededConnection, neededConnections } from '../allow/needed.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
-import { namespaceIn } from '../evaluate/policies.ts'
+import { namespacesWithPolicies } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import { evaluatorFor } from '../policy-of.ts'
@@ -58,7 +58,7 @@ export function* connectionChanges(compared: Compared): Task<DiffDraft> {
 const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion => ({
   cluster: context.cluster,
   evaluator: evaluatorFor(objects, context),
-  namespaces: [...new Set(objects.map(namespaceIn))],
+  namespaces: namespacesWithPolicies(objects),
 })
 
 /** The changed policies of other engines. */

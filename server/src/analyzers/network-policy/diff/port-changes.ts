@@ -13,7 +13,7 @@ import { joinPorts } from '../../port-ranges.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import { differenceOf, EVERY_PORT, intersectionOf, type PortSet, type Protocol, unionOf } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
-import type { Reason } from '../evaluate/tiers.ts'
+import type { Reason } from '../evaluate/decision.ts'
 import { dependencyOf } from '../reach/sides.ts'
 
 export type Decisions = Record<TrafficSide, Versions<SideDecision>>

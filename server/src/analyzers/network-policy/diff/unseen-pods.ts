@@ -7,7 +7,7 @@ import { holdsAsWritten } from '../../truth.ts'
 import { type PodEndpoint, podOf } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
-import type { Peer } from '../model.ts'
+import { type Peer, peerOf } from '../model.ts'
 import { allRules } from '../parts.ts'
 import { podFor } from '../reach/unseen-peers.ts'
 
@@ -19,7 +19,7 @@ export function unseenPods(
 ): PodEndpoint[] {
   const [found, tried, all] = [new Map<string, PodEndpoint>(), new Set<string>(), new Set(namespaces)]
   for (const { policy, namespace } of policies) {
-    const own = { ...NO_PEER, podSelector: policy.podSelector }
+    const own = peerOf({ index: 0, path: [], podSelector: policy.podSelector })
     for (const peer of [own, ...allRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
       const pod = podFor(peer, namespace)
       if (!pod || tried.has(pod.title)) continue
@@ -33,11 +33,6 @@ export function unseenPods(
   }
   all.delete('')
   return [...found.values(), ...Array.from(all, withoutLabels)]
-}
-
-const NO_PEER: Peer = {
-  ...{ index: 0, path: [], incomplete: false },
-  ...{ podSelector: undefined, namespaceSelector: undefined, ipBlock: undefined },
 }
 
 /** Each value of the operator In can be other pods. */

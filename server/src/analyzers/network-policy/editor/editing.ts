@@ -53,13 +53,13 @@ function answer(explanation: ExplanationDraft): string {
 }
 
 function allowed({ byPolicies, defaultAllow }: ConnectionOutcome): string {
-  const rules = byPolicies.map(({ policy, rule = 0 }) => `rule ${rule + 1} of ${policy}`)
+  const rules = byPolicies.filter(({ effect }) => effect === 'allow').map(({ policy, rule = 0 }) => `rule ${rule + 1} of ${policy}`)
   if (rules.length > 0) return `allowed · ${formatShortList([...new Set(rules)], identity)}`
   return defaultAllow.length === 2 ? 'allowed · no policy applies' : 'allowed'
 }
 
 function denied({ egress, ingress, byPolicies }: ConnectionOutcome): string {
   const sides = [egress === 'denied' ? 'at egress' : '', ingress === 'denied' ? 'at ingress' : ''].filter(Boolean)
-  const by = byPolicies.filter(({ effect }) => effect === 'isolate').map(({ policy }) => policy)
+  const by = byPolicies.filter(({ effect }) => effect === 'isolate' || effect === 'deny').map(({ policy }) => policy)
   return `denied ${sides.join(' and ')} · ${formatShortList([...new Set(by)], identity)}`
 }

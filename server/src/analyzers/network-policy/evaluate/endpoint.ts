@@ -8,7 +8,15 @@ import type { Labeled } from './selector.ts'
 /** An end of a connection with everything that is known about it. */
 export type Endpoint = PodEndpoint | AddressEndpoint
 
-export interface PodEndpoint extends Labeled {
+/** Where an end is, in the words of Cilium. "host" is the node of the pod at the other end. */
+export type Location = 'pod' | 'host' | 'remote-node' | 'world'
+
+interface Located {
+  /** Where it can be, if the other end tells more than `locationsOf` knows. */
+  locations?: readonly Location[]
+}
+
+export interface PodEndpoint extends Labeled, Located {
   type: 'pod'
   /** "shop/web", "shop/(app=web)". */
   title: string
@@ -36,17 +44,22 @@ export interface PodEndpoint extends Labeled {
   workload: Workload | undefined
 }
 
-export interface AddressEndpoint {
+export interface AddressEndpoint extends Located {
   type: 'address'
   title: string
   /** undefined: the text is not an address. */
   ip: IpAddress | undefined
   /** It is an address, but no file shows which one. */
   unknown?: boolean
+  /** The DNS name that the request gives for it; false if no name resolves to it. */
+  hostName?: string | false
+  /** The files show that a node has this address. */
+  isNode?: boolean
+  isApiServer?: boolean
 }
 
 /** It has the address of a node or of a machine outside the cluster, also if it runs as a pod of kube-system. */
-export const API_SERVER: AddressEndpoint = { type: 'address', title: 'kube-apiserver', ip: undefined, unknown: true }
+export const API_SERVER: AddressEndpoint = { type: 'address', title: 'kube-apiserver', ip: undefined, unknown: true, isApiServer: true }
 
 /** A pod that has exactly these labels and ports. */
 export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>): PodEndpoint => ({
@@ -75,6 +88,7 @@ export const namespaceOfPod = (pod: PodEndpoint): Labeled => ({
 
 export function addressesOf(end: Endpoint): readonly IpAddress[] {
   if (end.type === 'address') return end.ip ? [end.ip] : []
+  if (end.hostNetwork && end.podIPs.length === 0) return end.hostIPs
   return end.serviceIPs.length === 0 ? end.podIPs : [...end.podIPs, ...end.serviceIPs]
 }
 

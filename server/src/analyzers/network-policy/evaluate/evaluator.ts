@@ -6,8 +6,8 @@
  * An answer is certain only if nothing that the files leave open can change it. Endpoints are compared by identity, so
  * callers that ask often should keep them.
  */
+import { casesOf, locationsOf, seenFrom, whereItRuns } from './locations.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import type { OtherPolicy } from '../../../cluster/other-policy.ts'
 import { type Condition, FILLED_IN } from '../../truth.ts'
 import { type Endpoint, isSameAddress, type PodEndpoint } from './endpoint.ts'
 import type { IndexedPolicy, PolicyIndex } from './policies.ts'
@@ -21,16 +21,16 @@ import {
   type PolicyDecision,
   type PolicySet,
 } from './policy-set.ts'
-import { EVERY_PORT, unionOf } from './port-set.ts'
-import { findOtherEngine, type SelectedPolicy, type TrafficSide } from './selection.ts'
-import { combineSides, type PortDecision, TIERS } from './tiers.ts'
+import { EVERY_PORT, type PortSet, unionOf } from './port-set.ts'
+import { findUnread, type SelectedPolicy, selectPolicies, type TrafficSide } from './selection.ts'
+import { combineCases, combineSides, type PortDecision, uncertainPorts } from './decision.ts'
 
 export interface Evaluator {
   index: PolicyIndex
   connection(from: Endpoint, to: Endpoint): ConnectionDecision
   /** One half of `connection`. Equal results are usually the same object. */
   side(side: TrafficSide, from: Endpoint, to: Endpoint): SideDecision
-  /** The policies of all tiers that isolate a pod, or may isolate it. Equal lists are the same object. */
+  /** The policies of all tiers that select a pod for a side, or may select it. Equal lists are the same object. */
   policies(side: TrafficSide, pod: PodEndpoint): readonly SelectedPolicy[]
 }
 
@@ -43,7 +43,7 @@ export interface SideDecision extends PortDecision {
   why: 'address' | 'unselected' | 'policies' | 'loopback' | 'node-local' | 'host-network' | 'host-network-peer'
   byPolicies: PolicyDecision
   /** A policy that is not evaluated, and that can change the result for every port. */
-  engine: OtherPolicy | undefined
+  engine: { title: string } | undefined
   /** What else the result depends on than the conditions of the policies. */
   gaps: readonly Condition[]
 }
@@ -56,7 +56,9 @@ interface PreparedEndpoint extends NumberedEndpoint {
 interface PreparedSide {
   policies: readonly SelectedPolicy[]
   set: PolicySet
-  engine: OtherPolicy | undefined
+  /** A NetworkPolicy selects it, and the network plugin is unknown. */
+  isUpToPlugin: boolean
+  engine: SideDecision['engine']
 }
 
 export function createEvaluator(index: PolicyIndex): Evaluator {
@@ -76,15 +78,25 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     const destination = prepare(to)
     const own = side === 'egress' ? prepare(from) : destination
     const other = side === 'egress' ? destination : prepare(from)
-    const { policies, set, engine: found } = sideFor(side, own)
-    const byPolicies = set(other, destination)
-    const why = findWhy(own.end, other.end, policies.length > 0)
-    const engine = why === 'loopback' ? undefined : found
+    const prepared = sideFor(side, own)
+    const isLocated = index.isCilium && own.end.type === 'pod' && prepared.policies.length > 0
+    const seen = isLocated ? prepare(seenFrom(own.end as PodEndpoint, other.end, side)) : other
+    const byPolicies = prepared.set(seen, destination)
+    const why = findWhy(own.end, seen.end, prepared, isLocated ? side : undefined)
+    const engine = why === 'loopback' ? undefined : prepared.engine
     const gaps = engine ? [{ on: engine.title, holds: () => '' }] : findGaps(why, own.end, other.end)
-    const key = gaps.length === 0 ? why : `${why}${keyOf(gaps)}`
+    const isOpen = isLocated && !engine && locationsOf(seen.end).length > 1
+    const key = isOpen ? `${why} ${seen.number}` : gaps.length === 0 ? why : `${why}${keyOf(gaps)}`
     const known = decisionsFor(byPolicies)
-    return known.get(key) ?? getOrAdd(known, key, decideSide({ why, byPolicies, engine, gaps }))
+    const found = known.get(key)
+    if (found) return found
+    const decision = decideSide({ why, byPolicies, engine, gaps })
+    if (!isOpen) return getOrAdd(known, key, decision)
+    const cases = casesOf(seen.end).map(end => ({ end, ...sideWith(side, own.end, end) }))
+    return getOrAdd(known, key, inEachLocation(decision, cases))
   }
+  const sideWith = (of: TrafficSide, own: Endpoint, other: Endpoint) =>
+    of === 'egress' ? side(of, own, other) : side(of, other, own)
   return {
     index,
     side,
@@ -100,24 +112,24 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
 function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => PreparedSide {
   let count = 0
   const numberOf = memoize((_: IndexedPolicy) => count++)
-  const policyKey = ({ indexed, selects }: SelectedPolicy) => `${numberOf(indexed)}${keyOf(selects)}`
+  const policyKey = ({ indexed, selects, lookups }: SelectedPolicy) =>
+    `${numberOf(indexed)}${keyOf(selects)}${lookups ? JSON.stringify(lookups.own) : ''}`
   const matchers = new Map<string, Matcher>()
   const sets = new Map<string, Omit<PreparedSide, 'engine'>>()
   return (side, end) => {
     const namespace = end.type === 'pod' ? end.namespace : ''
-    const selected = TIERS.map(tier => ({ tier, policies: end.type === 'pod' ? tier.select(end, index, side) : [] }))
-    const policies = selected.flatMap(one => one.policies)
+    const policies = end.type === 'pod' ? selectPolicies(end, index, side) : []
     const matcherOf = (policy: SelectedPolicy) => {
       const key = `${side} ${namespace} ${policyKey(policy)}`
       return matchers.get(key) ?? getOrAdd(matchers, key, createMatcher(policy, side, namespace))
     }
     const create = () => ({
       policies,
-      set: createPolicySet(selected.map(one => ({ ...one, matchers: one.policies.map(matcherOf) }))),
+      set: createPolicySet(policies, policies.map(matcherOf)),
+      isUpToPlugin: policies.some(({ indexed }) => indexed.api === 'kubernetes'),
     })
     const key = policies.length === 0 ? '' : `${side} ${namespace} ${policies.map(policyKey)}`
-    const engine = end.type === 'pod' ? findOtherEngine(end, index.others, side) : undefined
-    return { engine, ...(sets.get(key) ?? getOrAdd(sets, key, create())) }
+    return { engine: findUnread(end, index, side), ...(sets.get(key) ?? getOrAdd(sets, key, create())) }
   }
 }
 
@@ -128,13 +140,31 @@ function portsKeyOf(end: Endpoint): string {
   return JSON.stringify([named, portsKnown, incomplete, (unknown || targetPort !== undefined) && [title, targetPort]])
 }
 
-function findWhy(own: Endpoint, other: Endpoint, isSelected: boolean): SideDecision['why'] {
+/** `ciliumSide` is set if Cilium decides, which only exempts the traffic that comes from the pod's node. */
+function findWhy(
+  own: Endpoint,
+  other: Endpoint,
+  { policies, isUpToPlugin }: PreparedSide,
+  ciliumSide: TrafficSide | undefined,
+): SideDecision['why'] {
   if (own.type === 'address') return 'address'
+  if (policies.length === 0) return 'unselected'
   if (own.hostNetwork) return 'host-network'
-  if (!isSelected) return 'unselected'
-  if (other.type === 'address') return other.ip && own.hostIPs.some(isSameAddress(other.ip)) ? 'node-local' : 'policies'
-  if (other.hostNetwork) return 'host-network-peer'
+  const isOwnNode = ciliumSide
+    ? ciliumSide === 'ingress' && locationsOf(other).every(location => location === 'host')
+    : other.type === 'address' && other.ip !== undefined && own.hostIPs.some(isSameAddress(other.ip))
+  if (isOwnNode) return 'node-local'
+  if (other.type === 'pod' && other.hostNetwork && isUpToPlugin) return 'host-network-peer'
   return isSamePod(own, other) && !own.unknown ? 'loopback' : 'policies'
+}
+
+/** Rules for several locations can together allow a port that none of them certainly allows. */
+function inEachLocation(decision: SideDecision, cases: readonly (SideDecision & { end: Endpoint })[]): SideDecision {
+  const combined = combineCases(cases)
+  const isolated = cases.filter(({ why }) => why !== 'node-local').map(({ end }) => end)
+  const [other] = isolated.length < cases.length && uncertainPorts(combined).length > 0 ? isolated : []
+  const gaps = other ? [...decision.gaps, ...whereItRuns(other, isolated.flatMap(locationsOf))] : decision.gaps
+  return { ...decision, ...combined, gaps }
 }
 
 /** The same pod by name: replicas of a workload are different pods. */
@@ -166,11 +196,18 @@ function findGaps(why: SideDecision['why'], own: Endpoint, other: Endpoint): rea
 
 function decideSide(side: Omit<SideDecision, keyof PortDecision>): SideDecision {
   const { why, byPolicies, engine, gaps } = side
-  const { mayAllow, mayDeny } = byPolicies
-  const widen = (set: PortDecision['mayAllow']) => unionOf([...set, ...EVERY_PORT])
-  if (engine || why === 'host-network' || why === 'host-network-peer')
-    return { ...side, mayAllow: widen(mayAllow), mayDeny: widen(mayDeny) }
-  if (why === 'loopback' || why === 'node-local') return { ...side, mayAllow: EVERY_PORT, mayDeny: [] }
+  const { mayAllow, mayDeny, delegated } = byPolicies
+  const widen = (set: PortDecision['mayAllow'], ports: PortSet<unknown> = EVERY_PORT) =>
+    unionOf([...set, ...ports.map(range => ({ ...range, reasons: [] }))])
+  if (engine) return { ...side, mayAllow: widen(mayAllow), mayDeny: widen(mayDeny) }
+  if (why === 'host-network' || why === 'host-network-peer')
+    return { ...side, mayAllow: widen(mayAllow, delegated), mayDeny: widen(mayDeny, delegated) }
+  if (why === 'loopback') return { ...side, mayAllow: EVERY_PORT, mayDeny: [] }
+  if (why === 'node-local') {
+    // The pod is not isolated from its node, but a rule can still deny the traffic.
+    const has = (action: string) => mayDeny.filter(({ reasons }) => reasons.some(one => one.action === action))
+    return { ...side, mayAllow: widen(mayAllow, has('Isolate')), mayDeny: has('Deny') }
+  }
   // The remaining gaps can only undo a denial.
   return { ...side, mayAllow: gaps.length > 0 ? widen(mayAllow) : mayAllow, mayDeny }
 }

@@ -1,9 +1,14 @@
+import { selectsAll } from '../../../objects/selectors.ts'
+import { asCiliumSees } from '../cilium/labels.ts'
+import type { PolicyApi } from '../kinds.ts'
+import { type Lookups, matchDomain } from './domains.ts'
+import { isAt, isNode, matchEntity, WORLD } from './locations.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
-import { all, any, FILLED_IN, filledIn, type Truth } from '../../truth.ts'
-import type { IPBlock, NetworkPolicyRule, Peer } from '../model.ts'
-import { addressesOf, type Endpoint, namespaceOfPod } from './endpoint.ts'
+import { all, any, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
+import type { IPBlock, NetworkPolicyRule, Peer, PeerTarget } from '../model.ts'
+import { addressesOf, type Endpoint, isSameAddress, namespaceOfPod, type PodEndpoint } from './endpoint.ts'
 import { matchSelector } from './selector.ts'
 
 export interface PeerContext {
@@ -11,10 +16,19 @@ export interface PeerContext {
   namespace: string
   /** Incomplete parts can differ from what is written. */
   isTemplate?: boolean
+  /** Whose meaning the peers have. Default: that of Kubernetes. */
+  api?: PolicyApi
+  lookups?: Lookups | undefined
 }
 
 /** Whether a rule is for an endpoint, whatever its ports are. An empty list matches all, and a template may add to each list. */
-export function matchPeers({ peers, open }: NetworkPolicyRule, end: Endpoint, context: PeerContext): Truth {
+export function matchPeers(rule: NetworkPolicyRule, end: Endpoint, context: PeerContext): Truth {
+  if (rule.noMatch !== undefined) return rule.open && context.isTemplate === true && [FILLED_IN]
+  const matches = matchList(rule, end, context)
+  return rule.when === undefined || matches === false ? matches : all([matches, rule.when])
+}
+
+function matchList({ peers, open }: NetworkPolicyRule, end: Endpoint, context: PeerContext): Truth {
   const mayGrow = open && context.isTemplate === true
   if (peers.length === 0) return !mayGrow || filledIn(true)
   let matches: Truth = false
@@ -27,14 +41,50 @@ export function matchPeers({ peers, open }: NetworkPolicyRule, end: Endpoint, co
 }
 
 /** The only function that decides whether a peer matches an endpoint. */
-export function matchPeer(peer: Peer, end: Endpoint, { namespace, isTemplate = false }: PeerContext): Truth {
-  const { ipBlock, podSelector, namespaceSelector } = peer
-  if (ipBlock) return matchBlock(ipBlock, end, isTemplate && ipBlock.incomplete)
+export function matchPeer(peer: Peer, end: Endpoint, context: PeerContext): Truth {
+  const { ipBlock, target, when } = peer
+  const matches = target
+    ? matchTarget(target, end, context)
+    : ipBlock
+      ? matchNetwork(ipBlock, end, context)
+      : matchPods(peer, end, context)
+  return when === undefined || matches === false ? matches : all([matches, when])
+}
+
+/** Only a NetworkPolicy may see a pod with hostNetwork as a pod. */
+export const isSelectable = (end: Endpoint, api: PolicyApi = 'kubernetes'): end is PodEndpoint =>
+  end.type === 'pod' && (api === 'kubernetes' || !end.hostNetwork)
+
+/** The pod with the labels that the selectors of an API are compared with. */
+export const labeledFor = (pod: PodEndpoint, api?: PolicyApi): PodEndpoint => (api === 'cilium' ? asCiliumSees(pod) : pod)
+
+function matchPods(peer: Peer, end: Endpoint, { namespace, isTemplate = false, api }: PeerContext): Truth {
+  const { podSelector, namespaceSelector } = peer
   if (!podSelector && !namespaceSelector) return isTemplate && peer.incomplete && [FILLED_IN]
-  if (end.type === 'address' || (!namespaceSelector && end.namespace !== namespace)) return false
-  const hasLabels = !podSelector || matchSelector(podSelector, end, isTemplate)
+  if (!isSelectable(end, api) || (!namespaceSelector && end.namespace !== namespace)) return false
+  const hasLabels = !podSelector || matchSelector(podSelector, labeledFor(end, api), isTemplate)
   if (hasLabels === false || !namespaceSelector) return hasLabels
   return all([matchSelector(namespaceSelector, namespaceOfPod(end), isTemplate), hasLabels])
+}
+
+function matchTarget(target: PeerTarget, end: Endpoint, { lookups }: PeerContext): Truth {
+  if (target.type === 'entity') return matchEntity(target.name, end)
+  if (target.type === 'domain') return matchDomain(target.pattern, end, lookups)
+  if (end.type === 'pod' ? !end.hostNetwork : end.hostName !== undefined) return false
+  const [own, { addresses }] = [addressesOf(end), target]
+  if (addresses && own.length > 0) return own.some(ip => addresses.some(isSameAddress(ip)))
+  if (isNode(end) && selectsAll(target.selector)) return true
+  const on = addresses ? `the node of ${end.title}` : 'the Nodes, which are not in these files'
+  return onlyIf(on, `${end.title} has the address of a selected node`)
+}
+
+/** For Cilium, a range only has addresses outside the cluster. For administrator policies, it also has those of pods. */
+function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }: PeerContext): Truth {
+  if (api === 'admin' && end.type === 'pod' && end.podIPs.length === 0 && hasAllIpv4(block)) return true
+  const isOutside = api !== 'cilium' || isAt(end, WORLD)
+  if (isOutside === false) return false
+  const matches = matchBlock(block, end, isTemplate && block.incomplete)
+  return isOutside === true ? matches : all([isOutside, matches])
 }
 
 /** A pod whose address is unknown is assumed to match no block. */

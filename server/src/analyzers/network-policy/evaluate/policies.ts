@@ -1,15 +1,18 @@
+import { readAdminPolicy } from '../admin/read.ts'
+import { readCiliumPolicies } from '../cilium/read.ts'
+import { apiOf, type PolicyApi } from '../kinds.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { memoize } from '../../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { EMPTY_CLUSTER, type ManifestCluster } from '../../../cluster/cluster.ts'
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
-import { titleIn } from '../../../objects/applied-to.ts'
+import { isNamespaced, titleIn } from '../../../objects/applied-to.ts'
 import { canDiffer, type KubernetesObject } from '../../../objects/object.ts'
 import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
 import { readerOf } from '../../../objects/struct-reader.ts'
-import { hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
+import { displayText, hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import { isOutputAt } from '../../../yaml/template/written.ts'
-import { isolates, namespaceOf } from '../defaults.ts'
-import type { Direction, NetworkPolicy } from '../model.ts'
+import { namespaceOf } from '../defaults.ts'
+import type { NetworkPolicy, Tier } from '../model.ts'
 import { bucketsBySelector } from '../selector-index.ts'
 import type { PodEndpoint } from './endpoint.ts'
 
@@ -17,56 +20,101 @@ import type { PodEndpoint } from './endpoint.ts'
 export interface IndexedPolicy {
   object: KubernetesObject
   policy: NetworkPolicy
+  /** CLUSTER_WIDE if it can select pods in all of them. */
   namespace: string
+  /** Whose meaning its selectors and peers have. Cilium also gives its own to NetworkPolicies. */
+  api: PolicyApi
+  tier: Tier
   /** Its incomplete parts can differ from what is written. */
   isTemplate: boolean
   /** A template may make it isolate in further directions. */
   hasOpenTypes: boolean
-  /** "shop/default-deny" */
+  /** "shop/default-deny"; the other kinds have their kind before it. */
   title: string
   /** Counts the policies of a namespace. */
   number: number
 }
 
+export const CLUSTER_WIDE = ''
+
+/** The policies that are not NetworkPolicies have this key. One of them can change the meaning of all others. */
+export const OTHER_KINDS = ''
+
 export interface PolicyIndex {
+  /** The NetworkPolicies of a namespace. */
   inNamespace(namespace: string): readonly IndexedPolicy[]
-  /** Those in a namespace that isolate in a direction. */
-  isolating(namespace: string, direction: Direction): readonly IndexedPolicy[]
-  /** Those in the pod's namespace that may select it, in the same order. The others certainly do not. */
+  /** Administrator policies by priority, and Cilium's policies. */
+  ofOtherKinds: readonly IndexedPolicy[]
+  /** Those of all kinds that can be about the pods of a namespace. */
+  around(namespace: string): readonly IndexedPolicy[]
+  /** Those of `around` that may select a pod, in the same order. The others certainly do not. */
   candidates(pod: PodEndpoint): readonly IndexedPolicy[]
-  /** Those of other engines. */
+  /** The cluster has a policy of Cilium, so this is taken to be its network plugin. */
+  isCilium: boolean
+  /** The patterns of all dns rules of Cilium. */
+  lookups: readonly string[]
+  /** Those of engines that are not evaluated. */
   others: readonly OtherPolicy[]
 }
 
-/** The objects by namespace. Those whose namespace a template fills in can be in any. */
+/** The objects by `partitionOf`. Those whose namespace a template fills in can be in any. */
 export function policiesByNamespace(
   objects: readonly KubernetesObject[],
 ): (namespace: string) => readonly KubernetesObject[] {
-  const groups = groupBy(objects, namespaceIn)
+  const groups = groupBy(objects, partitionOf)
   const open = [...groups].flatMap(([namespace, group]) => (hasPlaceholder(namespace) ? group : []))
-  return namespace => [...(groups.get(namespace) ?? []), ...(hasPlaceholder(namespace) ? [] : open)]
+  return key => [...(groups.get(key) ?? []), ...(key === OTHER_KINDS || hasPlaceholder(key) ? [] : open)]
 }
 
-/** Reads the policies of a namespace on first use. */
+/** Reads the NetworkPolicies of a namespace on first use. */
 export function indexPolicies(
-  objectsIn: (namespace: string) => readonly KubernetesObject[],
+  objectsIn: (key: string) => readonly KubernetesObject[],
   read: (object: KubernetesObject) => NetworkPolicy,
-  { otherPolicies }: Pick<ManifestCluster, 'otherPolicies'> = EMPTY_CLUSTER,
+  cluster: ManifestCluster = EMPTY_CLUSTER,
 ): PolicyIndex {
+  const ofOtherKinds = objectsIn(OTHER_KINDS)
+    .flatMap(cluster.memo(otherKindsIn))
+    .sort((a, b) => priorityOf(a) - priorityOf(b))
+  const isCilium = ofOtherKinds.some(({ api }) => api === 'cilium')
+  const api = isCilium ? 'cilium' : 'kubernetes'
   const inNamespace = memoize((namespace: string) =>
-    objectsIn(namespace).map((one, number) => toIndexed(one, read(one), number)),
+    // A pod in an unknown namespace has the same key.
+    namespace === OTHER_KINDS ? [] : objectsIn(namespace).map((one, number) => toIndexed(one, read(one), api, number)),
+  )
+  const othersIn = memoize((own: string) =>
+    ofOtherKinds.filter(({ namespace }) => namespace === CLUSTER_WIDE || namespace === own || hasPlaceholder(namespace)),
   )
   const bySelector = memoize((namespace: string) => bucketsBySelector(inNamespace(namespace), knownLabels))
+  const around = memoize((namespace: string) => [...inNamespace(namespace), ...othersIn(namespace)])
+  const effective = ofOtherKinds.filter(({ policy }) => policy.extension?.rejection === undefined)
   return {
-    others: otherPolicies,
-    inNamespace,
-    isolating: (namespace, direction) => inNamespace(namespace).filter(({ policy }) => isolates(policy, direction)),
+    ...{ others: cluster.otherPolicies, inNamespace, ofOtherKinds, around, isCilium },
+    lookups: [...new Set(effective.flatMap(lookupsOf))],
     candidates: pod =>
       mayHaveOtherLabels(pod)
-        ? inNamespace(pod.namespace)
-        : bySelector(pod.namespace)(pod.labels).toSorted((a, b) => a.number - b.number),
+        ? around(pod.namespace)
+        : bySelector(pod.namespace)(pod.labels)
+            .toSorted((a, b) => a.number - b.number)
+            .concat(othersIn(pod.namespace)),
   }
 }
+
+/** Their peers can be Nodes, Services and CiliumCIDRGroups, so they are read for one cluster. */
+const otherKindsIn = (cluster: ManifestCluster) =>
+  memoizeByObject((object: KubernetesObject): IndexedPolicy[] => {
+    const api = apiOf(object)
+    const policies = api === 'admin' ? [readAdminPolicy(object, cluster.nodes)] : readCiliumPolicies(object, cluster)
+    const namespace = isNamespaced(object) ? namespaceIn(object) : CLUSTER_WIDE
+    return policies.map((policy, i) => {
+      const name = namespace === CLUSTER_WIDE ? displayText(nameOf(policy)) : titleIn(namespace, nameOf(policy))
+      const title = `${object.kind} ${name}${policies.length > 1 ? ` (spec ${i + 1})` : ''}`
+      return { ...toIndexed(object, policy, api, i), namespace, title, hasOpenTypes: canDiffer(object) && policy.open }
+    })
+  })
+
+export const priorityOf = ({ policy }: IndexedPolicy): number => policy.extension?.priority ?? 0
+
+export const lookupsOf = ({ policy }: IndexedPolicy): string[] => policy.egress.flatMap(({ lookups }) => lookups ?? [])
 
 export const isFilledIn = ({ incomplete, matchLabels }: LabelSelector): boolean =>
   incomplete || hasPlaceholders(matchLabels)
@@ -86,23 +134,37 @@ const knownLabels = ({ policy: { podSelector } }: IndexedPolicy): Labels =>
 const mayHaveOtherLabels = ({ unknown, incomplete, labels, openKeys = [] }: PodEndpoint): boolean =>
   unknown || incomplete || openKeys.length > 0 || hasPlaceholders(labels)
 
-function toIndexed(object: KubernetesObject, policy: NetworkPolicy, number: number): IndexedPolicy {
-  const { name, generateName } = policy.metadata
+const nameOf = ({ metadata: { name, generateName } }: NetworkPolicy): string =>
+  name || (generateName && `${generateName}…`) || '(no name)'
+
+function toIndexed(object: KubernetesObject, policy: NetworkPolicy, api: PolicyApi, number: number): IndexedPolicy {
   const namespace = namespaceOf(policy)
   return {
     object,
     policy,
     namespace,
+    api,
+    tier: policy.extension?.tier ?? 'NetworkPolicy',
     isTemplate: canDiffer(object),
     hasOpenTypes: hasOpenTypes(object, policy),
-    title: titleIn(namespace, name || (generateName && `${generateName}…`) || '(no name)'),
+    title: titleIn(namespace, nameOf(policy)),
     number,
   }
 }
 
+const partitionOf = (object: KubernetesObject): string => (apiOf(object) === 'kubernetes' ? namespaceIn(object) : OTHER_KINDS)
+
+/** All policies whose namespace a template fills in are neighbors. */
+export const neighborKey = (namespace: string): string => (hasPlaceholder(namespace) ? PLACEHOLDER : namespace)
+
+export const partitionKey = (object: KubernetesObject): string =>
+  neighborKey(partitionOf(object))
+
+/** The namespaces that have policies of their own. */
+export const namespacesWithPolicies = (objects: readonly KubernetesObject[]): string[] => [
+  ...new Set(objects.filter(one => apiOf(one) === 'kubernetes' || isNamespaced(one)).map(namespaceIn)),
+]
+
 /** The same namespace as in readPolicy, without reading the whole policy. */
 export const namespaceIn = ({ root, path }: KubernetesObject): string =>
   readerOf(root, path).struct('metadata')?.text('namespace') || 'default'
-
-/** The group of `Analyzer.partitionKey` for the policies of a namespace. */
-export const neighborKey = (namespace: string): string => (hasPlaceholder(namespace) ? PLACEHOLDER : namespace)

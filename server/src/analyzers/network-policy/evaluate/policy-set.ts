@@ -1,16 +1,17 @@
 import { memoize, once } from '../../../base/memoize.ts'
 import { all, FILLED_IN, holdsAsWritten, type Truth } from '../../truth.ts'
-import { rulesForDirection } from '../model.ts'
+import { type Action, actionOf, rulesForDirection } from '../model.ts'
 import type { Endpoint } from './endpoint.ts'
 import { matchPeers } from './peer.ts'
 import { everyPort, type PortRange, type PortSet } from './port-set.ts'
 import { portsOfRule } from './ports.ts'
-import { directionOf, type SelectedPolicy, type TrafficSide } from './selection.ts'
-import { decideByTiers, type PortDecision, type Reason, type Tier, type TierInput } from './tiers.ts'
+import { directionOf, peerContextOf, type SelectedPolicy, type TrafficSide } from './selection.ts'
+import type { Reason } from './decision.ts'
+import { decide, type TieredDecision, type TierInput } from './tiers.ts'
 
 /** What the policies on one side say about all ports. */
-export interface PolicyDecision extends PortDecision {
-  /** Those that isolate the pod, or may isolate it. */
+export interface PolicyDecision extends TieredDecision {
+  /** Those that select the pod for this side, or may select it. */
   policies: readonly SelectedPolicy[]
   /** The allowed ports if the files are taken literally, and pods have only the labels that they show. */
   asWritten(): PortSet<Reason>
@@ -40,9 +41,10 @@ export type Matcher = (other: NumberedEndpoint) => Matches
 
 export function createMatcher(selected: SelectedPolicy, side: TrafficSide, namespace: string): Matcher {
   const { policy, isTemplate } = selected.indexed
-  const context = { namespace, isTemplate }
+  const context = peerContextOf(selected, namespace)
   const rules = rulesForDirection(policy, directionOf(side))
-  const added: Reason[] = isTemplate && policy.open ? [{ ...selected, rule: undefined, matches: [FILLED_IN] }] : []
+  const actions: Action[] = !isTemplate || !policy.open ? [] : policy.extension ? ['Accept', 'Deny'] : ['Accept']
+  const added = actions.map((action): Reason => ({ ...selected, rule: undefined, action, matches: [FILLED_IN] }))
   const distinct = new Map<string, Matches>()
   return cacheByEndpoint(({ end }) => {
     let reasons: Reason[] | undefined
@@ -50,53 +52,43 @@ export function createMatcher(selected: SelectedPolicy, side: TrafficSide, names
       const matches = matchPeers(rule, end, context)
       if (matches === false) continue
       reasons ??= []
-      reasons.push({ ...selected, rule, matches })
+      reasons.push({ ...selected, rule, action: actionOf(rule), matches })
     }
     if (!reasons && added.length === 0) return NO_MATCHES
-    reasons = [...(reasons ?? []), ...added]
-    const key = reasons.map(({ rule, matches }) => `${rule?.index}${keyOf(matches)}`).join()
+    // An added rule can come first, which only matters if the rules have an order.
+    reasons = policy.extension ? [...added, ...(reasons ?? [])] : [...(reasons ?? []), ...added]
+    const key = reasons.map(({ rule, matches }) => `${rule && rules.indexOf(rule)}${keyOf(matches)}`).join()
     return getOrAdd(distinct, key, { key: `${distinct.size}`, reasons })
   })
 }
 
-export interface TierPolicies {
-  tier: Tier
-  policies: readonly SelectedPolicy[]
-  /** One for each policy. */
-  matchers: readonly Matcher[]
-}
-
-export function createPolicySet(tiers: readonly TierPolicies[]): PolicySet {
-  const policies = tiers.flatMap(one => one.policies)
-  const allMatchers = tiers.flatMap(({ matchers }) => matchers)
+/** `matchers` has one for each policy. */
+export function createPolicySet(policies: readonly SelectedPolicy[], matchers: readonly Matcher[]): PolicySet {
   const distinct = new Map<string, (destination: NumberedEndpoint) => PolicyDecision>()
   const decisionsFor = cacheByEndpoint(other => {
     let key = ''
-    allMatchers.forEach((matcher, i) => {
+    matchers.forEach((matcher, i) => {
       const found = matcher(other)
       if (found !== NO_MATCHES) key += `${i}:${found.key} `
     })
-    return distinct.get(key) ?? getOrAdd(distinct, key, createDecisions(tiers, policies, other))
+    return distinct.get(key) ?? getOrAdd(distinct, key, createDecisions(policies, matchers, other))
   })
   return (other, destination) => decisionsFor(other)(destination)
 }
 
 /** The decisions for all endpoints that match the same rules as `other`. They differ only in the ports of the destination. */
-function createDecisions(tiers: readonly TierPolicies[], policies: readonly SelectedPolicy[], other: NumberedEndpoint) {
-  const reasons = tiers.map(({ matchers }) => matchers.flatMap(matcher => matcher(other).reasons))
-  const hasNames = reasons.flat().some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))
+function createDecisions(policies: readonly SelectedPolicy[], matchers: readonly Matcher[], other: NumberedEndpoint) {
+  const reasons = matchers.flatMap(matcher => matcher(other).reasons)
+  const hasNames = reasons.some(({ rule }) => rule?.ports.some(({ port }) => typeof port === 'string'))
   const known = new Map<string, PolicyDecision>()
   return ({ end, portsKey }: NumberedEndpoint): PolicyDecision => {
     const key = hasNames || (end.type === 'pod' && end.targetPort !== undefined) ? portsKey : ''
     const found = known.get(key)
     if (found) return found
-    const inputs = tiers.map((one, i) => ({
-      ...one,
-      matched: reasons[i]?.flatMap(reason => portsFor(reason, end)) ?? [],
-    }))
-    const { mayAllow, mayDeny } = decideByTiers(inputs)
-    const asWritten = once(() => (inputs.every(isCertain) ? mayAllow : decideByTiers(inputs.map(literally)).mayAllow))
-    return getOrAdd(known, key, { policies, mayAllow, mayDeny, asWritten })
+    const input = { policies, matched: reasons.flatMap(reason => portsFor(reason, end)) }
+    const { mayAllow, mayDeny, delegated } = decide(input)
+    const asWritten = once(() => (isCertain(input) ? mayAllow : decide(literally(input)).mayAllow))
+    return getOrAdd(known, key, { policies, mayAllow, mayDeny, delegated, asWritten })
   }
 }
 
@@ -113,11 +105,10 @@ const isCertain = ({ policies, matched }: TierInput): boolean =>
   matched.every(({ reasons }) => reasons.every(({ matches }) => matches === true))
 
 /** Without what is false as written, and without the conditions of the rest. */
-function literally({ tier, policies, matched }: TierInput): TierInput {
+function literally({ policies, matched }: TierInput): TierInput {
   const certain = memoize((reason: Reason): Reason => ({ ...reason, selects: true, matches: true }))
   return {
-    tier,
-    policies: policies.flatMap(({ indexed, selects }) => (holdsAsWritten(selects) ? [{ indexed, selects: true }] : [])),
+    policies: policies.flatMap(one => (holdsAsWritten(one.selects) ? [{ ...one, selects: true }] : [])),
     matched: matched
       .filter(({ reasons }) => reasons.every(({ selects, matches }) => holdsAsWritten(all([selects, matches]))))
       .map(range => ({ ...range, reasons: range.reasons.map(certain) })),

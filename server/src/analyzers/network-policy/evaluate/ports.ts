@@ -18,6 +18,8 @@ export function portsOfRule({ ports, open }: NetworkPolicyRule, destination: End
 
 /** The ports that one item of `ports` means: by number, by range, or by its name on the destination. */
 export function portsOf(item: PolicyPort, destination: Endpoint, isTemplate = false): MeantPorts {
+  if (item.isAnyProtocol)
+    return PROTOCOLS.flatMap(protocol => portsOf({ ...item, protocol, isAnyProtocol: false }, destination, isTemplate))
   const protocol = PROTOCOLS.find(known => known === protocolOf(item))
   const written = (when: Truth) => (protocol ? writtenPorts(item, protocol, destination, when) : [])
   if (isTemplate && item.incomplete) return [...written(filledIn(true)), ...everyPort([FILLED_IN])]

@@ -1,10 +1,13 @@
+import type { Lookups } from './domains.ts'
+import { isNode } from './locations.ts'
+import { isSelectable, labeledFor, type PeerContext } from './peer.ts'
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
-import { all, FILLED_IN, filledIn, type Truth } from '../../truth.ts'
+import { all, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
 import { isolates } from '../defaults.ts'
-import type { Direction } from '../model.ts'
-import { namespaceOfPod, type PodEndpoint } from './endpoint.ts'
-import type { IndexedPolicy, PolicyIndex } from './policies.ts'
+import { type Direction, rulesForDirection, TIERS } from '../model.ts'
+import { type Endpoint, namespaceOfPod, type PodEndpoint } from './endpoint.ts'
+import { type IndexedPolicy, lookupsOf, type PolicyIndex } from './policies.ts'
 import { matchSelector } from './selector.ts'
 
 /** The policies of the source decide about egress, and those of the destination about ingress. */
@@ -20,34 +23,74 @@ export interface SelectedPolicy {
   indexed: IndexedPolicy
   /** Never false. */
   selects: Truth
+  /** If it selects the pod, traffic that no rule allows is denied. */
+  isolates: boolean
+  /** For a policy of Cilium that has DNS names as peers. */
+  lookups?: Lookups
 }
 
 /**
  * The only function that decides which policies select a pod, or may select it. With a side, only those that isolate the
- * pod on that side.
+ * pod on that side or have rules for it. They are in the order in which they decide.
  */
 export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: TrafficSide): SelectedPolicy[] {
   const selected: SelectedPolicy[] = []
   for (const indexed of index.candidates(pod)) {
-    const { policy, namespace, isTemplate, hasOpenTypes } = indexed
-    const isIsolated = !side || isolates(policy, directionOf(side)) || (hasOpenTypes && [FILLED_IN])
-    const hasLabels = isIsolated !== false && matchSelector(policy.podSelector, pod, isTemplate)
-    if (hasLabels === false) continue
-    selected.push({ indexed, selects: all([hasLabels, !hasPlaceholder(namespace) || filledIn(true), isIsolated]) })
+    const { extension } = indexed.policy
+    const applies = extension?.rejection === undefined && (!side || appliesTo(indexed, directionOf(side)))
+    const isSubject = applies !== false && matchSubject(indexed, pod)
+    if (isSubject === false) continue
+    const isolating = !extension || !side || isolates(indexed.policy, directionOf(side)) || mayIsolate(indexed)
+    selected.push({ indexed, selects: all([isSubject, applies]), isolates: isolating })
   }
+  if (index.ofOtherKinds.length === 0) return selected
+  const lookups = { own: selected.flatMap(({ indexed }) => lookupsOf(indexed)), all: index.lookups }
   return selected
+    .map(one => (side === 'egress' && hasLearnedNames(one.indexed) ? { ...one, lookups } : one))
+    .sort((a, b) => TIERS.indexOf(a.indexed.tier) - TIERS.indexOf(b.indexed.tier))
 }
 
-/** The first policy of another engine that may be about the pod. It can allow or deny whatever NetworkPolicies say. */
-export const findOtherEngine = (
-  pod: PodEndpoint,
-  others: readonly OtherPolicy[],
-  side: TrafficSide,
-): OtherPolicy | undefined =>
-  others.find(
-    ({ sides, namespace, namespaces, pods }) =>
-      sides.includes(side) &&
-      (namespace === undefined || namespace === pod.namespace || hasPlaceholder(namespace)) &&
-      (!namespaces || matchSelector(namespaces, namespaceOfPod(pod)) !== false) &&
-      (!pods || matchSelector(pods, pod) !== false),
-  )
+const mayIsolate = ({ tier, hasOpenTypes }: IndexedPolicy): boolean => tier === 'NetworkPolicy' && hasOpenTypes
+
+const hasLearnedNames = ({ api, policy }: IndexedPolicy): boolean =>
+  api === 'cilium' && policy.egress.some(({ peers }) => peers.some(({ target }) => target?.type === 'domain'))
+
+const DESPITE_POLICY_TYPES = onlyIf(
+  'the version of Cilium',
+  'Cilium enforces the rules of a direction that policyTypes omits (cilium#48703)',
+)
+
+/** Whether a policy has a say about a direction. */
+export function appliesTo({ policy, api, hasOpenTypes }: IndexedPolicy, direction: Direction): Truth {
+  const hasRules = rulesForDirection(policy, direction).length > 0
+  if (policy.extension ? hasRules : isolates(policy, direction)) return true
+  return hasOpenTypes ? [FILLED_IN] : api === 'cilium' && hasRules && DESPITE_POLICY_TYPES
+}
+
+/** Whether a policy is about a pod that is one of its candidates. */
+export function matchSubject({ policy, api, namespace, isTemplate }: IndexedPolicy, pod: PodEndpoint): Truth {
+  const hasLabels = isSelectable(pod, api) && matchSelector(policy.podSelector, labeledFor(pod, api), isTemplate)
+  if (hasLabels === false) return false
+  const { namespaceSelector, when = true } = policy.extension ?? {}
+  const isThere = !namespaceSelector || matchSelector(namespaceSelector, namespaceOfPod(pod), isTemplate)
+  return all([hasLabels, isThere, when, !hasPlaceholder(namespace) || filledIn(true)])
+}
+
+export const peerContextOf = ({ indexed: { isTemplate, api }, lookups }: SelectedPolicy, namespace: string): PeerContext => ({
+  namespace,
+  isTemplate,
+  api,
+  lookups,
+})
+
+/** The first policy that is not evaluated and may be about an end. It can allow or deny whatever the others say. */
+export function findUnread(end: Endpoint, index: PolicyIndex, side: TrafficSide): { title: string } | undefined {
+  const isForEnd = ({ sides, namespace }: OtherPolicy) =>
+    end.type === 'pod' &&
+    sides.includes(side) &&
+    (namespace === undefined || namespace === end.namespace || hasPlaceholder(namespace))
+  // Cilium only applies these with an option.
+  const isForNode = (one: IndexedPolicy) =>
+    one.policy.extension?.isForNodes && !one.policy.extension.rejection && appliesTo(one, directionOf(side)) !== false
+  return index.others.find(isForEnd) ?? (isNode(end) ? index.ofOtherKinds.find(isForNode) : undefined)
+}

@@ -61,7 +61,7 @@ const conditionsOf = memoizeByObject(
   ],
 )
 
-const equalTo = (key: string, value: string): SelectorRequirement => ({
+export const equalTo = (key: string, value: string): SelectorRequirement => ({
   path: [],
   key,
   operator: 'In',

@@ -1,100 +1,150 @@
+/** How the rules that match decide: the Admin tier first, then NetworkPolicies with Cilium's, then the Baseline tier. */
 import { groupBy } from '../../../base/group-by.ts'
-import { all, type Truth } from '../../truth.ts'
-import type { NetworkPolicyRule } from '../model.ts'
-import type { PodEndpoint } from './endpoint.ts'
-import type { PolicyIndex } from './policies.ts'
+import { memoize } from '../../../base/memoize.ts'
+import { all, type Condition, onlyIf } from '../../truth.ts'
+import { type Action, TIERS, type Tier } from '../model.ts'
+import { combineCases, type PortDecision, type Reason, uncertainPorts } from './decision.ts'
+import { type IndexedPolicy, priorityOf } from './policies.ts'
 import {
   differenceOf,
   EVERY_PORT,
   everyPort,
-  includesPort,
   intersectionOf,
-  type Port,
   type PortRange,
   type PortSet,
   unionOf,
 } from './port-set.ts'
-import { type SelectedPolicy, selectPolicies, type TrafficSide } from './selection.ts'
+import type { SelectedPolicy } from './selection.ts'
 
-/** Why a port is allowed or denied. */
-export interface Reason extends SelectedPolicy {
-  /** undefined: the policy isolates the pod, or a template may add a rule to it. */
-  rule: NetworkPolicyRule | undefined
-  /** Whether the rule matches the other endpoint and the port. Never false. */
-  matches: Truth
+/** The ports of a rule that matches the other endpoint. It has one reason. */
+type Match = PortRange<Reason>
+
+/** The policies on one side of a connection, and their matches. Both are in the order in which they decide. */
+export interface TierInput {
+  policies: readonly SelectedPolicy[]
+  matched: readonly Match[]
 }
 
-export const truthOf = ({ selects, matches }: Reason): Truth => all([selects, matches])
-
-/** Each port is in at least one set. If it is in both, the answer depends on the conditions of its reasons. */
-export interface PortDecision {
-  mayAllow: PortSet<Reason>
-  mayDeny: PortSet<Reason>
+export interface TieredDecision extends PortDecision {
+  /** The ports that the Admin tier may leave to the others. */
+  delegated: PortSet<unknown>
 }
 
-export type Verdict = 'allowed' | 'denied' | 'depends'
+/** A tier allows some ports, denies some, and passes the others on to the next one. */
+type TierDecision = PortDecision & { mayPass: PortSet<Reason> }
 
-export function verdictAt({ mayAllow, mayDeny }: PortDecision, port: Port): Verdict {
-  if (!mayDeny.some(range => includesPort(range, port))) return 'allowed'
-  return mayAllow.some(range => includesPort(range, port)) ? 'depends' : 'denied'
+const every = (test: (reason: Reason) => boolean) => (match: Match) => match.reasons.every(test)
+const isMatching = every(({ matches }) => matches === true)
+const isCertain = every(({ selects, matches }) => selects === true && matches === true)
+const does = (wanted: Action) => every(({ action }) => action === wanted)
+const policyOf = ({ reasons }: Match) => reasons[0]?.indexed as IndexedPolicy
+
+const without = <T>(ports: PortSet<T>, matches: readonly Match[]): PortSet<T> =>
+  matches.length === 0 ? ports : differenceOf(ports, unionOf(matches))
+
+const isolatedBy = (policy: SelectedPolicy, decided: readonly Match[]): PortSet<Reason> =>
+  without(everyPort<Reason>({ ...policy, rule: undefined, action: 'Isolate', matches: true }), decided)
+
+/** One rule that denies a port is enough, and otherwise one that allows it. Without either, it matters whether the pod is isolated. */
+function decideInAnyOrder({ policies, matched }: TierInput): TierDecision {
+  const [certain, denying] = [matched.filter(isCertain), matched.filter(does('Deny'))]
+  const mayAllow = without(unionOf(matched.filter(does('Accept'))), denying.filter(isCertain))
+  const isolating = policies.find(({ selects, isolates }) => isolates && selects === true)
+  if (isolating) return { mayAllow, mayDeny: unionOf([...denying, ...isolatedBy(isolating, certain)]), mayPass: [] }
+  // Each policy may be the only one that selects the pod.
+  const ofPolicy = groupBy(matched.filter(isMatching), policyOf)
+  const isolated = policies.flatMap(one =>
+    one.isolates ? isolatedBy(one, [...certain, ...(ofPolicy.get(one.indexed) ?? [])]) : [],
+  )
+  return { mayAllow, mayDeny: unionOf([...denying, ...isolated]), mayPass: without(EVERY_PORT, certain) }
 }
 
-export const uncertainPorts = ({ mayAllow, mayDeny }: PortDecision): PortSet<Reason> =>
-  intersectionOf(mayAllow, mayDeny)
+/** The first rule that matches decides. Of policies with the same priority, each can be the first. */
+function decideInOrder({ matched }: TierInput): TierDecision {
+  const found: Match[] = []
+  let open = EVERY_PORT
+  for (const level of groupBy(matched, match => priorityOf(policyOf(match))).values()) {
+    const first = [...groupBy(level, policyOf).values()].flatMap(own => firstMatches(own, open))
+    found.push(...first.flatMap(match => withTies(match, first)))
+    open = without(open, first.filter(isCertain))
+  }
+  const ports = (action: Action) => found.filter(does(action))
+  return {
+    mayAllow: unionOf(ports('Accept')),
+    mayDeny: unionOf(ports('Deny')),
+    mayPass: unionOf([...ports('Pass'), ...open]),
+  }
+}
 
-/** Both sides have to allow a connection. */
-export const combineSides = (egress: PortDecision, ingress: PortDecision): PortDecision => ({
-  mayAllow: intersectionOf(egress.mayAllow, ingress.mayAllow),
-  mayDeny: unionOf([...egress.mayDeny, ...ingress.mayDeny]),
+/** The matches of one policy, each without the ports that an earlier one takes. */
+function firstMatches(matches: readonly Match[], ports: PortSet<never>): Match[] {
+  let open = ports
+  return matches.flatMap(match => {
+    const own = intersectionOf(open, [match])
+    if (isMatching(match)) open = without(open, [match])
+    return own
+  })
+}
+
+function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
+  const own = policyOf(match)
+  const rivals = level.filter(one => policyOf(one) !== own && one.reasons[0]?.action !== match.reasons[0]?.action)
+  const on = `the order of the policies with priority ${priorityOf(own)} in the ${own.tier} tier`
+  return withCondition([match], unionOf(rivals), () => onlyIf(on, `the network plugin applies ${own.title} first`, true))
+}
+
+/** The same ports. On those of `part`, the rules of administrators only count under a condition. */
+function withCondition(
+  ports: PortSet<Reason>,
+  part: PortSet<unknown>,
+  conditionOf: (policy: IndexedPolicy) => readonly Condition[],
+): PortSet<Reason> {
+  const weaken = memoize((one: Reason) =>
+    one.indexed.api === 'admin' ? { ...one, matches: all([one.matches, conditionOf(one.indexed)]) } : one,
+  )
+  const others = differenceOf(ports, part)
+  return unionOf([...others, ...differenceOf(ports, others).map(one => ({ ...one, reasons: one.reasons.map(weaken) }))])
+}
+
+const DECIDE: Readonly<Record<Tier, (input: TierInput) => TierDecision>> = {
+  Admin: decideInOrder,
+  NetworkPolicy: decideInAnyOrder,
+  Baseline: decideInOrder,
+}
+
+const only = ({ policies, matched }: TierInput, test: (policy: IndexedPolicy) => boolean): TierInput => ({
+  policies: policies.filter(({ indexed }) => test(indexed)),
+  matched: matched.filter(match => test(policyOf(match))),
 })
 
-/** What a tier knows about one side of a connection. */
-export interface TierInput {
-  tier: Tier
-  policies: readonly SelectedPolicy[]
-  /** The ports of each rule that matches the other endpoint, in the order of the rules. Each range has one reason. */
-  matched: readonly PortRange<Reason>[]
-}
-
-/** A kind of policies. It allows some ports, denies some, and passes the others on to the next tier. */
-export interface Tier {
-  select(pod: PodEndpoint, index: PolicyIndex, side: TrafficSide): SelectedPolicy[]
-  decide(input: TierInput): PortDecision & { mayPass: PortSet<never> }
-}
-
-const deniedBy = (policy: SelectedPolicy, allowed: readonly PortRange<Reason>[]): PortSet<Reason> =>
-  differenceOf(everyPort<Reason>({ ...policy, rule: undefined, matches: true }), unionOf(allowed))
-
-/** A pod is isolated by each policy that selects it, and one rule that allows a port is enough. */
-const NETWORK_POLICIES: Tier = {
-  select: selectPolicies,
-  decide({ policies, matched }) {
-    const certain = matched.filter(({ reasons }) => reasons.every(({ matches }) => matches === true))
-    const mayAllow = unionOf(matched)
-    const isolating = policies.find(({ selects }) => selects === true)
-    if (isolating) {
-      const allowed = certain.filter(({ reasons }) => reasons.every(({ selects }) => selects === true))
-      return { mayAllow, mayDeny: deniedBy(isolating, allowed), mayPass: [] }
-    }
-    // Each policy may be the only one that selects the pod.
-    const ofPolicy = groupBy(certain, ({ reasons }) => reasons[0]?.indexed)
-    const denied = policies.flatMap(policy => deniedBy(policy, ofPolicy.get(policy.indexed) ?? []))
-    return { mayAllow, mayDeny: unionOf(denied), mayPass: EVERY_PORT }
-  },
-}
-
-/** In the order in which they decide. */
-export const TIERS: readonly Tier[] = [NETWORK_POLICIES]
-
 /** Each tier decides about the ports that those before it pass on. What the last one passes on is allowed. */
-export function decideByTiers(inputs: readonly TierInput[]): PortDecision {
-  let [allowed, denied]: [PortSet<Reason>, PortSet<Reason>] = [[], []]
-  let passed = EVERY_PORT
-  for (const input of inputs) {
-    const { mayAllow, mayDeny, mayPass } = input.tier.decide(input)
-    allowed = [...allowed, ...intersectionOf(passed, mayAllow)]
-    denied = [...denied, ...intersectionOf(passed, mayDeny)]
+function decideByTiers(input: TierInput): TieredDecision {
+  const cases: PortDecision[] = []
+  let passed: PortSet<Reason> = EVERY_PORT
+  let delegated = passed
+  for (const tier of TIERS) {
+    const own = only(input, policy => policy.tier === tier)
+    if (own.policies.length === 0) continue
+    const { mayAllow, mayDeny, mayPass } = DECIDE[tier](own)
+    cases.push({ mayAllow: intersectionOf(passed, mayAllow), mayDeny: intersectionOf(passed, mayDeny) })
     passed = intersectionOf(passed, mayPass)
+    if (tier === 'Admin') delegated = passed
   }
-  return { mayAllow: unionOf([...allowed, ...passed]), mayDeny: unionOf(denied) }
+  return { ...combineCases([...cases, { mayAllow: passed, mayDeny: [] }]), delegated }
+}
+
+const versionOf = ({ api, object }: IndexedPolicy) => (api === 'admin' ? object.apiVersion : undefined)
+
+/** The API does not say how its two versions work together, so each is evaluated without the other. */
+export function decide(input: TierInput): TieredDecision {
+  const versions = new Set(input.policies.flatMap(({ indexed }) => versionOf(indexed) ?? []))
+  if (versions.size < 2) return decideByTiers(input)
+  const cases = Array.from(versions, version => decideByTiers(only(input, one => (versionOf(one) ?? version) === version)))
+  const both = combineCases(cases)
+  const weaken = (ports: PortSet<Reason>) =>
+    withCondition(ports, uncertainPorts(both), ({ object }) =>
+      onlyIf('the API version that the network plugin implements', `the plugin implements ${object.kind}`, true),
+    )
+  const delegated = unionOf(cases.flatMap(one => one.delegated))
+  return { mayAllow: weaken(both.mayAllow), mayDeny: weaken(both.mayDeny), delegated }
 }

@@ -14,7 +14,7 @@ import {
   type PortSet,
   unionOf,
 } from '../evaluate/port-set.ts'
-import { uncertainPorts } from '../evaluate/tiers.ts'
+import { uncertainPorts } from '../evaluate/decision.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import { destinationOf, endpointsOf } from './resolve-ends.ts'
 

@@ -1,9 +1,10 @@
+import { actionOf } from '../model.ts'
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { isAmbient, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
-import { API_SERVER, isSameAddress } from '../evaluate/endpoint.ts'
+import { isSameAddress } from '../evaluate/endpoint.ts'
 import type { NetworkPolicyRuleResult, SideResult } from './results.ts'
 
 export type Assumption = ConnectionOutcome['assumes'][number]
@@ -20,6 +21,7 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
     ...(side.why === 'loopback' ? (['loopback'] as const) : []),
     ...(restsOnServiceIp(side, cluster) ? (['service-ip'] as const) : []),
     ...(restsOnApiServer(side) ? (['apiserver-node'] as const) : []),
+    ...(side.policies.some(({ indexed }) => indexed.api === 'cilium') ? (['cilium-defaults'] as const) : []),
     ...(restsOnMesh(side) ? (['ambient-mesh'] as const) : []),
   ]
 }
@@ -27,7 +29,8 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
 /** Only a rule for every source allows kube-apiserver wherever it connects from. */
 const restsOnApiServer = ({ side, other, verdict, policies }: SideResult): boolean =>
   side === 'ingress' &&
-  other === API_SERVER &&
+  other.type === 'address' &&
+  other.isApiServer === true &&
   (verdict !== 'allowed' || isOnlyByPeers(policies.flatMap(({ rules }) => rules)))
 
 function isOnlyByPeers(rules: readonly NetworkPolicyRuleResult[]): boolean {
@@ -43,11 +46,14 @@ const restsOnMesh = ({ side, subject, other, protocol, why }: SideResult): boole
 
 /** Whether the answer would change if ipBlocks matched pods differently. */
 function restsOnPodIp(side: SideResult): boolean {
-  if (side.why !== 'policies') return false
+  if (side.why !== 'policies' && side.why !== 'unmatched') return false
   const isAnyFitting = (test: (rule: NetworkPolicyRuleResult) => boolean) =>
-    side.policies.some(({ rules }) => rules.some(rule => rule.portMatches !== false && test(rule)))
-  if (side.verdict === 'denied')
-    return isAnyFitting(({ peers }) => peers.some(({ cause }) => cause.type === 'no-pod-ip'))
+    side.policies.some(({ rules }) => rules.some(rule => rule.isReached && rule.portMatches !== false && test(rule)))
+  const same = side.verdict === 'denied' ? 'Deny' : 'Accept'
+  const isMissed = ({ rule, peers }: NetworkPolicyRuleResult) =>
+    actionOf(rule) !== same && peers.some(({ cause }) => cause.type === 'no-pod-ip')
+  if (isAnyFitting(isMissed)) return true
+  if (side.verdict === 'denied' || side.policies.some(({ indexed }) => indexed.api !== 'kubernetes')) return false
   const hasOther = ({ peers }: NetworkPolicyRuleResult) =>
     peers.length === 0 || peers.some(({ matches, onPodIp }) => matches !== false && !onPodIp)
   return !isAnyFitting(hasOther)

@@ -9,13 +9,13 @@ import type { ExplainContext } from '../../context.ts'
 import type { ExplanationDraft } from '../../explanation.ts'
 import { mistakeReasons } from '../../unknown-names.ts'
 import { createEvaluator } from '../evaluate/evaluator.ts'
-import { indexPolicies, namespaceIn, policiesByNamespace } from '../evaluate/policies.ts'
+import { indexPolicies, namespacesWithPolicies, policiesByNamespace } from '../evaluate/policies.ts'
 import type { NetworkPolicy } from '../model.ts'
 import { evaluateAnyPort } from './any-port.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import { suggestConnections } from './suggested-ends.ts'
 import { sideStep } from './trace/side-step.ts'
-import { policyAllows } from './trace/side-words.ts'
+import { isolating, policyAllows } from './trace/side-words.ts'
 import { decidingSides, reasonOf } from './trace/verdict.ts'
 import { unknownEnds } from './unknown-ends.ts'
 
@@ -28,7 +28,7 @@ export function connectionExplainer(
   const objectsIn = policiesByNamespace(objects)
   const readOnce = memoize(read)
   const evaluator = createEvaluator(indexPolicies(objectsIn, readOnce, cluster))
-  const namespaces = once(() => [...new Set(objects.map(namespaceIn))].filter(name => !hasPlaceholder(name)))
+  const namespaces = once(() => namespacesWithPolicies(objects).filter(name => !hasPlaceholder(name)))
   const isRead = new Set<string>()
   return function* (request) {
     if (!isConnection(request)) return []
@@ -91,7 +91,8 @@ function explanationOf(
 /** The first policy that denies, or else the first that allows, or else one of the two pods. */
 function answering({ egress, ingress }: EvaluatedConnection): KubernetesObject | undefined {
   const sides = [egress, ingress]
-  const denying = sides.find(({ verdict }) => verdict === 'denied')?.policies[0]
+  const denied = sides.find(({ verdict }) => verdict === 'denied')
+  const denying = denied && (denied.ruling?.policy ?? isolating(denied)[0] ?? denied.policies[0])
   const deciding =
     denying ?? sides.flatMap(({ policies }) => policies).find(policyAllows) ?? ingress.policies[0] ?? egress.policies[0]
   if (deciding) return deciding.indexed.object

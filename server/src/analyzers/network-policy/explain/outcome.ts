@@ -1,8 +1,9 @@
+import { actionOf } from '../model.ts'
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
-import { type Verdict, verdictAt } from '../evaluate/tiers.ts'
+import { type Verdict, verdictAt } from '../evaluate/decision.ts'
 import { assumptionsOf } from './assumptions.ts'
 import { isUnresolved } from './port-result.ts'
 import { endpointsOf } from './resolve-ends.ts'
@@ -25,16 +26,31 @@ function outcomeOf(
     egress: egress.verdict,
     ingress: ingress.verdict,
     byPolicies: sides.flatMap(byPolicies),
-    defaultAllow: sides.flatMap(({ side, why }) => (why === 'address' || why === 'unselected' ? [side] : [])),
+    defaultAllow: sides.flatMap(({ side, why }) => (why === 'address' || why === 'unselected' || why === 'unmatched' ? [side] : [])),
     assumes: assumptionsOf(sides, cluster),
   }
 }
 
+/** The rules that pass the connection on, and then what decides. */
+function byPolicies(result: SideResult): ByPolicy[] {
+  const { side, why, passes, ruling } = result
+  const rulings = [...passes.filter(one => one.evaluation !== ruling?.evaluation), ...(ruling ? [ruling] : [])]
+  const ruled = rulings.map(({ policy: { indexed }, evaluation: { rule } }): ByPolicy => {
+    const { tier, title: policy } = indexed
+    const priority = indexed.policy.extension?.priority
+    const rank = { ...(tier !== 'NetworkPolicy' && { tier }), ...(priority !== undefined && { priority }) }
+    return { direction: side, policy, effect: EFFECTS[actionOf(rule)], rule: rule.index, ...rank }
+  })
+  return why === 'policies' && !ruling ? [...ruled, ...byAdditivePolicies(result)] : ruled
+}
+
+const EFFECTS = { Accept: 'allow', Deny: 'deny', Pass: 'pass' } as const
+
 /** If the side allows the connection, every rule that does; if not for certain, every isolating policy with the reason. */
-function byPolicies({ side, verdict, why, policies }: SideResult): ByPolicy[] {
-  if (why !== 'policies') return []
+function byAdditivePolicies({ side, verdict, policies: all }: SideResult): ByPolicy[] {
+  const policies = all.filter(({ indexed }) => indexed.tier === 'NetworkPolicy')
   if (verdict !== 'allowed') {
-    const certain = policies.filter(({ selects }) => verdict === 'depends' || selects === true)
+    const certain = policies.filter(({ selects, isolates }) => isolates && (verdict === 'depends' || selects === true))
     return certain.map(evaluation => ({
       direction: side,
       policy: evaluation.indexed.title,
@@ -42,17 +58,19 @@ function byPolicies({ side, verdict, why, policies }: SideResult): ByPolicy[] {
       ...reasonOf(evaluation),
     }))
   }
-  const allowing: ByPolicy[] = []
-  for (const { indexed, rules } of policies)
-    for (const { rule, matches } of rules)
-      if (matches === true) allowing.push({ direction: side, policy: indexed.title, effect: 'allow', rule: rule.index })
-  return allowing
+  const matching = policies.flatMap(({ indexed, rules }) =>
+    rules.flatMap(one => (one.matches !== false && !one.rule.action ? { ...one, policy: indexed.title } : [])),
+  )
+  // Rules for several locations of the other end can allow it together.
+  const certain = matching.filter(({ matches }) => matches === true)
+  const allowing = certain.length > 0 || !policies.some(({ indexed }) => indexed.api === 'cilium') ? certain : matching
+  return allowing.map(({ policy, rule }) => ({ direction: side, policy, effect: 'allow', rule: rule.index }))
 }
 
 /** The first rule whose peers match is the near miss. */
 function reasonOf({ rules }: PolicyResult): Pick<ByPolicy, 'reason' | 'rule'> {
   if (rules.length === 0) return { reason: 'no-rules' }
-  const near = rules.find(({ peerMatches }) => peerMatches === true)
+  const near = rules.find(({ rule, peerMatches }) => peerMatches === true && !rule.action)
   if (!near) return { reason: 'no-peer-match' }
   const isNamed = near.ports.every(({ cause }) => isUnresolved(cause))
   return { reason: isNamed ? 'named-port-unmatched' : 'ports-mismatch', rule: near.rule.index }

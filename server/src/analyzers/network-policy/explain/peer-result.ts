@@ -1,26 +1,39 @@
+import { isDropped } from '../cilium/labels.ts'
+import { isAt, WORLD } from '../evaluate/locations.ts'
+import type { PolicyApi } from '../kinds.ts'
 import { containsIp } from '../../../kubernetes/cidr.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { type LabelSelector, type Labels, meets, type SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
-import { addressesOf, type Endpoint } from '../evaluate/endpoint.ts'
-import { hasAllIpv4, isInBlock, matchPeer, type PeerContext, parseBlock } from '../evaluate/peer.ts'
-import type { IPBlock, Peer } from '../model.ts'
+import { addressesOf, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { hasAllIpv4, isInBlock, labeledFor, matchPeer, type PeerContext, parseBlock } from '../evaluate/peer.ts'
+import type { IPBlock, Peer, PeerTarget } from '../model.ts'
 import type { FailedRequirement, PeerResult } from './results.ts'
 
 type Cause = Pick<PeerResult, 'at' | 'cause'>
 
 /** What the evaluator says about a peer, and which part of the peer is the cause. */
 export function describePeer(peer: Peer, end: Endpoint, context: PeerContext): PeerResult {
-  const { ipBlock } = peer
+  const { ipBlock, target } = peer
   const matches = matchPeer(peer, end, context)
-  const cause = ipBlock ? blockCause(ipBlock, end) : selectorCause(peer, matches !== false, end, context)
-  return { peer, matches, onPodIp: ipBlock !== undefined && end.type === 'pod', ...cause }
+  const cause = target
+    ? targetCause(peer, target, end, context)
+    : ipBlock
+      ? blockCause(ipBlock, matches !== false, end, context)
+      : selectorCause(peer, matches !== false, end, context)
+  return { peer, matches, onPodIp: ipBlock !== undefined && end.type === 'pod' && context.api !== 'admin', ...cause }
+}
+
+function targetCause(peer: Peer, target: PeerTarget, end: Endpoint, context: PeerContext): Cause {
+  const [asIs, withLookups] = [context, { ...context, lookups: undefined }].map(one => matchPeer(peer, end, one))
+  return { at: peer.path, cause: { type: 'target', target, isLookupMissing: asIs === false && withLookups !== false } }
 }
 
 function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: PeerContext): Cause {
   const { podSelector, namespaceSelector, path } = peer
   if (!podSelector && !namespaceSelector) return { at: path, cause: { type: 'empty' } }
   if (end.type === 'address') return { at: path, cause: { type: 'not-a-pod' } }
+  if (end.hostNetwork && (context.api ?? 'kubernetes') !== 'kubernetes') return { at: path, cause: { type: 'host-network' } }
   if (!namespaceSelector && end.namespace !== context.namespace) {
     const cause = { type: 'other-namespace', wanted: context.namespace, had: end.namespace } as const
     return { at: [...path, 'podSelector'], cause }
@@ -28,16 +41,17 @@ function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: Pe
   const isElsewhere = namespaceSelector && matchPeer({ ...peer, podSelector: undefined }, end, context) === false
   const unmet = isElsewhere
     ? unmetBy(end.namespaceLabels, namespaceSelector)
-    : podSelector && unmetBy(end.labels, podSelector)
+    : podSelector && unmetByPod(end, podSelector, context.api)
   if (mayMatch || !unmet) return { at: path, cause: { type: 'selected' } }
   return { at: unmet.at, cause: { type: isElsewhere ? 'namespace-labels' : 'pod-labels', unmet } }
 }
 
-function blockCause(block: IPBlock, end: Endpoint): Cause {
+function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: PeerContext): Cause {
   const { cidr, except } = parseBlock(block)
   const at = [...block.path, 'cidr']
   if (!cidr) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
-  if (end.type === 'address' && end.unknown) {
+  if (api === 'cilium' && isAt(end, WORLD) === false) return { at, cause: { type: 'inside-cluster', cidr: block.cidr } }
+  if (end.type === 'address' ? end.unknown : mayMatch && addressesOf(end).length === 0) {
     const all = { type: 'in-block', cidr: block.cidr, address: 'every IPv4 address' } as const
     return { at, cause: hasAllIpv4(block) ? all : { type: 'unknown-address', cidr: block.cidr } }
   }
@@ -51,6 +65,11 @@ function blockCause(block: IPBlock, end: Endpoint): Cause {
   const item = except.findIndex(one => one && containsIp(one, inside))
   const cause = { type: 'excepted', except: block.except[item] ?? '', address: formatIp(inside) } as const
   return { at: [...block.path, 'except', item], cause }
+}
+
+export function unmetByPod(pod: PodEndpoint, selector: LabelSelector, api?: PolicyApi): FailedRequirement | undefined {
+  const unmet = unmetBy(labeledFor(pod, api).labels, selector)
+  return unmet && { ...unmet, isDropped: api === 'cilium' && isDropped(unmet.wanted.key) }
 }
 
 /** The first condition of a selector that these labels do not meet; undefined if they meet all. */

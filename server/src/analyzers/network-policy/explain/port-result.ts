@@ -16,7 +16,7 @@ export function describePort(
   destination: Endpoint,
   isTemplate = false,
 ): PortResult {
-  const cause = causeOf(port, asked, destination)
+  const cause = causeOf(port.isAnyProtocol ? { ...port, protocol: asked.protocol } : port, asked, destination)
   const matches = any(reasonsAt(portsOf(port, destination, isTemplate), asked))
   return { port, matches, at: portPlace(port, cause), cause }
 }

@@ -42,7 +42,7 @@ function endpointOf(end: End, cluster: ManifestCluster, port?: number): Resolved
   if ('service' in end) return serviceEndpoint(end.namespace, end.service, cluster)
   // Only a host outside the cluster has no namespace here.
   if ('podName' in end && end.namespace === undefined)
-    return { end: { type: 'address', title: end.podName, ip: undefined, unknown: true } }
+    return { end: { type: 'address', title: end.podName, ip: undefined, unknown: true, hostName: end.podName } }
   const { namespace = cluster.namespace } = end
   const { podLabels } = end
   const given = podLabels && new Map(Object.entries(podLabels))
@@ -92,7 +92,7 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
   if (!service && isDns(namespace, name)) return { end: { ...DNS_POD, title } }
   const isApiServer = namespace === 'default' && name === 'kubernetes'
   if (service ? service.selector.size === 0 && !service.incomplete : isApiServer)
-    return { end: { type: 'address', title, ip: undefined, unknown: true } }
+    return { end: { type: 'address', title, ip: undefined, unknown: true, isApiServer } }
   const isService = true
   if (!service)
     return { end: podEndpoint({ title, namespace, workload: undefined, given: undefined }, cluster), isService }
@@ -175,7 +175,8 @@ function addressEndpoint(text: string, cluster: ManifestCluster, port: number | 
   if (ip && found?.end.type === 'pod') {
     return { ...found, end: { ...found.end, title: `${text} (${found.end.title})`, serviceIPs: [ip] } }
   }
-  return { end: { type: 'address', title: text, ip } }
+  const ofNodes = [...cluster.nodes.flatMap(one => one.addresses), ...pods.flatMap(one => one.hostIPs)]
+  return { end: { type: 'address', title: text, ip, isNode: !!ip && ofNodes.some(isSameAddress(ip)) } }
 }
 
 const formatLabels = (labels: Labels): string => Array.from(labels, ([key, value]) => `${key}=${value}`).join(',')

@@ -5,8 +5,8 @@ import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
-import type { Verdict } from '../evaluate/tiers.ts'
-import type { NetworkPolicyRule, Peer, PolicyPort } from '../model.ts'
+import type { Verdict } from '../evaluate/decision.ts'
+import type { NetworkPolicyRule, Peer, PeerTarget, PolicyPort } from '../model.ts'
 
 /** The result for each part of the policies, as data. */
 export interface PeerResult {
@@ -36,6 +36,11 @@ export type PeerCause =
   | { type: 'no-pod-ip'; cidr: string }
   /** No file shows the address of kube-apiserver. */
   | { type: 'unknown-address'; cidr: string }
+  /** Cilium compares a range only with addresses outside the cluster. */
+  | { type: 'inside-cluster'; cidr: string }
+  /** Only a NetworkPolicy may select a pod with hostNetwork. */
+  | { type: 'host-network' }
+  | { type: 'target'; target: PeerTarget; isLookupMissing: boolean }
   | { type: 'not-a-cidr'; cidr: string }
   | { type: 'not-an-address'; address: string }
   | { type: 'empty' }
@@ -46,6 +51,8 @@ export interface FailedRequirement {
   wanted: { key: string; value: string } | SelectorRequirement
   /** undefined: no such label. */
   had: string | undefined
+  /** Cilium ignores this label of a pod. */
+  isDropped?: boolean
   /** The labels meet all other conditions. */
   single: boolean
   /** …and there are others. */
@@ -84,12 +91,21 @@ export interface NetworkPolicyRuleResult {
   peerMatches: Truth
   portMatches: Truth
   matches: Truth
+  /** False if an earlier rule decides. */
+  isReached: boolean
 }
 
 export interface PolicyResult extends SelectedPolicy {
   rules: NetworkPolicyRuleResult[]
-  /** Whether one of the rules matches. */
+  /** Whether one of the rules allows the connection. */
   allows: Truth
+  /** False if an earlier policy decides. */
+  isReached: boolean
+}
+
+export interface PlacedRule {
+  policy: PolicyResult
+  evaluation: NetworkPolicyRuleResult
 }
 
 /** Only a side that decides has near misses and notes in the text. */
@@ -102,14 +118,21 @@ export interface SideResult {
   other: Endpoint
   protocol: string
   verdict: Verdict
-  why: SideDecision['why'] | 'other-engine'
+  /** 'unmatched': policies select the pod, but none isolates it, and no rule decides. */
+  why: SideDecision['why'] | 'other-engine' | 'unmatched'
   /** If it depends: what has to be true for `likely`. */
   conditions: readonly Condition[]
   likely: 'allowed' | 'denied'
   /** The policy for which they have to be true. */
   by?: PolicyResult
-  /** Policies that select the pod for this direction, or may select it. */
+  /** The rule that decides or may decide, if it denies or is that of an administrator. */
+  ruling?: PlacedRule | undefined
+  /** The rules that skip the rest of their tier. */
+  passes: PlacedRule[]
+  /** Policies that select the pod for this direction, or may select it, in the order in which they decide. */
   policies: PolicyResult[]
-  /** Other policies for this direction in its namespace. */
+  /** Other policies for this direction that can be about its namespace. */
   others(): IndexedPolicy[]
+  /** Those that would select the pod if Cilium did not reject them. */
+  rejected: IndexedPolicy[]
 }

@@ -1,15 +1,16 @@
+import { findCause, placeOf } from './side-cause.ts'
 import type { Connection } from '../../../api/request.ts'
-import { groupBy } from '../../../base/group-by.ts'
-import { all, any, hasConditions, holdsAsWritten } from '../../truth.ts'
+import { seenFrom } from '../evaluate/locations.ts'
+import { all, any, holdsAsWritten } from '../../truth.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import { matchPeers, type PeerContext } from '../evaluate/peer.ts'
-import type { PolicyIndex } from '../evaluate/policies.ts'
-import { type Port, reasonsAt } from '../evaluate/port-set.ts'
+import { type IndexedPolicy, type PolicyIndex, priorityOf } from '../evaluate/policies.ts'
+import { reasonsAt } from '../evaluate/port-set.ts'
 import { portsOfRule } from '../evaluate/ports.ts'
-import { directionOf, type TrafficSide } from '../evaluate/selection.ts'
-import { truthOf, verdictAt } from '../evaluate/tiers.ts'
-import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
+import { appliesTo, directionOf, matchSubject, peerContextOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
+import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
+import { type NetworkPolicyRule, rulesForDirection, TIERS } from '../model.ts'
 import { describePeer } from './peer-result.ts'
 import { describePort } from './port-result.ts'
 import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './results.ts'
@@ -28,61 +29,53 @@ export function describeSide(
   asking: ResolvedConnection,
   index: PolicyIndex,
 ): SideResult {
-  const [subject, other] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
-  const namespace = subject.type === 'pod' ? subject.namespace : undefined
-  const allowing = groupBy(reasonsAt(decision.byPolicies.mayAllow, asking.connection), ({ indexed }) => indexed)
-  const policies = decision.byPolicies.policies.map(({ indexed, selects }): PolicyResult => {
-    const context = { namespace: namespace ?? '', isTemplate: indexed.isTemplate }
-    const rules = rulesForDirection(indexed.policy, directionOf(side))
-    const allows = any(allowing.get(indexed)?.map(({ matches }) => matches) ?? [])
-    return { indexed, selects, allows, rules: rules.map(rule => describeRule(rule, other, asking, context)) }
+  const [subject, end] = side === 'egress' ? [asking.from, asking.to] : [asking.to, asking.from]
+  const other = index.isCilium && subject.type === 'pod' ? seenFrom(subject, end, side) : end
+  const { mayAllow, mayDeny } = decision.byPolicies
+  const reasons = [...new Set(reasonsAt([...mayAllow, ...mayDeny], asking.connection))]
+  const policies = decision.byPolicies.policies.map(selected => {
+    const context = peerContextOf(selected, subject.type === 'pod' ? subject.namespace : '')
+    const rules = rulesForDirection(selected.indexed.policy, directionOf(side))
+    const described = rules.map(rule => describeRule(rule, other, asking, context))
+    return describePolicy(selected, described, reasons)
   })
+  const around = subject.type === 'pod' ? index.around(subject.namespace) : []
+  const isRejected = ({ policy }: IndexedPolicy) => policy.extension?.rejection !== undefined
   const others = () => {
     const selecting = new Set(policies.map(({ indexed }) => indexed))
-    const isolating = namespace === undefined ? [] : index.isolating(namespace, directionOf(side))
-    return isolating.filter(indexed => !selecting.has(indexed))
+    const hasSay = (one: IndexedPolicy) => !isRejected(one) && holdsAsWritten(appliesTo(one, directionOf(side)))
+    return around.filter(one => !selecting.has(one) && hasSay(one))
   }
-  const verdict = verdictAt(decision, asking.connection)
-  const { protocol } = asking.connection
   return {
-    side,
-    subject,
-    other,
-    protocol,
-    policies,
-    others,
-    verdict,
+    ...{ side, subject, other, protocol: asking.connection.protocol, policies, others },
+    verdict: verdictAt(decision, asking.connection),
+    rejected: around.filter(one => isRejected(one) && subject.type === 'pod' && matchSubject(one, subject) !== false),
+    passes: reasons.flatMap(reason => (reason.action === 'Pass' ? (placeOf(reason, policies) ?? []) : [])),
     ...findCause(decision, asking.connection, policies),
   }
 }
 
-type Cause = Pick<SideResult, 'why' | 'conditions' | 'likely' | 'by'>
-
-function findCause(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause {
-  const { why, byPolicies, engine, gaps } = decision
-  const verdict = verdictAt(byPolicies, port)
-  const byRules = verdict === 'depends' ? findConditions(decision, port, policies) : { conditions: [], likely: verdict }
-  if (engine) return { ...byRules, why: 'other-engine', conditions: gaps }
-  if (why !== 'policies' && !(why === 'node-local' && verdict === 'allowed'))
-    return { why, conditions: gaps, likely: 'allowed' }
-  return { ...byRules, why: 'policies', ...(verdict === 'denied' && { conditions: gaps }) }
+/** `reasons` are those of the requested port. A rule after one that certainly matches is not among them. */
+function describePolicy(
+  selected: SelectedPolicy,
+  rules: readonly Omit<NetworkPolicyRuleResult, 'isReached'>[],
+  reasons: readonly Reason[],
+): PolicyResult {
+  const { indexed } = selected
+  const own = reasons.filter(one => one.indexed === indexed)
+  const isReached = own.length > 0 || !reasons.some(one => truthOf(one) === true && isBefore(one, indexed))
+  const last = indexed.api === 'admin' ? rules.findIndex(({ matches }) => matches === true) : -1
+  return {
+    ...selected,
+    isReached,
+    allows: any(own.flatMap(({ action, matches }) => (action === 'Accept' ? [matches] : []))),
+    rules: rules.map((rule, i) => ({ ...rule, isReached: isReached && (last < 0 || i <= last) })),
+  }
 }
 
-/** Policies are additive, so the conditions of a rule that may allow the port are enough, unless the files as written deny it. */
-function findConditions(
-  { byPolicies }: SideDecision,
-  port: Port,
-  policies: readonly PolicyResult[],
-): Omit<Cause, 'why'> {
-  const allowing = policies.map(({ selects, allows }) => all([selects, allows]))
-  const denying = policies.map(({ selects, allows }) => allows === false && selects)
-  const [isAllowed, isDenied] = [any(allowing), any(denying)]
-  const isIsolated = reasonsAt(byPolicies.mayDeny, port).some(reason => truthOf(reason) === true)
-  const prefersDenial = isAllowed === false || (holdsAsWritten(isDenied) && !holdsAsWritten(isAllowed))
-  if (!isIsolated && hasConditions(isDenied) && prefersDenial)
-    return { likely: 'denied', conditions: isDenied, by: policies[denying.indexOf(isDenied)] }
-  const conditions = hasConditions(isAllowed) ? isAllowed : []
-  return { likely: 'allowed', conditions, by: policies[allowing.indexOf(isAllowed)] }
+function isBefore({ indexed: own, action }: Reason, other: IndexedPolicy): boolean {
+  if (own.tier === other.tier) return priorityOf(own) < priorityOf(other)
+  return action !== 'Pass' && TIERS.indexOf(own.tier) < TIERS.indexOf(other.tier)
 }
 
 function describeRule(
@@ -90,7 +83,7 @@ function describeRule(
   other: Endpoint,
   { connection, to }: ResolvedConnection,
   context: PeerContext,
-): NetworkPolicyRuleResult {
+): Omit<NetworkPolicyRuleResult, 'isReached'> {
   const peerMatches = matchPeers(rule, other, context)
   const portMatches = any(reasonsAt(portsOfRule(rule, to, context.isTemplate), connection))
   return {

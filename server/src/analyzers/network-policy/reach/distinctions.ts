@@ -1,3 +1,4 @@
+import { asCiliumSees } from '../cilium/labels.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
@@ -10,23 +11,22 @@ import type { NetworkPolicyRule } from '../model.ts'
 export interface Distinctions {
   /** Equal for pods that the evaluator treats alike. */
   key(pod: PodEndpoint): string
-  /** For a pod that no file shows: the further keys of the policies that select one of its labels, and of other engines. */
+  /** For a pod that no file shows: the further keys of the policies that select one of its labels. */
   openKeys(pod: PodEndpoint): string[]
 }
 
 export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex): Distinctions {
   const namespaces = new Set(pods.map(({ namespace }) => namespace))
-  const policies = [...namespaces].flatMap(index.inNamespace).map(({ policy }) => policy)
+  const policies = [...[...namespaces].flatMap(index.inNamespace), ...index.ofOtherKinds].map(({ policy }) => policy)
   const rules = policies.flatMap(({ ingress, egress }) => [...ingress, ...egress])
   const values = selectedValues([
     ...policies.map(({ podSelector }) => podSelector),
     ...rules.flatMap(podSelectorsIn),
-    ...index.others.flatMap(({ pods }) => pods ?? []),
   ])
   const names = new Set(rules.flatMap(({ ports }) => ports.map(({ port }) => port)))
   // All values that no selector contains are equivalent.
-  const labelsOf = ({ labels }: PodEndpoint) =>
-    [...labels]
+  const labelsOf = (pod: PodEndpoint) =>
+    [...pod.labels, ...(index.isCilium ? asCiliumSees(pod).labels : [])]
       .flatMap(([key, value]) => {
         const known = values.get(key)
         return known ? [`${key}=${known.has(value) || hasPlaceholder(value) ? value : '?'}`] : []
@@ -52,7 +52,7 @@ export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex)
       const related = selectPolicies(pod, index)
         .map(({ indexed }) => indexed.policy.podSelector)
         .filter(({ matchLabels }) => [...pod.labels].some(([key, value]) => matchLabels.get(key) === value))
-      const keys = selectedValues([...related, ...index.others.flatMap(({ pods }) => pods ?? [])]).keys()
+      const keys = selectedValues(related).keys()
       return [...keys].filter(key => !pod.labels.has(key))
     },
   }

@@ -1,3 +1,4 @@
+import { isolates } from '../defaults.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { DISPLAY_LIMITS } from '../../../base/limits.ts'
 import type { Workload } from '../../../cluster/workload.ts'
@@ -71,7 +72,7 @@ export const withoutPolicies = defineRule<ClusterContext & { workload: Workload 
 
 function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: ClusterContext, report: Report): void {
   const { namespace } = host
-  const isIsolated = (one: Direction) => target.index.isolating(namespace, one).length > 0
+  const isIsolated = (one: Direction) => target.index.around(namespace).some(({ policy }) => isolates(policy, one))
   const hasPolicies = DIRECTIONS.some(isIsolated)
   const [exposed] = coverage.Ingress.flatMap(serversIn)
   const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !hasPolicies)) || isIsolated(one)

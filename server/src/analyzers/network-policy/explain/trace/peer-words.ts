@@ -4,7 +4,7 @@ import { type LabelSelector, selects, selectsAll } from '../../../../objects/sel
 import { formatShortList, namespaceName, quoteIfNeeded, quoteValue } from '../../../quoting.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { Endpoint } from '../../evaluate/endpoint.ts'
-import type { Peer } from '../../model.ts'
+import type { Peer, PeerTarget } from '../../model.ts'
 import type { FailedRequirement, PeerResult } from '../results.ts'
 
 /** Why a peer matches the end, or does not: "the pod matches, but the namespace has no label "team", expected team=ops". */
@@ -32,6 +32,14 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
       return `the pod's address is unknown, so ${quoteIfNeeded(cause.cidr)} does not match`
     case 'unknown-address':
       return `the address of ${end.title} is unknown and may be in ${quoteIfNeeded(cause.cidr)}`
+    case 'inside-cluster':
+      return `Cilium compares ${quoteIfNeeded(cause.cidr)} only with addresses outside the cluster`
+    case 'host-network':
+      return `selects pods, but ${end.title} uses hostNetwork and counts as its node`
+    case 'target':
+      return cause.isLookupMissing
+        ? `${targetInWords(cause.target)} needs a dns rule, through which Cilium learns its addresses`
+        : `${targetInWords(cause.target)} ${matches === true ? 'includes' : matches ? 'may include' : 'does not include'} ${end.title}`
     case 'not-a-cidr':
       return `${quoteIfNeeded(cause.cidr)} is not a CIDR range`
     case 'not-an-address':
@@ -41,9 +49,17 @@ export function peerMatchInWords({ cause, peer, matches }: PeerResult, end: Endp
   }
 }
 
+export const targetInWords = (target: PeerTarget): string =>
+  target.type === 'nodes'
+    ? 'its set of nodes'
+    : target.type === 'entity'
+      ? `the entity ${quoteIfNeeded(target.name)}`
+      : `the name ${quoteIfNeeded(target.written)}`
+
 /** "app=web, expected app=api"; follows the word "has". */
-export function unmetInWords({ wanted, had }: FailedRequirement): string {
+export function unmetInWords({ wanted, had, isDropped }: FailedRequirement): string {
   const { key } = wanted
+  if (isDropped) return `no label ${quoteValue(key)} for Cilium, which ignores it`
   const own = had === undefined ? `no label ${quoteValue(key)}` : `${quoteIfNeeded(key)}=${quoteIfNeeded(had)}`
   if ('value' in wanted) return `${own}, expected ${quoteIfNeeded(key)}=${quoteIfNeeded(wanted.value)}`
   switch (wanted.operator) {
@@ -84,7 +100,10 @@ const byNameInWords = (unmet: FailedRequirement, end: Endpoint): string =>
 export function isNearPeer({ cause, peer }: PeerResult, end: Endpoint): boolean {
   switch (cause.type) {
     case 'excepted':
+    case 'inside-cluster':
       return true
+    case 'target':
+      return cause.isLookupMissing
     case 'other-namespace':
       return asksAndFits(peer.podSelector, 'pod', end)
     case 'pod-labels':

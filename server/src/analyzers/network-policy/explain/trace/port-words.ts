@@ -7,8 +7,8 @@ import type { PortCause, PortResult } from '../results.ts'
 
 /** "TCP 5432", "TCP 8000-8090", "TCP http", "every TCP port" */
 export function portInWords(port: PolicyPort): string {
-  const protocol = quoteIfNeeded(protocolOf(port))
-  if (port.port === undefined) return `every ${protocol} port`
+  const protocol = port.isAnyProtocol ? 'port' : quoteIfNeeded(protocolOf(port))
+  if (port.port === undefined) return port.isAnyProtocol ? 'every port' : `every ${protocol} port`
   const number = typeof port.port === 'string' ? quoteIfNeeded(port.port) : String(port.port)
   return `${protocol} ${number}${port.endPort === undefined ? '' : `-${port.endPort}`}`
 }
@@ -33,7 +33,7 @@ export function portCauseInWords({ port, cause }: PortResult, asked: RequestedPo
     case 'other-number':
       return `${own}, which is ${formatShortList(cause.numbers.map(String))} on ${destination.title}, not ${askedInWords(asked)}`
     case 'other-protocol':
-      return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${quoteIfNeeded(protocolOf(port))}`
+      return `${destination.title} has ${name} on ${formatShortList(cause.protocols)}, not on ${port.isAnyProtocol ? asked.protocol : quoteIfNeeded(protocolOf(port))}`
     case 'no-such-name':
       return `${destination.title} has no port named ${name}${cause.known.length > 0 ? `, only ${formatShortList(cause.known)}` : ''}`
     case 'names-unknown':

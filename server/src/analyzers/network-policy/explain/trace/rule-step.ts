@@ -1,3 +1,4 @@
+import { type Action, actionOf, ruleLabel } from '../../model.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { formatShortList, identity } from '../../../quoting.ts'
@@ -10,15 +11,17 @@ import { askedInWords, nearestPort, portCauseInWords, portInWords } from './port
 
 /** A rule with its peers and ports. Its place is the part that decides. */
 export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, asking: ResolvedConnection): StepDraft {
-  const { rule, peers, ports, matches } = evaluation
+  const { rule, peers, ports, matches, isReached } = evaluation
+  if (!isReached)
+    return { role: 'rule', label: ruleLabel(rule), result: 'not-reached', reason: 'an earlier rule decides', at: atEntry(rule.path) }
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
   const { reason, at } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
   const isNear = side.isDeciding && side.verdict !== 'allowed' && distanceOf(evaluation, side) !== undefined
   const miss = evaluation.peerMatches === false ? side.other.title : askedInWords(asking.connection)
   return {
     role: 'rule',
-    label: `rule ${rule.index + 1}`,
-    result: stepResult(matches),
+    label: ruleLabel(rule),
+    result: resultOf(evaluation, side),
     reason: hasConditions(matches)
       ? `${reason}, if ${conditionsInWords(matches)}`
       : isNear
@@ -26,19 +29,28 @@ export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, a
         : reason,
     at,
     ...(isNear && { near: true, brief: `not for ${miss}` }),
-    ...(side.isDeciding && matches === true && { brief: 'allows it' }),
+    ...(side.isDeciding && matches === true && { brief: effectOf(evaluation, side) }),
     ...(steps.length > 0 && { steps }),
   }
 }
+
+/** A rule of Cilium that denies a connection wins over those that allow it. */
+const resultOf = ({ rule, matches }: NetworkPolicyRuleResult, { verdict }: SideResult): StepDraft['result'] =>
+  matches === true && actionOf(rule) === 'Accept' && verdict === 'denied' ? 'not-reached' : stepResult(matches)
+
+export const EFFECTS: Readonly<Record<Action, string>> = { Accept: 'allows it', Deny: 'denies it', Pass: 'passes it on' }
+
+const effectOf = ({ rule }: NetworkPolicyRuleResult, { verdict, ruling }: SideResult): string =>
+  actionOf(rule) === 'Accept' && verdict === 'denied' && ruling ? 'would allow it' : EFFECTS[actionOf(rule)]
 
 type StepDetails = Pick<StepDraft, 'reason' | 'at'>
 
 /** How far a rule is from allowing the connection, if it is a near miss. The right port counts more than the right peer. */
 function distanceOf(
-  { peers, ports, matches, peerMatches, portMatches }: NetworkPolicyRuleResult,
-  { other }: SideResult,
+  { rule, peers, ports, matches, peerMatches, portMatches }: NetworkPolicyRuleResult,
+  { other, ruling }: SideResult,
 ): number | undefined {
-  if (matches !== false) return undefined
+  if (matches !== false || ruling || rule.action !== undefined || rule.noMatch !== undefined) return undefined
   if (portMatches === false) return peerMatches === false ? undefined : 2
   const hasNearPeer = peers.some(peer => isNearPeer(peer, other))
   if (ports.length > 0) return hasNearPeer ? 0 : 1
@@ -56,28 +68,26 @@ export function closestRule(side: SideResult) {
   return near.sort((a, b) => a.distance - b.distance)[0]
 }
 
-function matchOf(
-  { rule, peers, ports }: NetworkPolicyRuleResult,
-  side: SideResult,
-  asking: ResolvedConnection,
-): StepDetails {
+function matchOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
+  const { rule, peers, ports } = evaluation
   const peer = peers.find(({ matches }) => matches !== false)
   const port = ports.find(({ matches }) => matches !== false)
-  const colon = peer?.cause.type === 'in-block' ? ':' : ''
+  const colon = peer?.cause.type === 'selected' ? '' : ':'
   const who = peer ? `peer ${peer.peer.index + 1}${colon} ${peerMatchInWords(peer, side.other)}` : anyone(side)
   const what = port ? portCauseInWords(port, asking.connection, asking.to) : 'every port'
-  return { reason: `allows it (${who}; ${what})`, at: atEntry(rule.path) }
+  return { reason: `${effectOf(evaluation, side)} (${who}; ${what})`, at: atEntry(rule.path) }
 }
 
 const anyone = ({ side }: SideResult): string => (side === 'egress' ? 'any destination' : 'any source')
 
 /** Expects a rule that does not match. */
 function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking: ResolvedConnection): StepDetails {
-  const { rule, peers, ports, peerMatches, portMatches } = evaluation
+  const { rule, peers, peerMatches, portMatches } = evaluation
+  if (rule.noMatch !== undefined) return { reason: `${rule.noMatch}, so it does not match`, at: atEntry(rule.path) }
   if (peerMatches !== false) {
     const who = peers.length > 0 ? 'matches the peer' : `is for ${anyone(side)}`
     const at = atValue(placeOfPorts(evaluation))
-    return { reason: `${who}, but ${portsMissed(ports, asking)}`, at }
+    return { reason: `${who}, but ${portsMissed(evaluation, asking)}`, at }
   }
   if (portMatches === false) return { reason: 'matches neither the peer nor the port', at: atEntry(rule.path) }
   const near = peers.find(peer => isNearPeer(peer, side.other))
@@ -87,16 +97,17 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
 }
 
 /** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve, after `lead`. */
-export function portsMissed(ports: readonly PortResult[], { connection, to }: ResolvedConnection, lead = ''): string {
+export function portsMissed({ rule, ports }: NetworkPolicyRuleResult, { connection, to }: ResolvedConnection, lead = ''): string {
+  const verb = actionOf(rule) === 'Accept' ? 'allows' : 'is for'
   const [only, ...others] = ports
   if (only && others.length === 0) {
     const words = portCauseInWords(only, connection, to)
-    return isUnresolved(only.cause) ? lead + words : `allows ${words}`
+    return isUnresolved(only.cause) ? lead + words : `${verb} ${words}`
   }
   const near = nearestPort(ports)
-  if (near) return `allows ${portCauseInWords(near, connection, to)}`
+  if (near) return `${verb} ${portCauseInWords(near, connection, to)}`
   const allowed = ports.map(({ port }) => portInWords(port))
-  return `allows ${formatShortList(allowed, identity)}, not ${askedInWords(connection)}`
+  return `${verb} ${formatShortList(allowed, identity)}, not ${askedInWords(connection)}`
 }
 
 const placeOfPorts = ({ rule, ports }: NetworkPolicyRuleResult) =>

@@ -1,3 +1,4 @@
+import { TIERS } from '../../model.ts'
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
@@ -5,21 +6,22 @@ import type { StepDraft } from '../../../explanation.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { nearLabel } from '../../unmatched-selector.ts'
-import { unmetBy } from '../peer-result.ts'
+import { unmetBy, unmetByPod } from '../peer-result.ts'
 import type { PolicyResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
 import { unmetInWords } from './peer-words.ts'
-import { closestRule, ruleStep, stepResult } from './rule-step.ts'
-import { policyAllows, sideInWords } from './side-words.ts'
+import { closestRule, EFFECTS, ruleStep, stepResult } from './rule-step.ts'
+import { policyAllows, rankInWords, sideInWords } from './side-words.ts'
 
 const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as const
 
-/** One end of the connection: its policies and their rules. The policy that decides comes first. */
+/** One end of the connection: its policies and their rules. Where they have no order, the policy that decides comes first. */
 export function sideStep(evaluated: ShownSide, asking: ResolvedConnection, fallback: KubernetesObject): StepDraft {
   const { verdict, policies, others } = evaluated
-  const first = policies.find(policyAllows) ?? closestRule(evaluated)?.policy
-  const sorted = first ? [first, ...policies.filter(one => one !== first)] : policies
-  const steps = [...sorted.map(policy => policyStep(policy, evaluated, asking)), ...otherSteps(others(), evaluated)]
+  const first = evaluated.ruling?.policy ?? policies.find(policyAllows) ?? closestRule(evaluated)?.policy
+  const rank = (one: PolicyResult) => 2 * TIERS.indexOf(one.indexed.tier) - Number(one === first && one.indexed.api !== 'admin')
+  const sorted = policies.toSorted((a, b) => rank(a) - rank(b))
+  const steps = [...sorted.map(policy => policyStep(policy, evaluated, asking)), ...evaluated.rejected.map(rejectedStep), ...otherSteps(others(), evaluated)]
   return {
     // Without a policy, the step is about the pod's labels.
     role: policies.length > 0 ? 'group' : 'rule',
@@ -42,10 +44,10 @@ const sideTitle = ({ side, subject }: SideResult): string => `${side} of ${subje
 
 /** The first policy that decides, or else the pod's labels. */
 function sidePlace(
-  { policies, subject }: SideResult,
+  { policies, subject, ruling }: SideResult,
   fallback: KubernetesObject,
 ): { object: KubernetesObject; at: Place } {
-  const policy = policies.find(policyAllows) ?? policies[0]
+  const policy = ruling?.policy ?? policies.find(policyAllows) ?? policies[0]
   if (policy) return { object: policy.indexed.object, at: atEntry(policy.indexed.policy.podSelector.path) }
   const workload = subject.type === 'pod' ? subject.workload : undefined
   if (workload) return { object: workload.object, at: atEntry([...workload.podPath, 'labels']) }
@@ -53,43 +55,62 @@ function sidePlace(
 }
 
 function policyStep(evaluation: PolicyResult, side: ShownSide, asking: ResolvedConnection): StepDraft {
-  const { indexed, rules, selects } = evaluation
-  const when = hasConditions(selects) ? `if ${conditionsInWords(selects)}, ` : ''
+  const { indexed, rules, selects, isReached, isolates } = evaluation
+  const [rank, { result, reason }] = [rankInWords(indexed), resultOfPolicy(evaluation)]
+  const when = hasConditions(selects) && isReached ? `if ${conditionsInWords(selects)}, ` : ''
+  const isCause = side.isDeciding && side.verdict === 'denied' && isolates && !side.ruling
   return {
     role: 'policy',
     subject: sideTitle(side),
     label: indexed.title,
-    result: hasConditions(selects) ? 'depends' : stepResult(evaluation.allows),
-    reason: `${when}${reasonOfPolicy(evaluation)}`,
-    ...(side.isDeciding && side.verdict === 'denied' && { brief: `isolates the pod for ${side.side}` }),
+    result: when === '' ? result : 'depends',
+    reason: `${rank ? `${rank}: ` : ''}${when}${reason}`,
+    ...(isCause && { brief: `isolates the pod for ${side.side}` }),
     at: atEntry(indexed.policy.podSelector.path),
     object: indexed.object,
-    ...(rules.length > 0 && { steps: rules.map(rule => ruleStep(rule, side, asking)) }),
+    ...(rules.length > 0 && isReached && { steps: rules.map(rule => ruleStep(rule, side, asking)) }),
   }
 }
 
-function reasonOfPolicy({ rules, allows }: PolicyResult): string {
-  if (allows === true) return 'allows it'
-  if (allows !== false) return `allows it if ${conditionsInWords(allows)}`
-  return rules.length === 0 ? 'no rules' : 'no rule allows it'
+function resultOfPolicy({ indexed, rules, allows, isReached, isolates }: PolicyResult): Pick<StepDraft, 'result' | 'reason'> {
+  if (!isReached) return { result: 'not-reached', reason: 'an earlier policy decides' }
+  const ruling = rules.filter(({ rule, matches, isReached }) => rule.action && isReached && matches !== false)
+  const { rule, matches = allows } = ruling.find(one => one.matches === true) ?? ruling[0] ?? {}
+  const effect = EFFECTS[rule?.action ?? 'Accept']
+  const result = stepResult(matches)
+  if (matches !== false) return { result, reason: matches === true ? effect : `${effect} if ${conditionsInWords(matches)}` }
+  if (rules.some(one => one.matches === true)) return { result: 'not-reached', reason: 'would allow it' }
+  const none = isolates || indexed.api === 'kubernetes' ? 'no rule allows it' : 'no rule matches'
+  return { result, reason: rules.length === 0 ? 'no rules' : none }
 }
+
+const rejectedStep = ({ title, object, policy }: IndexedPolicy): StepDraft => ({
+  role: 'policy',
+  label: title,
+  result: 'not-reached',
+  reason: `Cilium rejects it, because ${policy.extension?.rejection}`,
+  at: atEntry(policy.podSelector.path),
+  object,
+})
 
 function otherSteps(others: readonly IndexedPolicy[], { subject, verdict, policies }: SideResult): StepDraft[] {
   const [first] = others
   if (!first || subject.type !== 'pod') return []
-  const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title }): StepDraft => {
-    const unmet = unmetBy(subject.labels, policy.podSelector)
+  const steps = others.slice(0, DISPLAY_LIMITS.items).map(({ policy, object, title, api }): StepDraft => {
+    const unmet = unmetByPod(subject, policy.podSelector, api)
+    const { namespaceSelector } = policy.extension ?? {}
+    const elsewhere = namespaceSelector && unmetBy(subject.namespaceLabels, namespaceSelector)
     // The policies of a chart all differ in one label, which only matters if the pod has no rules or if it is a typo.
     const mayBeMeant =
       policies.every(({ rules }) => rules.length === 0) || nearLabel(policy.podSelector, [subject.labels])
-    const isNear = unmet?.only && verdict === 'denied' && mayBeMeant
+    const isNear = unmet?.only && !elsewhere && api !== 'admin' && verdict === 'denied' && mayBeMeant
     return {
       role: 'policy',
       label: title,
       result: policy.podSelector.incomplete ? 'depends' : 'no-match',
       reason: unmet
         ? `${subject.title} has ${unmetInWords(unmet)}${isNear ? ' (near miss)' : ''}`
-        : 'does not select it',
+        : elsewhere ? `its namespace has ${unmetInWords(elsewhere)}` : 'does not select it',
       at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
       ...(isNear && { near: true }),
       object,

@@ -1,16 +1,22 @@
+import { addressesOf } from '../../evaluate/endpoint.ts'
+import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import { actionOf, type NetworkPolicyRule, ruleLabel } from '../../model.ts'
+import { EFFECTS } from './rule-step.ts'
 import { formatShortList, identity } from '../../../quoting.ts'
 import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import type { Assumption } from '../assumptions.ts'
-import type { PolicyResult, SideResult } from '../results.ts'
+import type { PlacedRule, PolicyResult, SideResult } from '../results.ts'
 
 /** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
 export function sideInWords(evaluated: SideResult): string | undefined {
-  const { subject, other, conditions, likely } = evaluated
+  const { subject, other, conditions, ruling } = evaluated
   switch (evaluated.why) {
     case 'address':
       return undefined
     case 'unselected':
       return 'no policy selects it'
+    case 'unmatched':
+      return 'no rule decides, and no policy isolates it'
     case 'loopback':
       return `${subject.title} can always reach itself`
     case 'node-local':
@@ -23,9 +29,11 @@ export function sideInWords(evaluated: SideResult): string | undefined {
       return `${formatShortList(
         conditions.map(({ on }) => on),
         identity,
-      )}, which is not evaluated; NetworkPolicies ${likely === 'denied' ? 'deny' : 'allow'} it`
+      )}, which is not evaluated`
     case 'policies': {
+      if (ruling) return rulingInWords(ruling)
       const count = isolating(evaluated).length
+      if (count === 0 && evaluated.verdict === 'allowed') return `${allowingRule(evaluated)} allows it`
       return `${count} ${count === 1 ? 'policy isolates' : 'policies isolate'} it`
     }
   }
@@ -33,22 +41,41 @@ export function sideInWords(evaluated: SideResult): string | undefined {
 
 /** The policies that a denial is about. */
 export const isolating = ({ by, policies }: SideResult): PolicyResult[] =>
-  by ? [by] : policies.filter(({ selects }) => selects === true)
+  by ? [by] : policies.filter(({ selects, isolates }) => isolates && selects === true)
 
 export const policyAllows = (evaluation: PolicyResult): boolean => evaluation.allows === true
 
+/** "Admin tier, priority 10"; undefined in the tier of NetworkPolicies. */
+export function rankInWords({ tier, policy }: IndexedPolicy): string | undefined {
+  const priority = policy.extension?.priority
+  return tier === 'NetworkPolicy' ? undefined : `${tier} tier${priority === undefined ? '' : `, priority ${priority}`}`
+}
+
+/** "rule 2 of ClusterNetworkPolicy guard (Admin tier, priority 10)" */
+export function ruleTitle(rule: NetworkPolicyRule, indexed: IndexedPolicy): string {
+  const rank = rankInWords(indexed)
+  return `${ruleLabel(rule)} of ${indexed.title}${rank ? ` (${rank})` : ''}`
+}
+
+export const rulingInWords = ({ policy, evaluation: { rule } }: PlacedRule): string =>
+  `${ruleTitle(rule, policy.indexed)} ${EFFECTS[actionOf(rule)]}`
+
 /** "rule 2 of db/from-shop" */
-export function allowingRule({ policies, by }: SideResult): string {
+export function allowingRule({ policies, by, ruling }: SideResult): string {
+  if (ruling) return ruleTitle(ruling.evaluation.rule, ruling.policy.indexed)
   const { indexed, rules = [] } =
     by ?? policies.find(policyAllows) ?? policies.find(({ allows }) => allows !== false) ?? {}
-  const rule = rules.find(({ matches }) => matches === true) ?? rules.find(({ matches }) => matches !== false)
-  return `${rule ? `rule ${rule.rule.index + 1}` : 'rules'} of ${indexed?.title ?? 'the policies'}`
+  const allowing = rules.filter(({ rule, matches }) => matches !== false && actionOf(rule) === 'Accept')
+  const rule = allowing.find(({ matches }) => matches === true) ?? allowing[0]
+  return `${rule ? ruleLabel(rule.rule) : 'rules'} of ${indexed?.title ?? 'the policies'}`
 }
 
 /** The text for an assumption. */
-export function assumptionInWords(assumption: Assumption, { verdict, why, subject, other }: SideResult): string {
+export function assumptionInWords(assumption: Assumption, { verdict, why, subject, other, policies }: SideResult): string {
   switch (assumption) {
     case 'ipBlock-pod-ip':
+      if (policies.some(({ indexed }) => indexed.api === 'admin') && addressesOf(other).length === 0)
+        return `the address of ${other.title} is unknown and is assumed to be in no range except 0.0.0.0/0`
       return verdict === 'allowed'
         ? `the address of ${other.title} is assumed to match an ipBlock; some network plugins never match pods`
         : `the address of ${other.title} is unknown and is assumed to match no ipBlock; some network plugins never match pods`
@@ -62,6 +89,8 @@ export function assumptionInWords(assumption: Assumption, { verdict, why, subjec
       return `the address ${other.title} belongs to a Service; most network plugins compare ipBlocks with the pod's address instead`
     case 'apiserver-node':
       return "the source is assumed to be another node; with Konnectivity, kube-apiserver connects through an agent's pod"
+    case 'cilium-defaults':
+      return 'the network plugin is assumed to be Cilium 1.17 or later, with its default options'
     case 'ambient-mesh':
       return isTunneled(subject, other)
         ? `both pods are in Istio's ambient mode, so the traffic arrives on port ${TUNNEL.port}, assuming no waypoint`

@@ -10,7 +10,7 @@ import type { ResolvedConnection } from '../side-result.ts'
 import { isNearPeer, peerMatchInWords } from './peer-words.ts'
 import { askedInWords } from './port-words.ts'
 import { closestRule, portsMissed } from './rule-step.ts'
-import { allowingRule, assumptionInWords, isolating, sideInWords } from './side-words.ts'
+import { allowingRule, assumptionInWords, isolating, ruleTitle, rulingInWords, sideInWords } from './side-words.ts'
 
 /** The sides that deny, or else those that are open, or else those whose rules allow the connection. */
 export function decidingSides({ egress, ingress }: EvaluatedConnection): SideResult[] {
@@ -21,6 +21,7 @@ export function decidingSides({ egress, ingress }: EvaluatedConnection): SideRes
     sides.filter(({ verdict, likely }) => verdict === 'depends' && likely === 'denied').slice(0, 1),
     sides.filter(({ verdict }) => verdict === 'depends'),
     sides.filter(({ why }) => why === 'policies'),
+    sides.filter(({ passes }) => passes.length > 0),
   ]
   return candidates.find(({ length }) => length > 0) ?? sides
 }
@@ -47,7 +48,7 @@ export function reasonOf(
   const assumed = sides.flatMap(side => assumptionsOfSide(side, cluster).map(one => assumptionInWords(one, side)))
   const reason = {
     text,
-    remarks: [...details, ...(ports?.notes ?? []), ...new Set(assumed.map(capital))],
+    remarks: [...details, ...(isUnread ? [] : deciding.flatMap(remarksOn)), ...new Set(sides.flatMap(rejectionsOf)), ...(ports?.notes ?? []), ...new Set(assumed.map(capital))],
     conditions,
     ...(conditions.length > 0 && !isUnread && { likely: ports ? `${likely} on ${ports.words}` : likely }),
   }
@@ -59,36 +60,58 @@ export function reasonOf(
   )
 }
 
+/** The rules that have passed it on, and those behind which a proxy filters. */
+function remarksOn({ side, passes, ruling, policies, verdict }: SideResult): string[] {
+  const passed = passes.filter(one => one.evaluation !== ruling?.evaluation)
+  const allowing = policies.flatMap(policy =>
+    policy.allows === false ? [] : policy.rules.flatMap(one => (one.matches === false ? [] : { policy, rule: one.rule })),
+  )
+  const proxy = verdict === 'denied' ? undefined : allowing.find(({ rule }) => rule.hasProxy)
+  return [
+    ...passed.map(one => `${capital(side)} ${rulingInWords(one)}`),
+    ...(proxy ? [`A proxy filters the requests for ${side} ${ruleTitle(proxy.rule, proxy.policy.indexed)}; this is not evaluated`] : []),
+  ]
+}
+
+const rejectionsOf = ({ rejected }: SideResult): string[] =>
+  rejected.map(({ title, policy }) => `${title} is left out; Cilium rejects it, because ${policy.extension?.rejection}`)
+
 const unreadInWords = (side: SideResult): string =>
   `${side.why === 'other-engine' ? 'It is up to ' : ''}${sideInWords(side)}`
 
+const isOpenByDefault = ({ why }: SideResult): boolean => why === 'unselected' || why === 'unmatched'
+
 function allowedInWords(sides: readonly SideResult[]): string {
+  const passing = sides.find(({ ruling }) => ruling?.evaluation.rule.action === 'Pass')
+  if (passing?.ruling) return `${capital(passing.side)} ${rulingInWords(passing.ruling)}`
   const rules = sides.flatMap(side => (side.why === 'policies' ? `${side.side} ${allowingRule(side)}` : []))
   if (rules.length > 0) return capital(`${rules.join(' and ')} allow${rules.length > 1 ? '' : 's'} it`)
-  const [other] = sides.flatMap(side => (side.why === 'unselected' ? [] : (sideInWords(side) ?? [])))
-  const open = sides.flatMap(({ why, side, subject }) => (why === 'unselected' ? `${subject.title} for ${side}` : []))
+  const [other] = sides.flatMap(side => (isOpenByDefault(side) ? [] : (sideInWords(side) ?? [])))
+  const open = sides.filter(isOpenByDefault).map(({ side, subject }) => `${subject.title} for ${side}`)
+  const lead = sides.some(({ why }) => why === 'unmatched') ? 'No rule denies it, and no' : 'No'
   return (
     other ??
     (open.length > 0
-      ? `No policy isolates ${open.join(' or ')}`
+      ? `${lead} policy isolates ${open.join(' or ')}`
       : 'Policies apply only to pods, and both ends are addresses')
   )
 }
 
 /** The rule to change, and then what its peer lacks. */
 function denialInWords(evaluated: SideResult, asking: ResolvedConnection): string[] {
-  const { side, subject, other } = evaluated
+  const { side, subject, other, ruling } = evaluated
+  if (ruling) return [`${capital(side)} ${rulingInWords(ruling)}`]
   const closest = closestRule(evaluated)
   const policies = isolating(evaluated)
   if (!closest) {
     const titles = policies.map(({ indexed }) => indexed.title)
     if (titles.length > 2) return [`${titles.length} policies isolate ${subject.title}, and no ${side} rule allows it`]
-    if (policies.some(({ rules }) => rules.length > 0)) return [`No ${side} rule of ${titles.join(' or ')} allows it`]
+    if (policies.some(({ rules }) => rules.some(({ rule }) => rule.noMatch === undefined))) return [`No ${side} rule of ${titles.join(' or ')} allows it`]
     return [`${titles.join(' and ')} ${titles.length > 1 ? 'deny' : 'denies'} all ${side} of ${subject.title}`]
   }
   const { rule, peers, ports, peerMatches } = closest.evaluation
-  const title = `${capital(side)} rule ${rule.index + 1} of ${closest.policy.indexed.title}`
-  if (peerMatches !== false) return [`${title} ${portsMissed(ports, asking, 'matches the peer, but ')}`]
+  const title = `${capital(side)} ${ruleTitle(rule, closest.policy.indexed)}`
+  if (peerMatches !== false) return [`${title} ${portsMissed(closest.evaluation, asking, 'matches the peer, but ')}`]
   const near = peers.find(peer => isNearPeer(peer, other))
   const direction = side === 'egress' ? 'to' : 'from'
   return [

@@ -1,0 +1,140 @@
+/** Reads ClusterNetworkPolicy (v1alpha2), AdminNetworkPolicy and BaselineAdminNetworkPolicy (v1alpha1) into one model. */
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { readObjectMeta } from '../../../objects/object-meta.ts'
+import { type LabelSelector, readSelector, selects } from '../../../objects/selectors.ts'
+import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { quoteValue } from '../../quoting.ts'
+import { filledIn, onlyIf } from '../../truth.ts'
+import {
+  type Action,
+  type Direction,
+  everything,
+  type NetworkPolicy,
+  type NetworkPolicyRule,
+  type Peer,
+  type PolicyPort,
+  peerOf,
+} from '../model.ts'
+
+type Nodes = ManifestCluster['nodes']
+
+export function readAdminPolicy({ root, path, kind, document }: KubernetesObject, nodes: Nodes): NetworkPolicy {
+  const object = readerOf(root, path)
+  const spec = object.struct('spec') ?? readerOf(undefined, [...path, 'spec'])
+  const subject = spec.struct('subject') ?? readerOf(undefined, [...spec.path, 'subject'])
+  const pods = readPods(subject)
+  const [ingress = [], egress = []] = (['Ingress', 'Egress'] as const).map(direction =>
+    spec.structs(direction.toLowerCase()).map((rule, index) => readRule(rule, direction, index, nodes)),
+  )
+  const isBaseline = kind === 'BaselineAdminNetworkPolicy' || spec.text('tier') === 'Baseline'
+  const priority = spec.int32('priority')
+  const open = document.problems.length > 0 || object.incomplete() || spec.incomplete()
+  return {
+    path,
+    metadata: readObjectMeta(object),
+    podSelector: pods?.podSelector ?? everything(subject.path),
+    podSelectorGiven: true,
+    policyTypes: [],
+    ingress,
+    egress,
+    open,
+    incomplete: open || !pods || [...Object.values(pods), ...ingress, ...egress].some(part => part.incomplete),
+    extension: {
+      tier: isBaseline ? 'Baseline' : 'Admin',
+      priority,
+      namespaceSelector: pods?.namespaceSelector,
+      when: pods !== undefined || (subject.incomplete() || spec.incomplete() ? filledIn(false) : false),
+      isolates: [],
+    },
+  }
+}
+
+/** Without a namespaceSelector, `pods` means those of all namespaces. */
+function readPods(reader: StructReader): Record<'podSelector' | 'namespaceSelector', LabelSelector> | undefined {
+  const [pods, namespaces] = [reader.struct('pods'), reader.struct('namespaces')]
+  const written = pods ?? namespaces
+  if (!written) return undefined
+  const read = (selector: StructReader | undefined) =>
+    selector ? readSelector(selector) : everything(written.path, pods?.incomplete())
+  return {
+    podSelector: read(pods?.struct('podSelector')),
+    namespaceSelector: read(pods ? pods.struct('namespaceSelector') : namespaces),
+  }
+}
+
+const ACTIONS: Readonly<Record<string, Action>> = { Accept: 'Accept', Allow: 'Accept', Deny: 'Deny', Pass: 'Pass' }
+
+function readRule(reader: StructReader, direction: Direction, index: number, nodes: Nodes): NetworkPolicyRule {
+  const [written, name] = [reader.text('action'), reader.text('name')]
+  const action = Object.hasOwn(ACTIONS, written) ? ACTIONS[written] : undefined
+  const listed = reader.structs(direction === 'Ingress' ? 'from' : 'to')
+  const peers = listed.flatMap((peer, i) => readPeers(peer, i, action, nodes))
+  const ports = [...reader.structs('protocols').map(readProtocol), ...reader.structs('ports').map(readPort)]
+  const open = reader.incomplete()
+  return {
+    ...{ direction, index, path: reader.path, peers, peersGiven: true, ports, portsGiven: ports.length > 0, open },
+    incomplete: open || [...peers, ...ports].some(part => part.incomplete),
+    ...(action ? { action } : { action: 'Deny', when: hasPlaceholder(written) && filledIn(false) }),
+    ...(name !== '' && { label: `rule ${index + 1} ${quoteValue(name)}` }),
+    noMatch: peers.length === 0 && !open ? 'has no peers' : undefined,
+  }
+}
+
+/** One for each network and each name. */
+function readPeers(reader: StructReader, index: number, action: Action | undefined, nodes: Nodes): Peer[] {
+  const at = (key: string, i: number) => ({ index, path: [...reader.path, key, i] })
+  const [pods, ofNodes] = [readPods(reader), reader.struct('nodes')]
+  const networks = reader.texts('networks').map((cidr, i) => {
+    const place = at('networks', i)
+    return peerOf({ ...place, ipBlock: { path: place.path, cidr, except: [], incomplete: hasPlaceholder(cidr) } })
+  })
+  const domains = reader.texts('domainNames').map((written, i) =>
+    peerOf({
+      ...at('domainNames', i),
+      // The wildcard stands for one or more labels.
+      target: { type: 'domain', written, pattern: written.startsWith('*.') ? `*${written}` : written },
+      when: action === 'Accept' || onlyIf('the network plugin', `the plugin supports domainNames with ${action}`),
+    }),
+  )
+  const own = { index, path: reader.path, incomplete: reader.incomplete() }
+  if (pods) return [peerOf({ ...own, ...pods })]
+  if (ofNodes) return [peerOf({ ...own, target: nodesTarget(readSelector(ofNodes), nodes) })]
+  const listed = [...networks, ...domains]
+  return listed.length === 0 || own.incomplete ? [...listed, peerOf(own)] : listed
+}
+
+function nodesTarget(selector: LabelSelector, nodes: Nodes): NonNullable<Peer['target']> {
+  const isKnown = !selector.incomplete && nodes.some(({ addresses }) => addresses.length > 0)
+  const selected = nodes.filter(({ labels }) => selects(selector, labels))
+  return { type: 'nodes', selector, addresses: isKnown ? selected.flatMap(one => one.addresses) : undefined }
+}
+
+/** An item of `protocols`. */
+function readProtocol(item: StructReader, index: number): PolicyPort {
+  const key = ['tcp', 'udp', 'sctp'].find(one => item.given(one))
+  if (key === undefined) return namedPort(item, 'destinationNamedPort', index)
+  const protocol = item.struct(key)
+  const destination = protocol?.struct('destinationPort')
+  const range = destination?.struct('range')
+  const [port, endPort] = [range?.int32('start') ?? destination?.int32('number') ?? 0, range?.int32('end')]
+  const incomplete = [item, protocol, destination, range].some(reader => reader?.incomplete())
+  return { index, path: item.path, protocol: key.toUpperCase(), port, endPort, incomplete }
+}
+
+/** An item of `ports`. */
+function readPort(item: StructReader, index: number): PolicyPort {
+  const reader = item.struct('portNumber') ?? item.struct('portRange')
+  if (!reader) return namedPort(item, 'namedPort', index)
+  const [port, endPort] = [reader.int32('port') ?? reader.int32('start') ?? 0, reader.int32('end')]
+  const protocol = reader.optionalText('protocol')
+  return { index, path: reader.path, protocol, port, endPort, incomplete: reader.incomplete() }
+}
+
+/** It has the protocol of the container's port. */
+function namedPort(item: StructReader, key: string, index: number): PolicyPort {
+  const port = item.text(key)
+  const { path } = item
+  return { index, path, protocol: undefined, port, endPort: undefined, incomplete: item.incomplete(), isAnyProtocol: true }
+}

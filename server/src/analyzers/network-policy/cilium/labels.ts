@@ -1,0 +1,95 @@
+/** The labels that Cilium gives a pod, and how its selectors name them (pkg/k8s/labels.go in Cilium 1.20). */
+import { memoizeByObject } from '../../../base/memoize.ts'
+import { podTexts } from '../../../cluster/read-containers.ts'
+import { NAMESPACE_NAME_LABEL } from '../../../cluster/read-namespace.ts'
+import type { LabelSelector, SelectorRequirement } from '../../../objects/selectors.ts'
+import { all, onlyIf, type Truth } from '../../truth.ts'
+import type { PodEndpoint } from '../evaluate/endpoint.ts'
+import { equalTo } from '../evaluate/selector.ts'
+
+export const NAMESPACE_KEY = 'io.kubernetes.pod.namespace'
+const NAMESPACE_LABELS = 'io.cilium.k8s.namespace.labels.'
+const ACCOUNT_KEY = 'io.cilium.k8s.policy.serviceaccount'
+const CLUSTER_KEY = 'io.cilium.k8s.policy.cluster'
+
+/** Cilium drops a pod's own labels with these prefixes (pkg/labelsfilter/filter.go). */
+const DROPPED = [
+  ...['io.kubernetes', 'kubernetes.io', 'k8s.io', 'io.cilium.k8s', 'topology.kubernetes.io', 'annotation'],
+  ...['statefulset.kubernetes.io/pod-name', 'apps.kubernetes.io/pod-index', 'pod-template-hash'],
+  ...['pod-template-generation', 'controller-revision-hash', 'controller-uid', 'batch.kubernetes.io/controller-uid'],
+  'batch.kubernetes.io/job-completion-index',
+]
+
+export const isDropped = (key: string): boolean => key !== ACCOUNT_KEY && DROPPED.some(prefix => key.startsWith(prefix))
+
+/** The pod with the labels that Cilium compares. Those of its namespace stay apart. */
+export const asCiliumSees = memoizeByObject((pod: PodEndpoint): PodEndpoint => {
+  const account = pod.workload ? podTexts(pod.workload).serviceAccountName : pod.labels.get(ACCOUNT_KEY)
+  const labels = new Map([...pod.labels].filter(([key]) => !isDropped(key)))
+  const openKeys = (pod.openKeys ?? []).filter(key => !isDropped(key))
+  if (account === undefined) return { ...pod, labels, openKeys: [...openKeys, ACCOUNT_KEY] }
+  return { ...pod, labels: labels.set(ACCOUNT_KEY, account), openKeys }
+})
+
+/** The conditions of a selector, by what they are about. */
+export interface EndpointSelector {
+  podSelector: LabelSelector
+  /** undefined: it has no condition on the namespace. */
+  namespaceSelector: LabelSelector | undefined
+  /** The entity that a key such as "reserved:host" selects. */
+  entity: string | undefined
+  /** The conditions on the name of the cluster. */
+  when: Truth
+}
+
+export function splitSelector(written: LabelSelector): EndpointSelector {
+  const ofCluster = conditionsOn(written, key => (key === CLUSTER_KEY ? key : undefined))
+  const ofEntity = conditionsOn(written, key => (key.startsWith('reserved:') ? key.slice('reserved:'.length) : undefined))
+  const entity = allOf(ofEntity).find(({ operator }) => operator === 'In' || operator === 'Exists')?.key
+  const namespaceSelector = conditionsOn(written, namespaceKeyOf)
+  const isOwn = (key: string) => key !== CLUSTER_KEY && namespaceKeyOf(key) === undefined
+  return {
+    podSelector: conditionsOn(written, key => (isOwn(key) ? key : undefined)),
+    namespaceSelector: allOf(namespaceSelector).length > 0 ? namespaceSelector : undefined,
+    entity,
+    when: all(allOf(ofCluster).map(isOfCluster)),
+  }
+}
+
+const namespaceKeyOf = (key: string): string | undefined =>
+  key === NAMESPACE_KEY
+    ? NAMESPACE_NAME_LABEL
+    : key.startsWith(NAMESPACE_LABELS)
+      ? key.slice(NAMESPACE_LABELS.length)
+      : undefined
+
+/** The label always exists, but no file shows its value. */
+function isOfCluster({ operator, values }: SelectorRequirement): Truth {
+  if (operator !== 'In' && operator !== 'NotIn') return operator === 'Exists'
+  const holds = `the cluster is ${operator === 'In' ? '' : 'not '}named ${values.join(' or ')}`
+  return onlyIf("Cilium's name for the cluster", holds, true)
+}
+
+const allOf = ({ matchLabels, matchExpressions }: LabelSelector): SelectorRequirement[] => [
+  ...Array.from(matchLabels, ([key, value]) => equalTo(key, value)),
+  ...matchExpressions,
+]
+
+/** A key means the same bare, with "k8s:" and with "any:". */
+const withoutSource = (key: string): string => (key.startsWith('k8s:') || key.startsWith('any:') ? key.slice(4) : key)
+
+/** The conditions for which `rename` has a key. */
+function conditionsOn(selector: LabelSelector, rename: (key: string) => string | undefined): LabelSelector {
+  const matchLabels = new Map<string, string>()
+  const matchExpressions = selector.matchExpressions.flatMap(one => {
+    const key = rename(withoutSource(one.key))
+    return key === undefined ? [] : { ...one, key }
+  })
+  for (const [written, value] of selector.matchLabels) {
+    const key = rename(withoutSource(written))
+    if (key === undefined) continue
+    if (matchLabels.has(key)) matchExpressions.push({ ...equalTo(key, value), path: selector.path })
+    else matchLabels.set(key, value)
+  }
+  return { ...selector, matchLabels, matchExpressions }
+}

@@ -1,0 +1,124 @@
+/** The peers of a rule of Cilium (pkg/policy/utils/parserules.go in Cilium 1.20). */
+import type { ManifestCluster } from '../../../cluster/cluster.ts'
+import { withNameLabel } from '../../../cluster/read-namespace.ts'
+import type { Service } from '../../../cluster/workload.ts'
+import { readSelector, selects } from '../../../objects/selectors.ts'
+import type { StructReader } from '../../../objects/struct-reader.ts'
+import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { all, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
+import { everything, type Peer, peerOf } from '../model.ts'
+import { splitSelector } from './labels.ts'
+
+export interface RuleContext {
+  cluster: Pick<ManifestCluster, 'services' | 'cidrGroups'>
+  isClusterWide: boolean
+  isDeny: boolean
+}
+
+type Place = Pick<Peer, 'index' | 'path'>
+
+type ReadList = (rule: StructReader, key: string, context: RuleContext) => Peer[]
+
+const ofTexts =
+  (read: (text: string, place: Place) => Peer): ReadList =>
+  (rule, key) =>
+    rule.texts(key).map((text, index) => read(text, { index, path: [...rule.path, key, index] }))
+
+const ofStructs =
+  (read: (item: StructReader, place: Place, context: RuleContext) => Peer[]): ReadList =>
+  (rule, key, context) =>
+    rule.structs(key).flatMap((item, index) => read(item, { index, path: item.path }, context))
+
+const AGENT_OPTIONS = 'the options of the Cilium agent'
+
+/** The lists of peers, without their prefix "from" or "to". */
+export const PEER_LISTS: Readonly<Record<string, { read: ReadList; isNoneIfEmpty?: true }>> = {
+  Endpoints: { read: ofStructs(readEndpoints), isNoneIfEmpty: true },
+  Entities: { read: ofTexts(readEntity), isNoneIfEmpty: true },
+  CIDR: { read: ofTexts((cidr, place) => block(place, cidr)), isNoneIfEmpty: true },
+  CIDRSet: { read: ofStructs(readCidrSet), isNoneIfEmpty: true },
+  Nodes: { read: ofStructs(readNodes), isNoneIfEmpty: true },
+  FQDNs: { read: ofStructs((item, place) => [domain(place, patternOf(item))]) },
+  Services: { read: ofStructs(readServices) },
+  Groups: { read: ofStructs((_, at) => [entity(at, 'world', onlyIf('a cloud group', 'the group has the address'))]) },
+}
+
+const entity = (place: Place, name: string, when: Truth = true): Peer =>
+  peerOf({ ...place, target: { type: 'entity', name }, when })
+
+const domain = (place: Place, pattern: string): Peer =>
+  peerOf({ ...place, target: { type: 'domain', written: pattern, pattern } })
+
+/** An item of `toFQDNs` or of `rules.dns`. A name has no wildcard, so it is also a pattern. */
+export const patternOf = (item: StructReader): string => item.text('matchName') || item.text('matchPattern')
+
+/** An address without a prefix is a range of one. */
+function block(place: Place, written: string, except: string[] = [], incomplete = false): Peer {
+  const cidr = written.includes('/') ? written : `${written}/${written.includes(':') ? 128 : 32}`
+  const ipBlock = { path: place.path, cidr, except, incomplete: incomplete || hasPlaceholder(written) }
+  return peerOf({ ...place, ipBlock, incomplete: ipBlock.incomplete })
+}
+
+const FAMILIES: Readonly<Record<string, string>> = { 'world-ipv4': '0.0.0.0/0', 'world-ipv6': '::/0' }
+
+function readEntity(name: string, place: Place): Peer {
+  if (hasPlaceholder(name)) return entity(place, 'all', IF_FILLED_IN)
+  const cidr = Object.hasOwn(FAMILIES, name) ? FAMILIES[name] : undefined
+  if (cidr === undefined) return entity(place, name)
+  return { ...block(place, cidr), when: onlyIf(AGENT_OPTIONS, 'Cilium runs with IPv4 and IPv6', true) }
+}
+
+function readNodes(_: StructReader, place: Place): Peer[] {
+  const when = onlyIf(AGENT_OPTIONS, 'Cilium selects nodes by their labels, and the node has these')
+  return [entity(place, 'remote-node', when)]
+}
+
+/** In a namespaced policy, a selector without a condition on the namespace is for the policy's own. */
+function readEndpoints(item: StructReader, place: Place, { isClusterWide }: RuleContext): Peer[] {
+  const selector = splitSelector(readSelector(item))
+  const { podSelector, when } = selector
+  if (selector.entity !== undefined) return [entity(place, selector.entity, when)]
+  const { incomplete } = podSelector
+  const mayBeAny = isClusterWide || incomplete
+  const namespaceSelector = selector.namespaceSelector ?? (mayBeAny ? everything(item.path, incomplete) : undefined)
+  return [peerOf({ ...place, podSelector, namespaceSelector, when, incomplete })]
+}
+
+function readCidrSet(item: StructReader, place: Place, { cluster }: RuleContext): Peer[] {
+  const [name, ofGroups, except] = [item.text('cidrGroupRef'), item.struct('cidrGroupSelector'), item.texts('except')]
+  if (name === '' && !ofGroups) return [block(place, item.text('cidr'), except, item.incomplete())]
+  const selector = ofGroups && readSelector(ofGroups)
+  const groups = cluster.cidrGroups.filter(one => (selector ? selects(selector, one.labels) : one.name === name))
+  const known = groups.flatMap(({ cidrs, incomplete }) => cidrs.map(cidr => block(place, cidr, except, incomplete)))
+  if (groups.length > 0) return known.length > 0 ? known : [entity(place, 'none')]
+  const title = selector ? 'a selected CiliumCIDRGroup' : `CiliumCIDRGroup ${displayText(name)}`
+  return [entity(place, 'world', onlyIf(`${title}, which is not in these files`, `${title} has the address`))]
+}
+
+/** The pods that the Services select. If Cilium finds none, the rule has only ports and matches everyone (cilium#20067). */
+function readServices(item: StructReader, place: Place, { cluster, isDeny }: RuleContext): Peer[] {
+  const reference = item.struct('k8sService') ?? item.struct('k8sServiceSelector')
+  const [name = '', namespace = ''] = ['serviceName', 'namespace'].map(key => reference?.text(key))
+  const labels = reference?.struct('selector')
+  const selector = labels && readSelector(labels)
+  const isMeant = (one: Service) =>
+    (namespace === '' || one.namespace === namespace) &&
+    (selector ? selects(selector, one.metadata.labels) : one.name === name)
+  const found = cluster.services.filter(isMeant)
+  const title = selector ? 'a selected Service' : `Service ${displayText(namespace ? `${namespace}/${name}` : name)}`
+  const unknown = entity(place, 'all', onlyIf(`the addresses of ${title}`, `${title} leads to it`))
+  const when = !isDeny || onlyIf('the version of Cilium', 'Cilium applies toServices in egressDeny', true)
+  const peers = found.map(one => (one.selector.size > 0 ? podsOf(one, place, when) : unknown))
+  return peers.length > 0 ? peers : [unknown]
+}
+
+function podsOf({ namespace, selector, incomplete }: Service, place: Place, when: Truth): Peer {
+  const podSelector = { ...everything(place.path), matchLabels: selector }
+  const namespaceSelector = { ...everything(place.path), matchLabels: withNameLabel(namespace) }
+  return peerOf({ ...place, podSelector, namespaceSelector, when: all([when, !incomplete || IF_FILLED_IN]) })
+}
+
+export const needsAuthentication = (rule: StructReader): Truth =>
+  !rule.given('authentication') ||
+  rule.struct('authentication')?.text('mode') === 'disabled' ||
+  onlyIf(AGENT_OPTIONS, 'the two pods authenticate each other', true)

@@ -1,0 +1,127 @@
+/** Reads CiliumNetworkPolicy and CiliumClusterwideNetworkPolicy, as far as layers 3 and 4 go. */
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { readObjectMeta } from '../../../objects/object-meta.ts'
+import { type LabelSelector, readSelector } from '../../../objects/selectors.ts'
+import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
+import { all, filledIn, onlyIf } from '../../truth.ts'
+import { type Direction, everything, type NetworkPolicy, type NetworkPolicyRule, type PolicyPort, peerOf } from '../model.ts'
+import { NAMESPACE_KEY, splitSelector } from './labels.ts'
+import { needsAuthentication, PEER_LISTS, patternOf, type RuleContext } from './read-peers.ts'
+import { findRejection, portNumber, SECTIONS } from './rejections.ts'
+
+type Context = Omit<RuleContext, 'isDeny'>
+
+/** One policy for `spec`, and one for each item of `specs`. */
+export function readCiliumPolicies(object: KubernetesObject, cluster: Context['cluster']): NetworkPolicy[] {
+  const own = readerOf(object.root, object.path)
+  const written = [...[own.struct('spec') ?? []].flat(), ...own.structs('specs')]
+  const isClusterWide = object.kind === 'CiliumClusterwideNetworkPolicy'
+  const metadata = readObjectMeta(own)
+  const isOpen = object.document.problems.length > 0 || own.incomplete()
+  const specs = written.length === 0 && isOpen ? [readerOf(undefined, [...object.path, 'spec'])] : written
+  const policies = specs.map(spec => readSpec(spec, { cluster, isClusterWide }, isOpen))
+  const isComplete = policies.every(({ incomplete }) => !incomplete)
+  const rejection = isComplete ? specs.map(spec => findRejection(spec, isClusterWide)).find(Boolean) : undefined
+  return policies.map(one => ({ ...one, path: object.path, metadata, extension: { ...one.extension, rejection } }))
+}
+
+function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
+  const [written, ofNodes] = [spec.struct('endpointSelector'), spec.struct('nodeSelector')]
+  const selector = written ? readSelector(written) : everything((ofNodes ?? spec).path)
+  const subject = splitSelector(context.isClusterWide ? selector : withoutOverwritten(selector))
+  const rules = SECTIONS.flatMap(section =>
+    spec.structs(section.key).flatMap((rule, index) => readRules(rule, index, section, context)),
+  )
+  const inDirection = (direction: Direction) => rules.filter(rule => rule.direction === direction)
+  const exempt = spec.struct('enableDefaultDeny')
+  const isolates = (['Ingress', 'Egress'] as const).filter(
+    direction => inDirection(direction).length > 0 && exempt?.bool(direction.toLowerCase()) !== false,
+  )
+  const open = isOpen || spec.incomplete()
+  const selectsPods = subject.entity === undefined && (written !== undefined || (open && filledIn(false)))
+  return {
+    ...{ podSelector: subject.podSelector, podSelectorGiven: true, policyTypes: [] },
+    ...{ ingress: inDirection('Ingress'), egress: inDirection('Egress'), open },
+    incomplete: open || selector.incomplete || rules.some(rule => rule.incomplete),
+    extension: {
+      tier: 'NetworkPolicy' as const,
+      namespaceSelector: subject.namespaceSelector,
+      when: all([subject.when, selectsPods]),
+      isolates,
+      isForNodes: ofNodes !== undefined,
+    },
+  }
+}
+
+/** Cilium sets this key to the policy's namespace. With another source, the written condition stays next to it. */
+const withoutOverwritten = (selector: LabelSelector): LabelSelector => ({
+  ...selector,
+  matchLabels: new Map([...selector.matchLabels].filter(([key]) => key !== `k8s:${NAMESPACE_KEY}`)),
+})
+
+/** The rule, and a second one if it narrows the other rules. */
+function readRules(
+  reader: StructReader,
+  index: number,
+  { direction, prefix, isDeny }: (typeof SECTIONS)[number],
+  context: Context,
+): NetworkPolicyRule[] {
+  const lists = Object.entries(PEER_LISTS).map(([name, { read, isNoneIfEmpty }]) => {
+    const peers = read(reader, prefix + name, { ...context, isDeny })
+    return { peers, isNone: isNoneIfEmpty && peers.length === 0 && reader.given(prefix + name) }
+  })
+  const [peers, groups] = [lists.flatMap(one => one.peers), reader.structs('toPorts')]
+  const ports = groups.flatMap(group => group.structs('ports')).map(readPort)
+  const lookups = groups.flatMap(group => group.struct('rules')?.structs('dns') ?? []).map(patternOf)
+  const failures = [
+    lists.some(({ isNone }) => isNone) && 'has an empty list of peers',
+    reader.items('icmps').length > 0 && 'is for ICMP',
+    groups.length > 0 && ports.length === 0 && 'has an empty list of ports',
+    peers.length + groups.length === 0 && 'has no peers and no ports',
+  ]
+  const hasRequires = reader.items(`${prefix}Requires`).length > 0
+  const hasNamedRange = ports.some(({ port, endPort }) => typeof port === 'string' && endPort !== undefined)
+  const open = [reader, ...groups].some(one => one.incomplete())
+  const rule: NetworkPolicyRule = {
+    ...{ direction, index, path: reader.path, peers, peersGiven: true, ports, portsGiven: groups.length > 0, open },
+    incomplete: open || [...peers, ...ports].some(part => part.incomplete),
+    ...(isDeny && { action: 'Deny', label: `deny rule ${index + 1}` }),
+    noMatch: failures.find(failure => failure !== false),
+    when: needsAuthentication(reader),
+    hasProxy: groups.some(group => PROXY_FIELDS.some(key => group.given(key))),
+    lookups,
+  }
+  return [rule, ...(hasRequires ? [narrowing(rule, prefix)] : []), ...(hasNamedRange ? [namedRanges(rule)] : [])]
+}
+
+const PROXY_FIELDS = ['rules', 'serverNames', 'terminatingTLS', 'originatingTLS', 'listener']
+
+/** Until Cilium 1.18, a peer had to have these labels in addition, whichever rule allowed it. */
+const narrowing = (rule: NetworkPolicyRule, prefix: string): NetworkPolicyRule => ({
+  ...{ ...rule, action: 'Deny', noMatch: undefined, ports: [] },
+  peers: [peerOf({ index: 0, path: rule.path, namespaceSelector: everything(rule.path) })],
+  when: onlyIf(`${prefix}Requires, which Cilium 1.19 removed`, `${prefix}Requires applies and is not met`),
+})
+
+/** The documentation says that a named port ignores endPort, but the code makes a range. */
+const namedRanges = (rule: NetworkPolicyRule): NetworkPolicyRule => ({
+  ...rule,
+  ports: rule.ports.flatMap(one => (typeof one.port === 'string' && one.endPort ? { ...one, port: 1 } : [])),
+  when: onlyIf('whether Cilium makes a range from a named port and endPort', 'the named port starts the range'),
+})
+
+/** Port 0 is every port. An endPort that is not above the port is ignored. */
+function readPort(item: StructReader, index: number): PolicyPort {
+  const [written, last] = [item.text('port'), item.int32('endPort') ?? 0]
+  const protocol = item.text('protocol').toUpperCase() || 'ANY'
+  const number = portNumber(written)
+  return {
+    index,
+    path: item.path,
+    protocol,
+    port: number === 0 ? undefined : (number ?? written.toLowerCase()),
+    endPort: number !== 0 && last > (number ?? 0) ? last : undefined,
+    incomplete: item.incomplete(),
+    isAnyProtocol: protocol === 'ANY',
+  }
+}

@@ -1,0 +1,58 @@
+/** What kube-apiserver stores but the agent rejects (pkg/policy/api/rule_validation.go in Cilium 1.20). */
+import { parseCidr } from '../../../kubernetes/cidr.ts'
+import type { StructReader } from '../../../objects/struct-reader.ts'
+import { PEER_LISTS } from './read-peers.ts'
+
+/** The lists of rules in a spec. */
+export const SECTIONS = [
+  { key: 'ingressDeny', direction: 'Ingress', prefix: 'from', isDeny: true },
+  { key: 'ingress', direction: 'Ingress', prefix: 'from', isDeny: false },
+  { key: 'egressDeny', direction: 'Egress', prefix: 'to', isDeny: true },
+  { key: 'egress', direction: 'Egress', prefix: 'to', isDeny: false },
+] as const
+
+/** undefined for a name. */
+export const portNumber = (text: string): number | undefined => (/^\d*$/.test(text) ? Number(text) : undefined)
+
+/** The first reason for which the whole object has no effect. */
+export function findRejection(spec: StructReader, isClusterWide: boolean): string | undefined {
+  const rules = SECTIONS.flatMap(({ key, prefix }) => spec.structs(key).map(rule => ({ rule, prefix })))
+  if (rules.length === 0) return 'a spec has no rules'
+  if (spec.given('nodeSelector') && !isClusterWide) return 'a namespaced policy has a nodeSelector'
+  if (spec.given('nodeSelector') === spec.given('endpointSelector'))
+    return 'a spec needs either endpointSelector or nodeSelector'
+  return rules.map(({ rule, prefix }) => rejectionOfRule(rule, prefix)).find(Boolean)
+}
+
+function rejectionOfRule(rule: StructReader, prefix: string): string | undefined {
+  const has = (key: string) => rule.items(key).length > 0
+  const [first, second] = Object.keys(PEER_LISTS)
+    .map(name => prefix + name)
+    .filter(has)
+  if (second !== undefined) return `a rule has both ${first} and ${second}`
+  if (has('icmps') && has('toPorts')) return 'a rule has both icmps and toPorts'
+  if (rule.structs(`${prefix}CIDRSet`).some(hasStrayExcept)) return 'an except is not inside its cidr'
+  return rule
+    .structs('toPorts')
+    .map(group => rejectionOfProxy(group, prefix === 'from'))
+    .find(Boolean)
+}
+
+function hasStrayExcept(item: StructReader): boolean {
+  const outer = parseCidr(item.text('cidr'))
+  const excepted = item.texts('except').flatMap(text => parseCidr(text) ?? [])
+  return !!outer && excepted.some(one => one.family !== outer.family || one.first < outer.first || one.last > outer.last)
+}
+
+function rejectionOfProxy(group: StructReader, isIngress: boolean): string | undefined {
+  const [hasHttp, hasDns] = ['http', 'dns'].map(key => (group.struct('rules')?.items(key).length ?? 0) > 0)
+  const ports = group.structs('ports')
+  if (hasDns && isIngress) return 'an ingress rule has dns rules'
+  if (hasDns && ports.length === 0) return 'dns rules have no port'
+  if (hasDns && ports.some(one => (one.int32('endPort') ?? 0) > (portNumber(one.text('port')) ?? Infinity)))
+    return 'dns rules have a range of ports'
+  if (hasHttp && ports.some(one => one.text('protocol').toUpperCase() !== 'TCP'))
+    return 'http rules have a port without "protocol: TCP"'
+  if ((hasHttp || hasDns) && ports.some(one => portNumber(one.text('port')) === 0)) return 'layer 7 rules have port 0'
+  return undefined
+}

@@ -1,0 +1,44 @@
+import { all, type Truth } from '../../truth.ts'
+import type { Action, NetworkPolicyRule } from '../model.ts'
+import { includesPort, intersectionOf, type Port, type PortSet, unionOf } from './port-set.ts'
+import type { SelectedPolicy } from './selection.ts'
+
+/** Why a port is allowed or denied. */
+export interface Reason extends SelectedPolicy {
+  /** undefined: the policy isolates the pod, or a template may add a rule to it. */
+  rule: NetworkPolicyRule | undefined
+  /** Isolate: the policy denies the port, because no rule allows it. */
+  action: Action | 'Isolate'
+  /** Whether the rule matches the other endpoint and the port. Never false. */
+  matches: Truth
+}
+
+export const truthOf = ({ selects, matches }: Reason): Truth => all([selects, matches])
+
+/** Each port is in at least one set. If it is in both, the answer depends on the conditions of its reasons. */
+export interface PortDecision {
+  mayAllow: PortSet<Reason>
+  mayDeny: PortSet<Reason>
+}
+
+export type Verdict = 'allowed' | 'denied' | 'depends'
+
+export function verdictAt({ mayAllow, mayDeny }: PortDecision, port: Port): Verdict {
+  if (!mayDeny.some(range => includesPort(range, port))) return 'allowed'
+  return mayAllow.some(range => includesPort(range, port)) ? 'depends' : 'denied'
+}
+
+export const uncertainPorts = ({ mayAllow, mayDeny }: PortDecision): PortSet<Reason> =>
+  intersectionOf(mayAllow, mayDeny)
+
+/** Both sides have to allow a connection. */
+export const combineSides = (egress: PortDecision, ingress: PortDecision): PortDecision => ({
+  mayAllow: intersectionOf(egress.mayAllow, ingress.mayAllow),
+  mayDeny: unionOf([...egress.mayDeny, ...ingress.mayDeny]),
+})
+
+/** The decision if it is unknown which of several cases is the real one. */
+export const combineCases = (cases: readonly PortDecision[]): PortDecision => ({
+  mayAllow: unionOf(cases.flatMap(({ mayAllow }) => mayAllow)),
+  mayDeny: unionOf(cases.flatMap(({ mayDeny }) => mayDeny)),
+})

@@ -1,0 +1,43 @@
+import { RE2JS } from 're2js'
+import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { all, any, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
+import type { Endpoint } from './endpoint.ts'
+import { isAt, WORLD } from './locations.ts'
+
+const normalize = (name: string): string => (name.endsWith('.') ? name.slice(0, -1) : name).toLowerCase()
+
+/**
+ * "*" is any part of one label, a leading "**." is one or more labels, and "*" alone is every name
+ * (pkg/fqdn/matchpattern/matchpattern.go in Cilium 1.20).
+ */
+export function matchesName(written: string, name: string): Truth {
+  if (hasPlaceholder(written)) return IF_FILLED_IN
+  const pattern = normalize(written)
+  if (!pattern.includes('*')) return pattern === normalize(name)
+  if (pattern === '*' || pattern === '**') return true
+  const [start, rest] = pattern.startsWith('**.') ? ['.+\\.', pattern.slice(3)] : ['', pattern]
+  return RE2JS.matches(start + rest.split('*').map(RE2JS.quote).join('[^.]*'), normalize(name))
+}
+
+/** The patterns of the dns rules through which Cilium learns the addresses of names. */
+export interface Lookups {
+  /** Those for the pod. */
+  own: readonly string[]
+  /** Those of all pods. Pods on one node share the addresses. */
+  all: readonly string[]
+}
+
+/** Without `lookups`, the plugin knows the addresses of all names. */
+export function matchDomain(pattern: string, end: Endpoint, lookups: Lookups | undefined): Truth {
+  if (end.type === 'pod' || end.hostName === false || lookups?.all.length === 0) return false
+  const { title, hostName } = end
+  if (hostName !== undefined) return all([matchesName(pattern, hostName), !lookups || isLearned(hostName, lookups)])
+  const isNamed = onlyIf(`the DNS names of ${title}`, `an allowed name resolves to ${title}`)
+  return all([isAt(end, WORLD), isNamed])
+}
+
+function isLearned(name: string, lookups: Lookups): Truth {
+  const isAmong = (patterns: readonly string[]) => any(patterns.map(pattern => matchesName(pattern, name)))
+  const byOthers = onlyIf('the DNS lookups of other pods', `another pod on the node has looked up ${name}`)
+  return isAmong(lookups.own) || (isAmong(lookups.all) !== false && byOthers)
+}

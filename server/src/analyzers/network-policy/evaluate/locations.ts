@@ -1,0 +1,73 @@
+/** Cilium tells pods, nodes and the world apart, and not by their addresses (pkg/policy/api/entity.go in Cilium 1.20). */
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
+import { any, type Condition, onlyIf, type Truth } from '../../truth.ts'
+import { addressesOf, type Endpoint, isSameAddress, type Location, type PodEndpoint } from './endpoint.ts'
+import type { TrafficSide } from './selection.ts'
+
+const POD: readonly Location[] = ['pod']
+const HOST: readonly Location[] = ['host']
+const REMOTE_NODE: readonly Location[] = ['remote-node']
+export const WORLD: readonly Location[] = ['world']
+const NODES = [...HOST, ...REMOTE_NODE]
+const ELSEWHERE = [...REMOTE_NODE, ...WORLD]
+const NO_POD = [...NODES, ...WORLD]
+
+/** An address that the files do not give to a pod or a node is taken to be outside the cluster. */
+export function locationsOf(end: Endpoint): readonly Location[] {
+  if (end.locations) return end.locations
+  if (end.type === 'pod') return end.hostNetwork ? NODES : POD
+  if (end.isNode) return NODES
+  return end.unknown && !end.hostName ? NO_POD : WORLD
+}
+
+export const isNode = (end: Endpoint): boolean => (end.type === 'pod' ? end.hostNetwork : end.isNode === true)
+
+const locatedAt = memoizeByObject((end: Endpoint) =>
+  memoize((locations: readonly Location[]): Endpoint => ({ ...end, locations })),
+)
+
+/** The other end as a pod sees it. As a source, an unknown address is taken not to be that of the pod's own node. */
+export function seenFrom(own: PodEndpoint, other: Endpoint, side: TrafficSide): Endpoint {
+  const locations = locationsOf(other)
+  if (locations === NO_POD && side === 'ingress') return locatedAt(other)(ELSEWHERE)
+  const addresses = locations === NODES && own.hostIPs.length > 0 ? addressesOf(other) : []
+  if (addresses.length === 0) return other
+  return locatedAt(other)(addresses.some(ip => own.hostIPs.some(isSameAddress(ip))) ? HOST : REMOTE_NODE)
+}
+
+/** The end in each of its locations. */
+export const casesOf = (end: Endpoint): Endpoint[] =>
+  [HOST, REMOTE_NODE, WORLD].filter(one => isAt(end, one) !== false).map(locatedAt(end))
+
+const WORDS: Readonly<Record<Location, string>> = {
+  pod: 'in a pod',
+  host: 'on the same node',
+  'remote-node': 'on another node',
+  world: 'outside the cluster',
+}
+
+export const whereItRuns = ({ title }: Endpoint, locations: readonly Location[]): readonly Condition[] =>
+  onlyIf(`where ${title} runs`, `${title} is ${locations.map(one => WORDS[one]).join(' or ')}`)
+
+export function isAt(end: Endpoint, wanted: readonly Location[]): Truth {
+  const possible = locationsOf(end)
+  const fitting = possible.filter(one => wanted.includes(one))
+  return fitting.length === possible.length || (fitting.length > 0 && whereItRuns(end, fitting))
+}
+
+/** The others, such as "ingress" and "health", are no end of a request. */
+const ENTITIES = new Map(
+  Object.entries({ all: [...POD, ...NO_POD], cluster: [...POD, ...NODES], host: HOST, 'remote-node': REMOTE_NODE, world: WORLD }),
+)
+
+export function matchEntity(name: string, end: Endpoint): Truth {
+  const isThere = isAt(end, ENTITIES.get(name) ?? [])
+  return name === 'kube-apiserver' || name === 'cluster' ? any([isThere, isApiServer(end)]) : isThere
+}
+
+/** The entity has the addresses of the Service "kubernetes", so it is the whole node on which kube-apiserver runs. */
+function isApiServer(end: Endpoint): Truth {
+  if (end.type === 'address' && end.isApiServer) return true
+  const mayBe = isNode(end) || (end.type === 'address' && end.unknown === true && !end.hostName)
+  return mayBe && onlyIf('the addresses of kube-apiserver', `${end.title} has an address of kube-apiserver`)
+}

@@ -1,0 +1,76 @@
+/** Which part of the policies causes the evaluator's result for one side and one port. */
+import { all, any, hasConditions, holdsAsWritten } from '../../truth.ts'
+import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
+import type { SideDecision } from '../evaluate/evaluator.ts'
+import { type Port, reasonsAt } from '../evaluate/port-set.ts'
+import type { PlacedRule, PolicyResult, SideResult } from './results.ts'
+
+export function placeOf({ indexed, rule }: Reason, policies: readonly PolicyResult[]): PlacedRule | undefined {
+  const policy = policies.find(one => one.indexed === indexed)
+  const evaluation = policy?.rules.find(one => one.rule === rule)
+  return policy && evaluation && { policy, evaluation }
+}
+
+const isRuling = ({ action, indexed }: Reason): boolean => action === 'Deny' || indexed.api === 'admin'
+
+type Cause = Pick<SideResult, 'why' | 'conditions' | 'likely' | 'by' | 'ruling'>
+
+export function findCause(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause {
+  const { why, byPolicies, engine, gaps } = decision
+  if (engine) return { why: 'other-engine', conditions: gaps, likely: 'allowed' }
+  const verdict = verdictAt(byPolicies, port)
+  // An exception from isolation does not apply to what a rule has decided before.
+  const isDecided =
+    why === 'node-local'
+      ? verdictAt(decision, port) === verdict
+      : why.startsWith('host-network') && verdictAt(decision, port) !== 'depends'
+  if (why !== 'policies' && !isDecided) return { why, conditions: gaps, likely: 'allowed' }
+  const byRules = findRuling(decision, port, policies) ?? findAdditive(decision, port, policies)
+  return { ...byRules, ...(verdict === 'denied' && { conditions: gaps }) }
+}
+
+/** The rule that denies or is an administrator's. If the result is open, the first of these that may not apply. */
+function findRuling(decision: SideDecision, port: Port, policies: readonly PolicyResult[]): Cause | undefined {
+  const { mayAllow, mayDeny } = decision.byPolicies
+  const [allowing = [], denying = []] = [mayAllow, mayDeny].map(ports => reasonsAt(ports, port).filter(isRuling))
+  const verdict = verdictAt(decision, port)
+  const isOpen = verdict === 'depends' && verdictAt(decision.byPolicies, port) === 'depends'
+  const candidates = isOpen
+    ? [...denying, ...allowing].filter(one => hasConditions(truthOf(one)))
+    : (verdict === 'allowed' ? allowing : denying).filter(({ action }) => action !== 'Pass')
+  const reason = candidates.find(one => holdsAsWritten(truthOf(one))) ?? candidates[0]
+  if (!reason) return undefined
+  const truth = truthOf(reason)
+  return {
+    why: 'policies',
+    conditions: isOpen && hasConditions(truth) ? truth : [],
+    likely: denying.includes(reason) && (isOpen || verdict !== 'allowed') ? 'denied' : 'allowed',
+    ruling: placeOf(reason, policies),
+  }
+}
+
+function findAdditive(decision: SideDecision, port: Port, all: readonly PolicyResult[]): Cause {
+  const policies = all.filter(({ indexed, isReached }) => isReached && indexed.tier === 'NetworkPolicy')
+  const verdict = verdictAt(decision.byPolicies, port)
+  if (verdict === 'depends') return { why: 'policies', ...findConditions(decision, port, policies) }
+  const hasSay = policies.some(({ isolates, allows }) => isolates || allows !== false)
+  return { why: hasSay ? 'policies' : 'unmatched', conditions: [], likely: verdict }
+}
+
+/** Policies are additive, so the conditions of a rule that may allow the port are enough, unless the files as written deny it. */
+function findConditions(
+  { byPolicies }: SideDecision,
+  port: Port,
+  policies: readonly PolicyResult[],
+): Omit<Cause, 'why'> {
+  const allowing = policies.map(({ selects, allows }) => all([selects, allows]))
+  const denying = policies.map(({ selects, allows, isolates }) => isolates && allows === false && selects)
+  const [isAllowed, isDenied] = [any(allowing), any(denying)]
+  const isIsolated = reasonsAt(byPolicies.mayDeny, port).some(reason => truthOf(reason) === true)
+  const prefersDenial = isAllowed === false || (holdsAsWritten(isDenied) && !holdsAsWritten(isAllowed))
+  if (!isIsolated && hasConditions(isDenied) && prefersDenial)
+    return { likely: 'denied', conditions: isDenied, by: policies[denying.indexOf(isDenied)] }
+  const conditions = hasConditions(isAllowed) ? isAllowed : []
+  return { likely: 'allowed', conditions, by: policies[allowing.indexOf(isAllowed)] }
+}
+
