@@ -34,6 +34,8 @@ export interface Analyzer {
   kinds: readonly string[]
   /** Kinds in other groups that it also checks, if they are named exactly. */
   also?: readonly { group: string; kinds: readonly string[] }[]
+  /** Custom resources that it also supports. Other projects have kinds with the same names. */
+  custom?: readonly CustomKinds[]
   /** Another group of which it checks all kinds. */
   groupBesides?(settings: Pick<CheckContext, 'bucketPermission'>): string
   /** If its objects have different fields: which schema an object has. */
@@ -97,8 +99,17 @@ export interface Analyzer {
   editing: Editing
 }
 
-export interface AnalyzerDefinition<Model>
-  extends Omit<Analyzer, 'validate' | 'check' | 'risks' | 'rules' | 'editing'> {
+export interface CustomKinds {
+  group: string
+  kinds: readonly string[]
+  /** The apiVersion of each kind. Without it, the kinds are neither validated nor offered. */
+  apiVersions?: Readonly<Record<string, string>>
+}
+
+/** The part of an analyzer that depends on the model of one object. */
+export type ObjectSupport = Pick<Analyzer, 'validate' | 'check' | 'risks' | 'rules' | 'editing' | 'applyDefaults'>
+
+interface SupportDefinition<Model> extends Pick<Analyzer, 'applyDefaults'> {
   rules: readonly Rule<Model>[]
   /** Editor features that the schema does not provide. */
   editing?: Partial<Editing>
@@ -108,7 +119,14 @@ export interface AnalyzerDefinition<Model>
   risks(before: Model, after: Model, context: CheckContext): Risk[]
 }
 
-export function defineAnalyzer<Model>(definition: AnalyzerDefinition<Model>): Analyzer {
+export type AnalyzerDefinition<Model> = Omit<Analyzer, keyof ObjectSupport> & SupportDefinition<Model>
+
+export const defineAnalyzer = <Model>(definition: AnalyzerDefinition<Model>): Analyzer => ({
+  ...definition,
+  ...defineSupport(definition),
+})
+
+export function defineSupport<Model>(definition: SupportDefinition<Model>): ObjectSupport {
   return {
     ...definition,
     editing: { ...SCHEMA_ONLY, ...definition.editing },

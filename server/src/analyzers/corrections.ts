@@ -1,6 +1,8 @@
+import type { KubernetesObject } from '../objects/object.ts'
 import { deref, fieldsOf } from '../yaml/fields.ts'
 import type { Path } from '../yaml/path.ts'
 import type { MappingNode, Node } from '../yaml/tree.ts'
+import { toValue } from '../yaml/value.ts'
 import type { Risk } from './risk.ts'
 
 /** They only determine the kind of an object. */
@@ -21,6 +23,12 @@ export function beyondCorrection(before: MappingNode, after: MappingNode, path: 
   }
   return found
 }
+
+/** For a policy whose versions are not compared: any change of its content may allow more. */
+export const anyChange = (before: KubernetesObject, after: KubernetesObject): Risk[] =>
+  JSON.stringify(toValue(before.root)) === JSON.stringify(toValue(after.root))
+    ? []
+    : [{ would: 'allow more', at: before.path }]
 
 /** What is in the same place before and after; undefined if something was added, removed or moved. */
 function matchingParts(old: Node, now: Node, path: Path, isRoot: boolean) {

@@ -26,7 +26,7 @@ export interface Editing {
   /** Refactorings for a path in the document. */
   refactorings(object: KubernetesObject, path: Path, context: CheckContext): Refactoring[]
   /** The initial content of new fields, by schema path ("rules.resources"). The lines are inserted below the key. */
-  snippets: Readonly<Record<string, string>>
+  snippets(object: KubernetesObject): Readonly<Record<string, string>>
   /** Complete new objects, as snippets. */
   templates: readonly Template[]
   /** What the object does, for the code lens above it: "Selects cart and orders"; undefined if nothing is certain. */
@@ -96,7 +96,7 @@ export const SCHEMA_ONLY: Editing = {
   keys: () => [],
   inString: () => undefined,
   refactorings: () => [],
-  snippets: {},
+  snippets: () => ({}),
   templates: [],
   summary: () => undefined,
   questions: () => [],

@@ -2,7 +2,7 @@ import { nearest } from '../kubernetes/nearest.ts'
 import { isBuiltInGroup, isExtraGroup } from '../kubernetes/resources.ts'
 import type { KubernetesObject } from '../objects/object.ts'
 import { fieldOf } from '../yaml/fields.ts'
-import type { Analyzer } from './analyzer.ts'
+import type { Analyzer, CustomKinds } from './analyzer.ts'
 import type { CheckContext } from './context.ts'
 import { HOST_PLACES } from './hosts.ts'
 
@@ -48,7 +48,7 @@ function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionS
   if (analyzer.isOwn) return analyzer.isOwn(object)
   const { apiVersion, root } = object
   const named = object.kind !== undefined && analyzer.kinds.includes(object.kind)
-  if (isOfOtherGroup(object, analyzer)) return true
+  if (isOfOtherGroup(object, analyzer) || analyzer.custom?.some(one => isCustom(object, one))) return true
   if (apiVersion === undefined) return (object.kind === undefined || named) && analyzer.looksLike(root)
   const group = groupOf(apiVersion)
   if (analyzer.groupBesides?.(settings) === group) return object.kind !== undefined
@@ -63,6 +63,12 @@ function isOf(object: KubernetesObject, analyzer: Analyzer, settings: DetectionS
 }
 
 const groupOf = (apiVersion: string): string => apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))
+
+/** In a wrong group, it is only supported if that can be reported. */
+function isCustom({ apiVersion, kind = '' }: KubernetesObject, { group, kinds, apiVersions }: CustomKinds): boolean {
+  if (apiVersion === undefined || !kinds.includes(kind)) return false
+  return groupOf(apiVersion) === group || (apiVersions !== undefined && isWrongGroup(groupOf(apiVersion), group))
+}
 
 /** One of the kinds in `also`, in any case, unless its group can have a custom resource with that name. */
 function isOfOtherGroup(

@@ -1,6 +1,6 @@
 import { memoize } from '../base/memoize.ts'
 import type { Minor } from '../kubernetes/version.ts'
-import { type Schema, schemaIn } from '../objects/schema-terms.ts'
+import { anyStruct, type Schema, schemaIn } from '../objects/schema-terms.ts'
 import { auditPolicySchema } from './audit-policy/schema.ts'
 import { driverSchema } from './csi-driver/schema.ts'
 import type { AnalyzerId } from './explanation.ts'
@@ -11,7 +11,10 @@ import { schemas as rbacSchemas } from './rbac/schema.ts'
 /** The schemas of the objects of each kind, for all versions. ajv's validators have the same names. */
 export const schemasByKind: Readonly<Record<AnalyzerId, Readonly<Record<string, Schema>>>> = {
   'audit-policy': { Policy: auditPolicySchema },
-  'network-policy': { NetworkPolicy: networkPolicySchema },
+  'network-policy': {
+    NetworkPolicy: networkPolicySchema,
+    UncheckedPolicy: anyStruct('A policy that is only evaluated.'),
+  },
   rbac: rbacSchemas,
   'csi-driver': { CSIDriver: driverSchema },
   'kube-apiserver': { KubeApiServer: apiServerSchema, Kubeconfig: kubeconfigSchema },

@@ -12,6 +12,7 @@ import { editing } from './editor/editing.ts'
 import { namespaceIn, neighborKey } from './evaluate/policies.ts'
 import { connectionExplainer } from './explain/explain.ts'
 import type { NetworkPolicy } from './model.ts'
+import { withOtherApis } from './other-apis.ts'
 import { allRules } from './parts.ts'
 import { clusterContextOf, type PolicyContext, policyContextOf } from './policy-context.ts'
 import { evaluatorFor, policyOf } from './policy-of.ts'
@@ -23,7 +24,7 @@ import { withoutPolicies } from './rules/unprotected-workloads.ts'
 import { applyPolicyDefaults } from './stored.ts'
 
 /** NetworkPolicies: which traffic pods accept and send. */
-export default defineAnalyzer<PolicyContext>({
+const analyzer = defineAnalyzer<PolicyContext>({
   id: 'network-policy',
   title: 'Network',
   group: 'networking.k8s.io',
@@ -52,6 +53,8 @@ export default defineAnalyzer<PolicyContext>({
   obstacle: connectionObstacle,
   diff: connectionChanges,
 })
+
+export default withOtherApis(analyzer)
 
 const nullLabels = (object: KubernetesObject, policy: NetworkPolicy): Finding[] => [
   ...labelsWithoutValue(object, policy.podSelector, 'pods'),

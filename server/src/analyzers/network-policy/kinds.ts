@@ -11,7 +11,7 @@ export const ADMIN_KINDS = {
 export const CILIUM_KINDS = { group: 'cilium.io', kinds: ['CiliumNetworkPolicy', 'CiliumClusterwideNetworkPolicy'] }
 
 /** For an object of this analyzer. */
-export function apiOf({ kind = '' }: KubernetesObject): PolicyApi {
+export function apiOf({ apiVersion = '', kind = '' }: KubernetesObject): PolicyApi {
   if (ADMIN_KINDS.kinds.includes(kind)) return 'admin'
-  return CILIUM_KINDS.kinds.includes(kind) ? 'cilium' : 'kubernetes'
+  return CILIUM_KINDS.kinds.includes(kind) && apiVersion.startsWith(`${CILIUM_KINDS.group}/`) ? 'cilium' : 'kubernetes'
 }

@@ -59,7 +59,7 @@ export function serveBuilt(objects: readonly KubernetesObject[], options: CheckO
       if (object.document.problems.length > 0)
         return syntaxFindings(object.document).map(({ at, message }) => rejectionOf(object, at, message))
       const analyzer = findAnalyzer(object, STORED, options)
-      if (analyzer) return serve({ object, analyzer })
+      if (analyzer && hasKnownFields({ object, analyzer })) return serve({ object, analyzer })
       return { object: toValue(object.root) as ServedObject['object'], differences: [] }
     }),
   )
@@ -85,6 +85,10 @@ const rejectionOf = (object: KubernetesObject, at: Place, message: string): Reje
 
 const STORED = analyzers.filter(analyzer => analyzer.applyDefaults)
 
+/** Without them, it is unknown what the server stores. */
+const hasKnownFields = ({ object, analyzer }: SupportedObject): boolean =>
+  schemaOf(analyzer.id, NEWEST, analyzer.variantOf?.(object)).properties !== undefined
+
 const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
   mayContainSupportedObject(at.document.text, STORED)
     ? syntaxFindings(at.document).map(({ message, at: { span } }) => ({
@@ -96,7 +100,7 @@ const unreadable = (uri: string, at: StreamDocument): Rejection[] =>
 
 function serveObject(one: SupportedObject, context: CheckContext): (ServedObject | Rejection)[] {
   const { object, analyzer } = one
-  if (!analyzer.applyDefaults) return []
+  if (!analyzer.applyDefaults || !hasKnownFields(one)) return []
   if (object.document.template) return [rejectionOf(object, atEntry(object.path), TEMPLATE)]
   const stored = analyzer.applyDefaults(object, context) ?? serveLeniently(one, context)
   if (Array.isArray(stored)) return stored.map(({ at, message }) => rejectionOf(object, at, message))

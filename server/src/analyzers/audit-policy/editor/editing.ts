@@ -75,7 +75,7 @@ function resourceNames({ group, resources }: AuditRule['resources'][number]): st
 const LEVEL = `\${1|Metadata,None,Request,RequestResponse|}`
 
 /** The content of new structures, by schema path. The lines are inserted below the key. */
-const SNIPPETS: Editing['snippets'] = {
+const SNIPPETS: Readonly<Record<string, string>> = {
   rules: `- level: ${LEVEL}`,
   'rules.resources': '- group: $1',
 }
@@ -107,7 +107,7 @@ export const editing: Partial<Editing> = {
   hover,
   outline,
   values,
-  snippets: SNIPPETS,
+  snippets: () => SNIPPETS,
   templates: [TEMPLATE],
   questions: () => [{ title: 'Which operations does this policy record?', page: 'coverage' }],
   examples,

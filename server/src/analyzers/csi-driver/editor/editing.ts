@@ -20,7 +20,7 @@ import { TEMPLATES } from './templates.ts'
 import { values } from './values.ts'
 
 /** The initial content of new fields, by schema path. The lines are inserted below the key. */
-const SNIPPETS: Editing['snippets'] = {
+const SNIPPETS: Readonly<Record<string, string>> = {
   'spec.tokenRequests': `- audience: \${1:vault}`,
   'spec.volumeLifecycleModes': `- \${1|Persistent,Ephemeral|}`,
 }
@@ -32,7 +32,7 @@ export const editing: Partial<Editing> = {
   hover,
   outline,
   values,
-  snippets: SNIPPETS,
+  snippets: () => SNIPPETS,
   templates: TEMPLATES,
   examples,
   answer,

@@ -19,7 +19,7 @@ const SELECTORS: readonly string[] = [
 ]
 
 /** The content of new objects and lists, by schema path. The lines go below the key. */
-const SNIPPETS: Editing['snippets'] = {
+const SNIPPETS: Readonly<Record<string, string>> = {
   'spec.ingress': '- from:\n    - $1',
   'spec.egress': '- to:\n    - $1',
   'spec.ingress.ports': '- port: $1',
@@ -37,7 +37,7 @@ export const editing: Partial<Editing> = {
   values,
   keys,
   outline,
-  snippets: SNIPPETS,
+  snippets: () => SNIPPETS,
   templates: TEMPLATES,
   examples,
   answer,

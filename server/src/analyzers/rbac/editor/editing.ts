@@ -79,7 +79,7 @@ function subjectOutline(binding: AnyBinding): Outline[] {
 }
 
 /** The initial content of new structures, by schema path. Lines are inserted below the key. */
-const SNIPPETS: Editing['snippets'] = {
+const SNIPPETS: Readonly<Record<string, string>> = {
   rules: `- apiGroups: [$1]\n  resources: [\${2:pods}]\n  verbs: [\${3:get, list, watch}]`,
   subjects: `- kind: \${1|ServiceAccount,User,Group|}\n  name: $2`,
   roleRef: `apiGroup: rbac.authorization.k8s.io\nkind: \${1|Role,ClusterRole|}\nname: $2`,
@@ -115,7 +115,7 @@ export const editing: Partial<Editing> = {
   values,
   keys,
   inString: inAnnotation,
-  snippets: SNIPPETS,
+  snippets: () => SNIPPETS,
   templates: TEMPLATES,
   summary,
   questions,

@@ -118,7 +118,7 @@ function structure(place: CursorContext, path: Path): Completion[] {
     .slice(cursor.object.path.length)
     .filter(step => typeof step === 'string')
     .join('.')
-  const lines = cursor.analyzer.editing.snippets[name]
+  const lines = cursor.analyzer.editing.snippets(cursor.object)[name]
   if (lines === undefined) return []
   const columns = dashColumn(place, path)
   const snippet = `\n${' '.repeat(columns)}${indentFollowingLines(lines, columns)}`

@@ -73,7 +73,7 @@ const isForeign = ({ analyzer, object }: Cursor, path: Path): boolean =>
 function textsOf(
   name: string,
   field: Schema,
-  { lead, analyzer }: Cursor,
+  { lead, analyzer, object }: Cursor,
   token: TypedWord,
   target: TargetMapping,
   style: AuthorStyle,
@@ -84,7 +84,7 @@ function textsOf(
   const key = token.quote !== undefined || (style.json && flow) ? `"${name}"` : name
   const schemaPath = [...path, name].filter(step => typeof step === 'string').join('.')
   const columns = token.column - token.indent
-  const body = bodyOf(field, analyzer.editing.snippets[schemaPath], { flow, style, columns })
+  const body = bodyOf(field, analyzer.editing.snippets(object)[schemaPath], { flow, style, columns })
   const snippet = `${lead}${key}:${body}`
   return {
     range: token.whole,

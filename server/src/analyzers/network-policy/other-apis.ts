@@ -1,0 +1,42 @@
+import type { KubernetesObject } from '../../objects/object.ts'
+import { type Analyzer, defineSupport, type ObjectSupport } from '../analyzer.ts'
+import { anyChange } from '../corrections.ts'
+import { ADMIN_KINDS, apiOf, CILIUM_KINDS, type PolicyApi } from './kinds.ts'
+
+/** Cilium's fields change with its releases, so its policies are only evaluated. */
+const unchecked = defineSupport<KubernetesObject>({
+  rules: [],
+  read: object => ({ model: object, findings: [] }),
+  risks: anyChange,
+})
+
+/** Adds the policies of other APIs. What `analyzer` does with a single object is then only done for NetworkPolicies. */
+export function withOtherApis(analyzer: Analyzer): Analyzer {
+  const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin: unchecked, cilium: unchecked }
+  const of = (object: KubernetesObject) => byApi[apiOf(object)]
+  const all = Object.values(byApi)
+  return {
+    ...analyzer,
+    custom: [ADMIN_KINDS, CILIUM_KINDS],
+    clusterScoped: [...ADMIN_KINDS.kinds, 'CiliumClusterwideNetworkPolicy'],
+    variantOf: object => (apiOf(object) === 'kubernetes' ? 'NetworkPolicy' : 'UncheckedPolicy'),
+    rules: all.flatMap(({ rules }) => rules),
+    validate: (object, context) => of(object).validate(object, context),
+    check: (object, context) => of(object).check(object, context),
+    risks: (before, after, context) => of(before).risks(before, after, context),
+    applyDefaults: (object, context) => of(object).applyDefaults?.(object, context),
+    editing: {
+      ...analyzer.editing,
+      templates: all.flatMap(({ editing }) => editing.templates),
+      snippets: object => of(object).editing.snippets(object),
+      hover: (object, ...rest) => of(object).editing.hover(object, ...rest),
+      outline: (object, ...rest) => of(object).editing.outline(object, ...rest),
+      values: (object, ...rest) => of(object).editing.values(object, ...rest),
+      keys: (object, ...rest) => of(object).editing.keys(object, ...rest),
+      refactorings: (object, ...rest) => of(object).editing.refactorings(object, ...rest),
+      summary: (object, ...rest) => of(object).editing.summary(object, ...rest),
+      examples: (object, ...rest) => of(object).editing.examples(object, ...rest),
+      hints: (object, ...rest) => of(object).editing.hints(object, ...rest),
+    },
+  }
+}

@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict'
+import { test } from 'vitest'
+import { lensPlacesOf } from '../../../server/src/features/editor/code-lens.ts'
+import { hoverAt } from '../../../server/src/features/editor/hover.ts'
+import { asServed, check } from '../../../server/src/index.ts'
+import { PRESETS } from '../../../server/src/rules/presets.ts'
+import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { completions, URI } from '../editing/completing.ts'
+
+const header = (apiVersion: string, kind: string) => `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: a}\n`
+
+test.each([
+  ['policy.networking.k8s.io/v1alpha2', 'ClusterNetworkPolicy', 1],
+  ['policy.networking.k8s.io/v1alpha1', 'AdminNetworkPolicy', 1],
+  ['policy.networking.k8s.io/v1alpha1', 'BaselineAdminNetworkPolicy', 1],
+  ['cilium.io/v2', 'CiliumNetworkPolicy', 1],
+  ['cilium.io/v2', 'CiliumClusterwideNetworkPolicy', 1],
+  ['cilium.io/v2', 'CiliumNode', 0],
+  ['v1', 'CiliumNetworkPolicy', 0],
+  ['crd.antrea.io/v1beta1', 'ClusterNetworkPolicy', 0],
+  ['networking.k8s.aws/v1alpha1', 'ClusterNetworkPolicy', 0],
+  ['projectcalico.org/v3', 'NetworkPolicy', 0],
+])('%s %s has %i lenses', (apiVersion, kind, count) => {
+  assert.equal(lensPlacesOf(URI, parseStream(header(apiVersion, kind))).length, count)
+})
+
+const CILIUM = `${header('cilium.io/v2', 'CiliumNetworkPolicy')}spec:
+  endpointSelector: {}
+  ingress:
+    - fromEntities: [world]
+`
+
+test("Cilium's policies have no problems, hovers, completions or stored form", () => {
+  assert.deepEqual(check([{ uri: URI, text: CILIUM }], { presets: PRESETS }), [])
+  assert.equal(hoverAt(URI, parseStream(CILIUM), { line: 5, character: 4 }), undefined)
+  for (const line of ['  |', '    - |', '  egress: |']) assert.deepEqual(completions(CILIUM + line).found, [])
+  assert.deepEqual(completions('apiVersion: cilium.io/v2\nkind: |').found, [])
+  assert.deepEqual(asServed(CILIUM), [])
+})
