@@ -141,7 +141,15 @@ export interface ConnectionOutcome {
    * uses port 15008, and other TCP does not ('ambient-mesh'). A cluster with a policy of Cilium runs Cilium 1.17 or
    * later with its default options ('cilium-defaults').
    */
-  assumes: ('ipBlock-pod-ip' | 'node-local' | 'loopback' | 'service-ip' | 'apiserver-node' | 'ambient-mesh' | 'cilium-defaults')[]
+  assumes: (
+    | 'ipBlock-pod-ip'
+    | 'node-local'
+    | 'loopback'
+    | 'service-ip'
+    | 'apiserver-node'
+    | 'ambient-mesh'
+    | 'cilium-defaults'
+  )[]
 }
 
 export interface RbacOutcome {

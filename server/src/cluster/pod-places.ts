@@ -46,6 +46,7 @@ function hasPodTemplate({ root, path }: KubernetesObject): boolean {
 const KINDS = [
   ...Object.keys(POD_PLACES),
   'Namespace',
+  'Node',
   'Service',
   'Ingress',
   'PersistentVolume',
@@ -66,7 +67,6 @@ const WORDS = [
   'cilium.io',
   'projectcalico.org',
   'crd.antrea.io',
-  'policy.networking.k8s.io',
 ]
 
 /** false if no object in the text can be part of a cluster (cluster.ts): a quick search for words. */

@@ -269,7 +269,7 @@ describe('connections that should be open or closed', () => {
       )
     })
     it(`${name} is unknown with another engine or a plugin of kustomize`, () => {
-      for (const more of [object('cilium.io/v2', 'CiliumNetworkPolicy', 'endpointSelector: {}'), UNKNOWN_CHANGE]) {
+      for (const more of [object('projectcalico.org/v3', 'GlobalNetworkPolicy', 'selector: all()'), UNKNOWN_CHANGE]) {
         assert.ok(!problemsIn(first, ...others, more).includes(warning), more)
       }
     })

@@ -8,6 +8,4 @@ import { selectedPods } from './selected-pods.ts'
 export const canReachDns = (target: PolicyContext, protocol: DnsProtocol): boolean =>
   // If the policy has a rule for DNS itself, no other policy can take that away.
   (isolates(target.policy, 'Egress') && target.policy.egress.some(rule => isForDns(rule, protocol))) ||
-  selectedPods(target).every(
-    pod => mayReachDns(pod, protocol, target) || isElsewhereDecided(pod, 'Egress', target),
-  )
+  selectedPods(target).every(pod => mayReachDns(pod, protocol, target) || isElsewhereDecided(pod, 'Egress', target))

@@ -26,7 +26,11 @@ const toEndpoint = ({ namespace, labels }: LabeledPod, cluster: ManifestCluster)
   podOf({ namespace, namespaceLabels: cluster.namespaceLabels(namespace), labels, ports: [] })
 
 /** Policies of other engines can allow or deny whatever the evaluator says, and a gap can add further ones. */
-export const isElsewhereDecided = (pod: LabeledPod, direction: Direction, { cluster, index }: ClusterContext): boolean =>
+export const isElsewhereDecided = (
+  pod: LabeledPod,
+  direction: Direction,
+  { cluster, index }: ClusterContext,
+): boolean =>
   mayProvide(cluster, ['NetworkPolicy'], pod.namespace) ||
   (index.others.length > 0 && findUnread(toEndpoint(pod, cluster), index, sideOf(direction)) !== undefined)
 
@@ -46,7 +50,13 @@ export function isolatingPolicies(
   context: ClusterContext,
 ): IndexedPolicy[] | undefined {
   const { namespace, labels } = pod
-  if (context.lookup.hasOpenSelectors(namespace) || isElsewhereDecided(pod, direction, context) || selectPolicies(toEndpoint(pod, context.cluster), context.index, sideOf(direction)).some(({ indexed }) => indexed.policy.extension))
+  if (
+    context.lookup.hasOpenSelectors(namespace) ||
+    isElsewhereDecided(pod, direction, context) ||
+    selectPolicies(toEndpoint(pod, context.cluster), context.index, sideOf(direction)).some(
+      ({ indexed }) => indexed.policy.extension,
+    )
+  )
     return undefined
   const policiesIn = (name: string) => policiesAsWritten({ namespace: name, labels }, context)
   const unplaced = namespace === 'default' ? [] : policiesIn('default').filter(one => !one.policy.metadata.namespace)

@@ -4,7 +4,15 @@ import { readSelector } from '../../objects/selectors.ts'
 import { readerOf, type StructReader } from '../../objects/struct-reader.ts'
 import type { Path } from '../../yaml/path.ts'
 import type { MappingNode } from '../../yaml/tree.ts'
-import { type Direction, everything, type IPBlock, type NetworkPolicy, type NetworkPolicyRule, type Peer, type PolicyPort } from './model.ts'
+import {
+  type Direction,
+  everything,
+  type IPBlock,
+  type NetworkPolicy,
+  type NetworkPolicyRule,
+  type Peer,
+  type PolicyPort,
+} from './model.ts'
 
 /** The path of the object, and whether all of its text is readable. */
 export interface PolicyLocation {

@@ -114,7 +114,11 @@ function gapsOfConnection(
     const isFinal = outcome?.byPolicies.some(one => one.direction === direction && isFinalRule(one))
     const own = gaps.filter(gap => !isFinal && canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places))
     const isBaseline = outcome?.byPolicies.some(one => one.direction === direction && one.tier === 'Baseline')
-    return { own, result: outcome?.[direction], isOpen: isBaseline || (outcome?.defaultAllow.includes(direction) ?? true) }
+    return {
+      own,
+      result: outcome?.[direction],
+      isOpen: isBaseline || (outcome?.defaultAllow.includes(direction) ?? true),
+    }
   })
   // The labels of a Namespace can change what any policy allows.
   const ofLabels = gaps.filter(({ kinds }) => kinds?.includes('Namespace'))

@@ -11,9 +11,9 @@ const policy = (name: string, selected: string, more = ''): string =>
   `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}, namespace: shop}, ` +
   `spec: {podSelector: {matchLabels: {app: ${selected}}}${more}}}`
 
-const CILIUM =
-  '{apiVersion: cilium.io/v2, kind: CiliumNetworkPolicy, metadata: {name: web, namespace: shop}, ' +
-  'spec: {endpointSelector: {matchLabels: {app: web}}, ingress: [{fromEntities: [ingress]}]}}'
+const CALICO =
+  '{apiVersion: projectcalico.org/v3, kind: NetworkPolicy, metadata: {name: web, namespace: shop}, ' +
+  'spec: {selector: "app == \'web\'", ingress: [{action: Allow}]}}'
 
 /** "web -> db": the verdict and its reason. */
 function answers(documents: string[]) {
@@ -30,7 +30,7 @@ function answers(documents: string[]) {
 
 describe('What no NetworkPolicy decides', () => {
   it('depends on the policy of another engine, which is named', () => {
-    const { found, between } = answers([pod('web'), pod('db'), CILIUM])
+    const { found, between } = answers([pod('web'), pod('db'), CALICO])
     assert.deepEqual(between('db', 'web'), [
       'depends',
       'CiliumNetworkPolicy shop/web; NetworkPolicies as written: every port, no policy',
@@ -53,7 +53,7 @@ describe('What no NetworkPolicy decides', () => {
   })
 
   it('is denied if the policies of the other end deny it in any case', () => {
-    const { between } = answers([pod('web'), pod('db'), CILIUM, policy('db', 'db', ', policyTypes: [Egress]')])
+    const { between } = answers([pod('web'), pod('db'), CALICO, policy('db', 'db', ', policyTypes: [Egress]')])
     assert.deepEqual(between('db', 'web'), ['none', 'denied at egress by shop/db'])
   })
 

@@ -136,5 +136,13 @@ function readPort(item: StructReader, index: number): PolicyPort {
 function namedPort(item: StructReader, key: string, index: number): PolicyPort {
   const port = item.text(key)
   const { path } = item
-  return { index, path, protocol: undefined, port, endPort: undefined, incomplete: item.incomplete(), isAnyProtocol: true }
+  return {
+    index,
+    path,
+    protocol: undefined,
+    port,
+    endPort: undefined,
+    incomplete: item.incomplete(),
+    isAnyProtocol: true,
+  }
 }

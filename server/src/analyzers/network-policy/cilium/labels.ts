@@ -44,7 +44,9 @@ export interface EndpointSelector {
 
 export function splitSelector(written: LabelSelector): EndpointSelector {
   const ofCluster = conditionsOn(written, key => (key === CLUSTER_KEY ? key : undefined))
-  const ofEntity = conditionsOn(written, key => (key.startsWith('reserved:') ? key.slice('reserved:'.length) : undefined))
+  const ofEntity = conditionsOn(written, key =>
+    key.startsWith('reserved:') ? key.slice('reserved:'.length) : undefined,
+  )
   const entity = allOf(ofEntity).find(({ operator }) => operator === 'In' || operator === 'Exists')?.key
   const namespaceSelector = conditionsOn(written, namespaceKeyOf)
   const isOwn = (key: string) => key !== CLUSTER_KEY && namespaceKeyOf(key) === undefined

@@ -4,7 +4,14 @@ import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { type LabelSelector, readSelector } from '../../../objects/selectors.ts'
 import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
 import { all, filledIn, onlyIf } from '../../truth.ts'
-import { type Direction, everything, type NetworkPolicy, type NetworkPolicyRule, type PolicyPort, peerOf } from '../model.ts'
+import {
+  type Direction,
+  everything,
+  type NetworkPolicy,
+  type NetworkPolicyRule,
+  type PolicyPort,
+  peerOf,
+} from '../model.ts'
 import { NAMESPACE_KEY, splitSelector } from './labels.ts'
 import { needsAuthentication, PEER_LISTS, patternOf, type RuleContext } from './read-peers.ts'
 import { findRejection, portNumber, SECTIONS } from './rejections.ts'

@@ -41,7 +41,9 @@ function rejectionOfRule(rule: StructReader, prefix: string): string | undefined
 function hasStrayExcept(item: StructReader): boolean {
   const outer = parseCidr(item.text('cidr'))
   const excepted = item.texts('except').flatMap(text => parseCidr(text) ?? [])
-  return !!outer && excepted.some(one => one.family !== outer.family || one.first < outer.first || one.last > outer.last)
+  return (
+    !!outer && excepted.some(one => one.family !== outer.family || one.first < outer.first || one.last > outer.last)
+  )
 }
 
 function rejectionOfProxy(group: StructReader, isIngress: boolean): string | undefined {

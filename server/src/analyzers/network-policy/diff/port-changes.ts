@@ -10,10 +10,10 @@ import {
   type Versions,
 } from '../../../objects/changes.ts'
 import { joinPorts } from '../../port-ranges.ts'
+import type { Reason } from '../evaluate/decision.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import { differenceOf, EVERY_PORT, intersectionOf, type PortSet, type Protocol, unionOf } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
-import type { Reason } from '../evaluate/decision.ts'
 import { dependencyOf } from '../reach/sides.ts'
 
 export type Decisions = Record<TrafficSide, Versions<SideDecision>>

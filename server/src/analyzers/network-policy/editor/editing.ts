@@ -53,7 +53,9 @@ function answer(explanation: ExplanationDraft): string {
 }
 
 function allowed({ byPolicies, defaultAllow }: ConnectionOutcome): string {
-  const rules = byPolicies.filter(({ effect }) => effect === 'allow').map(({ policy, rule = 0 }) => `rule ${rule + 1} of ${policy}`)
+  const rules = byPolicies
+    .filter(({ effect }) => effect === 'allow')
+    .map(({ policy, rule = 0 }) => `rule ${rule + 1} of ${policy}`)
   if (rules.length > 0) return `allowed · ${formatShortList([...new Set(rules)], identity)}`
   return defaultAllow.length === 2 ? 'allowed · no policy applies' : 'allowed'
 }

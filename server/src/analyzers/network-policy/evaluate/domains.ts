@@ -1,5 +1,4 @@
-import { RE2JS } from 're2js'
-import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { canBecome, hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import { all, any, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
 import type { Endpoint } from './endpoint.ts'
 import { isAt, WORLD } from './locations.ts'
@@ -13,10 +12,13 @@ const normalize = (name: string): string => (name.endsWith('.') ? name.slice(0, 
 export function matchesName(written: string, name: string): Truth {
   if (hasPlaceholder(written)) return IF_FILLED_IN
   const pattern = normalize(written)
-  if (!pattern.includes('*')) return pattern === normalize(name)
   if (pattern === '*' || pattern === '**') return true
-  const [start, rest] = pattern.startsWith('**.') ? ['.+\\.', pattern.slice(3)] : ['', pattern]
-  return RE2JS.matches(start + rest.split('*').map(RE2JS.quote).join('[^.]*'), normalize(name))
+  const [wanted = [], labels = []] = [pattern, normalize(name)].map(text => text.split('.').reverse())
+  const hasAnyDepth = wanted.at(-1) === '**'
+  return (
+    (hasAnyDepth ? labels.length >= wanted.length : labels.length === wanted.length) &&
+    wanted.every((label, i) => canBecome(label.replaceAll('*', PLACEHOLDER), labels[i] ?? ''))
+  )
 }
 
 /** The patterns of the dns rules through which Cilium learns the addresses of names. */

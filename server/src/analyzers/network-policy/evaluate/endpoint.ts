@@ -59,7 +59,13 @@ export interface AddressEndpoint extends Located {
 }
 
 /** It has the address of a node or of a machine outside the cluster, also if it runs as a pod of kube-system. */
-export const API_SERVER: AddressEndpoint = { type: 'address', title: 'kube-apiserver', ip: undefined, unknown: true, isApiServer: true }
+export const API_SERVER: AddressEndpoint = {
+  type: 'address',
+  title: 'kube-apiserver',
+  ip: undefined,
+  unknown: true,
+  isApiServer: true,
+}
 
 /** A pod that has exactly these labels and ports. */
 export const podOf = (known: Pick<PodEndpoint, 'namespace' | 'namespaceLabels' | 'labels' | 'ports'>): PodEndpoint => ({

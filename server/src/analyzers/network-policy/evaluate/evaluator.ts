@@ -6,10 +6,12 @@
  * An answer is certain only if nothing that the files leave open can change it. Endpoints are compared by identity, so
  * callers that ask often should keep them.
  */
-import { casesOf, locationsOf, seenFrom, whereItRuns } from './locations.ts'
+
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { type Condition, FILLED_IN } from '../../truth.ts'
+import { combineCases, combineSides, type PortDecision, uncertainPorts } from './decision.ts'
 import { type Endpoint, isSameAddress, type PodEndpoint } from './endpoint.ts'
+import { casesOf, locationsOf, seenFrom, whereItRuns } from './locations.ts'
 import type { IndexedPolicy, PolicyIndex } from './policies.ts'
 import {
   createMatcher,
@@ -23,7 +25,6 @@ import {
 } from './policy-set.ts'
 import { EVERY_PORT, type PortSet, unionOf } from './port-set.ts'
 import { findUnread, type SelectedPolicy, selectPolicies, type TrafficSide } from './selection.ts'
-import { combineCases, combineSides, type PortDecision, uncertainPorts } from './decision.ts'
 
 export interface Evaluator {
   index: PolicyIndex
@@ -56,7 +57,7 @@ interface PreparedEndpoint extends NumberedEndpoint {
 interface PreparedSide {
   policies: readonly SelectedPolicy[]
   set: PolicySet
-  /** A NetworkPolicy selects it, and the network plugin is unknown. */
+  /** A NetworkPolicy may apply to it, and the network plugin is unknown. */
   isUpToPlugin: boolean
   engine: SideDecision['engine']
 }
@@ -115,7 +116,7 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
   const policyKey = ({ indexed, selects, lookups }: SelectedPolicy) =>
     `${numberOf(indexed)}${keyOf(selects)}${lookups ? JSON.stringify(lookups.own) : ''}`
   const matchers = new Map<string, Matcher>()
-  const sets = new Map<string, Omit<PreparedSide, 'engine'>>()
+  const sets = new Map<string, Pick<PreparedSide, 'policies' | 'set'>>()
   return (side, end) => {
     const namespace = end.type === 'pod' ? end.namespace : ''
     const policies = end.type === 'pod' ? selectPolicies(end, index, side) : []
@@ -126,10 +127,12 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
     const create = () => ({
       policies,
       set: createPolicySet(policies, policies.map(matcherOf)),
-      isUpToPlugin: policies.some(({ indexed }) => indexed.api === 'kubernetes'),
     })
     const key = policies.length === 0 ? '' : `${side} ${namespace} ${policies.map(policyKey)}`
-    return { engine: findUnread(end, index, side), ...(sets.get(key) ?? getOrAdd(sets, key, create())) }
+    // Pods with hostNetwork share an address, so a plugin may apply the policy for one of them to another.
+    const applied = end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(one => one.indexed)
+    const isUpToPlugin = applied.some(({ api }) => api === 'kubernetes')
+    return { engine: findUnread(end, index, side), isUpToPlugin, ...(sets.get(key) ?? getOrAdd(sets, key, create())) }
   }
 }
 
@@ -148,8 +151,8 @@ function findWhy(
   ciliumSide: TrafficSide | undefined,
 ): SideDecision['why'] {
   if (own.type === 'address') return 'address'
+  if (own.hostNetwork && isUpToPlugin) return 'host-network'
   if (policies.length === 0) return 'unselected'
-  if (own.hostNetwork) return 'host-network'
   const isOwnNode = ciliumSide
     ? ciliumSide === 'ingress' && locationsOf(other).every(location => location === 'host')
     : other.type === 'address' && other.ip !== undefined && own.hostIPs.some(isSameAddress(other.ip))

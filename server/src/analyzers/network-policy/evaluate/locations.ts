@@ -2,7 +2,6 @@
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { any, type Condition, onlyIf, type Truth } from '../../truth.ts'
 import { addressesOf, type Endpoint, isSameAddress, type Location, type PodEndpoint } from './endpoint.ts'
-import type { TrafficSide } from './selection.ts'
 
 const POD: readonly Location[] = ['pod']
 const HOST: readonly Location[] = ['host']
@@ -27,7 +26,7 @@ const locatedAt = memoizeByObject((end: Endpoint) =>
 )
 
 /** The other end as a pod sees it. As a source, an unknown address is taken not to be that of the pod's own node. */
-export function seenFrom(own: PodEndpoint, other: Endpoint, side: TrafficSide): Endpoint {
+export function seenFrom(own: PodEndpoint, other: Endpoint, side: 'egress' | 'ingress'): Endpoint {
   const locations = locationsOf(other)
   if (locations === NO_POD && side === 'ingress') return locatedAt(other)(ELSEWHERE)
   const addresses = locations === NODES && own.hostIPs.length > 0 ? addressesOf(other) : []
@@ -57,7 +56,13 @@ export function isAt(end: Endpoint, wanted: readonly Location[]): Truth {
 
 /** The others, such as "ingress" and "health", are no end of a request. */
 const ENTITIES = new Map(
-  Object.entries({ all: [...POD, ...NO_POD], cluster: [...POD, ...NODES], host: HOST, 'remote-node': REMOTE_NODE, world: WORLD }),
+  Object.entries({
+    all: [...POD, ...NO_POD],
+    cluster: [...POD, ...NODES],
+    host: HOST,
+    'remote-node': REMOTE_NODE,
+    world: WORLD,
+  }),
 )
 
 export function matchEntity(name: string, end: Endpoint): Truth {

@@ -1,14 +1,14 @@
-import { selectsAll } from '../../../objects/selectors.ts'
-import { asCiliumSees } from '../cilium/labels.ts'
-import type { PolicyApi } from '../kinds.ts'
-import { type Lookups, matchDomain } from './domains.ts'
-import { isAt, isNode, matchEntity, WORLD } from './locations.ts'
 import { memoizeByObject } from '../../../base/memoize.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
+import { selectsAll } from '../../../objects/selectors.ts'
 import { all, any, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
+import { asCiliumSees } from '../cilium/labels.ts'
+import type { PolicyApi } from '../kinds.ts'
 import type { IPBlock, NetworkPolicyRule, Peer, PeerTarget } from '../model.ts'
+import { type Lookups, matchDomain } from './domains.ts'
 import { addressesOf, type Endpoint, isSameAddress, namespaceOfPod, type PodEndpoint } from './endpoint.ts'
+import { isAt, isNode, matchEntity, WORLD } from './locations.ts'
 import { matchSelector } from './selector.ts'
 
 export interface PeerContext {
@@ -56,7 +56,8 @@ export const isSelectable = (end: Endpoint, api: PolicyApi = 'kubernetes'): end 
   end.type === 'pod' && (api === 'kubernetes' || !end.hostNetwork)
 
 /** The pod with the labels that the selectors of an API are compared with. */
-export const labeledFor = (pod: PodEndpoint, api?: PolicyApi): PodEndpoint => (api === 'cilium' ? asCiliumSees(pod) : pod)
+export const labeledFor = (pod: PodEndpoint, api?: PolicyApi): PodEndpoint =>
+  api === 'cilium' ? asCiliumSees(pod) : pod
 
 function matchPods(peer: Peer, end: Endpoint, { namespace, isTemplate = false, api }: PeerContext): Truth {
   const { podSelector, namespaceSelector } = peer
@@ -82,7 +83,9 @@ function matchTarget(target: PeerTarget, end: Endpoint, { lookups }: PeerContext
 function matchNetwork(block: IPBlock, end: Endpoint, { isTemplate = false, api }: PeerContext): Truth {
   if (api === 'admin' && end.type === 'pod' && end.podIPs.length === 0 && hasAllIpv4(block)) return true
   const isOutside = api !== 'cilium' || isAt(end, WORLD)
-  if (isOutside === false) return false
+  // The address of a name is taken to be IPv4.
+  const isName = api === 'cilium' && end.type === 'address' && !!end.hostName
+  if (isOutside === false || (isName && parseBlock(block).cidr?.family === 6)) return false
   const matches = matchBlock(block, end, isTemplate && block.incomplete)
   return isOutside === true ? matches : all([isOutside, matches])
 }

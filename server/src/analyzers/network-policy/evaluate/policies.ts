@@ -1,6 +1,3 @@
-import { readAdminPolicy } from '../admin/read.ts'
-import { readCiliumPolicies } from '../cilium/read.ts'
-import { apiOf, type PolicyApi } from '../kinds.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { EMPTY_CLUSTER, type ManifestCluster } from '../../../cluster/cluster.ts'
@@ -11,7 +8,10 @@ import type { LabelSelector, Labels } from '../../../objects/selectors.ts'
 import { readerOf } from '../../../objects/struct-reader.ts'
 import { displayText, hasPlaceholder, PLACEHOLDER } from '../../../yaml/placeholder.ts'
 import { isOutputAt } from '../../../yaml/template/written.ts'
+import { readAdminPolicy } from '../admin/read.ts'
+import { readCiliumPolicies } from '../cilium/read.ts'
 import { namespaceOf } from '../defaults.ts'
+import { apiOf, type PolicyApi } from '../kinds.ts'
 import type { NetworkPolicy, Tier } from '../model.ts'
 import { bucketsBySelector } from '../selector-index.ts'
 import type { PodEndpoint } from './endpoint.ts'
@@ -82,7 +82,9 @@ export function indexPolicies(
     namespace === OTHER_KINDS ? [] : objectsIn(namespace).map((one, number) => toIndexed(one, read(one), api, number)),
   )
   const othersIn = memoize((own: string) =>
-    ofOtherKinds.filter(({ namespace }) => namespace === CLUSTER_WIDE || namespace === own || hasPlaceholder(namespace)),
+    ofOtherKinds.filter(
+      ({ namespace }) => namespace === CLUSTER_WIDE || namespace === own || hasPlaceholder(namespace),
+    ),
   )
   const bySelector = memoize((namespace: string) => bucketsBySelector(inNamespace(namespace), knownLabels))
   const around = memoize((namespace: string) => [...inNamespace(namespace), ...othersIn(namespace)])
@@ -152,13 +154,13 @@ function toIndexed(object: KubernetesObject, policy: NetworkPolicy, api: PolicyA
   }
 }
 
-const partitionOf = (object: KubernetesObject): string => (apiOf(object) === 'kubernetes' ? namespaceIn(object) : OTHER_KINDS)
+const partitionOf = (object: KubernetesObject): string =>
+  apiOf(object) === 'kubernetes' ? namespaceIn(object) : OTHER_KINDS
 
 /** All policies whose namespace a template fills in are neighbors. */
 export const neighborKey = (namespace: string): string => (hasPlaceholder(namespace) ? PLACEHOLDER : namespace)
 
-export const partitionKey = (object: KubernetesObject): string =>
-  neighborKey(partitionOf(object))
+export const partitionKey = (object: KubernetesObject): string => neighborKey(partitionOf(object))
 
 /** The namespaces that have policies of their own. */
 export const namespacesWithPolicies = (objects: readonly KubernetesObject[]): string[] => [

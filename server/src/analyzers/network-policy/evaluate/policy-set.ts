@@ -1,12 +1,12 @@
 import { memoize, once } from '../../../base/memoize.ts'
 import { all, FILLED_IN, holdsAsWritten, type Truth } from '../../truth.ts'
 import { type Action, actionOf, rulesForDirection } from '../model.ts'
+import type { Reason } from './decision.ts'
 import type { Endpoint } from './endpoint.ts'
 import { matchPeers } from './peer.ts'
 import { everyPort, type PortRange, type PortSet } from './port-set.ts'
 import { portsOfRule } from './ports.ts'
 import { directionOf, peerContextOf, type SelectedPolicy, type TrafficSide } from './selection.ts'
-import type { Reason } from './decision.ts'
 import { decide, type TieredDecision, type TierInput } from './tiers.ts'
 
 /** What the policies on one side say about all ports. */

@@ -1,12 +1,12 @@
-import type { Lookups } from './domains.ts'
-import { isNode } from './locations.ts'
-import { isSelectable, labeledFor, type PeerContext } from './peer.ts'
 import type { OtherPolicy } from '../../../cluster/other-policy.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { all, FILLED_IN, filledIn, onlyIf, type Truth } from '../../truth.ts'
 import { isolates } from '../defaults.ts'
 import { type Direction, rulesForDirection, TIERS } from '../model.ts'
+import type { Lookups } from './domains.ts'
 import { type Endpoint, namespaceOfPod, type PodEndpoint } from './endpoint.ts'
+import { isNode } from './locations.ts'
+import { isSelectable, labeledFor, type PeerContext } from './peer.ts'
 import { type IndexedPolicy, lookupsOf, type PolicyIndex } from './policies.ts'
 import { matchSelector } from './selector.ts'
 
@@ -76,7 +76,10 @@ export function matchSubject({ policy, api, namespace, isTemplate }: IndexedPoli
   return all([hasLabels, isThere, when, !hasPlaceholder(namespace) || filledIn(true)])
 }
 
-export const peerContextOf = ({ indexed: { isTemplate, api }, lookups }: SelectedPolicy, namespace: string): PeerContext => ({
+export const peerContextOf = (
+  { indexed: { isTemplate, api }, lookups }: SelectedPolicy,
+  namespace: string,
+): PeerContext => ({
   namespace,
   isTemplate,
   api,

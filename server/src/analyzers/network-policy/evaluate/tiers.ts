@@ -90,7 +90,9 @@ function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
   const own = policyOf(match)
   const rivals = level.filter(one => policyOf(one) !== own && one.reasons[0]?.action !== match.reasons[0]?.action)
   const on = `the order of the policies with priority ${priorityOf(own)} in the ${own.tier} tier`
-  return withCondition([match], unionOf(rivals), () => onlyIf(on, `the network plugin applies ${own.title} first`, true))
+  return withCondition([match], unionOf(rivals), () =>
+    onlyIf(on, `the network plugin applies ${own.title} first`, true),
+  )
 }
 
 /** The same ports. On those of `part`, the rules of administrators only count under a condition. */
@@ -139,7 +141,9 @@ const versionOf = ({ api, object }: IndexedPolicy) => (api === 'admin' ? object.
 export function decide(input: TierInput): TieredDecision {
   const versions = new Set(input.policies.flatMap(({ indexed }) => versionOf(indexed) ?? []))
   if (versions.size < 2) return decideByTiers(input)
-  const cases = Array.from(versions, version => decideByTiers(only(input, one => (versionOf(one) ?? version) === version)))
+  const cases = Array.from(versions, version =>
+    decideByTiers(only(input, one => (versionOf(one) ?? version) === version)),
+  )
   const both = combineCases(cases)
   const weaken = (ports: PortSet<Reason>) =>
     withCondition(ports, uncertainPorts(both), ({ object }) =>

@@ -3,6 +3,7 @@ import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { joinPorts, portsInWords } from '../../port-ranges.ts'
 import { applyTunnel, isTunneled } from '../evaluate/ambient-mesh.ts'
+import { uncertainPorts } from '../evaluate/decision.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import {
   differenceOf,
@@ -14,7 +15,6 @@ import {
   type PortSet,
   unionOf,
 } from '../evaluate/port-set.ts'
-import { uncertainPorts } from '../evaluate/decision.ts'
 import { type EvaluatedConnection, evaluateConnection } from './outcome.ts'
 import { destinationOf, endpointsOf } from './resolve-ends.ts'
 

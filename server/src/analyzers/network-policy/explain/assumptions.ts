@@ -1,10 +1,10 @@
-import { actionOf } from '../model.ts'
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { containsIp, parseCidr } from '../../../kubernetes/cidr.ts'
 import type { IpAddress } from '../../../kubernetes/ip.ts'
 import { isAmbient, isTunneled, TUNNEL } from '../evaluate/ambient-mesh.ts'
 import { isSameAddress } from '../evaluate/endpoint.ts'
+import { actionOf } from '../model.ts'
 import type { NetworkPolicyRuleResult, SideResult } from './results.ts'
 
 export type Assumption = ConnectionOutcome['assumes'][number]

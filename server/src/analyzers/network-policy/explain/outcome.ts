@@ -1,9 +1,9 @@
-import { actionOf } from '../model.ts'
 import type { ConnectionOutcome } from '../../../api/explanation.ts'
 import type { Connection } from '../../../api/request.ts'
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
-import type { Evaluator } from '../evaluate/evaluator.ts'
 import { type Verdict, verdictAt } from '../evaluate/decision.ts'
+import type { Evaluator } from '../evaluate/evaluator.ts'
+import { actionOf } from '../model.ts'
 import { assumptionsOf } from './assumptions.ts'
 import { isUnresolved } from './port-result.ts'
 import { endpointsOf } from './resolve-ends.ts'
@@ -26,7 +26,9 @@ function outcomeOf(
     egress: egress.verdict,
     ingress: ingress.verdict,
     byPolicies: sides.flatMap(byPolicies),
-    defaultAllow: sides.flatMap(({ side, why }) => (why === 'address' || why === 'unselected' || why === 'unmatched' ? [side] : [])),
+    defaultAllow: sides.flatMap(({ side, why }) =>
+      why === 'address' || why === 'unselected' || why === 'unmatched' ? [side] : [],
+    ),
     assumes: assumptionsOf(sides, cluster),
   }
 }

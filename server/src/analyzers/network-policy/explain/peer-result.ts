@@ -1,12 +1,12 @@
-import { isDropped } from '../cilium/labels.ts'
-import { isAt, WORLD } from '../evaluate/locations.ts'
-import type { PolicyApi } from '../kinds.ts'
 import { containsIp } from '../../../kubernetes/cidr.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import { type LabelSelector, type Labels, meets, type SelectorRequirement } from '../../../objects/selectors.ts'
 import type { Path } from '../../../yaml/path.ts'
+import { isDropped } from '../cilium/labels.ts'
 import { addressesOf, type Endpoint, type PodEndpoint } from '../evaluate/endpoint.ts'
+import { isAt, WORLD } from '../evaluate/locations.ts'
 import { hasAllIpv4, isInBlock, labeledFor, matchPeer, type PeerContext, parseBlock } from '../evaluate/peer.ts'
+import type { PolicyApi } from '../kinds.ts'
 import type { IPBlock, Peer, PeerTarget } from '../model.ts'
 import type { FailedRequirement, PeerResult } from './results.ts'
 
@@ -33,7 +33,8 @@ function selectorCause(peer: Peer, mayMatch: boolean, end: Endpoint, context: Pe
   const { podSelector, namespaceSelector, path } = peer
   if (!podSelector && !namespaceSelector) return { at: path, cause: { type: 'empty' } }
   if (end.type === 'address') return { at: path, cause: { type: 'not-a-pod' } }
-  if (end.hostNetwork && (context.api ?? 'kubernetes') !== 'kubernetes') return { at: path, cause: { type: 'host-network' } }
+  if (end.hostNetwork && (context.api ?? 'kubernetes') !== 'kubernetes')
+    return { at: path, cause: { type: 'host-network' } }
   if (!namespaceSelector && end.namespace !== context.namespace) {
     const cause = { type: 'other-namespace', wanted: context.namespace, had: end.namespace } as const
     return { at: [...path, 'podSelector'], cause }
@@ -51,6 +52,8 @@ function blockCause(block: IPBlock, mayMatch: boolean, end: Endpoint, { api }: P
   const at = [...block.path, 'cidr']
   if (!cidr) return { at, cause: { type: 'not-a-cidr', cidr: block.cidr } }
   if (api === 'cilium' && isAt(end, WORLD) === false) return { at, cause: { type: 'inside-cluster', cidr: block.cidr } }
+  if (!mayMatch && end.type === 'address' && end.hostName)
+    return { at, cause: { type: 'outside', cidr: block.cidr, address: `the IPv4 address of ${end.title}` } }
   if (end.type === 'address' ? end.unknown : mayMatch && addressesOf(end).length === 0) {
     const all = { type: 'in-block', cidr: block.cidr, address: 'every IPv4 address' } as const
     return { at, cause: hasAllIpv4(block) ? all : { type: 'unknown-address', cidr: block.cidr } }

@@ -73,4 +73,3 @@ function findConditions(
   const conditions = hasConditions(isAllowed) ? isAllowed : []
   return { likely: 'allowed', conditions, by: policies[allowing.indexOf(isAllowed)] }
 }
-

@@ -1,19 +1,26 @@
-import { findCause, placeOf } from './side-cause.ts'
 import type { Connection } from '../../../api/request.ts'
-import { seenFrom } from '../evaluate/locations.ts'
 import { all, any, holdsAsWritten } from '../../truth.ts'
+import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
+import { seenFrom } from '../evaluate/locations.ts'
 import { matchPeers, type PeerContext } from '../evaluate/peer.ts'
 import { type IndexedPolicy, type PolicyIndex, priorityOf } from '../evaluate/policies.ts'
 import { reasonsAt } from '../evaluate/port-set.ts'
 import { portsOfRule } from '../evaluate/ports.ts'
-import { appliesTo, directionOf, matchSubject, peerContextOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
-import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
+import {
+  appliesTo,
+  directionOf,
+  matchSubject,
+  peerContextOf,
+  type SelectedPolicy,
+  type TrafficSide,
+} from '../evaluate/selection.ts'
 import { type NetworkPolicyRule, rulesForDirection, TIERS } from '../model.ts'
 import { describePeer } from './peer-result.ts'
 import { describePort } from './port-result.ts'
 import type { NetworkPolicyRuleResult, PolicyResult, SideResult } from './results.ts'
+import { findCause, placeOf } from './side-cause.ts'
 
 /** A connection whose ends are known. */
 export interface ResolvedConnection {

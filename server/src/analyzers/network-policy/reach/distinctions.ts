@@ -1,7 +1,7 @@
-import { asCiliumSees } from '../cilium/labels.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
 import type { LabelSelector } from '../../../objects/selectors.ts'
 import { hasPlaceholder } from '../../../yaml/placeholder.ts'
+import { asCiliumSees } from '../cilium/labels.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import type { PolicyIndex } from '../evaluate/policies.ts'
 import { selectPolicies } from '../evaluate/selection.ts'
@@ -19,10 +19,7 @@ export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex)
   const namespaces = new Set(pods.map(({ namespace }) => namespace))
   const policies = [...[...namespaces].flatMap(index.inNamespace), ...index.ofOtherKinds].map(({ policy }) => policy)
   const rules = policies.flatMap(({ ingress, egress }) => [...ingress, ...egress])
-  const values = selectedValues([
-    ...policies.map(({ podSelector }) => podSelector),
-    ...rules.flatMap(podSelectorsIn),
-  ])
+  const values = selectedValues([...policies.map(({ podSelector }) => podSelector), ...rules.flatMap(podSelectorsIn)])
   const names = new Set(rules.flatMap(({ ports }) => ports.map(({ port }) => port)))
   // All values that no selector contains are equivalent.
   const labelsOf = (pod: PodEndpoint) =>

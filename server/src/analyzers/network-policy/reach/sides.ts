@@ -3,12 +3,12 @@ import { memoize } from '../../../base/memoize.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import type { ReachDraft } from '../../reach.ts'
 import { hasConditions, holdsAsWritten } from '../../truth.ts'
+import { truthOf, uncertainPorts } from '../evaluate/decision.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import { EVERY_PORT, isEvery, type PortSet, unionOf } from '../evaluate/port-set.ts'
 import { directionOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
-import { truthOf, uncertainPorts } from '../evaluate/decision.ts'
 import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 
 /** A decision of the evaluator with numbers for its policies and rules. There is only one object for equal results. */

@@ -1,6 +1,6 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
-import { intersectionOf } from '../evaluate/port-set.ts'
 import { combineSides, uncertainPorts } from '../evaluate/decision.ts'
+import { intersectionOf } from '../evaluate/port-set.ts'
 import { amountOf, type NumberedSide, toReachPorts } from './sides.ts'
 
 /** Numbers of verdicts by their two sides. Equal verdicts have the same number. */

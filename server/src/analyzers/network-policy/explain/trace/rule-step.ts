@@ -1,8 +1,8 @@
-import { type Action, actionOf, ruleLabel } from '../../model.ts'
 import { atEntry, atValue } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { formatShortList, identity } from '../../../quoting.ts'
 import { conditionsInWords, hasConditions, type Truth } from '../../../truth.ts'
+import { type Action, actionOf, ruleLabel } from '../../model.ts'
 import { isUnresolved } from '../port-result.ts'
 import type { NetworkPolicyRuleResult, PeerResult, PortResult, ShownSide, SideResult } from '../results.ts'
 import type { ResolvedConnection } from '../side-result.ts'
@@ -13,7 +13,13 @@ import { askedInWords, nearestPort, portCauseInWords, portInWords } from './port
 export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, asking: ResolvedConnection): StepDraft {
   const { rule, peers, ports, matches, isReached } = evaluation
   if (!isReached)
-    return { role: 'rule', label: ruleLabel(rule), result: 'not-reached', reason: 'an earlier rule decides', at: atEntry(rule.path) }
+    return {
+      role: 'rule',
+      label: ruleLabel(rule),
+      result: 'not-reached',
+      reason: 'an earlier rule decides',
+      at: atEntry(rule.path),
+    }
   const steps = [...peers.map(peer => peerStep(peer, side)), ...ports.map(port => portStep(port, asking))]
   const { reason, at } = (matches === false ? failureOf : matchOf)(evaluation, side, asking)
   const isNear = side.isDeciding && side.verdict !== 'allowed' && distanceOf(evaluation, side) !== undefined
@@ -38,7 +44,11 @@ export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, a
 const resultOf = ({ rule, matches }: NetworkPolicyRuleResult, { verdict }: SideResult): StepDraft['result'] =>
   matches === true && actionOf(rule) === 'Accept' && verdict === 'denied' ? 'not-reached' : stepResult(matches)
 
-export const EFFECTS: Readonly<Record<Action, string>> = { Accept: 'allows it', Deny: 'denies it', Pass: 'passes it on' }
+export const EFFECTS: Readonly<Record<Action, string>> = {
+  Accept: 'allows it',
+  Deny: 'denies it',
+  Pass: 'passes it on',
+}
 
 const effectOf = ({ rule }: NetworkPolicyRuleResult, { verdict, ruling }: SideResult): string =>
   actionOf(rule) === 'Accept' && verdict === 'denied' && ruling ? 'would allow it' : EFFECTS[actionOf(rule)]
@@ -97,7 +107,11 @@ function failureOf(evaluation: NetworkPolicyRuleResult, side: SideResult, asking
 }
 
 /** "allows TCP 5433, not TCP 5432", or why the name of a port does not resolve, after `lead`. */
-export function portsMissed({ rule, ports }: NetworkPolicyRuleResult, { connection, to }: ResolvedConnection, lead = ''): string {
+export function portsMissed(
+  { rule, ports }: NetworkPolicyRuleResult,
+  { connection, to }: ResolvedConnection,
+  lead = '',
+): string {
   const verb = actionOf(rule) === 'Accept' ? 'allows' : 'is for'
   const [only, ...others] = ports
   if (only && others.length === 0) {

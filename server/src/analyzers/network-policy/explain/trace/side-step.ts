@@ -1,10 +1,10 @@
-import { TIERS } from '../../model.ts'
 import { DISPLAY_LIMITS } from '../../../../base/limits.ts'
 import type { KubernetesObject } from '../../../../objects/object.ts'
 import { atEntry, atValue, type Place } from '../../../../yaml/path.ts'
 import type { StepDraft } from '../../../explanation.ts'
 import { conditionsInWords, hasConditions } from '../../../truth.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
+import { TIERS } from '../../model.ts'
 import { nearLabel } from '../../unmatched-selector.ts'
 import { unmetBy, unmetByPod } from '../peer-result.ts'
 import type { PolicyResult, ShownSide, SideResult } from '../results.ts'
@@ -19,9 +19,14 @@ const RESULTS = { allowed: 'match', denied: 'no-match', depends: 'depends' } as 
 export function sideStep(evaluated: ShownSide, asking: ResolvedConnection, fallback: KubernetesObject): StepDraft {
   const { verdict, policies, others } = evaluated
   const first = evaluated.ruling?.policy ?? policies.find(policyAllows) ?? closestRule(evaluated)?.policy
-  const rank = (one: PolicyResult) => 2 * TIERS.indexOf(one.indexed.tier) - Number(one === first && one.indexed.api !== 'admin')
+  const rank = (one: PolicyResult) =>
+    2 * TIERS.indexOf(one.indexed.tier) - Number(one === first && one.indexed.api !== 'admin')
   const sorted = policies.toSorted((a, b) => rank(a) - rank(b))
-  const steps = [...sorted.map(policy => policyStep(policy, evaluated, asking)), ...evaluated.rejected.map(rejectedStep), ...otherSteps(others(), evaluated)]
+  const steps = [
+    ...sorted.map(policy => policyStep(policy, evaluated, asking)),
+    ...evaluated.rejected.map(rejectedStep),
+    ...otherSteps(others(), evaluated),
+  ]
   return {
     // Without a policy, the step is about the pod's labels.
     role: policies.length > 0 ? 'group' : 'rule',
@@ -72,13 +77,20 @@ function policyStep(evaluation: PolicyResult, side: ShownSide, asking: ResolvedC
   }
 }
 
-function resultOfPolicy({ indexed, rules, allows, isReached, isolates }: PolicyResult): Pick<StepDraft, 'result' | 'reason'> {
+function resultOfPolicy({
+  indexed,
+  rules,
+  allows,
+  isReached,
+  isolates,
+}: PolicyResult): Pick<StepDraft, 'result' | 'reason'> {
   if (!isReached) return { result: 'not-reached', reason: 'an earlier policy decides' }
   const ruling = rules.filter(({ rule, matches, isReached }) => rule.action && isReached && matches !== false)
   const { rule, matches = allows } = ruling.find(one => one.matches === true) ?? ruling[0] ?? {}
   const effect = EFFECTS[rule?.action ?? 'Accept']
   const result = stepResult(matches)
-  if (matches !== false) return { result, reason: matches === true ? effect : `${effect} if ${conditionsInWords(matches)}` }
+  if (matches !== false)
+    return { result, reason: matches === true ? effect : `${effect} if ${conditionsInWords(matches)}` }
   if (rules.some(one => one.matches === true)) return { result: 'not-reached', reason: 'would allow it' }
   const none = isolates || indexed.api === 'kubernetes' ? 'no rule allows it' : 'no rule matches'
   return { result, reason: rules.length === 0 ? 'no rules' : none }
@@ -110,7 +122,9 @@ function otherSteps(others: readonly IndexedPolicy[], { subject, verdict, polici
       result: policy.podSelector.incomplete ? 'depends' : 'no-match',
       reason: unmet
         ? `${subject.title} has ${unmetInWords(unmet)}${isNear ? ' (near miss)' : ''}`
-        : elsewhere ? `its namespace has ${unmetInWords(elsewhere)}` : 'does not select it',
+        : elsewhere
+          ? `its namespace has ${unmetInWords(elsewhere)}`
+          : 'does not select it',
       at: unmet ? atValue(unmet.at) : atEntry(policy.podSelector.path),
       ...(isNear && { near: true }),
       object,

@@ -1,11 +1,11 @@
+import { formatShortList, identity } from '../../../quoting.ts'
+import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import { addressesOf } from '../../evaluate/endpoint.ts'
 import type { IndexedPolicy } from '../../evaluate/policies.ts'
 import { actionOf, type NetworkPolicyRule, ruleLabel } from '../../model.ts'
-import { EFFECTS } from './rule-step.ts'
-import { formatShortList, identity } from '../../../quoting.ts'
-import { isTunneled, TUNNEL } from '../../evaluate/ambient-mesh.ts'
 import type { Assumption } from '../assumptions.ts'
 import type { PlacedRule, PolicyResult, SideResult } from '../results.ts'
+import { EFFECTS } from './rule-step.ts'
 
 /** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
 export function sideInWords(evaluated: SideResult): string | undefined {
@@ -71,7 +71,10 @@ export function allowingRule({ policies, by, ruling }: SideResult): string {
 }
 
 /** The text for an assumption. */
-export function assumptionInWords(assumption: Assumption, { verdict, why, subject, other, policies }: SideResult): string {
+export function assumptionInWords(
+  assumption: Assumption,
+  { verdict, why, subject, other, policies }: SideResult,
+): string {
   switch (assumption) {
     case 'ipBlock-pod-ip':
       if (policies.some(({ indexed }) => indexed.api === 'admin') && addressesOf(other).length === 0)

@@ -48,7 +48,13 @@ export function reasonOf(
   const assumed = sides.flatMap(side => assumptionsOfSide(side, cluster).map(one => assumptionInWords(one, side)))
   const reason = {
     text,
-    remarks: [...details, ...(isUnread ? [] : deciding.flatMap(remarksOn)), ...new Set(sides.flatMap(rejectionsOf)), ...(ports?.notes ?? []), ...new Set(assumed.map(capital))],
+    remarks: [
+      ...details,
+      ...(isUnread ? [] : deciding.flatMap(remarksOn)),
+      ...new Set(sides.flatMap(rejectionsOf)),
+      ...(ports?.notes ?? []),
+      ...new Set(assumed.map(capital)),
+    ],
     conditions,
     ...(conditions.length > 0 && !isUnread && { likely: ports ? `${likely} on ${ports.words}` : likely }),
   }
@@ -64,12 +70,18 @@ export function reasonOf(
 function remarksOn({ side, passes, ruling, policies, verdict }: SideResult): string[] {
   const passed = passes.filter(one => one.evaluation !== ruling?.evaluation)
   const allowing = policies.flatMap(policy =>
-    policy.allows === false ? [] : policy.rules.flatMap(one => (one.matches === false ? [] : { policy, rule: one.rule })),
+    policy.allows === false
+      ? []
+      : policy.rules.flatMap(one => (one.matches === false ? [] : { policy, rule: one.rule })),
   )
   const proxy = verdict === 'denied' ? undefined : allowing.find(({ rule }) => rule.hasProxy)
   return [
     ...passed.map(one => `${capital(side)} ${rulingInWords(one)}`),
-    ...(proxy ? [`A proxy filters the requests for ${side} ${ruleTitle(proxy.rule, proxy.policy.indexed)}; this is not evaluated`] : []),
+    ...(proxy
+      ? [
+          `A proxy filters the requests for ${side} ${ruleTitle(proxy.rule, proxy.policy.indexed)}; this is not evaluated`,
+        ]
+      : []),
   ]
 }
 
@@ -106,7 +118,8 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection): strin
   if (!closest) {
     const titles = policies.map(({ indexed }) => indexed.title)
     if (titles.length > 2) return [`${titles.length} policies isolate ${subject.title}, and no ${side} rule allows it`]
-    if (policies.some(({ rules }) => rules.some(({ rule }) => rule.noMatch === undefined))) return [`No ${side} rule of ${titles.join(' or ')} allows it`]
+    if (policies.some(({ rules }) => rules.some(({ rule }) => rule.noMatch === undefined)))
+      return [`No ${side} rule of ${titles.join(' or ')} allows it`]
     return [`${titles.join(' and ')} ${titles.length > 1 ? 'deny' : 'denies'} all ${side} of ${subject.title}`]
   }
   const { rule, peers, ports, peerMatches } = closest.evaluation
