@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
+import { ADMIN_KINDS } from '../../server/src/analyzers/network-policy/kinds.ts'
 import { fieldDocs } from '../../server/src/analyzers/schema-docs.ts'
 import { schemasByKind } from '../../server/src/analyzers/schemas.ts'
 import { asServed, check } from '../../server/src/index.ts'
@@ -38,6 +39,9 @@ const objectWith = (path: Path, value: unknown): unknown =>
 /** What the API server requires of an object, so that it stores the field. */
 const REQUIRED: Readonly<Record<string, Json>> = {
   NetworkPolicy: { spec: { ingress: [{ ports: [{ port: 1 }] }], egress: [{ ports: [{ port: 1 }] }] } },
+  ClusterNetworkPolicy: { spec: { tier: 'Admin', priority: 1, subject: { namespaces: {} } } },
+  AdminNetworkPolicy: { spec: { priority: 1, subject: { namespaces: {} } } },
+  BaselineAdminNetworkPolicy: { metadata: { name: 'default' }, spec: { subject: { namespaces: {} } } },
   CSIDriver: { spec: { tokenRequests: [{ audience: 'a' }] } },
   Role: { rules: [{ apiGroups: ['a'], resources: ['a'], verbs: ['a'] }] },
   ClusterRole: { rules: [{ apiGroups: ['a'], resources: ['a'], verbs: ['a'] }] },
@@ -46,7 +50,7 @@ const REQUIRED: Readonly<Record<string, Json>> = {
   ServiceAccount: {},
 }
 
-const CLUSTER_SCOPED = ['CSIDriver', 'ClusterRole', 'ClusterRoleBinding']
+const CLUSTER_SCOPED = ['CSIDriver', 'ClusterRole', 'ClusterRoleBinding', ...ADMIN_KINDS.kinds]
 
 const isObject = (value: unknown): value is Json => typeof value === 'object' && value !== null
 

@@ -5,6 +5,7 @@ import { auditPolicySchema } from './audit-policy/schema.ts'
 import { driverSchema } from './csi-driver/schema.ts'
 import type { AnalyzerId } from './explanation.ts'
 import { apiServerSchema, kubeconfigSchema } from './kube-apiserver/schema.ts'
+import { adminSchemas } from './network-policy/admin/schema.ts'
 import { networkPolicySchema } from './network-policy/schema.ts'
 import { schemas as rbacSchemas } from './rbac/schema.ts'
 
@@ -13,6 +14,7 @@ export const schemasByKind: Readonly<Record<AnalyzerId, Readonly<Record<string, 
   'audit-policy': { Policy: auditPolicySchema },
   'network-policy': {
     NetworkPolicy: networkPolicySchema,
+    ...adminSchemas,
     UncheckedPolicy: anyStruct('A policy that is only evaluated.'),
   },
   rbac: rbacSchemas,

@@ -15,11 +15,8 @@ export const selectorRequirement = struct('A condition for one label.', {
 })
 
 /** metav1.LabelSelector. `description` describes what is selected, and the meaning of {} and of a missing selector. */
-export const labelSelector = (description: string): Schema =>
+export const labelSelector = (description: string, requirement: Schema = selectorRequirement): Schema =>
   struct(description, {
     matchLabels: textMap('Labels that the object must have, with exactly these values.', 'The label value.'),
-    matchExpressions: list(
-      'Conditions that the object must all meet, in addition to matchLabels.',
-      selectorRequirement,
-    ),
+    matchExpressions: list('Conditions that the object must all meet, in addition to matchLabels.', requirement),
   })

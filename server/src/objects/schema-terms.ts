@@ -30,6 +30,20 @@ export interface Schema {
   'x-until'?: string
   /** The valid values of a string with their descriptions. The kind checks them, not the decoder. */
   'x-values'?: Readonly<Record<string, string>>
+  'x-constraints'?: Constraints
+}
+
+/** What the schema of a CustomResourceDefinition requires of a value, in addition to its type. */
+export interface Constraints {
+  required?: readonly string[]
+  /** Exactly one field must be set. */
+  isUnion?: true
+  /** Inclusive limits of a number, of the items of a list, or of the characters of a string. */
+  bounds?: readonly [min: number, max: number]
+  /** The items of the list must differ. */
+  isSet?: true
+  /** Only the `x-values` are accepted. */
+  isEnum?: true
 }
 
 export type SchemaType = 'string' | 'boolean' | 'integer' | 'array' | 'object'
@@ -97,6 +111,11 @@ export const defaulted = <S extends Schema, const Value extends Schema['default'
 
 /** The server drops the field while the feature gate is off. */
 export const gated = <S extends Schema>(gate: FeatureGate, schema: S) => ({ ...schema, 'x-gate': gate })
+
+export const constrained = (constraints: Constraints, schema: Schema): Schema => ({
+  ...schema,
+  'x-constraints': constraints,
+})
 
 export const byServer = (schema: Schema): Schema => ({ ...schema, readOnly: true })
 

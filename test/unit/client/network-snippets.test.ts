@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'vitest'
-import { TEMPLATES } from '../../../server/src/analyzers/network-policy/editor/templates.ts'
+import analyzer from '../../../server/src/analyzers/network-policy/analyzer.ts'
 import { check, parseRequest } from '../../../server/src/index.ts'
 import { textsOf } from './snippet-texts.ts'
 
@@ -35,7 +35,7 @@ function mistakes(text: string): string[] {
 }
 
 for (const [name, { description, body, isFileTemplate }] of snippets) {
-  if (name.startsWith('Network')) {
+  if (name.includes('Network')) {
     for (const [turn, text] of textsOf(body).entries()) {
       test(`the snippet "${name}" makes no mistake with choice ${turn + 1}`, () => {
         const policy = isFileTemplate ? text : inPolicy(name, text)
@@ -50,7 +50,7 @@ test('whole policies are the same with and without a server', () => {
   const whole = snippets.flatMap(([label, { description, body, isFileTemplate }]) =>
     isFileTemplate ? [{ label, documentation: description, snippet: body.join('\n').replace(/\$0$/, '') }] : [],
   )
-  assert.deepEqual(whole, TEMPLATES)
+  assert.deepEqual(whole, analyzer.editing.templates)
 })
 
 test('the snippet for comments writes connections that can be asked', () => {

@@ -76,7 +76,7 @@ function moveUp(object: KubernetesObject, path: Path): FixPlan[] {
   return [{ title: `Move "${key}" up to the rule`, changes }]
 }
 
-function inSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+export function inSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
   if (isFieldOf(selectorRequirement, key)) {
     return { advice: 'Conditions belong in the list "matchExpressions".', fixes: [] }
   }
@@ -120,7 +120,7 @@ const mappingAt = (object: KubernetesObject, path: Path): MappingNode | undefine
 }
 
 /** Whether the object that contains `path` does not have this field yet. */
-function isFree(object: KubernetesObject, path: Path, field: string): boolean {
+export function isFree(object: KubernetesObject, path: Path, field: string): boolean {
   const mapping = mappingAt(object, path.slice(0, -1))
   return mapping !== undefined && fieldOf(mapping, field) === undefined
 }
@@ -135,7 +135,7 @@ const renameTo = (object: KubernetesObject, path: Path, to: string): Misplaced =
   fixes: isFree(object, path, to) ? [{ ...rename(object, path, to), preferred: true }] : [],
 })
 
-const valueAt = (object: KubernetesObject, path: Path): Json => toValue(nodeAt(object.root, path)) as Json
+export const valueAt = (object: KubernetesObject, path: Path): Json => toValue(nodeAt(object.root, path)) as Json
 
 /** `podSelector: …` of a rule as the only item of a new list `from`. */
 function inNewList(object: KubernetesObject, path: Path, list: string): FixPlan[] {

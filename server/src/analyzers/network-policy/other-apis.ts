@@ -1,6 +1,8 @@
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type Analyzer, defineSupport, type ObjectSupport } from '../analyzer.ts'
 import { anyChange } from '../corrections.ts'
+import { API_VERSIONS, adminKindOf } from './admin/schema.ts'
+import { admin } from './admin/support.ts'
 import { ADMIN_KINDS, apiOf, CILIUM_KINDS, type PolicyApi } from './kinds.ts'
 
 /** Cilium's fields change with its releases, so its policies are only evaluated. */
@@ -12,14 +14,15 @@ const unchecked = defineSupport<KubernetesObject>({
 
 /** Adds the policies of other APIs. What `analyzer` does with a single object is then only done for NetworkPolicies. */
 export function withOtherApis(analyzer: Analyzer): Analyzer {
-  const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin: unchecked, cilium: unchecked }
+  const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium: unchecked }
   const of = (object: KubernetesObject) => byApi[apiOf(object)]
   const all = Object.values(byApi)
   return {
     ...analyzer,
-    custom: [ADMIN_KINDS, CILIUM_KINDS],
+    custom: [{ ...ADMIN_KINDS, apiVersions: API_VERSIONS }, CILIUM_KINDS],
     clusterScoped: [...ADMIN_KINDS.kinds, 'CiliumClusterwideNetworkPolicy'],
-    variantOf: object => (apiOf(object) === 'kubernetes' ? 'NetworkPolicy' : 'UncheckedPolicy'),
+    variantOf: object =>
+      ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[apiOf(object)],
     rules: all.flatMap(({ rules }) => rules),
     validate: (object, context) => of(object).validate(object, context),
     check: (object, context) => of(object).check(object, context),

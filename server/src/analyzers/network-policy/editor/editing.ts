@@ -8,10 +8,8 @@ import { hover } from './hover.ts'
 import { outline } from './outline.ts'
 import { refactorings } from './refactorings.ts'
 import { summary } from './summary.ts'
-import { TEMPLATES } from './templates.ts'
+import { CONDITION, TEMPLATES } from './templates.ts'
 import { keys, values } from './values/values.ts'
-
-const CONDITION = `- key: $1\n  operator: \${2|In,NotIn|}\n  values: [$3]`
 
 const SELECTORS: readonly string[] = [
   'spec.podSelector',

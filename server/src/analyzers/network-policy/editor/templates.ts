@@ -22,6 +22,8 @@ const DNS = `- to:
     - protocol: TCP
       port: 53`
 
+export const CONDITION = `- key: $1\n  operator: \${2|In,NotIn|}\n  values: [$3]`
+
 const APP = `podSelector:
   matchLabels:
     app: \${2:web}`

@@ -14,23 +14,32 @@ type HeaderKey = (typeof HEADER_KEYS)[number]
 export type WrittenHeader = { readonly [K in HeaderKey]?: string | undefined }
 
 /** Combinations that the API serves. */
-const SERVED = analyzers.flatMap(analyzer =>
-  [analyzer, ...(analyzer.also ?? [])].flatMap(({ group, kinds: names }) =>
+const SERVED = analyzers.flatMap(analyzer => [
+  ...[analyzer, ...(analyzer.also ?? [])].flatMap(({ group, kinds: names }) =>
     names.map(name => ({ apiVersion: group === '' ? 'v1' : `${group}/v1`, kind: name, of: analyzer })),
   ),
-)
+  ...(analyzer.custom ?? []).flatMap(({ apiVersions = {} }) =>
+    Object.entries(apiVersions).map(([kind, apiVersion]) => ({ apiVersion, kind, of: analyzer })),
+  ),
+])
 
 const isWritten = (text: string | undefined): text is string => !!text && !text.includes(MARK)
 
-const servedWith = ({ apiVersion, kind }: WrittenHeader) =>
-  SERVED.filter(
+/** For a version that is not served, the whole group counts. */
+function servedWith({ apiVersion, kind }: WrittenHeader) {
+  const found = SERVED.filter(
     one =>
       (!isWritten(apiVersion) || groupOf(apiVersion) === groupOf(one.apiVersion)) &&
       (!isWritten(kind) || kind === one.kind),
   )
+  const exact = found.filter(one => one.apiVersion === apiVersion)
+  return exact.length > 0 ? exact : found
+}
 
 /** The kinds of documents that an object with this header can become. */
 export const kindsWith = (header: WrittenHeader): Set<Analyzer> => new Set(servedWith(header).map(({ of }) => of))
+
+export const apiVersionsWith = (header: WrittenHeader): string[] => servedWith(header).map(one => one.apiVersion)
 
 /** Whether an object without a kind is probably a supported one. The core group has too many others. */
 export const isInOurGroup = ({ apiVersion, kind }: WrittenHeader): boolean =>

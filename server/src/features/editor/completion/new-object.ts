@@ -1,11 +1,10 @@
-import { analyzers } from '../../../analyzers/index.ts'
 import type { Position } from '../../../api/text.ts'
 import type { StreamDocument } from '../../../yaml/document.ts'
 import { deref, fieldOf } from '../../../yaml/fields.ts'
 import { offsetAt } from '../../../yaml/position.ts'
 import type { MappingNode } from '../../../yaml/tree.ts'
 import type { Completion } from './completion.ts'
-import { kindsWith, missingHeader, type WrittenHeader } from './header.ts'
+import { apiVersionsWith, kindsWith, missingHeader, type WrittenHeader } from './header.ts'
 import { plainText } from './snippet.ts'
 
 /**
@@ -36,9 +35,9 @@ export function newObjectCompletions(place: StreamDocument, position: Position, 
 function templates(header: WrittenHeader, missing: readonly string[]): Omit<Completion, 'range'>[] {
   if (missing.length === 1 && missing[0] === 'apiVersion') return []
   const written = ['apiVersion', 'kind'].filter(key => !missing.includes(key))
-  return analyzers
-    .filter(analyzer => kindsWith(header).has(analyzer))
+  return [...kindsWith(header)]
     .flatMap(analyzer => analyzer.editing.templates)
+    .filter(({ snippet }) => apiVersionsWith(header).some(one => snippet.includes(`apiVersion: ${one}\n`)))
     .map(({ label, documentation, snippet }) => {
       const lines = snippet.split('\n').filter(line => !written.some(key => line.startsWith(`${key}:`)))
       const left = lines.join('\n')

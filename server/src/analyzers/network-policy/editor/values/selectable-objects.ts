@@ -1,11 +1,11 @@
-import type { Labels } from '../../../../objects/selectors.ts'
+import type { LabelSelector, Labels } from '../../../../objects/selectors.ts'
 import type { Path } from '../../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
 import { namespaceOf } from '../../defaults.ts'
 import { namespacesOf } from '../../lookup.ts'
 import type { NetworkPolicy, Peer } from '../../model.ts'
 import { allRules } from '../../parts.ts'
-import type { PolicyContext } from '../../policy-context.ts'
+import type { ClusterContext } from '../../policy-context.ts'
 import { ownTitle, workloadTitle } from '../found.ts'
 
 /** An object that a selector may match. */
@@ -16,21 +16,20 @@ export interface LabeledObject {
 }
 
 /** Pods in the namespaces that the selector applies to, or namespaces. */
-export function selectableObjects(place: SelectorPlace, target: PolicyContext): LabeledObject[] {
+export function selectableObjects(place: SelectorPlace, target: ClusterContext): LabeledObject[] {
   return place.of === 'namespaces' ? namespaces(target) : pods(place, target)
 }
 
-function namespaces({ cluster, lookup }: PolicyContext): LabeledObject[] {
+function namespaces({ cluster, lookup }: ClusterContext): LabeledObject[] {
   const names = new Set([...cluster.namespaces.keys(), ...lookup.namespaces])
   return [...names]
     .filter(name => !hasPlaceholder(name))
     .map(name => ({ labels: cluster.namespaceLabels(name), title: `namespace ${name}` }))
 }
 
-function pods({ peer }: SelectorPlace, target: PolicyContext): LabeledObject[] {
-  const { policy, cluster, lookup } = target
-  const selector = peer?.namespaceSelector
-  const names = selector ? namespacesOf(selector, lookup, cluster) : [namespaceOf(policy)]
+function pods({ within }: SelectorPlace, { cluster, lookup }: ClusterContext): LabeledObject[] {
+  const selector = typeof within === 'string' ? undefined : within
+  const names = typeof within === 'string' ? [within] : namespacesOf(within, lookup, cluster)
   const title = selector ? workloadTitle : ownTitle
   const found = names.flatMap(name => cluster.workloadsIn(name).map(one => ({ labels: one.labels, title: title(one) })))
   const isDns = selector?.matchLabels.get('kubernetes.io/metadata.name') === 'kube-system'
@@ -42,8 +41,8 @@ const CLUSTER_DNS: LabeledObject = { labels: new Map([['k8s-app', 'kube-dns']]),
 /** A position inside one of the policy's selectors. */
 export interface SelectorPlace {
   of: 'pods' | 'namespaces'
-  /** The peer that has the selector; undefined for the policy's own podSelector. */
-  peer: Peer | undefined
+  /** For pods: their namespace, or the selector of their namespaces. */
+  within: string | LabelSelector
   /** The path inside the selector: ["matchLabels", "app"]. */
   rest: Path
 }
@@ -57,11 +56,11 @@ const SELECTORS: Readonly<Record<string, SelectorPlace['of']>> = {
 export function selectorPlace(policy: NetworkPolicy, path: Path): SelectorPlace | undefined {
   const [spec, section, ...rest] = path.slice(policy.path.length)
   if (spec !== 'spec') return undefined
-  if (section === 'podSelector') return { of: 'pods', peer: undefined, rest }
+  if (section === 'podSelector') return { of: 'pods', within: namespaceOf(policy), rest }
   const [, , , name = '', ...inside] = rest
   const of = Object.hasOwn(SELECTORS, name) ? SELECTORS[name] : undefined
   const peer = peerAt(policy, path)
-  return of && peer && { of, peer, rest: inside }
+  return of && peer && { of, within: peer.namespaceSelector ?? namespaceOf(policy), rest: inside }
 }
 
 const peerAt = (policy: NetworkPolicy, path: Path): Peer | undefined =>

@@ -5,12 +5,12 @@ import { deref } from '../../../../yaml/fields.ts'
 import { nodeAt } from '../../../../yaml/locate.ts'
 import type { Path } from '../../../../yaml/path.ts'
 import { hasPlaceholder } from '../../../../yaml/placeholder.ts'
-import type { Editing, ValueSuggestion } from '../../../editing.ts'
-import { type PolicyContext, policyContextOf } from '../../policy-context.ts'
+import type { Editing, KeySuggestion, ValueSuggestion } from '../../../editing.ts'
+import { type ClusterContext, type PolicyContext, policyContextOf } from '../../policy-context.ts'
 import { policyOf } from '../../policy-of.ts'
 import { keySuggestions, labelValues } from './labels.ts'
 import { portSuggestions } from './ports.ts'
-import { selectableObjects, selectorPlace } from './selectable-objects.ts'
+import { type SelectorPlace, selectableObjects, selectorPlace } from './selectable-objects.ts'
 
 /** Suggested values, from the pods and namespaces in the files. */
 export const values: Editing['values'] = (object, { path }, context) => {
@@ -23,22 +23,29 @@ export const values: Editing['values'] = (object, { path }, context) => {
   if (own.at(-2) === 'ipBlock' && own.at(-1) === 'cidr') return CIDRS
   if (own.at(-3) === 'ipBlock' && own.at(-2) === 'except')
     return exceptions(writtenTextAt(object, [...path.slice(0, -2), 'cidr']))
-  return labelSuggestions(object, target, path)
+  return labelSuggestions(object, path, selectorPlace(target.policy, path), target)
 }
 
 /** Suggested label keys for matchLabels. */
 export const keys: Editing['keys'] = (object, { path }, context) => {
   const target = policyContextOf(object, policyOf(object, context), context)
-  const place = selectorPlace(target.policy, path)
-  if (place?.rest.length !== 2 || place.rest[0] !== 'matchLabels') return []
-  return keySuggestions(selectableObjects(place, target), place.of)
+  return labelKeys(selectorPlace(target.policy, path), target)
 }
 
-function labelSuggestions(object: KubernetesObject, target: PolicyContext, path: Path): ValueSuggestion[] {
-  const place = selectorPlace(target.policy, path)
+export function labelKeys(place: SelectorPlace | undefined, target: ClusterContext | undefined): KeySuggestion[] {
+  if (place?.rest.length !== 2 || place.rest[0] !== 'matchLabels') return []
+  return keySuggestions(target ? selectableObjects(place, target) : [], place.of)
+}
+
+export function labelSuggestions(
+  object: KubernetesObject,
+  path: Path,
+  place: SelectorPlace | undefined,
+  target: ClusterContext | undefined,
+): ValueSuggestion[] {
   if (!place) return []
   const [list, step, field] = place.rest
-  const carriers = selectableObjects(place, target)
+  const carriers = target ? selectableObjects(place, target) : []
   if (list === 'matchLabels' && typeof step === 'string') return labelValues(carriers, step)
   if (list !== 'matchExpressions') return []
   if (field === 'key') {
@@ -60,7 +67,7 @@ const PRIVATE: readonly ValueSuggestion[] = ['10.0.0.0/8', '172.16.0.0/12', '192
 )
 
 /** Ranges that many policies use. */
-const CIDRS: ValueSuggestion[] = [
+export const CIDRS: ValueSuggestion[] = [
   { value: '0.0.0.0/0', detail: 'every IPv4 address' },
   { value: '::/0', detail: 'every IPv6 address' },
   ...PRIVATE,

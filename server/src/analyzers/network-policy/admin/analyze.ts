@@ -1,0 +1,104 @@
+import { AdminNetworkPolicy, BaselineAdminNetworkPolicy, ClusterNetworkPolicy } from '../../../generated/validators.js'
+import { parseCidr } from '../../../kubernetes/cidr.ts'
+import { subdomainName } from '../../../kubernetes/name-rules.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { readObjectMeta } from '../../../objects/object-meta.ts'
+import { isNothing, readerOf } from '../../../objects/struct-reader.ts'
+import { validateObjectMeta } from '../../../objects/validate-object-meta.ts'
+import type { FixPlan } from '../../../yaml/change.ts'
+import { deref } from '../../../yaml/fields.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import type { CheckContext } from '../../context.ts'
+import type { Finding } from '../../finding.ts'
+import { schemaOf } from '../../schemas.ts'
+import { headerFindings } from '../../validation/cluster-header.ts'
+import { type CustomRules, constraintFindings, type Part, rejected } from '../../validation/custom-resource.ts'
+import { objectMetaFinding } from '../../validation/object-meta-rejections.ts'
+import { outsideOf, structureProblems } from '../../validation/structure.ts'
+import { structureFindings } from '../../validation/structure-findings.ts'
+import { misplaced, withPortFix } from './misplaced.ts'
+import { API_VERSIONS, adminKindOf } from './schema.ts'
+
+const VALIDATORS = { ClusterNetworkPolicy, AdminNetworkPolicy, BaselineAdminNetworkPolicy }
+
+/** All errors of kubectl and kube-apiserver. The CRDs do not check the content of selectors. */
+export function analyze(object: KubernetesObject, { version }: CheckContext): Finding[] {
+  const kind = adminKindOf(object)
+  const schema = schemaOf('network-policy', version, kind)
+  const structure = structureProblems(object.root, VALIDATORS[kind], schema)
+  const isReadable = object.document.problems.length === 0
+  const metadata = readObjectMeta(readerOf(object.root, object.path))
+  const metadataErrors = validateObjectMeta(metadata, { name: subdomainName, namespaced: false, version })
+  const invalid = [
+    ...metadataErrors.map(error => objectMetaFinding(error, kind)),
+    ...constraintFindings(object, schema, RULES),
+  ]
+  return [
+    ...headerFindings(object, { apiVersion: API_VERSIONS[kind], kinds: [kind], former: {} }),
+    ...structure
+      .flatMap(problem => structureFindings(object, problem, schema, misplaced))
+      .map(one => withPortFix(object, one)),
+    ...(isReadable ? invalid.filter(outsideOf(structure, object)) : []),
+  ]
+}
+
+/** The pattern of the CRDs, including their "A-z". */
+const DOMAIN = /^(?:\*\.)?(?:[A-z\d](?:[-\w]*[a-zA-Z\d])?\.)+[A-z\d](?:[-\w]*[a-zA-Z\d])?\.?$/
+
+/** By the last two steps of a path, with "[]" for an item. */
+const CHECKS = new Map<string, (part: Part, text: string) => Finding | false>(
+  Object.entries({
+    'metadata.name': (part, name) => {
+      const fix: FixPlan = { title: 'Change to "default"', changes: [{ op: 'set', path: part.path, value: 'default' }] }
+      const isOther = adminKindOf(part.object) === 'BaselineAdminNetworkPolicy' && name !== 'default'
+      return (
+        isOther && rejected(part, 'Invalid', 'must be "default", because a cluster has only one such policy.', [fix])
+      )
+    },
+    'networks.[]': (part, text) => {
+      const cidr = parseCidr(text)
+      const reason = 'must be a range such as 192.0.2.0/24, without leading zeros or "::ffff:".'
+      return (!cidr?.strict || cidr.mapped) && rejected(part, 'Invalid', reason)
+    },
+    'domainNames.[]': (part, text) =>
+      !DOMAIN.test(text) && rejected(part, 'Invalid', 'must be a name such as example.com or *.example.com.'),
+    'destinationPort.range': part => {
+      const range = readerOf(part.node, part.path)
+      const [start = -Infinity, end = Infinity] = [range.integer('start'), range.integer('end')]
+      const isInvalid = start >= end && !range.incomplete()
+      return isInvalid && rejected(part, 'Invalid', 'must start below its end. For one port, use "number".')
+    },
+    'egress.[]': part =>
+      hasAny(part, ['to'], ['networks', 'nodes', 'domainNames']) &&
+      hasAny(part, ['protocols', 'ports'], ['destinationNamedPort', 'namedPort']) &&
+      rejected(
+        part,
+        'Invalid',
+        'has a named port and a peer other than pods. Only pods have named ports, so use a number.',
+      ),
+  }),
+)
+
+/** Whether an item of one of the lists certainly has one of the fields. */
+function hasAny({ node, schema }: Part, lists: readonly string[], fields: readonly string[]): boolean {
+  return lists.some(key => {
+    const list = deref(nodeAt(node, [key]))
+    if (list?.type !== 'sequence' || list.open || !schema.properties?.[key]) return false
+    return list.items.some(({ value }) => fields.some(field => readerOf(value, []).given(field)))
+  })
+}
+
+const RULES: CustomRules = {
+  synonyms: new Map(Object.entries({ allow: 'Accept', accept: 'Allow' })),
+  check(part) {
+    const { path, node } = part
+    const check = CHECKS.get(
+      path
+        .slice(-2)
+        .map(step => (typeof step === 'number' ? '[]' : step))
+        .join('.'),
+    )
+    const found = !isNothing(node) && check?.(part, node.type === 'scalar' ? node.text : '')
+    return found ? [found] : []
+  },
+}

@@ -1,0 +1,97 @@
+/** Advice for what is written as in a NetworkPolicy, or as in the other version. */
+import { canDiffer, type KubernetesObject } from '../../../objects/object.ts'
+import { readerOf } from '../../../objects/struct-reader.ts'
+import type { Change, FixPlan, Json } from '../../../yaml/change.ts'
+import { deref } from '../../../yaml/fields.ts'
+import { nodeAt } from '../../../yaml/locate.ts'
+import type { Path } from '../../../yaml/path.ts'
+import type { Node } from '../../../yaml/tree.ts'
+import type { Finding } from '../../finding.ts'
+import type { FindMisplaced, Misplaced } from '../../validation/unknown-field.ts'
+import { inSelector, isFree, valueAt } from '../misplaced.ts'
+
+export const misplaced: FindMisplaced = (object, path) => {
+  const key = String(path.at(-1))
+  const parent = String(path.slice(0, -1).findLast(step => typeof step === 'string'))
+  if (/^(?:namespaces|nodes|\w+Selector)$/.test(parent)) return inLabelSelector(object, path, key)
+  if (/^(?:subject|from|to)$/.test(parent)) return inPeer(object, path, key)
+  if (!/^(?:in|e)gress$/.test(parent)) return undefined
+  const dropped = 'Other clients drop it, so the rule matches all ports.'
+  if (key === 'protocols') return { advice: `${dropped} Use "ports".`, fixes: [] }
+  return key === 'ports' ? { advice: `${dropped} Use "protocols".`, fixes: toProtocols(object, path) } : undefined
+}
+
+function inLabelSelector(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+  const isRemoved = key === 'sameLabels' || key === 'notSameLabels'
+  const found = isRemoved ? { advice: 'It was removed from the API.', fixes: [] } : inSelector(object, path, key)
+  return found && { ...found, advice: `Other clients drop it, so this selects more. ${found.advice}` }
+}
+
+function inPeer(object: KubernetesObject, path: Path, key: string): Misplaced | undefined {
+  if (key === 'ipBlock' || key === 'networks')
+    return { advice: 'Only egress rules can match addresses, with "networks".', fixes: [] }
+  if (key !== 'namespaceSelector' && key !== 'podSelector') return undefined
+  const parent = path.slice(0, -1)
+  const at = [...object.path, ...parent]
+  const has = (field: string) => !isFree(object, path, field)
+  if (has('pods')) return undefined
+  if (!has('podSelector')) {
+    const changes: Change[] = [{ op: 'rename', path: [...at, key], to: 'namespaces' }]
+    const fixes = has('namespaces') ? [] : [{ title: 'Rename to "namespaces"', preferred: true, changes }]
+    return { advice: 'Use "namespaces".', fixes }
+  }
+  // In a NetworkPolicy, a podSelector alone means the policy's own namespace.
+  const written = ['namespaceSelector', 'podSelector'].filter(has)
+  const value = {
+    namespaceSelector: {},
+    ...Object.fromEntries(written.map(one => [one, valueAt(object, [...parent, one])])),
+  }
+  const fix: FixPlan = {
+    title: `Move into "pods"${has('namespaceSelector') ? '' : ' (in all namespaces)'}`,
+    preferred: key === 'namespaceSelector',
+    changes: [
+      ...written.map((one): Change => ({ op: 'remove', path: [...at, one] })),
+      { op: 'insert', path: at, key: 'pods', value },
+    ],
+  }
+  return { advice: 'It belongs in "pods".', fixes: has('namespaces') || canDiffer(object) ? [] : [fix] }
+}
+
+function toProtocols(object: KubernetesObject, path: Path): FixPlan[] {
+  const list = deref(nodeAt(object.root, path))
+  if (list?.type !== 'sequence' || canDiffer(object) || !isFree(object, path, 'protocols')) return []
+  const items = list.items.map(({ value }) => toProtocol(value))
+  if (!items.every(item => item !== undefined)) return []
+  const at = [...object.path, ...path]
+  const changes = items.map((value, i): Change => ({ op: 'set', path: [...at, i], value }))
+  return [
+    {
+      title: 'Convert to "protocols"',
+      preferred: true,
+      changes: [...changes, { op: 'rename', path: at, to: 'protocols' }],
+    },
+  ]
+}
+
+/** From a port of v1alpha1 or of a NetworkPolicy. */
+function toProtocol(node: Node): Json | undefined {
+  const item = readerOf(node, [])
+  if (item.given('namedPort')) return { destinationNamedPort: item.text('namedPort') }
+  const port = item.struct('portNumber') ?? item.struct('portRange') ?? item
+  const [start, end] = [port.integer('port') ?? port.integer('start'), port.integer('end') ?? port.integer('endPort')]
+  const protocol = (port.text('protocol') || 'TCP').toLowerCase()
+  if (start === undefined || port.incomplete() || !['tcp', 'udp', 'sctp'].includes(protocol)) return undefined
+  return {
+    [protocol]: { destinationPort: end === undefined || end === start ? { number: start } : { range: { start, end } } },
+  }
+}
+
+/** Adds the fix for `destinationPort: 80`. */
+export function withPortFix({ document }: KubernetesObject, finding: Finding): Finding {
+  const { path } = finding.at
+  const isPort = finding.apiServer?.type === 'Decode' && path.at(-1) === 'destinationPort'
+  const node = isPort ? deref(nodeAt(document.root, path)) : undefined
+  if (node?.type !== 'scalar' || typeof node.value !== 'number') return finding
+  const changes: Change[] = [{ op: 'set', path, value: { number: node.value } }]
+  return { ...finding, fixes: [{ title: `Change to number: ${node.value}`, preferred: true, changes }] }
+}

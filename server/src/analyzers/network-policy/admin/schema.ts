@@ -1,0 +1,189 @@
+/** The experimental channel of kubernetes-sigs/network-policy-api: v0.2.0, and v0.1.8 for the two older kinds. */
+import { labelSelector, selectorRequirement } from '../../../objects/label-selector-schema.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import { objectMeta } from '../../../objects/object-meta-schema.ts'
+import {
+  anyStruct,
+  byServer,
+  constrained,
+  defaulted,
+  enumeration,
+  int32,
+  list,
+  type Schema,
+  struct,
+  text,
+} from '../../../objects/schema-terms.ts'
+import { ADMIN_KINDS } from '../kinds.ts'
+import { PROTOCOL_WORDS } from '../words.ts'
+
+type Fields = Record<string, Schema>
+
+const union = (description: string, fields: Fields) => constrained({ isUnion: true }, struct(description, fields))
+
+const requiring = (required: readonly string[], description: string, fields: Fields) =>
+  constrained({ required }, struct(description, fields))
+
+const oneOf = (description: string, values: Record<string, string>) =>
+  constrained({ isEnum: true }, enumeration(description, values))
+
+const setOf = (description: string, item: Schema) =>
+  constrained({ bounds: [1, 25], isSet: true }, list(description, item))
+
+const selector = (description: string) =>
+  labelSelector(description, constrained({ required: ['key', 'operator'] }, selectorRequirement))
+
+const port = (description: string) => constrained({ bounds: [1, 65535] }, int32(description))
+
+const NUMBER = port('A port of the destination pod, not of its Service.')
+const RANGE = { start: port('The first port.'), end: port('The last port, which is included.') }
+const NAMED_PORT = text('The name of a container port of the destination pod. Matches its number and protocol.')
+const PROTOCOL = defaulted('TCP', enumeration('Default: TCP.', PROTOCOL_WORDS))
+
+const portsOf = (protocol: string) =>
+  union(`${protocol} traffic. For all ports, use the range from 1 to 65535.`, {
+    destinationPort: union('Either "number" or "range".', {
+      number: NUMBER,
+      range: requiring(['start', 'end'], 'A range of at least two ports.', RANGE),
+    }),
+  })
+
+const V1ALPHA2 = {
+  version: 'v1alpha2',
+  /** Of rules, peers and ports. */
+  maxItems: 25,
+  requiredInPods: ['podSelector'],
+  portsKey: 'protocols',
+  port: union('One protocol with its ports, or a named port.', {
+    tcp: portsOf('TCP'),
+    udp: portsOf('UDP'),
+    sctp: portsOf('SCTP'),
+    destinationNamedPort: NAMED_PORT,
+  }),
+}
+
+const V1ALPHA1 = {
+  version: 'v1alpha1',
+  maxItems: 100,
+  requiredInPods: ['namespaceSelector', 'podSelector'],
+  portsKey: 'ports',
+  port: union('One port, a range, or a named port.', {
+    portNumber: requiring(['port'], 'One port of one protocol.', { protocol: PROTOCOL, port: NUMBER }),
+    portRange: requiring(['start', 'end'], 'A range of ports of one protocol.', { protocol: PROTOCOL, ...RANGE }),
+    namedPort: NAMED_PORT,
+  }),
+}
+
+const Allow = 'Allows the traffic at this end. No later rule or tier is read, but the other end must also allow it.'
+const Deny = 'Blocks the traffic. No later rule or tier can allow it.'
+const Pass = 'Skips the rest of this tier, including its other policies. The next tier decides.'
+
+const tier = oneOf('Whether the policy is read before or after NetworkPolicies.', {
+  Admin: 'Read before NetworkPolicies, which cannot override it.',
+  Baseline: 'Read only if no NetworkPolicy isolates the pod in this direction.',
+})
+
+const priority = constrained(
+  { bounds: [0, 1000] },
+  int32('From 0 to 1000. Within a tier, lower numbers are read first. For equal numbers, the order is undefined.'),
+)
+
+const domainNames = setOf(
+  'Destinations by DNS name, only for rules that allow traffic. Does not allow DNS itself. Experimental channel only.',
+  text('"example.com", or "*.example.com" for all names below it.'),
+)
+
+type Variant = typeof V1ALPHA1 & { description: string; order: Fields; actions: Record<string, string>; peers: Fields }
+
+const VARIANTS = {
+  ClusterNetworkPolicy: {
+    ...V1ALPHA2,
+    description: 'Ordered rules for pods in any namespace, read before or after NetworkPolicies.',
+    order: { tier, priority },
+    actions: { Accept: Allow, Deny, Pass },
+    peers: { domainNames },
+  },
+  AdminNetworkPolicy: {
+    ...V1ALPHA1,
+    description: 'Ordered rules for pods in any namespace, read before NetworkPolicies.',
+    order: { priority },
+    actions: { Allow, Deny, Pass },
+    peers: { domainNames },
+  },
+  BaselineAdminNetworkPolicy: {
+    ...V1ALPHA1,
+    description: 'Ordered rules for pods that no NetworkPolicy isolates. Its name must be "default".',
+    order: {},
+    actions: { Allow, Deny },
+    peers: {},
+  },
+} satisfies Record<string, Variant>
+
+export type AdminKind = keyof typeof VARIANTS
+
+/** For an object whose API is "admin". */
+export const adminKindOf = ({ kind }: KubernetesObject): AdminKind => kind as AdminKind
+
+const podFields = ({ requiredInPods }: Variant): Fields => ({
+  namespaces: selector(
+    'All pods in the namespaces with these labels, except hostNetwork pods. {} selects all namespaces.',
+  ),
+  pods: requiring(requiredInPods, 'The pods that match both selectors, except hostNetwork pods.', {
+    namespaceSelector: selector(
+      `Selects namespaces by label. {}${requiredInPods.includes('namespaceSelector') ? '' : ' or missing'}: all namespaces.`,
+    ),
+    podSelector: selector('Selects pods by label in those namespaces. {} selects all pods.'),
+  }),
+})
+
+const ADDRESS_FIELDS: Fields = {
+  networks: setOf(
+    'Ranges of destination addresses, including those of pods and nodes. For an exception, use an earlier rule.',
+    constrained({ bounds: [0, 43] }, text('Address and prefix length: "192.0.2.0/24", "2001:db8::/32".')),
+  ),
+  nodes: selector('The addresses of the Nodes with these labels. {} selects all Nodes. Experimental channel only.'),
+}
+
+function rulesOf(variant: Variant, side: 'from' | 'to', peer: Schema): Schema {
+  const { maxItems, portsKey, port, actions } = variant
+  const some = (description: string, item: Schema) => constrained({ bounds: [1, maxItems] }, list(description, item))
+  const rule = requiring(['action', side], 'Matches traffic if one of its peers and one of its ports match.', {
+    name: constrained({ bounds: [0, 100] }, text('A name for logs and messages. It does not have to be unique.')),
+    action: oneOf('What happens to the traffic that the rule matches.', actions),
+    [side]: some(`The ${side === 'from' ? 'sources' : 'destinations'}. Any matching peer is enough.`, peer),
+    [portsKey]: some('Missing: all ports and protocols. Any match is enough.', port),
+  })
+  const traffic = `Rules for traffic ${side === 'from' ? 'to' : 'from'} the subject.`
+  return constrained(
+    { bounds: [0, maxItems] },
+    list(`${traffic} The first match decides. Without a match, the policy has no effect.`, rule),
+  )
+}
+
+function schemaFor(kind: string, variant: Variant): Schema {
+  const pods = podFields(variant)
+  const source = union('Either "namespaces" or "pods". No peer matches traffic from outside the cluster.', pods)
+  const destination = union('A destination, with exactly one field.', { ...pods, ...ADDRESS_FIELDS, ...variant.peers })
+  return requiring(['spec'], variant.description, {
+    apiVersion: text(`${ADMIN_KINDS.group}/${variant.version}`),
+    kind: text(kind),
+    metadata: objectMeta,
+    spec: requiring([...Object.keys(variant.order), 'subject'], 'The selected pods, and the rules for their traffic.', {
+      ...variant.order,
+      subject: union(
+        'The pods that the policy applies to: either "namespaces" or "pods". It does not isolate them.',
+        pods,
+      ),
+      ingress: rulesOf(variant, 'from', source),
+      egress: rulesOf(variant, 'to', destination),
+    }),
+    status: byServer(anyStruct('The conditions of the policy; set by the network plugin.')),
+  })
+}
+
+const byKind = <T>(work: (kind: string, variant: Variant) => T) =>
+  Object.fromEntries(Object.entries(VARIANTS).map(([kind, one]) => [kind, work(kind, one)])) as Record<AdminKind, T>
+
+export const adminSchemas = byKind(schemaFor)
+
+export const API_VERSIONS = byKind((_, { version }) => `${ADMIN_KINDS.group}/${version}`)
