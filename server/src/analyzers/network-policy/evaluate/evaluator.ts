@@ -130,7 +130,8 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
     })
     const key = policies.length === 0 ? '' : `${side} ${namespace} ${policies.map(policyKey)}`
     // Pods with hostNetwork share an address, so a plugin may apply the policy for one of them to another.
-    const applied = end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(one => one.indexed)
+    const applied =
+      end.type === 'pod' && end.hostNetwork ? index.inNamespace(namespace) : policies.map(one => one.indexed)
     const isUpToPlugin = applied.some(({ api }) => api === 'kubernetes')
     return { engine: findUnread(end, index, side), isUpToPlugin, ...(sets.get(key) ?? getOrAdd(sets, key, create())) }
   }
