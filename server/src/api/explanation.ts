@@ -131,6 +131,8 @@ export interface ConnectionOutcome {
     priority?: number
     reason?: 'no-rules' | 'no-peer-match' | 'ports-mismatch' | 'named-port-unmatched'
   }[]
+  /** The ends that have a name but are not pods: a DNS name, or "kube-apiserver". */
+  hosts?: string[]
   /** The directions for which no policy isolates the pod, and no rule decides. */
   defaultAllow: ('egress' | 'ingress')[]
   /**

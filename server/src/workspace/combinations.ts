@@ -1,6 +1,8 @@
 /** Finds the sets of deployments that can share a cluster. Deployments that define the same object are alternatives. */
+
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { flatMapTask, type Task } from '../base/task.ts'
+import { NETWORK_POLICY_KINDS } from '../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../cluster/pod-places.ts'
 import { isNamespaced } from '../objects/applied-to.ts'
 import { canDiffer, type KubernetesObject } from '../objects/object.ts'
@@ -17,7 +19,7 @@ interface Unit {
 
 /** The kinds that answers about requests depend on. */
 export const RBAC_KINDS = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding']
-const KINDS = new Set(['NetworkPolicy', 'Namespace', 'Service', ...RBAC_KINDS, 'ServiceAccount'])
+const KINDS = new Set([...NETWORK_POLICY_KINDS, 'Namespace', 'Service', ...RBAC_KINDS, 'ServiceAccount'])
 
 /** The same for objects that a cluster cannot have at once. A template can choose between objects with the same name. */
 export function identityOf(object: KubernetesObject): string | undefined {

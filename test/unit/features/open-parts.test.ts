@@ -25,7 +25,7 @@ const [WEB_TO_DB, GET_POD] = ['a/web -> a/db 80', 'get pods x -n a --as u']
 const CASES: [title: string, allowed: boolean | 'depends', request: string, ...documents: string[]][] = [
   [
     'Cilium specs that select the pod',
-    'depends',
+    false,
     WEB_TO_DB,
     ...PODS,
     object(
@@ -47,7 +47,7 @@ const CASES: [title: string, allowed: boolean | 'depends', request: string, ...d
   ],
   [
     "Cilium's namespace label",
-    'depends',
+    false,
     WEB_TO_DB,
     ...PODS,
     object(
@@ -58,7 +58,7 @@ const CASES: [title: string, allowed: boolean | 'depends', request: string, ...d
   ],
   [
     'only a Cilium policy',
-    'depends',
+    false,
     WEB_TO_DB,
     object('cilium.io/v2', 'CiliumNetworkPolicy', 'spec: {endpointSelector: {}, ingress: [{}]}'),
   ],

@@ -1,9 +1,10 @@
+import { ADMIN_KINDS, CILIUM_KINDS, CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type Analyzer, defineSupport, type ObjectSupport } from '../analyzer.ts'
 import { anyChange } from '../corrections.ts'
 import { API_VERSIONS, adminKindOf } from './admin/schema.ts'
 import { admin } from './admin/support.ts'
-import { ADMIN_KINDS, apiOf, CILIUM_KINDS, type PolicyApi } from './kinds.ts'
+import { apiOf, type PolicyApi } from './kinds.ts'
 
 /** Cilium's fields change with its releases, so its policies are only evaluated. */
 const unchecked = defineSupport<KubernetesObject>({
@@ -20,7 +21,7 @@ export function withOtherApis(analyzer: Analyzer): Analyzer {
   return {
     ...analyzer,
     custom: [{ ...ADMIN_KINDS, apiVersions: API_VERSIONS }, CILIUM_KINDS],
-    clusterScoped: [...ADMIN_KINDS.kinds, 'CiliumClusterwideNetworkPolicy'],
+    clusterScoped: CLUSTER_WIDE_KINDS,
     variantOf: object =>
       ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[apiOf(object)],
     rules: all.flatMap(({ rules }) => rules),

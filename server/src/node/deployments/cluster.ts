@@ -15,7 +15,7 @@ const RESOURCES: readonly (readonly [readonly AnalyzerId[], string])[] = [
   ],
   [
     ['network-policy'],
-    `services ingresses.networking.k8s.io networkpolicies.networking.k8s.io
+    `services nodes ciliumcidrgroups.cilium.io ingresses.networking.k8s.io networkpolicies.networking.k8s.io
     httproutes.gateway.networking.k8s.io grpcroutes.gateway.networking.k8s.io
     tlsroutes.gateway.networking.k8s.io tcproutes.gateway.networking.k8s.io
     ciliumnetworkpolicies.cilium.io ciliumclusterwidenetworkpolicies.cilium.io

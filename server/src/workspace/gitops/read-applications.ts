@@ -1,5 +1,6 @@
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../combinations.ts'
 import type { Deployment } from '../deployment.ts'
@@ -63,7 +64,7 @@ const askingIn = memoizeByObject(({ resources }: Deployment) =>
   resources.flatMap(({ object, optional }) => (optional === undefined && hasApplications(object) ? object : [])),
 )
 
-const GENERATED = ['NetworkPolicy', ...RBAC_KINDS]
+const GENERATED = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
 
 /** Which objects a rule generates depends on what it matches in the cluster, so each is a gap. */
 function readKyvernoRules(object: KubernetesObject): Application[] {

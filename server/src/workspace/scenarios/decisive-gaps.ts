@@ -1,8 +1,10 @@
 /** Finds the gaps that can change an answer. */
+
 import type { AnalyzerId } from '../../analyzers/explanation.ts'
 import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Connection, Request } from '../../api/request.ts'
 import { canHaveKind, type Gap } from '../../cluster/gap.ts'
+import { CLUSTER_WIDE_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isDns1123Label } from '../../kubernetes/names.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import type { Deployment } from '../deployment.ts'
@@ -99,7 +101,13 @@ function canGrant(gap: Gap, { subjects, request }: Asked): boolean {
   return isIn(gap, places) || named.some(({ name = '' }) => words.includes(name))
 }
 
-/** A further policy can isolate a pod that none selects, and allow what the others deny. It takes no allowed connection away. */
+/** The labels of a Namespace can change what any policy allows. */
+const CLUSTER_WIDE = ['Namespace', ...CLUSTER_WIDE_KINDS]
+
+/**
+ * A further NetworkPolicy can isolate a pod that none selects, and allow what the others deny. It takes no allowed
+ * connection away. The other kinds can, but they only count for a gap that is known to have them.
+ */
 function gapsOfConnection(
   gaps: readonly Gap[],
   { from, to }: Connection,
@@ -108,24 +116,28 @@ function gapsOfConnection(
 ): Gap[] {
   const ends = [['egress', from] as const, ['ingress', to] as const]
   const sides = ends.flatMap(([direction, end]) => {
-    if ('ip' in end) return []
+    if ('ip' in end || outcome?.hosts?.includes(subjectAt(end).name ?? '')) return []
     const places = namespacesOf(subjectAt(end), deployments)
     const hasType = ({ policyTypes }: Gap) => policyTypes?.some(type => type.toLowerCase() === direction) ?? true
     const isFinal = outcome?.byPolicies.some(one => one.direction === direction && isFinalRule(one))
     const own = gaps.filter(gap => !isFinal && canHaveKind(gap, ['NetworkPolicy']) && hasType(gap) && isIn(gap, places))
     const isBaseline = outcome?.byPolicies.some(one => one.direction === direction && one.tier === 'Baseline')
+    const denying = gaps.filter(gap => gap.kinds?.includes('CiliumNetworkPolicy') && isIn(gap, places))
     return {
       own,
+      denying,
       result: outcome?.[direction],
       isOpen: isBaseline || (outcome?.defaultAllow.includes(direction) ?? true),
     }
   })
-  // The labels of a Namespace can change what any policy allows.
-  const ofLabels = gaps.filter(({ kinds }) => kinds?.includes('Namespace'))
+  const overriding = [
+    ...gaps.filter(({ kinds }) => kinds?.some(kind => CLUSTER_WIDE.includes(kind))),
+    ...sides.flatMap(({ denying }) => denying),
+  ]
   const denied = sides.filter(({ result }) => result === 'denied')
-  if (denied.some(({ own }) => own.length === 0)) return ofLabels
+  if (denied.some(({ own }) => own.length === 0)) return overriding
   const open = sides.filter(({ result, isOpen }) => isOpen || result !== 'allowed' || outcome?.ports !== undefined)
-  return [...(denied.length > 0 ? denied : open).flatMap(({ own }) => own), ...ofLabels]
+  return [...(denied.length > 0 ? denied : open).flatMap(({ own }) => own), ...overriding]
 }
 
 /** No NetworkPolicy overrides a rule of the Admin tier, or a rule of Cilium that denies. */

@@ -5,6 +5,7 @@ import type { ConnectionOutcome } from '../../api/explanation.ts'
 import type { Request } from '../../api/request.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Task } from '../../base/task.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import { isWorkload } from '../../cluster/pod-places.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { RBAC_KINDS } from '../combinations.ts'
@@ -16,13 +17,12 @@ import type { Answer, Question } from './across.ts'
 import { type Asked, decisiveGaps, isAround } from './decisive-gaps.ts'
 import type { Assumption } from './scenario.ts'
 import type { Selection } from './selections.ts'
-import type { Subject } from './subjects.ts'
 
 /** The kinds that can always matter to the answers of an analyzer, and the objects that only do if the question names them. */
 const KINDS: Partial<Record<AnalyzerId, { always: readonly string[]; named(object: KubernetesObject): boolean }>> = {
   rbac: { always: RBAC_KINDS, named: ({ kind }) => kind === 'ServiceAccount' },
   'network-policy': {
-    always: ['NetworkPolicy', 'Namespace'],
+    always: [...NETWORK_POLICY_KINDS, 'Namespace'],
     named: object => object.kind === 'Service' || isWorkload(object),
   },
   'csi-driver': {
@@ -36,7 +36,7 @@ const allChanged = memoizeByObject(({ sources }: Selection) =>
 )
 
 /** The objects with changes that only kustomize knows, as far as they can matter to the answers of an analyzer. */
-function changedIn(selection: Selection, analyzer: AnalyzerId, subjects: readonly Subject[]): KubernetesObject[] {
+function changedIn(selection: Selection, { analyzer, subjects, request }: Asked): KubernetesObject[] {
   if (allChanged(selection).length === 0) return []
   // The pods of a Service can have any name. If a workload has that of the Service, they are taken to be its pods.
   const services = subjects.flatMap(({ type, name }) => {
@@ -48,7 +48,13 @@ function changedIn(selection: Selection, analyzer: AnalyzerId, subjects: readonl
     subjects.some(({ name }) => name?.includes(nameOf(object).name)) ||
     (object.kind !== 'Service' && services.some(one => nameOf(one).namespace === nameOf(object).namespace))
   const { always = [], named } = KINDS[analyzer] ?? {}
-  return allChanged(selection).filter(one => always.includes(one.kind ?? '') || (named?.(one) && isSubject(one)))
+  const isElsewhere = (one: KubernetesObject) =>
+    one.kind === 'Namespace' &&
+    request &&
+    subjects.every(({ namespace }) => namespace && namespace !== nameOf(one).name)
+  return allChanged(selection).filter(
+    one => (always.includes(one.kind ?? '') && !isElsewhere(one)) || (named?.(one) && isSubject(one)),
+  )
 }
 
 /** The kinds whose objects can always matter to the answers of an analyzer. */
@@ -70,10 +76,12 @@ export function* gapsOf<T>(
   const { isComplete } = yield* snapshot.deployments()
   return asked.map((selection, i) => {
     const { value, values } = answer.cases[i] ?? answer
-    const changed = changedIn(selection, analyzer.id, subjects).filter(one => canApplyTo(one, request))
+    const connection = connectionOf?.(value)
+    const pods = subjects.filter(({ name }) => !connection?.hosts?.includes(name ?? ''))
+    const question = { analyzer: analyzer.id, subjects: pods, request, connection }
+    const changed = changedIn(selection, question).filter(one => canApplyTo(one, request))
     if (isFinal?.(value)) return describeGap(changed.length > 0 ? values.flatMap(decidingObjects) : [], undefined)
     if (!isComplete) return describeGap(changed, 'the objects from further overlays')
-    const question = { analyzer: analyzer.id, subjects, request, connection: connectionOf?.(value) }
     const gaps = decisiveGaps(selection.deployments, policyKindsOf(analyzer.id), question)
     const unlisted = gaps.flatMap(gap => gap.unlisted ?? [])
     if (changed.length === 0 && gaps.length > 0 && unlisted.length === gaps.length) return [describeUnlisted(unlisted)]

@@ -1,4 +1,6 @@
 /** The experimental channel of kubernetes-sigs/network-policy-api: v0.2.0, and v0.1.8 for the two older kinds. */
+
+import { ADMIN_KINDS } from '../../../cluster/network-policy-kinds.ts'
 import { labelSelector, selectorRequirement } from '../../../objects/label-selector-schema.ts'
 import type { KubernetesObject } from '../../../objects/object.ts'
 import { objectMeta } from '../../../objects/object-meta-schema.ts'
@@ -14,7 +16,6 @@ import {
   struct,
   text,
 } from '../../../objects/schema-terms.ts'
-import { ADMIN_KINDS } from '../kinds.ts'
 import { PROTOCOL_WORDS } from '../words.ts'
 
 type Fields = Record<string, Schema>

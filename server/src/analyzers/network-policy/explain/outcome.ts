@@ -20,12 +20,14 @@ function outcomeOf(
 ): ConnectionOutcome {
   const sides = [egress, ingress]
   const open = verdict === 'depends' ? sides.filter(side => side.verdict === 'depends') : []
+  const hosts = sides.flatMap(({ subject }) => (subject.type === 'address' && subject.unknown ? subject.title : []))
   return {
     allowed: verdict === 'depends' ? verdict : verdict === 'allowed',
     dependsOn: [...new Set(open.flatMap(({ conditions }) => conditions.map(({ on }) => on)))],
     egress: egress.verdict,
     ingress: ingress.verdict,
     byPolicies: sides.flatMap(byPolicies),
+    ...(hosts.length > 0 && { hosts }),
     defaultAllow: sides.flatMap(({ side, why }) =>
       why === 'address' || why === 'unselected' || why === 'unmatched' ? [side] : [],
     ),
