@@ -18,6 +18,8 @@ const SECTIONS = {
     Configuration: 'cli#configuration',
     Library: 'library',
     NetworkPolicies: 'network-policies',
+    ClusterNetworkPolicies: 'cluster-network-policies',
+    Cilium: 'cilium',
     RBAC: 'rbac',
     CSIDrivers: 'csi-drivers',
   },

@@ -71,7 +71,11 @@ export const stepList = (steps: readonly TraceStep[], verdict: Result, reveal: R
     {},
     ...steps.map(step => {
       const { result, label, reason, range, steps = [] } = step
-      const sign = element('span', { className: result, role: 'img', ariaLabel: RESULT_WORDS[result] }, SIGNS[result])
+      const sign = element(
+        'span',
+        { className: step.denies ? 'no-match' : result, role: 'img', ariaLabel: RESULT_WORDS[result] },
+        SIGNS[result],
+      )
       const why = element('span', { className: 'dim' }, reason && ` · ${reason}`)
       const row = element('button', { onclick: () => reveal(range) }, sign, label, why)
       const isOpen = steps.length > 0 && decides(step, verdict)

@@ -61,7 +61,8 @@ function briefOf({ brief, label, reason, result }: TraceStep, { kind }: Explanat
 }
 
 /** Only a request that gets through has green marks. */
-function toneOf({ role, result, near }: TraceStep, { word }: Explanation): Tone {
+function toneOf({ role, result, near, denies }: TraceStep, { word }: Explanation): Tone {
+  if (denies) return 'denied'
   const verdict = RESULT_OF_WORD[word]
   if (result === 'match') return verdict === 'match' ? 'match' : word === 'Not logged' ? 'denied' : 'other'
   const isDenied = result === 'no-match' && verdict === 'no-match' && word !== 'Not logged'
@@ -91,7 +92,8 @@ const outermost = (lines: readonly LineRange[]): LineRange[] =>
 /** What to show first: the rules that match. If nothing is allowed, near misses and what denies the request. */
 export function deciding(explanation: Explanation): TraceStep[] {
   const steps = notable(decidingBranches(explanation))
-  const order = explanation.word === 'Denied' ? [isNear, isMiss, isMatch] : [isMatchWithConditions, isNear, isMatch]
+  const order =
+    explanation.word === 'Denied' ? [isDenial, isNear, isMiss, isMatch] : [isMatchWithConditions, isNear, isMatch]
   return order.flatMap(isFirst => steps.filter(isFirst))
 }
 
@@ -99,6 +101,8 @@ const isMatchWithConditions = (step: TraceStep): boolean =>
   isMatch(step) && (step.steps ?? []).some(({ result }) => result === 'match')
 
 const isNear = ({ near }: TraceStep): boolean => near === true
+
+const isDenial = ({ denies }: TraceStep): boolean => denies === true
 
 const isMiss = ({ result }: TraceStep): boolean => result === 'no-match'
 

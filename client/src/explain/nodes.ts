@@ -106,13 +106,13 @@ interface Around {
 
 /** A row names its file if it differs from the one above. Rows that only group others do not. */
 function stepNode(step: TraceStep, around: Around): TreeRow {
-  const { role, label, reason, result, near, uri, range, steps = [] } = step
+  const { role, label, reason, result, near, denies, uri, range, steps = [] } = step
   const isNamed = uri !== around.uri && role !== 'group' && role !== 'note'
   const inner: Around = { ...around, ...(isNamed && { uri }) }
   return {
     label,
     description: isNamed ? `${reason}  ${around.names.get(uri)}` : reason,
-    icon: near ? 'near' : result,
+    icon: denies ? 'verdict-no-match' : near ? 'near' : result,
     ...(role !== 'note' && { place: { uri, range } }),
     open: isExpanded(step),
     children: steps.map(one => stepNode(one, inner)),

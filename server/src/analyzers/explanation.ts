@@ -22,6 +22,8 @@ export interface StepDraft {
   at: Place
   /** Only one condition is not met. */
   near?: true
+  /** It matches, and its action is to deny. */
+  denies?: true
   /** Its object, if it is not that of the parent step. */
   object?: KubernetesObject
   steps?: StepDraft[]

@@ -68,6 +68,8 @@ export interface TraceStep {
   path: string
   /** Only one condition is not met. */
   near?: true
+  /** It matches, and its action is to deny. */
+  denies?: true
   steps?: TraceStep[]
 }
 

@@ -36,7 +36,7 @@ Usage: whichrule served [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
-Prints the NetworkPolicies, roles, bindings, ServiceAccounts and CSIDrivers in the files as YAML, with
+Prints the network policies, roles, bindings, ServiceAccounts and CSIDrivers in the files as YAML, with
 defaults and without unknown fields. A comment explains each difference. Fields that only the API server
 sets, such as uid, are left out. With the options of a deployment, all objects that it builds are printed.
 

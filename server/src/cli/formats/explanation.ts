@@ -89,7 +89,7 @@ function stepsTree(steps: readonly TraceStep[], paint: Paint, view: View, above 
     const { label, result, reason, steps: inner = [] } = step
     const place = placeOf(step, view)
     const line =
-      `${paint.result(result, SIGNS[result])} ${printable(label).padEnd(width)}  ${printable(reason)}`.trimEnd()
+      `${paint.result(step.denies ? 'no-match' : result, SIGNS[result])} ${printable(label).padEnd(width)}  ${printable(reason)}`.trimEnd()
     return {
       line: place === '' || place === above ? line : `${line}  ${paint.dim(place)}`,
       below: stepsTree(inner, paint, view, place),

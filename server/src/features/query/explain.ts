@@ -123,7 +123,7 @@ function toStep(
   step: StepDraft,
   locatedOf: (object: KubernetesObject) => ObjectWithRanges,
 ): TraceStep {
-  const { role = 'condition', label, result, reason, subject, brief, at, near, steps, object = around } = step
+  const { role = 'condition', label, result, reason, subject, brief, at, near, denies, steps, object = around } = step
   const written = sourceOf(object, at)
   return {
     role: at.path.length <= object.path.length && !at.span ? 'note' : role,
@@ -136,6 +136,7 @@ function toStep(
     range: locatedOf(written.object).rangeOf(written.at),
     path: formatPlace(object.outerPath, at),
     ...(near && { near }),
+    ...(denies && { denies }),
     ...(steps && { steps: steps.map(inner => toStep(object, inner, locatedOf)) }),
   }
 }

@@ -1,9 +1,11 @@
 /** The peers of a rule of Cilium (pkg/policy/utils/parserules.go in Cilium 1.20). */
+
 import type { ManifestCluster } from '../../../cluster/cluster.ts'
 import { withNameLabel } from '../../../cluster/read-namespace.ts'
 import type { Service } from '../../../cluster/workload.ts'
 import { readSelector, selects } from '../../../objects/selectors.ts'
 import type { StructReader } from '../../../objects/struct-reader.ts'
+import { deref } from '../../../yaml/fields.ts'
 import { displayText, hasPlaceholder } from '../../../yaml/placeholder.ts'
 import { all, IF_FILLED_IN, onlyIf, type Truth } from '../../truth.ts'
 import { everything, type Peer, peerOf } from '../model.ts'
@@ -22,7 +24,11 @@ type ReadList = (rule: StructReader, key: string, context: RuleContext) => Peer[
 const ofTexts =
   (read: (text: string, place: Place) => Peer): ReadList =>
   (rule, key) =>
-    rule.texts(key).map((text, index) => read(text, { index, path: [...rule.path, key, index] }))
+    rule.items(key).map(({ node, ...place }) => {
+      // `texts` would take a value that a template fills in as a sign that it can also add peers.
+      const value = deref(node)
+      return read(value?.type === 'scalar' ? value.text : '', place)
+    })
 
 const ofStructs =
   (read: (item: StructReader, place: Place, context: RuleContext) => Peer[]): ReadList =>

@@ -109,7 +109,7 @@ const otherKindsIn = (cluster: ManifestCluster) =>
     const namespace = isNamespaced(object) ? namespaceIn(object) : CLUSTER_WIDE
     return policies.map((policy, i) => {
       const name = namespace === CLUSTER_WIDE ? displayText(nameOf(policy)) : titleIn(namespace, nameOf(policy))
-      const title = `${object.kind} ${name}${policies.length > 1 ? ` (spec ${i + 1})` : ''}`
+      const title = `${object.kind} ${name}${policies.length > 1 && !policy.extension?.rejection ? ` (spec ${i + 1})` : ''}`
       return { ...toIndexed(object, policy, api, i), namespace, title, hasOpenTypes: canDiffer(object) && policy.open }
     })
   })

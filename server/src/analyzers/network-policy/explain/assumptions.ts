@@ -21,10 +21,17 @@ export function assumptionsOfSide(side: SideResult, cluster: ManifestCluster): A
     ...(side.why === 'loopback' ? (['loopback'] as const) : []),
     ...(restsOnServiceIp(side, cluster) ? (['service-ip'] as const) : []),
     ...(restsOnApiServer(side) ? (['apiserver-node'] as const) : []),
-    ...(side.policies.some(({ indexed }) => indexed.api === 'cilium') ? (['cilium-defaults'] as const) : []),
+    ...(restsOnCilium(side) ? (['cilium-defaults'] as const) : []),
     ...(restsOnMesh(side) ? (['ambient-mesh'] as const) : []),
   ]
 }
+
+/** Cilium gives the same meaning as other plugins to a NetworkPolicy that has only selectors. */
+const restsOnCilium = ({ policies }: SideResult): boolean =>
+  policies.some(
+    ({ indexed: { api, policy }, rules }) =>
+      api === 'cilium' && (policy.extension || rules.some(({ rule }) => rule.peers.some(({ ipBlock }) => ipBlock))),
+  )
 
 /** Only a rule for every source allows kube-apiserver wherever it connects from. */
 const restsOnApiServer = ({ side, other, verdict, policies }: SideResult): boolean =>

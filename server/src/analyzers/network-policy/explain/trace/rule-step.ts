@@ -36,6 +36,7 @@ export function ruleStep(evaluation: NetworkPolicyRuleResult, side: ShownSide, a
     at,
     ...(isNear && { near: true, brief: `not for ${miss}` }),
     ...(side.isDeciding && matches === true && { brief: effectOf(evaluation, side) }),
+    ...(matches === true && rule.action === 'Deny' && { denies: true }),
     ...(steps.length > 0 && { steps }),
   }
 }

@@ -39,6 +39,8 @@ export function sideStep(evaluated: ShownSide, asking: ResolvedConnection, fallb
 }
 
 function reasonOf(evaluated: SideResult): string {
+  const { ruling } = evaluated
+  if (ruling && evaluated.verdict !== 'depends') return `${ruling.policy.indexed.title} decides`
   const words = sideInWords(evaluated) ?? 'policies apply only to pods, not to addresses'
   if (evaluated.why === 'other-engine') return `depends on ${words}`
   if (evaluated.verdict === 'depends' && evaluated.why !== 'policies') return `depends on the network plugin: ${words}`
@@ -88,7 +90,7 @@ function resultOfPolicy({
   const ruling = rules.filter(({ rule, matches, isReached }) => rule.action && isReached && matches !== false)
   const { rule, matches = allows } = ruling.find(one => one.matches === true) ?? ruling[0] ?? {}
   const effect = EFFECTS[rule?.action ?? 'Accept']
-  const result = stepResult(matches)
+  const result = matches === true && rule?.action === 'Deny' ? 'no-match' : stepResult(matches)
   if (matches !== false)
     return { result, reason: matches === true ? effect : `${effect} if ${conditionsInWords(matches)}` }
   if (rules.some(one => one.matches === true)) return { result: 'not-reached', reason: 'would allow it' }

@@ -9,7 +9,7 @@ import { EFFECTS } from './rule-step.ts'
 
 /** What decides on one end: "no policy selects it", "2 policies isolate it". undefined: an address. */
 export function sideInWords(evaluated: SideResult): string | undefined {
-  const { subject, other, conditions, ruling } = evaluated
+  const { subject, other, conditions } = evaluated
   switch (evaluated.why) {
     case 'address':
       return undefined
@@ -31,7 +31,6 @@ export function sideInWords(evaluated: SideResult): string | undefined {
         identity,
       )}, which is not evaluated`
     case 'policies': {
-      if (ruling) return rulingInWords(ruling)
       const count = isolating(evaluated).length
       if (count === 0 && evaluated.verdict === 'allowed') return `${allowingRule(evaluated)} allows it`
       return `${count} ${count === 1 ? 'policy isolates' : 'policies isolate'} it`
