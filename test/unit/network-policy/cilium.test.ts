@@ -254,6 +254,11 @@ const TO_PAY = 'shop/web -> pay.example.com 443'
 
 const OPEN: Case[] = [
   [
+    'the Service of kube-apiserver forwards to an unknown port',
+    [egress(`toEntities: [kube-apiserver], ${onPorts('{port: "6443"}')}`)],
+    { 'shop/web -> kubernetes.default.svc 443': 'the targetPort', 'shop/web -> kube-apiserver 6443': true },
+  ],
+  [
     'kube-apiserver does not connect from the own node',
     [ofShop('ingress: [{fromEntities: [remote-node, world]}]'), ofShop('ingressDeny: [{fromEntities: [host]}]', 'b')],
     { 'kube-apiserver -> shop/db 443': true },

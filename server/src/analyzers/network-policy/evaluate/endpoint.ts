@@ -11,12 +11,17 @@ export type Endpoint = PodEndpoint | AddressEndpoint
 /** Where an end is, in the words of Cilium. "host" is the node of the pod at the other end. */
 export type Location = 'pod' | 'host' | 'remote-node' | 'world'
 
-interface Located {
+interface EndpointBase {
   /** Where it can be, if the other end tells more than `locationsOf` knows. */
   locations?: readonly Location[]
+  /**
+   * The request names the port of a Service, and no file shows which one this is on the pods: the name of their port, or
+   * "" if that is also unknown.
+   */
+  targetPort?: string
 }
 
-export interface PodEndpoint extends Labeled, Located {
+export interface PodEndpoint extends Labeled, EndpointBase {
   type: 'pod'
   /** "shop/web", "shop/(app=web)". */
   title: string
@@ -29,11 +34,6 @@ export interface PodEndpoint extends Labeled, Located {
   ports: readonly ContainerPort[]
   /** False if its ports are unknown. */
   portsKnown: boolean
-  /**
-   * The request names the port of a Service, and no file shows which one this is on the pods: the name of their port, or
-   * "" if that is also unknown.
-   */
-  targetPort?: string
   podIPs: readonly IpAddress[]
   /** If the request names the address of a Service, whose pods these are. */
   serviceIPs: readonly IpAddress[]
@@ -44,7 +44,7 @@ export interface PodEndpoint extends Labeled, Located {
   workload: Workload | undefined
 }
 
-export interface AddressEndpoint extends Located {
+export interface AddressEndpoint extends EndpointBase {
   type: 'address'
   title: string
   /** undefined: the text is not an address. */

@@ -138,7 +138,7 @@ function createSides(index: PolicyIndex): (side: TrafficSide, end: Endpoint) => 
 }
 
 function portsKeyOf(end: Endpoint): string {
-  if (end.type === 'address') return 'address'
+  if (end.type === 'address') return end.targetPort === undefined ? 'address' : end.title
   const { ports, portsKnown, incomplete, unknown, targetPort, title } = end
   const named = ports.flatMap(({ name, port, protocol }) => (name === '' ? [] : [name, port, protocol]))
   return JSON.stringify([named, portsKnown, incomplete, (unknown || targetPort !== undefined) && [title, targetPort]])

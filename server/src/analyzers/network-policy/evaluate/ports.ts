@@ -2,7 +2,7 @@ import { HIGHEST, LOWEST, PROTOCOLS } from '../../port-ranges.ts'
 import { FILLED_IN, filledIn, type Truth } from '../../truth.ts'
 import { protocolOf } from '../defaults.ts'
 import type { NetworkPolicyRule, PolicyPort } from '../model.ts'
-import type { Endpoint, PodEndpoint } from './endpoint.ts'
+import type { Endpoint } from './endpoint.ts'
 import { everyPort, includesPort, type PortRange, type Protocol } from './port-set.ts'
 
 /** Ranges that may overlap, each with when it is meant. */
@@ -23,7 +23,7 @@ export function portsOf(item: PolicyPort, destination: Endpoint, isTemplate = fa
   const protocol = PROTOCOLS.find(known => known === protocolOf(item))
   const written = (when: Truth) => (protocol ? writtenPorts(item, protocol, destination, when) : [])
   if (isTemplate && item.incomplete) return [...written(filledIn(true)), ...everyPort([FILLED_IN])]
-  const doubt = destination.type === 'pod' ? doubtAbout(item, destination) : undefined
+  const doubt = doubtAbout(item, destination)
   if (!protocol || !doubt) return written(true)
   const asWritten = doubt === true ? [] : written(doubt.map(one => ({ ...one, isAsWritten: true })))
   return [...asWritten, { protocol, first: LOWEST, last: HIGHEST, reasons: [doubt] }]
@@ -48,14 +48,14 @@ function writtenPorts(
 }
 
 /** When the item means any requested number, because the ports of the pods are unknown; false if they are known. */
-function doubtAbout({ port, endPort }: PolicyPort, pods: PodEndpoint): Truth {
+function doubtAbout({ port, endPort }: PolicyPort, pods: Endpoint): Truth {
   const { title, targetPort } = pods
   if (port === undefined) return false
   if (targetPort !== undefined) {
     const on = `the targetPort of ${title}`
     return port === targetPort || [{ on, holds: () => `${on} is ${port}${endPort === undefined ? '' : `-${endPort}`}` }]
   }
-  if (typeof port === 'number') return false
+  if (typeof port === 'number' || pods.type === 'address') return false
   if (pods.incomplete) return [FILLED_IN]
   const isUnknown = pods.unknown && !pods.portsKnown
   return isUnknown && [{ on: `the ports of ${title}`, holds: () => `the port is named ${port} on ${title}` }]

@@ -21,6 +21,9 @@ export function endpointsOf(
   const [from, to] = [endpointOf(connection.from, cluster), destinationOf(connection, cluster)]
   if (protocol === TUNNEL.protocol && isTunneled(from.end, to.end))
     return { connection: { ...connection, ...TUNNEL }, from: from.end, to: to.end }
+  // kube-apiserver listens on another port than its Service in most clusters.
+  if (to.end.type === 'address' && to.isService && port === 443)
+    return { connection, from: from.end, to: { ...to.end, targetPort: '' } }
   if (to.end.type === 'address' || !to.isService) return { connection, from: from.end, to: to.end }
   const target = to.service ? serviceTarget(to.service, to.end, { protocol, port }) : ''
   if (typeof target === 'string') return { connection, from: from.end, to: { ...to.end, targetPort: target } }
@@ -92,7 +95,7 @@ function serviceEndpoint(namespace: string, name: string, cluster: ManifestClust
   if (!service && isDns(namespace, name)) return { end: { ...DNS_POD, title } }
   const isApiServer = namespace === 'default' && name === 'kubernetes'
   if (service ? service.selector.size === 0 && !service.incomplete : isApiServer)
-    return { end: { type: 'address', title, ip: undefined, unknown: true, isApiServer } }
+    return { end: { type: 'address', title, ip: undefined, unknown: true, isApiServer }, isService: isApiServer }
   const isService = true
   if (!service)
     return { end: podEndpoint({ title, namespace, workload: undefined, given: undefined }, cluster), isService }
