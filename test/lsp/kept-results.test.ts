@@ -11,15 +11,14 @@ const RBAC = 'apiVersion: rbac.authorization.k8s.io/v1\n'
 const ROLE = `${RBAC}kind: Role\nmetadata: {name: reader, namespace: shop}\nrules: [{apiGroups: [""], resources: [pods], verbs: [get]}]\n`
 const BINDING = `${RBAC}kind: RoleBinding\nmetadata: {name: readers, namespace: shop}\nroleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: reader}\nsubjects: [{kind: User, apiGroup: rbac.authorization.k8s.io, name: alice}]\n`
 
-test('After a change of a role, a binding is checked again, but not another role', () => {
+/** Whether the results for the documents of a text are kept when another file changes. */
+function keptAfter(text: string, before: string, after: string): boolean[] {
   const converter = converterFor('utf-16')
   const checker = createChecker(converter, { client: readClient({ capabilities: {} }), docsBase: undefined })
   const [uri, other] = ['file:///work/rbac.yaml', 'file:///work/other.yaml']
   const options = {}
-  const { documents } = parseStream(`${ROLE}---\n${BINDING}`)
-  const otherRole = (verb: string) =>
-    editedFile(other, parseStream(ROLE.replace('name: reader', 'name: writer').replace('[get]', `[${verb}]`)))
-  let snapshot = createSnapshot([editedFile(uri, { documents }), otherRole('update')])
+  const { documents } = parseStream(text)
+  let snapshot = createSnapshot([editedFile(uri, { documents }), editedFile(other, parseStream(before))])
   const sources: LookupSources = {
     converter,
     workspace: { current: () => ({ snapshot, isRead: true }) },
@@ -29,7 +28,22 @@ test('After a change of a role, a binding is checked again, but not another role
   const fileContext = () => fileContextOf(sources, uri, options)
   const isKnown = () => documents.map(({ document }) => checker.known(document, fileContext()) !== undefined)
   for (const at of documents) checker.of(uri, at, fileContext())
-  assert.deepEqual(isKnown(), [true, true])
-  snapshot = snapshot.withFiles([[other, otherRole('patch')]])
-  assert.deepEqual(isKnown(), [true, false])
+  assert(isKnown().every(Boolean))
+  snapshot = snapshot.withFiles([[other, editedFile(other, parseStream(after))]])
+  return isKnown()
+}
+
+test('After a change of a role, a binding is checked again, but not another role', () => {
+  const otherRole = (verb: string) => ROLE.replace('name: reader', 'name: writer').replace('[get]', `[${verb}]`)
+  assert.deepEqual(keptAfter(`${ROLE}---\n${BINDING}`, otherRole('update'), otherRole('patch')), [true, false])
+})
+
+test('A NetworkPolicy and a policy of another kind are checked again after a change of the other one', () => {
+  const own = (port: number) =>
+    `apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: a, namespace: shop}\nspec: {podSelector: {}, ingress: [{ports: [{port: ${port}}]}]}\n`
+  const admin = (priority: number) =>
+    `apiVersion: policy.networking.k8s.io/v1alpha2\nkind: ClusterNetworkPolicy\nmetadata: {name: a}\nspec: {tier: Admin, priority: ${priority}, subject: {namespaces: {}}}\n`
+  assert.deepEqual(keptAfter(own(1), admin(1), admin(2)), [false])
+  assert.deepEqual(keptAfter(admin(1), own(1), own(2)), [false])
+  assert.deepEqual(keptAfter(own(1), own(1).replace('shop', 'lab'), own(2).replace('shop', 'lab')), [true])
 })

@@ -62,7 +62,7 @@ export function revise(old: Revisions, change: FileChange, project: () => Projec
     objects.some(object => partOf(object) !== EMPTY_PART)
   const partitions = objects.flatMap(object => {
     const policy = reader.policyOf(object)
-    return policy ? [[partitionName(policy.analyzer, partitionOf(policy)), latest] as const] : []
+    return policy ? [partitionOf(policy), ANY].map(key => [partitionName(policy.analyzer, key), latest] as const) : []
   })
   const ofPartition = new Map([...old.ofPartition, ...partitions])
   return { latest, ofAll: concernsAll ? latest : old.ofAll, ofPartition, structure }
@@ -98,6 +98,9 @@ function changedDocuments(before: readonly SourceDocument[], after: readonly Sou
   return { gone: before.slice(head, before.length - tail), come: after.slice(head, after.length - tail) }
 }
 
+/** Every change of a policy also counts for this key. */
+const ANY = '*'
+
 const partitionName = ({ id }: Analyzer, key: string): string => `${id} ${key}`
 
 /** Returns a function that gives the latest change that can affect the problems of a document in a plain file. */
@@ -108,9 +111,9 @@ export function createRevisionFinder(reader: ClusterReader) {
     const ofWorkloads = objects
       .flatMap(object => partOf(object).workloads)
       .flatMap(({ namespace: key }) => analyzers.flatMap(analyzer => (analyzer.checkWorkload ? { analyzer, key } : [])))
-    // An object whose namespace is missing or a template value can be in any partition.
+    // An object whose namespace is missing or a template value can be in any partition. Those with the key "" are about all.
     const names = [...own, ...ofWorkloads].flatMap(({ analyzer, key }) =>
-      [key, 'default', PLACEHOLDER].map(one => partitionName(analyzer, one)),
+      (key === '' ? [ANY] : [key, '', 'default', PLACEHOLDER]).map(one => partitionName(analyzer, one)),
     )
     return { partitions: [...new Set(names)], ofWorkloads }
   })

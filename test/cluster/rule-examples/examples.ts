@@ -41,9 +41,10 @@ function parseManifests(text: string): Manifest[] {
   return documents.some(({ errors }) => errors.length > 0) ? [] : documents.map(document => document.toJS() ?? {})
 }
 
-/** Groups of Kubernetes have no dot, or end in k8s.io. Those of the Gateway API and of snapshots are add-ons. */
+/** Groups of Kubernetes have no dot, or end in k8s.io. Those of the Gateway API, admin policies and snapshots are add-ons. */
 export const isCustomResource = ({ apiVersion = '' }: Manifest): boolean =>
-  apiVersion.includes('.') && !/(?<!gateway\.networking|snapshot\.storage)\.k8s\.io\//.test(apiVersion)
+  apiVersion.includes('.') &&
+  !/(?<!gateway\.networking|policy\.networking|snapshot\.storage)\.k8s\.io\//.test(apiVersion)
 
 /** No other file has rules but no metadata, so a policy is also recognized without its kind, or with a syntax error. */
 const isAuditPolicy = (text: string): boolean =>

@@ -59,7 +59,7 @@ it('reports nothing in an overlay with a namespace, labels and a partial patch',
   const files = {
     'kustomization.yaml':
       'namespace: shop\ncommonLabels: {a: b}\nresources: [policy.yaml]\npatches: [{path: patch.yaml}]\n',
-    'policy.yaml': `${HEAD}spec: {tier: Admin, priority: 1, subject: {namespaces: {}}}\n`,
+    'policy.yaml': `${HEAD}spec: {tier: Admin, priority: 1, subject: {namespaces: {}}, ingress: [{action: Deny, from: [{namespaces: {}}]}]}\n`,
     'patch.yaml': `${HEAD}spec: {priority: 2}\n`,
   }
   assert.deepEqual(check(Object.entries(files).map(([name, text]) => ({ uri: `file:///app/${name}`, text }))), [])

@@ -45,7 +45,7 @@ function opensTo(rule: NetworkPolicyRule, { pod, port: { protocol, number }, ser
 function mayMeanCaller(peer: Peer, context: CallerContext): boolean {
   const { caller, pod, isInside } = context
   const { ipBlock, namespaceSelector, podSelector, incomplete } = peer
-  if (incomplete || ipBlock) return true
+  if (incomplete || ipBlock || peer.target) return true
   if (namespaceSelector && selectsOpenShiftNodes(namespaceSelector)) return true
   if (caller === 'outside') return false
   if (caller === 'apiServer') return mayMeanApiServer(peer, context)

@@ -5,7 +5,14 @@ import { isSameObject, type KubernetesObject } from '../../objects/object.ts'
 import type { AreTogether } from '../context.ts'
 import { admitsCaller, isCallerInNamespace } from './admits-caller.ts'
 import type { IndexedPolicy } from './evaluate/policies.ts'
-import { type ClusterContext, isWrittenFor, policiesOfWorkload } from './pod-policies.ts'
+import {
+  acceptingRules,
+  type ClusterContext,
+  isWrittenFor,
+  otherKindsFor,
+  policiesOfWorkload,
+  runningPod,
+} from './pod-policies.ts'
 import { type RouteTarget, targetsIn } from './route-targets.ts'
 
 /** Connections that an object in the files needs, and that no policy allows. */
@@ -40,6 +47,9 @@ export function createBlockedRoutes(clusterContext: ClusterContext): BlockedRout
 /** Routes that need the same rule in the same policy are one finding. */
 function blockedIn(namespace: string, clusterContext: ClusterContext, areTogether: AreTogether): BlockedRoute[] {
   const policiesOf = memoize((pod: Workload) => policiesOfWorkload(pod, 'Ingress', clusterContext) ?? [])
+  const otherRulesOf = memoize((pod: Workload) =>
+    acceptingRules(otherKindsFor(runningPod(pod, clusterContext), 'Ingress', clusterContext), 'Ingress'),
+  )
   const isInNamespace = memoize((route: Route) => isCallerInNamespace(route, namespace, clusterContext.cluster))
   const open = new Set<Route>()
   const seen = new Set<string>()
@@ -50,7 +60,9 @@ function blockedIn(namespace: string, clusterContext: ClusterContext, areTogethe
     const by = own.find(({ policy }) => policy.ingress.length > 0) ?? own[0]
     const context = { ...target, caller: route.caller, lookup: clusterContext.lookup }
     const admits = (isInside: boolean) =>
-      all.some(({ policy }) => policy.ingress.some(rule => admitsCaller(rule, { ...context, isInside })))
+      [...all.map(({ policy }) => policy.ingress), otherRulesOf(pod)].some(rules =>
+        rules.some(rule => admitsCaller(rule, { ...context, isInside })),
+      )
     if (!by || admits(isInNamespace(route))) {
       open.add(route)
       return []

@@ -7,9 +7,9 @@ import { hasPlaceholder } from '../../yaml/placeholder.ts'
 import type { DeployedObjects } from '../deployed-objects.ts'
 import { isExclusion } from './covers.ts'
 import { isolates } from './defaults.ts'
-import type { IndexedPolicy } from './evaluate/policies.ts'
+import { type IndexedPolicy, OTHER_KINDS } from './evaluate/policies.ts'
 import type { Direction, NetworkPolicy } from './model.ts'
-import { type ClusterContext, policiesOfWorkload } from './pod-policies.ts'
+import { type ClusterContext, isUnprotected } from './pod-policies.ts'
 import { serversOf } from './sensitive-ports.ts'
 
 /** The workloads of a namespace that certainly no policy isolates, by direction. */
@@ -23,7 +23,8 @@ export const leadingPolicy = (policies: readonly IndexedPolicy[]): IndexedPolicy
 
 const isNamed = (namespace: string): boolean => namespace !== 'default' && !hasPlaceholder(namespace)
 
-const usesPolicies = (deployed: DeployedObjects): boolean => deployed.keys().some(isNamed)
+const usesPolicies = (deployed: DeployedObjects): boolean =>
+  deployed.keys().some(key => key !== OTHER_KINDS && isNamed(key))
 
 export interface NamespaceWithoutPolicies {
   coverage: NamespaceCoverage
@@ -61,10 +62,7 @@ export function namespaceCoverage(
   // Generated install files repeat the workloads.
   const copies = [...groupBy(known, ({ kind, name }) => `${kind} ${name}`).values()]
   const unprotected = (direction: Direction) =>
-    copies.flatMap(
-      same =>
-        same.find(one => !isExempt(one) && policiesOfWorkload(one, direction, clusterContext)?.length === 0) ?? [],
-    )
+    copies.flatMap(same => same.find(one => !isExempt(one) && isUnprotected(one, direction, clusterContext)) ?? [])
   return { total: copies.length, Ingress: unprotected('Ingress'), Egress: unprotected('Egress') }
 }
 

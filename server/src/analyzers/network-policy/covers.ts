@@ -43,6 +43,7 @@ const networkOf = ({ ipBlock, incomplete }: Peer): Cidr | undefined =>
 
 export function coversPeer(wide: Peer, narrow: Peer, namespace: string): boolean {
   if (wide.incomplete || narrow.incomplete) return false
+  if (wide.target || narrow.target) return coversTarget(wide, narrow)
   if (wide.ipBlock || narrow.ipBlock) {
     return wide.ipBlock !== undefined && narrow.ipBlock !== undefined && coversBlock(wide.ipBlock, narrow.ipBlock)
   }
@@ -50,6 +51,11 @@ export function coversPeer(wide: Peer, narrow: Peer, namespace: string): boolean
   if (!wide.podSelector || selectsAll(wide.podSelector)) return true
   return narrow.podSelector !== undefined && coversSelector(wide.podSelector, narrow.podSelector)
 }
+
+const coversTarget = ({ target: wide, when = true }: Peer, { target: narrow }: Peer): boolean =>
+  wide?.type === 'nodes' && narrow?.type === 'nodes'
+    ? coversSelector(wide.selector, narrow.selector)
+    : wide?.type === 'domain' && narrow?.type === 'domain' && when === true && wide.pattern === narrow.pattern
 
 /** A peer without a namespaceSelector means the policy's own namespace. */
 function coversNamespaces(wide: Peer, narrow: Peer, namespace: string): boolean {

@@ -6,6 +6,6 @@ import { selectedPods } from './selected-pods.ts'
 
 /** Whether every pod that the policy selects can reach the cluster DNS, or may through another engine. */
 export const canReachDns = (target: PolicyContext, protocol: DnsProtocol): boolean =>
-  // If the policy has a rule for DNS itself, no other policy can take that away.
+  // If the policy has a rule for DNS itself, only a Deny rule can take that away, and that is a problem of its own.
   (isolates(target.policy, 'Egress') && target.policy.egress.some(rule => isForDns(rule, protocol))) ||
   selectedPods(target).every(pod => mayReachDns(pod, protocol, target) || isElsewhereDecided(pod, 'Egress', target))

@@ -7,12 +7,16 @@ import { selects } from '../../objects/selectors.ts'
 import type { FixPlan, Json } from '../../yaml/change.ts'
 import { protocolOf } from './defaults.ts'
 import { DNS_LABELS, dnsPorts } from './dns-pod.ts'
-import { verdictAt } from './evaluate/decision.ts'
+import { type Reason, truthOf, verdictAt } from './evaluate/decision.ts'
 import { type Endpoint, type PodEndpoint, podOf } from './evaluate/endpoint.ts'
-import type { Evaluator } from './evaluate/evaluator.ts'
+import { matchPeer } from './evaluate/peer.ts'
+import { reasonsAt } from './evaluate/port-set.ts'
+import { opensPort } from './evaluate/ports.ts'
 import type { SelectedPolicy } from './evaluate/selection.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
 import { sectionPath } from './parts.ts'
+import { acceptingRules, type ClusterContext, rulesFor } from './pod-policies.ts'
+import { addressEnd } from './sample-ends.ts'
 
 /** Whether a selector matches the cluster DNS by labels that only its pods have. */
 export const isDnsSelector = (selector: LabelSelector): boolean =>
@@ -30,10 +34,7 @@ function targetsIn(cluster: ManifestCluster): DnsEndpoint[] {
     const end = podOf({ namespace, namespaceLabels, labels, ports: dnsPorts(number) })
     return { end, port: number }
   }
-  const address = (text: string): DnsEndpoint => ({
-    end: { type: 'address', title: text, ip: parseIp(text) },
-    port: 53,
-  })
+  const address = (text: string): DnsEndpoint => ({ end: addressEnd(parseIp(text)), port: 53 })
   return [
     pods('kube-system', DNS_LABELS, 53),
     pods('openshift-dns', new Map([['dns.operator.openshift.io/daemonset-dns', 'default']]), 5353),
@@ -50,14 +51,12 @@ export const isDnsWorkload = ({ namespace, labels }: Pick<PodEndpoint, 'namespac
 export type DnsProtocol = 'UDP' | 'TCP'
 
 /** Whether all known policies together may allow a pod to reach the cluster DNS. */
-export function mayReachDns(
-  pod: PodEndpoint,
-  protocol: DnsProtocol,
-  { cluster, evaluator }: { cluster: ManifestCluster; evaluator: Evaluator },
-): boolean {
+export function mayReachDns(pod: PodEndpoint, protocol: DnsProtocol, { cluster, evaluator }: ClusterContext): boolean {
   return (
     cluster
       .memo(targetsIn)
+      // For Cilium, a range only has addresses outside the cluster.
+      .filter(({ end }) => end.type === 'pod' || !evaluator.index.isCilium)
       .some(({ end, port }) => verdictAt(evaluator.side('egress', pod, end), { protocol, port }) !== 'denied') ||
     protocolsWithRule(evaluator.policies('egress', pod)).includes(protocol)
   )
@@ -65,9 +64,29 @@ export function mayReachDns(
 
 const protocolsWithRule = memoizeByObject((policies: readonly SelectedPolicy[]) =>
   (['UDP', 'TCP'] as const).filter(protocol =>
-    policies.some(({ indexed }) => indexed.policy.egress.some(rule => isForDns(rule, protocol))),
+    acceptingRules(policies, 'Egress').some(rule => isForDns(rule, protocol)),
   ),
 )
+
+/** The rule for administrators that certainly denies the cluster DNS, unless an earlier one may be meant for another DNS server. */
+export function findDnsDenial(pod: PodEndpoint, { cluster, evaluator }: ClusterContext): Reason | undefined {
+  const [usual, ...others] = cluster.memo(targetsIn)
+  const port = { protocol: 'UDP', port: 53 }
+  const decision = usual && evaluator.side('egress', pod, usual.end)
+  if (!decision || verdictAt(decision, port) !== 'denied') return undefined
+  const denial = reasonsAt(decision.mayDeny, port).find(reason => truthOf(reason) === true)
+  if (!denial?.rule) return undefined
+  const rules = rulesFor(decision.byPolicies.policies, 'Egress', ['Admin', denial.indexed.tier])
+  // The addresses of the DNS pods are unknown, so each network can contain them.
+  const mayBeForDns = (rule: NetworkPolicyRule) =>
+    isForDns(rule, 'UDP') ||
+    (opensPort(rule, 'UDP', 53) &&
+      rule.peers.some(
+        peer => peer.ipBlock || others.some(({ end }) => matchPeer(peer, end, { namespace: '' }) === true),
+      ))
+  const earlier = rules.slice(0, rules.indexOf(denial.rule))
+  return earlier.some(rule => rule.action !== 'Deny' && mayBeForDns(rule)) ? undefined : denial
+}
 
 /** A rule for the DNS port was written for a DNS server. Whether its peers are right, other rules check. */
 export const isForDns = (rule: NetworkPolicyRule, protocol: DnsProtocol): boolean =>
@@ -78,7 +97,8 @@ const isForDnsPods = ({ peers, ports }: NetworkPolicyRule): boolean =>
 
 /** Whether a port is for DNS, by its number or by its name in the pods of the cluster DNS. */
 export const isDnsPort = (one: PolicyPort, protocol: DnsProtocol): boolean =>
-  protocolOf(one) === protocol && (one.port === 53 || one.port === 5353 || one.port === 'dns' || one.port === 'dns-tcp')
+  (one.isAnyProtocol || protocolOf(one) === protocol) &&
+  (one.port === 53 || one.port === 5353 || one.port === 'dns' || one.port === 'dns-tcp')
 
 /** Allows the cluster DNS. */
 const DNS_RULE = {

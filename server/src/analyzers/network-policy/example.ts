@@ -1,3 +1,5 @@
+import type { Direction } from './model.ts'
+
 /** A NetworkPolicy for a rule's page; `spec` is its YAML, without indentation. */
 export const networkPolicyExample = (spec: string, name = 'web'): string => `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -60,3 +62,21 @@ policyTypes: [Ingress]
 ingress:
   - ports:
       - port: ${port}${protocol ? `\n        protocol: ${protocol}` : ''}`)
+
+/** A ClusterNetworkPolicy for all pods. Each rule is an action and a peer. */
+export const adminExample = (
+  direction: Direction,
+  rules: (readonly [string, string])[],
+  name = 'guard',
+  priority = 10,
+): string => `apiVersion: policy.networking.k8s.io/v1alpha2
+kind: ClusterNetworkPolicy
+metadata:
+  name: ${name}
+spec:
+  tier: Admin
+  priority: ${priority}
+  subject:
+    namespaces: {}
+  ${direction.toLowerCase()}:
+${rules.map(([action, peer]) => `    - action: ${action}\n      ${direction === 'Ingress' ? 'from' : 'to'}:\n        - ${peer}\n`).join('')}`

@@ -4,11 +4,13 @@ import { isFinal } from '../../objects/object.ts'
 import { selectsAll } from '../../objects/selectors.ts'
 import { hasExclusions } from './covers.ts'
 import { isolates, protocolOf } from './defaults.ts'
+import type { Endpoint } from './evaluate/endpoint.ts'
 import { opensPort } from './evaluate/ports.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
 import { evidenceIn, pairOf } from './or-pair.ts'
-import { isElsewhereDecided, isWrittenFor } from './pod-policies.ts'
+import { isElsewhereDecided, isWrittenFor, mayDeny } from './pod-policies.ts'
 import type { PolicyContext } from './policy-context.ts'
+import { STRANGERS } from './sample-ends.ts'
 import { selectedPods } from './selected-pods.ts'
 import { type SensitivePort, sensitivePort, serversOf } from './sensitive-ports.ts'
 
@@ -36,15 +38,26 @@ export function exposuresOf(target: PolicyContext): ReadonlyMap<NetworkPolicyRul
     const listed = rule.ports
       .filter(one => protocolOf(one) === 'TCP')
       .flatMap(({ port }) => (typeof port === 'string' ? named.get(port) : port) ?? [])
-    const [exposed] = [
+    const [exposure] = [
       ...listed.flatMap(port => sensitivePort(port) ?? []),
       ...[...servers.values()].filter(({ port }) => opensPort(rule, 'TCP', port)),
-    ]
-    const peer = rule.peers.find(isInternet) ?? rule.peers.find(isEveryPod)
-    if (exposed)
-      found.set(rule, { ...exposed, peer, audience: peer ? (peer.ipBlock ? 'internet' : 'cluster') : 'everyone' })
+    ].flatMap(exposed => {
+      const isOpenTo = (other: Endpoint) => pods.some(pod => !mayDeny(pod, 'Ingress', other, exposed.port, target))
+      const audience = audienceOf(rule, isOpenTo(STRANGERS.internet), isOpenTo(STRANGERS.cluster))
+      return audience ? { ...exposed, ...audience } : []
+    })
+    if (exposure) found.set(rule, exposure)
   }
   return found
+}
+
+/** The sources that the rule allows, and that no policy of another kind denies. */
+function audienceOf({ peers }: NetworkPolicyRule, isOpenToInternet: boolean, isOpenToCluster: boolean) {
+  const peer =
+    peers.find(one => isOpenToInternet && isInternet(one)) ?? peers.find(one => isOpenToCluster && isEveryPod(one))
+  if (peer) return { peer, audience: peer.ipBlock ? 'internet' : 'cluster' } as const
+  if (peers.length > 0 || !(isOpenToInternet || isOpenToCluster)) return undefined
+  return { peer, audience: !isOpenToCluster ? 'internet' : isOpenToInternet ? 'everyone' : 'cluster' } as const
 }
 
 /** If a second dash or an undone exclusion is the cause, other rules report that. */

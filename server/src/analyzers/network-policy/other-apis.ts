@@ -23,7 +23,8 @@ export function withOtherApis(analyzer: Analyzer): Analyzer {
     clusterScoped: [...ADMIN_KINDS.kinds, 'CiliumClusterwideNetworkPolicy'],
     variantOf: object =>
       ({ kubernetes: 'NetworkPolicy', admin: adminKindOf(object), cilium: 'UncheckedPolicy' })[apiOf(object)],
-    rules: all.flatMap(({ rules }) => rules),
+    // A rule can have checks for several kinds.
+    rules: [...new Map(all.flatMap(({ rules }) => rules.map(rule => [rule.id, rule] as const))).values()],
     validate: (object, context) => of(object).validate(object, context),
     check: (object, context) => of(object).check(object, context),
     risks: (before, after, context) => of(before).risks(before, after, context),

@@ -7,7 +7,7 @@ import { type AreTogether, areInOneFile, type CheckContext } from '../context.ts
 import type { DeployedObjects } from '../deployed-objects.ts'
 import { type BlockedRoutes, createBlockedRoutes } from './blocked-routes.ts'
 import { leadingPolicy, type NamespaceWithoutPolicies, namespaceWithoutPolicies } from './coverage.ts'
-import { createEvaluator, type Evaluator } from './evaluate/evaluator.ts'
+import { createEvaluator } from './evaluate/evaluator.ts'
 import {
   type IndexedPolicy,
   indexPolicies,
@@ -15,8 +15,9 @@ import {
   type PolicyIndex,
   policiesByNamespace,
 } from './evaluate/policies.ts'
-import { lookupIn, type PodLookup } from './lookup.ts'
+import { lookupIn } from './lookup.ts'
 import type { NetworkPolicy } from './model.ts'
+import type { ClusterContext as PodContext } from './pod-policies.ts'
 import { readWhole } from './read.ts'
 
 /** A policy with everything else that the advice rules need. */
@@ -28,12 +29,7 @@ export interface PolicyContext extends ClusterContext {
   areTogether: AreTogether
 }
 
-export interface ClusterContext {
-  cluster: ManifestCluster
-  index: PolicyIndex
-  /** Its results include the policy itself. */
-  lookup: PodLookup
-  evaluator: Evaluator
+export interface ClusterContext extends PodContext {
   blockedRoutes: BlockedRoutes
   leadingPolicyIn(namespace: string): IndexedPolicy | undefined
   withoutPolicies(namespace: string): NamespaceWithoutPolicies | undefined
@@ -64,17 +60,12 @@ export function clusterContextOf(deployed: DeployedObjects): ClusterContext {
 }
 
 function clusterContextFrom(cluster: ManifestCluster, index: PolicyIndex, deployed?: DeployedObjects): ClusterContext {
-  const lookup = lookupIn(cluster, index)
+  const known = { cluster, index, lookup: lookupIn(cluster, index), evaluator: createEvaluator(index) }
   return {
-    cluster,
-    index,
-    lookup,
-    evaluator: createEvaluator(index),
-    blockedRoutes: createBlockedRoutes({ cluster, index, lookup }),
+    ...known,
+    blockedRoutes: createBlockedRoutes(known),
     leadingPolicyIn: memoize(namespace => leadingPolicy(index.inNamespace(namespace))),
-    withoutPolicies: memoize(
-      namespace => deployed && namespaceWithoutPolicies(namespace, deployed, { cluster, index, lookup }),
-    ),
+    withoutPolicies: memoize(namespace => deployed && namespaceWithoutPolicies(namespace, deployed, known)),
   }
 }
 

@@ -7,6 +7,7 @@ import { type PodEndpoint, podOf } from './evaluate/endpoint.ts'
 import { namespacesOf } from './lookup.ts'
 import type { NetworkPolicyRule, Peer } from './model.ts'
 import type { PolicyContext } from './policy-context.ts'
+import { anyPodOf } from './sample-ends.ts'
 
 /** Pods that the policy selects: those in the files, or else a made-up one with the labels of the selector. */
 export function selectedPods(target: PolicyContext): PodEndpoint[] {
@@ -33,6 +34,20 @@ const createEndpoints = (cluster: ManifestCluster) =>
       workload,
     }
   })
+
+/** Pods for the selectors of a policy for administrators: those in the files, or else one with only the labels that they need. */
+export function samplePods(peer: Peer, target: PolicyContext): PodEndpoint[] {
+  const { podSelector, namespaceSelector } = peer
+  if (!podSelector || !namespaceSelector) return []
+  const known = podsMatchingPeer(peer, target).filter(({ incomplete, hostNetwork }) => !incomplete && !hostNetwork)
+  if (known.length > 0) return known.map(target.cluster.memo(createEndpoints))
+  const matchLabels = labelsFor(namespaceSelector)
+  const { namespace, namespaceLabels } = anyPodOf(
+    { namespaceSelector: { ...namespaceSelector, matchLabels } },
+    target.cluster,
+  )
+  return [podOf({ namespace, namespaceLabels, labels: labelsFor(podSelector), ports: [] })]
+}
 
 export const selectedWorkloads = ({ policy, lookup }: PolicyContext): readonly Workload[] =>
   lookup.workloads(namespaceOf(policy), policy.podSelector)

@@ -13,3 +13,6 @@ export const PROTOCOL_WORDS: Readonly<Record<string, string>> = {
 
 export const POLICY_TYPES = Object.keys(POLICY_TYPE_WORDS)
 export const PROTOCOLS = Object.keys(PROTOCOL_WORDS)
+
+/** For Cilium, an ipBlock only matches addresses outside the cluster. */
+export const allowEntity = (entities: string): string => `Allow ${entities} in a CiliumNetworkPolicy`

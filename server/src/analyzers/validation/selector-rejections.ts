@@ -14,22 +14,22 @@ const OPERATORS = Object.keys(OPERATOR_WORDS)
 
 /** The message for an error in a label selector. */
 export const selectorFinding = (error: SelectorError): Finding =>
-  rejectionFinding(error, messageOf(error), fixesFor(error))
+  rejectionFinding(error, `${REJECTS}: ${selectorReason(error)}`, selectorFixes(error))
 
-function messageOf(error: SelectorError): string {
+export function selectorReason(error: SelectorError): string {
   switch (error.fault) {
     case 'label-key':
     case 'label-value':
-      return labelMessage(error)
+      return labelReason(error)
     case 'operator-unknown': {
       const { operator } = error.requirement
       const what = operator === '' ? 'the condition has no operator' : `"${operator}" is not an operator`
-      return `${REJECTS}: ${what}. Use ${joined(OPERATORS, 'or')}.`
+      return `${what}. Use ${joined(OPERATORS, 'or')}.`
     }
     case 'values-missing':
-      return `${REJECTS}: ${error.requirement.operator} needs "values". ${instead(error.requirement)}`
+      return `${error.requirement.operator} needs "values". ${instead(error.requirement)}`
     case 'values-forbidden':
-      return `${REJECTS}: ${error.requirement.operator} cannot have "values". To compare values, use ${withValues(error.requirement)}.`
+      return `${error.requirement.operator} cannot have "values". To compare values, use ${withValues(error.requirement)}.`
   }
 }
 
@@ -38,16 +38,20 @@ const instead = ({ operator }: SelectorRequirement): string =>
 
 const withValues = ({ operator }: SelectorRequirement): string => (operator === 'Exists' ? 'In' : 'NotIn')
 
+type LabelFault = Extract<SelectorFault, { fault: 'label-key' | 'label-value' }>
+
 /** The message for an invalid label key or value, in an object or a selector. */
-export function labelMessage(error: Extract<SelectorFault, { fault: 'label-key' | 'label-value' }>): string {
+export const labelMessage = (error: LabelFault): string => `${REJECTS}: ${labelReason(error)}`
+
+function labelReason(error: LabelFault): string {
   if (error.fault === 'label-key') {
-    if (error.key === '') return `${REJECTS}: the condition has no key. Add the label to compare.`
-    return `${REJECTS}: "${shorten(error.key, 30)}" is not a valid label key. Use at most 63 letters, digits, "-", "_" and ".", with an optional domain and "/" in front.`
+    if (error.key === '') return `the condition has no key. Add the label to compare.`
+    return `"${shorten(error.key, 30)}" is not a valid label key. Use at most 63 letters, digits, "-", "_" and ".", with an optional domain and "/" in front.`
   }
-  return `${REJECTS}: "${shorten(error.value, 30)}" is not a valid label value. Use at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends.`
+  return `"${shorten(error.value, 30)}" is not a valid label value. Use at most 63 letters, digits, "-", "_" and ".", with a letter or digit at both ends.`
 }
 
-function fixesFor(error: SelectorError): FixPlan[] {
+export function selectorFixes(error: SelectorError): FixPlan[] {
   switch (error.fault) {
     case 'label-value':
       return correctedLabel(error.value).map(value => replaceValueFix(error, value, false))

@@ -153,7 +153,7 @@ const rules: Case[] = [
     it: 'an empty rule allows everything',
     text: ingress('- |{}'),
     on: '{}',
-    says: ['All traffic to the selected pods is allowed, and no other policy can block that.'],
+    says: ['All traffic to the selected pods is allowed, and no other NetworkPolicy can block that.'],
   },
   {
     it: 'unless it has no effect',

@@ -93,7 +93,7 @@ function readPeers(reader: StructReader, index: number, action: Action | undefin
   const domains = reader.texts('domainNames').map((written, i) =>
     peerOf({
       ...at('domainNames', i),
-      // The wildcard stands for one or more labels.
+      // The wildcard matches one or more labels.
       target: { type: 'domain', written, pattern: written.startsWith('*.') ? `*${written}` : written },
       when: action === 'Accept' || onlyIf('the network plugin', `the plugin supports domainNames with ${action}`),
     }),

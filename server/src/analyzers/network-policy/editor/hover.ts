@@ -99,7 +99,7 @@ function ruleHover(rule: NetworkPolicyRule, target: PolicyContext): string {
 function allowedInWords(rule: NetworkPolicyRule, { policy }: PolicyContext): string {
   const { direction } = rule
   if (allowsEverything(rule)) {
-    const forGood = isolates(policy, direction) ? ', and no other policy can block that' : ''
+    const forGood = isolates(policy, direction) ? ', and no other NetworkPolicy can block that' : ''
     return `${capital(EVERYTHING[direction])}${forGood}.`
   }
   const peers = peersInWords(rule, policy, ANYWHERE[direction])

@@ -86,12 +86,14 @@ function firstMatches(matches: readonly Match[], ports: PortSet<never>): Match[]
   })
 }
 
+export const orderOf = (one: IndexedPolicy): string =>
+  `the order of the policies with priority ${priorityOf(one)} in the ${one.tier} tier`
+
 function withTies(match: Match, level: readonly Match[]): PortSet<Reason> {
   const own = policyOf(match)
   const rivals = level.filter(one => policyOf(one) !== own && one.reasons[0]?.action !== match.reasons[0]?.action)
-  const on = `the order of the policies with priority ${priorityOf(own)} in the ${own.tier} tier`
   return withCondition([match], unionOf(rivals), () =>
-    onlyIf(on, `the network plugin applies ${own.title} first`, true),
+    onlyIf(orderOf(own), `the network plugin applies ${own.title} first`, true),
   )
 }
 

@@ -16,7 +16,7 @@ const MEANING: Readonly<Record<Direction, string>> = {
 
 const withoutConditions = defineCheck<PolicyContext>()({
   messages: {
-    all: 'A rule without peers and ports allows {what}. No other policy can block it.',
+    all: 'A rule without peers and ports allows {what}. No other NetworkPolicy can block it.',
   },
   check({ policy }, { report, memo }) {
     if (policy.incomplete) return
@@ -58,7 +58,7 @@ export default defineRule<PolicyContext>()({
   severity: 'information',
   docs: {
     finds: 'A rule without peers and ports, or an egress rule with ports but no destination.',
-    why: 'A rule without "from" or "to" applies to every pod and every address on the internet, and one without "ports" to every port. Policies are additive, so no other policy can block what it allows. An egress rule with only a port lets data out to any host that listens on that port.',
+    why: 'A rule without "from" or "to" applies to every pod and every address on the internet, and one without "ports" to every port. NetworkPolicies are additive, so no other one can block what it allows. An egress rule with only a port lets data out to any host that listens on that port.',
     ignores:
       'Egress rules for DNS, ingress rules with ports, directions that the policy does not isolate, rules partly written by a template, and rules that netpol/sensitive-port-open or netpol/empty-list reports.',
     fixes: 'Removes a rule without peers and ports if the direction has others. Not applied automatically.',

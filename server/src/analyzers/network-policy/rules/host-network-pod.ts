@@ -7,6 +7,7 @@ import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import { allRules } from '../parts.ts'
 import type { PolicyContext } from '../policy-context.ts'
 import { podsMatchingPeer, selectedWorkloads } from '../selected-pods.ts'
+import { allowEntity } from '../words.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/host-network-pod',
@@ -14,7 +15,7 @@ export default defineRule<PolicyContext>()({
   severity: 'warning',
   docs: {
     finds: 'A podSelector that selects only pods with hostNetwork.',
-    why: "A pod with hostNetwork uses its node's addresses, and most network plugins cannot tell its traffic from the node's. Policies neither restrict such a pod nor recognize it as a peer. An ipBlock with the node addresses may work.",
+    why: "A pod with hostNetwork uses its node's addresses, and most network plugins cannot tell its traffic from the node's. Policies neither restrict such a pod nor recognize it as a peer. An ipBlock with the node addresses may work, but not with Cilium, which has entities for nodes.",
     ignores: 'Selectors for all pods, and selectors that also match other pods.',
     bad: joinDocuments(
       networkPolicyExample(`podSelector:
@@ -77,16 +78,19 @@ spec:
   messages: {
     selected:
       'Most network plugins do not apply policies to the pods of {kind} "{name}", because they use hostNetwork.',
-    peer: 'Most network plugins do not match the pods of {kind} "{name}" by label, because they use hostNetwork. Try an ipBlock with the node addresses.',
+    peer: 'Most network plugins do not match the pods of {kind} "{name}" by label, because they use hostNetwork. {advice}.',
   },
   check(target, { report }) {
     const { policy } = target
     const own = selectsAll(policy.podSelector) ? undefined : hostOnly(selectedWorkloads(target))
     if (own) report('selected', atKey(policy.podSelector.path), nameOf(own))
+    const advice = target.index.isCilium
+      ? allowEntity('host and remote-node')
+      : 'Try an ipBlock with the node addresses'
     for (const peer of allRules(policy).flatMap(({ peers }) => peers)) {
       const { podSelector } = peer
       const other = podSelector && !selectsAll(podSelector) ? hostOnly(podsMatchingPeer(peer, target)) : undefined
-      if (other && podSelector) report('peer', atKey(podSelector.path), nameOf(other))
+      if (other && podSelector) report('peer', atKey(podSelector.path), { ...nameOf(other), advice })
     }
   },
 })

@@ -5,7 +5,9 @@ import { coversSelector } from '../covers.ts'
 import { namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { isSectionGiven, sectionPath, specPath } from '../parts.ts'
+import { otherKindsFor } from '../pod-policies.ts'
 import { isOtherPolicy, type PolicyContext } from '../policy-context.ts'
+import { selectedPods } from '../selected-pods.ts'
 
 export default defineRule<PolicyContext>()({
   id: 'netpol/implied-ingress-isolation',
@@ -53,6 +55,7 @@ egress:
 })
 
 const isIsolatedAnyway = (target: PolicyContext): boolean =>
+  selectedPods(target).every(pod => otherKindsFor(pod, 'Ingress', target).some(({ isolates }) => isolates)) ||
   target.lookup
     .policies(namespaceOf(target.policy), target.policy.podSelector.matchLabels)
     .some(

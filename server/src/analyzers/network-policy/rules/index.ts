@@ -13,6 +13,7 @@ import metadataReachable from './metadata-reachable.ts'
 import namespaceLabelOpenToTenants from './namespace-label-open-to-tenants.ts'
 import namespaceLabelUnknown from './namespace-label-unknown.ts'
 import optOutLabel from './opt-out-label.ts'
+import overriddenByAdmin from './overridden-by-admin.ts'
 import peersOrNotAnd from './peers-or-not-and.ts'
 import redundantRule from './redundant-rule.ts'
 import sectionWithoutEffect from './section-without-effect.ts'
@@ -38,6 +39,7 @@ export const rules: readonly Rule<PolicyContext>[] = [
   namespaceLabelOpenToTenants,
   namespaceLabelUnknown,
   optOutLabel,
+  overriddenByAdmin,
   peersOrNotAnd,
   redundantRule,
   sectionWithoutEffect,

@@ -7,7 +7,10 @@ import { emptyListsOf } from '../empty-lists.ts'
 import { opensPort } from '../evaluate/ports.ts'
 import { networkPolicyExample } from '../example.ts'
 import { exceptFrom } from '../peer-values.ts'
+import { mayDeny } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
+import { addressEnd } from '../sample-ends.ts'
+import { selectedPods } from '../selected-pods.ts'
 
 const ADDRESS = '169.254.169.254/32'
 /** The author of a narrower range probably knew that it includes this address. */
@@ -21,7 +24,7 @@ export default defineRule<PolicyContext>()({
     finds: 'An egress rule for a wide range that includes the cloud metadata address.',
     why: 'At 169.254.169.254 most clouds return information about the node, including credentials. A rule for "the internet" is rarely meant to include it, and it is the first place an attacker in a pod looks. The files do not show whether the cluster runs in a cloud, so this is only information.',
     ignores:
-      'Rules that do not allow TCP port 80, ranges narrower than /8, and policies that allow the port without a peer.',
+      'Rules that do not allow TCP port 80, ranges narrower than /8, policies that allow the port without a peer, and pods for which a Deny rule of another kind matches the address.',
     fixes: 'Adds the address to "except". Not applied automatically, because some pods get their credentials there.',
     bad: networkPolicyExample(
       `podSelector:
@@ -51,15 +54,19 @@ egress:
     reachable:
       'This range includes 169.254.169.254, where most clouds return node credentials. Exclude it unless the pods need them.',
   },
-  check({ policy }, { report, memo }) {
+  check(target, { report, memo }) {
+    const { policy } = target
     const address = parseCidr(ADDRESS)
     if (policy.incomplete || !address || !isolates(policy, 'Egress')) return
     const rules = policy.egress.filter(one => opensPort(one, 'TCP', 80))
     if (rules.some(({ peers }) => peers.length === 0)) return
+    const isDenied = () =>
+      selectedPods(target).every(pod => mayDeny(pod, 'Egress', addressEnd(address.address), 80, target))
     for (const rule of rules) {
       if (memo(emptyListsOf).has(rule)) continue
       for (const { ipBlock } of rule.peers) {
         if (!ipBlock || (parseCidr(ipBlock.cidr)?.prefix ?? 32) > WIDE || !includesRange(ipBlock)(address)) continue
+        if (isDenied()) return
         const fixes = [{ title: `Exclude ${ADDRESS}`, changes: exceptFrom(ipBlock, [ADDRESS]) }]
         report('reachable', atValue([...ipBlock.path, 'cidr']), {}, { fixes })
       }

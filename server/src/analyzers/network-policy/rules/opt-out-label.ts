@@ -6,7 +6,7 @@ import { optOutsOf } from '../coverage.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
 import { networkPolicyExample } from '../example.ts'
 import { DIRECTIONS } from '../parts.ts'
-import { isolatingPolicies, policiesOfWorkload } from '../pod-policies.ts'
+import { isolatingPolicies, isRestrictedByOtherKind, isUnprotected, toEndpoint } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
 
 export default defineRule<PolicyContext>()({
@@ -37,17 +37,18 @@ policyTypes: [Ingress]`,
     if (policy.incomplete || !isFinal(object)) return
     const namespace = namespaceOf(policy)
     const directions = DIRECTIONS.filter(one => isolates(policy, one))
-    const condition = optOutsOf(policy).find(({ key, values: [value = 'true'] }) =>
-      directions.some(
-        one => isolatingPolicies({ namespace, labels: new Map([[key, value]]) }, one, target)?.length === 0,
-      ),
-    )
+    const condition = optOutsOf(policy).find(({ key, values: [value = 'true'] }) => {
+      const pod = toEndpoint({ namespace, labels: new Map([[key, value]]) }, cluster)
+      return directions.some(
+        one => isolatingPolicies(pod, one, target)?.length === 0 && !isRestrictedByOtherKind(pod, one, target),
+      )
+    })
     if (!condition) return
     const users = cluster
       .workloadsIn(namespace)
       .slice(0)
       .filter(({ labels }) => !meets(labels, condition))
-    const user = users.find(pod => directions.some(one => policiesOfWorkload(pod, one, target)?.length === 0))
+    const user = users.find(pod => directions.some(one => isUnprotected(pod, one, target)))
     const data = { key: condition.key, ...(user && { kind: user.kind, name: user.name }) }
     report(user ? 'used' : 'open', atValue([...condition.path, 'key']), data, {
       fixes: [{ title: 'Select all pods', changes: [{ op: 'set', path: policy.podSelector.path, value: {} }] }],

@@ -8,6 +8,7 @@ import { defineRule, type RuleContext } from '../../rule.ts'
 import { type NamespaceCoverage, namespaceCoverage, needsPolicy, optOutsOf } from '../coverage.ts'
 import { defaultDenyFixes, type Host } from '../default-deny.ts'
 import { isolates, namespaceOf } from '../defaults.ts'
+import { CLUSTER_WIDE } from '../evaluate/policies.ts'
 import { networkPolicyExample, WEB_DEPLOYMENT } from '../example.ts'
 import type { Direction } from '../model.ts'
 import { DIRECTIONS, SECTIONS, specPath } from '../parts.ts'
@@ -26,7 +27,7 @@ const DEFINITION = {
     finds: 'Workloads that no policy protects, in files that use policies.',
     why: 'A pod that no policy selects accepts connections from everywhere and can connect to everything. A default deny also protects workloads that are added later. If a database, a queue or an admin port is open, the severity is warning. Each namespace is reported once: at one of its policies, or else at one of its workloads.',
     ignores:
-      'Namespaces without policies if they are "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Workloads that are exempt from this check of kube-score, kube-linter or Polaris, Helm hooks without ports, and the ingress of jobs without ports. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
+      'Namespaces without policies if they are "default" or if no policy names its namespace, and directions that the policies of a namespace leave alone, unless a database is open; "whichrule reach" counts those. Workloads that are exempt from this check of kube-score, kube-linter or Polaris, Helm hooks without ports, and the ingress of jobs without ports. Pods that a policy of Cilium isolates, or for which a Deny rule matches all pods or the internet. Pods with hostNetwork, namespaces with a selector that another rule reports, and results that templates, patches or policies of other engines can change.',
     fixes:
       'Adds a default deny for the namespace that only allows DNS, or one for ingress alone. Not applied automatically, because it blocks all connections that no policy allows yet.',
     bad: example('\n  matchLabels:\n    role: payments'),
@@ -71,7 +72,8 @@ export const withoutPolicies = defineRule<ClusterContext & { workload: Workload 
 
 function reportGaps(host: Host, at: Place, coverage: NamespaceCoverage, target: ClusterContext, report: Report): void {
   const { namespace } = host
-  const isIsolated = (one: Direction) => target.index.around(namespace).some(({ policy }) => isolates(policy, one))
+  const local = target.index.around(namespace).filter(one => one.namespace !== CLUSTER_WIDE)
+  const isIsolated = (one: Direction) => local.some(({ policy }) => isolates(policy, one))
   const hasPolicies = DIRECTIONS.some(isIsolated)
   const [exposed] = coverage.Ingress.flatMap(serversIn)
   const isExpected = (one: Direction) => (one === 'Ingress' && (exposed || !hasPolicies)) || isIsolated(one)

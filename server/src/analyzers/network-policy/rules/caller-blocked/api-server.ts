@@ -7,21 +7,22 @@ import type { FixPlan } from '../../../../yaml/change.ts'
 import { atEntry } from '../../../../yaml/path.ts'
 import { defineCheck } from '../../../rule.ts'
 import { CLUSTER_IPS, isolates } from '../../defaults.ts'
+import { API_SERVER, type PodEndpoint } from '../../evaluate/endpoint.ts'
+import { reasonsAt } from '../../evaluate/port-set.ts'
 import { opensPort } from '../../evaluate/ports.ts'
 import type { NetworkPolicy, NetworkPolicyRule, Peer } from '../../model.ts'
 import { sectionPath } from '../../parts.ts'
-import { isolatingPolicies } from '../../pod-policies.ts'
+import { hasOtherKind, isolatingPolicies } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
 import { podsMatchingPeer, selectedPods } from '../../selected-pods.ts'
+import { allowEntity } from '../../words.ts'
 
 const PORTS = [443, 6443, 8443]
 
 export default defineCheck<PolicyContext>()({
   messages: {
-    selector:
-      'This does not allow kube-apiserver: selectors only match the pod network. Allow the endpoint addresses of Service "kubernetes".',
-    address:
-      'Most network plugins never match the cluster IP of kube-apiserver. Allow the endpoint addresses of Service "kubernetes".',
+    selector: 'This does not allow kube-apiserver: selectors only match the pod network. {advice}.',
+    address: 'Most network plugins never match the cluster IP of kube-apiserver. {advice}.',
   },
   check(target, { report }) {
     const { policy, cluster } = target
@@ -31,7 +32,10 @@ export default defineCheck<PolicyContext>()({
     if (!attempt) return
     const { peer, isCertain } = attempt
     const blocked = selectedPods(target).filter(
-      pod => !pod.hostNetwork && isolatingPolicies(pod, 'Egress', target)?.every(one => !mayAllow(one.policy)),
+      pod =>
+        !pod.hostNetwork &&
+        isolatingPolicies(pod, 'Egress', target)?.every(one => !mayAllow(one.policy)) &&
+        !isAcceptedByOtherKind(pod, target),
     )
     const isNeeded = blocked.some(({ workload }) => isCertain || (workload && isApiClient(workload, cluster)))
     if (!isNeeded) return
@@ -43,13 +47,22 @@ export default defineCheck<PolicyContext>()({
     report(
       peer.ipBlock ? 'address' : 'selector',
       atEntry(peer.path),
-      {},
+      {
+        advice: target.index.isCilium
+          ? allowEntity('the entity kube-apiserver')
+          : 'Allow the endpoint addresses of Service "kubernetes"',
+      },
       { severity: isCertain ? 'warning' : 'information', fixes: [fix] },
     )
   },
 })
 
 const opensApiPort = (rule: NetworkPolicyRule): boolean => PORTS.some(port => opensPort(rule, 'TCP', port))
+
+function isAcceptedByOtherKind(pod: PodEndpoint, { evaluator }: PolicyContext): boolean {
+  const allowed = evaluator.side('egress', pod, API_SERVER).byPolicies.mayAllow
+  return PORTS.some(port => hasOtherKind(reasonsAt(allowed, { protocol: 'TCP', port }), 'Accept'))
+}
 
 const mayAllow = memoizeByObject(({ egress }: NetworkPolicy): boolean =>
   egress

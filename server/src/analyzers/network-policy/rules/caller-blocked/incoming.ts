@@ -4,6 +4,7 @@ import { defineCheck } from '../../../rule.ts'
 import { allowCaller, blockedPorts, ingressPlace } from '../../allow-caller.ts'
 import { namespaceOf } from '../../defaults.ts'
 import type { PolicyContext } from '../../policy-context.ts'
+import { allowEntity } from '../../words.ts'
 
 export default defineCheck<PolicyContext>()({
   messages: {
@@ -14,7 +15,7 @@ export default defineCheck<PolicyContext>()({
     controller:
       '{kind} "{name}" fails for Service "{service}": no rule allows the ingress controller to reach these pods on {ports}.',
     relayed:
-      '{kind} "{name}" fails unless kube-apiserver connects through a pod: selectors do not match its node. Allow its addresses on {ports}.',
+      '{kind} "{name}" fails unless kube-apiserver connects through a pod: selectors do not match its node. {advice} on {ports}.',
     inside: '{kind} "{name}" only works if {caller} runs in this namespace: no rule allows other sources on {ports}.',
   },
   check(target, { report }) {
@@ -27,6 +28,7 @@ export default defineCheck<PolicyContext>()({
         pod: pod.name,
         service: backend.service,
         ports: blockedPorts(blocked),
+        advice: target.index.isCilium ? allowEntity('the entity kube-apiserver') : 'Allow its addresses',
         caller: caller === 'prometheus' ? 'Prometheus' : 'its controller',
       }
       const message =

@@ -1,0 +1,26 @@
+import { atEntry } from '../../../../yaml/path.ts'
+import { defineCheck } from '../../../rule.ts'
+import { findDnsDenial } from '../../dns.ts'
+import { isElsewhereDecided } from '../../pod-policies.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { samplePods } from '../../selected-pods.ts'
+import { ownPolicy, subjectOf } from '../subject.ts'
+
+export default defineCheck<PolicyContext>()({
+  messages: {
+    denied:
+      'This rule also denies the cluster DNS, so {pods} cannot resolve names. Allow port 53 (UDP and TCP) in an earlier rule.',
+  },
+  check(target, { report }) {
+    const own = ownPolicy(target)
+    if (!own?.policy.egress.some(({ action }) => action === 'Deny')) return
+    // The Baseline tier is a default, which NetworkPolicies replace for the real pods.
+    const pods = samplePods(subjectOf(own.policy), target).filter(({ workload }) => workload || own.tier === 'Admin')
+    for (const pod of pods) {
+      const { indexed, rule } = findDnsDenial(pod, target) ?? {}
+      if (indexed !== own || !rule || isElsewhereDecided(pod, 'Egress', target)) continue
+      const which = pod.workload ? `pods such as "${pod.workload.name}"` : 'the selected pods'
+      return report('denied', atEntry(rule.path), { pods: which })
+    }
+  },
+})

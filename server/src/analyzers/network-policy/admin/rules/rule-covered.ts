@@ -1,0 +1,79 @@
+import { isFinal } from '../../../../objects/object.ts'
+import { atEntry } from '../../../../yaml/path.ts'
+import { defineRule } from '../../../rule.ts'
+import { coversPeer, coversPeers, coversPorts } from '../../covers.ts'
+import { hasAllIpv4 } from '../../evaluate/peer.ts'
+import { type IndexedPolicy, priorityOf } from '../../evaluate/policies.ts'
+import { adminExample } from '../../example.ts'
+import { type NetworkPolicyRule, ruleLabel, rulesForDirection } from '../../model.ts'
+import { allRules, SECTIONS } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { ownPolicy, subjectOf } from '../subject.ts'
+
+const DENY = ['Deny', 'namespaces: {}'] as const
+const ACCEPT = ['Accept', 'namespaces: {matchLabels: {team: monitoring}}'] as const
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/admin-rule-covered',
+  severity: 'warning',
+  docs: {
+    finds:
+      'A rule of a policy for administrators that is never reached, because an earlier rule matches all of its traffic.',
+    why: 'In a tier, the first matching rule decides, and policies with a lower priority number come first. An exception must come before the wider rule.',
+    ignores:
+      'Rules covered only by several others together. If both rules have the same action, it is a hint of the preset tidy.',
+    fixes: 'Removes the rule. Not applied automatically, because the order may be the mistake.',
+    bad: adminExample('Ingress', [DENY, ACCEPT]),
+    good: adminExample('Ingress', [ACCEPT, DENY]),
+  },
+  messages: { covered: 'This rule is never reached: {by} matches all of its traffic first.' },
+  check(target, { report }) {
+    const own = ownPolicy(target)
+    if (!own) return
+    const policies = [...target.index.ofOtherKinds.filter(other => precedes(other, own)), own]
+    for (const rule of allRules(own.policy)) {
+      const { direction, index, path } = rule
+      const [first] = policies.flatMap(other => {
+        const earlier = rulesForDirection(other.policy, direction).slice(0, other === own ? index : undefined)
+        const by = earlier.find(wide => covers(wide, rule))
+        return by ? { other, by } : []
+      })
+      if (!first) continue
+      const { other, by } = first
+      const where = other === own ? '' : ` of ${other.title} (priority ${priorityOf(other)})`
+      report(
+        'covered',
+        atEntry(path),
+        { by: ruleLabel(by) + where },
+        {
+          ...(by.action === rule.action && { severity: 'hint', preset: 'tidy', tags: ['unnecessary'] }),
+          related: [{ object: other.object, at: atEntry(by.path), message: 'This rule matches first.' }],
+          fixes: [
+            {
+              title: `Remove ${SECTIONS[direction]} rule ${index + 1} (never reached)`,
+              changes: [{ op: 'remove', path }],
+            },
+          ],
+        },
+      )
+    }
+  },
+})
+
+/** Whether a policy decides before `own` for all of its pods. One with the same name is another version of it. */
+const precedes = (other: IndexedPolicy, own: IndexedPolicy): boolean =>
+  other.tier === own.tier &&
+  other.object.apiVersion === own.object.apiVersion &&
+  priorityOf(other) < priorityOf(own) &&
+  other.title !== own.title &&
+  !other.policy.incomplete &&
+  isFinal(other.object) &&
+  coversPeer(subjectOf(other.policy), subjectOf(own.policy), '')
+
+function covers(wide: NetworkPolicyRule, narrow: NetworkPolicyRule): boolean {
+  if ([wide, narrow].some(({ noMatch, when }) => noMatch !== undefined || when !== undefined)) return false
+  // 0.0.0.0/0 also matches pods. A rule that repeats the action for them can be meant for IPv6.
+  const hasPods = wide.action !== narrow.action && wide.peers.some(({ ipBlock }) => ipBlock && hasAllIpv4(ipBlock))
+  const rest = narrow.peers.filter(({ podSelector }) => !(hasPods && podSelector))
+  return coversPorts(wide.ports, narrow.ports) && (rest.length === 0 || coversPeers(wide.peers, rest, ''))
+}

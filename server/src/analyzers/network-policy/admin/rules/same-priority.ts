@@ -1,0 +1,78 @@
+import { atEntry } from '../../../../yaml/path.ts'
+import { joinDocuments } from '../../../access-lists/examples.ts'
+import { defineRule } from '../../../rule.ts'
+import { hasConditions } from '../../../truth.ts'
+import { type Reason, truthOf, uncertainPorts } from '../../evaluate/decision.ts'
+import type { PodEndpoint } from '../../evaluate/endpoint.ts'
+import { type IndexedPolicy, priorityOf } from '../../evaluate/policies.ts'
+import { orderOf } from '../../evaluate/tiers.ts'
+import { adminExample } from '../../example.ts'
+import { type Direction, ruleLabel, rulesForDirection } from '../../model.ts'
+import { DIRECTIONS } from '../../parts.ts'
+import { decideFor, isElsewhereDecided, otherKindsFor } from '../../pod-policies.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { addressEnd, boundsOf } from '../../sample-ends.ts'
+import { samplePods } from '../../selected-pods.ts'
+import { ownPolicy, subjectOf } from '../subject.ts'
+
+const example = (priority: number): string =>
+  joinDocuments(
+    adminExample('Ingress', [['Deny', 'namespaces: {}']]),
+    adminExample('Ingress', [['Accept', 'namespaces: {matchLabels: {team: monitoring}}']], 'monitoring', priority),
+  )
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/admin-same-priority',
+  severity: 'warning',
+  docs: {
+    finds:
+      'Two policies for administrators with the same priority, of which one allows a connection and the other denies it.',
+    why: 'The API does not define which of them comes first, so the result depends on the network plugin.',
+    ignores:
+      'Equal priorities with the same final result, and selectors that only overlap for pods that are not in the checked files. If the result depends on NetworkPolicies, only one of the selected workloads is checked.',
+    bad: example(10),
+    good: example(5),
+  },
+  messages: {
+    tie: 'The network plugin can apply this rule or {rule} of {by} first, with different results. Change the priority {priority} of one policy.',
+  },
+  check(target, { report }) {
+    const own = ownPolicy(target)
+    if (!own) return
+    // Of two policies, the later one by name is reported.
+    const rivals = target.index.ofOtherKinds.filter(one => orderOf(one) === orderOf(own) && one.title < own.title)
+    const ties = rivals.length === 0 ? [] : DIRECTIONS.flatMap(direction => findTies(own, rivals, direction, target))
+    for (const [rule, rival] of new Map(ties)) {
+      if (!rule || !rival.rule) continue
+      const data = { rule: ruleLabel(rival.rule), by: rival.indexed.title, priority: priorityOf(own) }
+      const related = [
+        { object: rival.indexed.object, at: atEntry(rival.rule.path), message: 'This rule also matches.' },
+      ]
+      report('tie', atEntry(rule.path), data, { related })
+    }
+  },
+})
+
+/** The rules of `own` with a rival's, for the connections that depend on nothing but their order. */
+function findTies(own: IndexedPolicy, rivals: IndexedPolicy[], direction: Direction, target: PolicyContext) {
+  const isOnlyTied = (reason: Reason, truth = truthOf(reason)) =>
+    !hasConditions(truth) || truth.every(({ on }) => on === orderOf(own))
+  const pods = new Set([own, ...rivals].flatMap(({ policy }) => samplePods(subjectOf(policy), target)))
+  const policiesOf = (pod: PodEndpoint) => otherKindsFor(pod, direction, target).map(({ indexed }) => indexed)
+  // One pod represents those with the same policies of other kinds, because all pairs of 1,000 workloads take minutes.
+  const samples = new Map(Array.from(pods, pod => [`${policiesOf(pod).map(({ title }) => title)}`, pod]))
+  return [...samples.values()].flatMap(pod => {
+    const tied = policiesOf(pod).filter(one => one === own || rivals.includes(one))
+    if (tied.length < 2 || !tied.includes(own) || isElsewhereDecided(pod, direction, target)) return []
+    const peers = tied.flatMap(({ policy }) => rulesForDirection(policy, direction)).flatMap(rule => rule.peers)
+    const ends = peers.flatMap(peer =>
+      peer.ipBlock ? boundsOf(peer.ipBlock).map(addressEnd) : samplePods(peer, target),
+    )
+    const decisions = new Set(Array.from(new Set(ends), other => decideFor(pod, direction, other, target)))
+    return [...decisions].flatMap(uncertainPorts).flatMap(({ reasons }) => {
+      const mine = reasons.find(({ indexed }) => indexed === own)
+      const rival = reasons.find(({ indexed, action }) => rivals.includes(indexed) && action !== mine?.action)
+      return mine && rival && reasons.every(one => isOnlyTied(one)) ? [[mine.rule, rival] as const] : []
+    })
+  })
+}

@@ -1,0 +1,73 @@
+import { hasHostBits, networkText, parseCidr } from '../../../../kubernetes/cidr.ts'
+import { isFinal } from '../../../../objects/object.ts'
+import { validateSelector } from '../../../../objects/validate-selector.ts'
+import type { FixPlan } from '../../../../yaml/change.ts'
+import { atKey, atValue } from '../../../../yaml/path.ts'
+import { quoteValue } from '../../../quoting.ts'
+import { defineRule } from '../../../rule.ts'
+import { selectorFixes, selectorReason } from '../../../validation/selector-rejections.ts'
+import { clearFixes, singleText } from '../../cidr-words.ts'
+import { adminExample } from '../../example.ts'
+import { allRules, specPath } from '../../parts.ts'
+import type { PolicyContext } from '../../policy-context.ts'
+import { PROTOCOLS } from '../../words.ts'
+
+/** Each of them can change what the policy allows. */
+const forReview = (fixes: FixPlan[]) => ({ fixes: fixes.map(fix => ({ ...fix, preferred: false })) })
+
+export default defineRule<PolicyContext>()({
+  id: 'netpol/admin-unusable',
+  severity: 'warning',
+  docs: {
+    finds: 'A mistake in a policy for administrators that kube-apiserver accepts, but that cannot work as written.',
+    why: 'The CRDs do not check selectors, host bits in networks, or the action of a rule with domainNames. In v1alpha1, they also accept any protocol and a reversed portRange. The network plugin may then skip the rule or the whole policy. A policy without rules has no effect, because these kinds never isolate pods.',
+    fixes: 'Corrects the selector, the network, the protocol or the range. Not applied automatically.',
+    bad: adminExample('Egress', [['Deny', 'networks: [192.0.2.1/24]']]),
+    good: adminExample('Egress', [['Deny', 'networks: [192.0.2.0/24]']]),
+  },
+  messages: {
+    empty:
+      'This policy has no effect: without rules, it does not isolate pods as a NetworkPolicy does. Add a Deny rule.',
+    selector: 'The network plugin cannot use this selector: {reason}',
+    hostBits: '"{cidr}" is ambiguous. For the range, use {network}; for one address, {single}.',
+    domain:
+      'Network plugins only support domainNames in rules that accept traffic. Accept the needed names, and deny the rest by networks.',
+    protocol: 'The network plugin may ignore this port: {protocol} is not a protocol. Use TCP, UDP or SCTP.',
+    range: 'This range contains no port, because it starts above its end.',
+  },
+  check({ policy, object }, { report }) {
+    const rules = allRules(policy)
+    if (rules.length === 0 && !policy.incomplete && isFinal(object)) report('empty', atKey(specPath(policy)))
+    const peers = rules.flatMap(rule => rule.peers)
+    const selectors = [policy.podSelector, policy.extension?.namespaceSelector].concat(
+      peers.flatMap(({ target, ...one }) =>
+        target?.type === 'nodes' ? target.selector : [one.podSelector, one.namespaceSelector],
+      ),
+    )
+    for (const error of selectors.flatMap(one => (one ? validateSelector(one, '', { values: true }) : [])))
+      report('selector', error.at, { reason: selectorReason(error) }, forReview(selectorFixes(error)))
+    for (const { ipBlock, path } of peers) {
+      const cidr = ipBlock && parseCidr(ipBlock.cidr)
+      if (!cidr?.strict || cidr.mapped || !hasHostBits(cidr)) continue
+      const data = { cidr: cidr.text, network: networkText(cidr), single: singleText(cidr) }
+      report('hostBits', atValue(path), data, forReview(clearFixes(cidr, path)))
+    }
+    for (const { peers, action, when } of rules) {
+      const domain = peers.find(({ target }) => target?.type === 'domain')
+      if (domain && action !== 'Accept' && when === undefined) report('domain', atKey(domain.path.slice(0, -1)))
+    }
+    for (const { path, protocol, port, endPort, incomplete } of rules.flatMap(rule => rule.ports)) {
+      // kube-apiserver checks the "protocols" of v1alpha2.
+      if (incomplete || path.at(-3) !== 'ports') continue
+      const set = (key: string, value: string | number) => ({ op: 'set' as const, path: [...path, key], value })
+      if (protocol !== undefined && !PROTOCOLS.includes(protocol)) {
+        const meant = PROTOCOLS.filter(one => one === protocol.toUpperCase())
+        const fixes = meant.map(one => ({ title: `Change to ${one}`, changes: [set('protocol', one)] }))
+        report('protocol', atValue([...path, 'protocol']), { protocol: quoteValue(protocol) }, { fixes })
+      }
+      if (typeof port !== 'number' || endPort === undefined || port <= endPort) continue
+      const fixes = [{ title: 'Swap start and end', changes: [set('start', endPort), set('end', port)] }]
+      report('range', atKey(path), {}, { fixes })
+    }
+  },
+})
