@@ -10,8 +10,8 @@ export interface Obstacle {
   requests: readonly Request[]
   /** The shortest first. They are only candidates: each is tried before it is offered. */
   remedies: readonly Remedy[]
-  /** If there is no remedy: why, as a sentence without its period. */
-  reason?: string
+  /** If there is no remedy, or none passes: why, as a sentence without its period. */
+  reason?: string | undefined
 }
 
 export interface Remedy {

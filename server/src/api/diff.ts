@@ -77,6 +77,8 @@ export interface ConnectionEnd {
   workloads?: string[]
   /** "10.0.0.0-10.255.255.255" */
   ranges?: string[]
+  /** What rules name without addresses: "*.example.com", "kube-apiserver", "other nodes". */
+  names?: string[]
 }
 
 export interface AllowedPeers {

@@ -52,7 +52,7 @@ export interface ReachWorkload {
   group: number
   /** The pod uses hostNetwork, for which policies are not defined. */
   hostNetwork: boolean
-  /** The directions for which at least one policy selects it. */
+  /** The directions for which at least one policy isolates it. Those of administrators never do. */
   isolated: ('egress' | 'ingress')[]
   /** Addresses outside of pods: all of them, split where rules distinguish them. */
   outside: { from: ReachAddresses[]; to: ReachAddresses[] }
@@ -77,7 +77,7 @@ export interface ReachAddresses {
    * address".
    */
   title: string
-  /** "10.0.0.0-10.255.255.255", in order. */
+  /** "10.0.0.0-10.255.255.255", in order. Empty for what a rule names without addresses: "*.example.com", "kube-apiserver". */
   ranges: string[]
   verdict: number
 }
@@ -85,14 +85,14 @@ export interface ReachAddresses {
 export interface ReachVerdict {
   /** 'some': the listed ports. 'depends': `dependsOn` of a side, or a pod uses hostNetwork, where plugins differ. */
   allowed: 'all' | 'some' | 'none' | 'depends'
-  /** For 'all', every port of each protocol; for 'depends', those that the NetworkPolicies allow as written. */
+  /** For 'all', every port of each protocol; for 'depends', those that the policies allow as written, if all are evaluated. */
   ports: ReachPorts[]
   egress: ReachSide
   ingress: ReachSide
 }
 
 export interface ReachPorts extends PortRange {
-  /** The rules that allow these ports, on both sides; empty if no policy selects either pod. */
+  /** The rules that allow these ports, on both sides; empty if no rule is needed. */
   rules: number[]
 }
 
@@ -101,14 +101,17 @@ export interface ReachSide {
   allowed: 'all' | 'some' | 'none' | 'depends'
   /**
    * 'address': not a pod. 'unselected': no policy. 'loopback': a pod always reaches itself. 'host-network': on either
-   * side.
+   * side. 'node-local': the pod's node, from which no policy isolates it.
    */
-  why: 'address' | 'unselected' | 'policies' | 'loopback' | 'host-network'
-  /** The policies that select the pod. In an answer with more than 100,000 different pairs, denied ones have none. */
+  why: 'address' | 'unselected' | 'policies' | 'loopback' | 'host-network' | 'node-local'
+  /**
+   * The policies that deny the other ports, with a rule or by isolating the pod. In an answer with more than 100,000 different
+   * pairs, denied ones have none.
+   */
   policies: number[]
   /**
-   * What can change the result, which is for the NetworkPolicies as written: "CiliumNetworkPolicy shop/web", "template
-   * values, patches or unreadable text", "the labels of shop/db".
+   * What can change the result, which is for the policies as written: "template values, patches or unreadable text", "the
+   * labels of shop/db". If `allowed` is 'depends', a policy that is not evaluated: "GlobalNetworkPolicy default-deny".
    */
   dependsOn?: string
 }
@@ -116,11 +119,14 @@ export interface ReachSide {
 export interface ReachPolicy {
   /** "shop/default-deny" */
   title: string
+  /** Only if it is not a NetworkPolicy. */
+  kind?: string
   uri: string
   document: number
   range: Range
 }
 
+/** A rule that allows. */
 export interface ReachRule {
   policy: number
   direction: 'egress' | 'ingress'

@@ -5,6 +5,7 @@ import type { Labels } from '../objects/selectors.ts'
 import { readerOf } from '../objects/struct-reader.ts'
 
 export interface ClusterNode {
+  object: KubernetesObject
   labels: Labels
   /** Those in status.addresses. */
   addresses: IpAddress[]
@@ -12,6 +13,7 @@ export interface ClusterNode {
 
 /** A CiliumCIDRGroup. */
 export interface CidrGroup {
+  object: KubernetesObject
   name: string
   labels: Labels
   cidrs: string[]
@@ -19,17 +21,23 @@ export interface CidrGroup {
 }
 
 /** undefined if it is not a core Node. */
-export function readNode({ kind, apiVersion, root, path }: KubernetesObject): ClusterNode | undefined {
+export function readNode(object: KubernetesObject): ClusterNode | undefined {
+  const { kind, apiVersion, root, path } = object
   if (kind !== 'Node' || apiVersion !== 'v1') return undefined
   const own = readerOf(root, path)
   const addresses = own.struct('status')?.structs('addresses') ?? []
-  return { labels: readObjectMeta(own).labels, addresses: addresses.flatMap(one => parseIp(one.text('address')) ?? []) }
+  return {
+    object,
+    labels: readObjectMeta(own).labels,
+    addresses: addresses.flatMap(one => parseIp(one.text('address')) ?? []),
+  }
 }
 
 /** undefined if it is another kind. */
-export function readCidrGroup({ kind, apiVersion, root, path }: KubernetesObject): CidrGroup | undefined {
+export function readCidrGroup(object: KubernetesObject): CidrGroup | undefined {
+  const { kind, apiVersion, root, path } = object
   if (kind !== 'CiliumCIDRGroup' || !apiVersion?.startsWith('cilium.io/')) return undefined
   const own = readerOf(root, path)
   const [{ name, labels }, spec] = [readObjectMeta(own), own.struct('spec')]
-  return { name, labels, cidrs: spec?.texts('externalCIDRs') ?? [], incomplete: spec?.incomplete() ?? false }
+  return { object, name, labels, cidrs: spec?.texts('externalCIDRs') ?? [], incomplete: spec?.incomplete() ?? false }
 }

@@ -33,3 +33,24 @@ const RBAC = 'rbac.authorization.k8s.io/v1'
 export const granted = (place: string, rule: string, subjects: string, metadata = '') =>
   manifest(RBAC, 'Role', place, `rules:\n  - ${rule}`, metadata) +
   manifest(RBAC, 'RoleBinding', place, `roleRef: { kind: Role, name: ${nameIn(place)} }\nsubjects: [${subjects}]`)
+
+const listOf = (items: readonly string[]) => items.map(item => `\n    - ${item}`).join('')
+
+export const podsWith = (app: string) => `{ pods: { podSelector: { matchLabels: { app: ${app} } } } }`
+
+/** A ClusterNetworkPolicy with ingress rules for the pods with app=db. */
+export const admin = (tier: string, priority: number, ...rules: string[]) =>
+  manifest(
+    'policy.networking.k8s.io/v1alpha2',
+    'ClusterNetworkPolicy',
+    'guard',
+    `spec:\n  tier: ${tier}\n  priority: ${priority}\n  subject: ${podsWith('db')}\n  ingress:${listOf(rules)}`,
+  )
+
+export const cilium = (app: string, section: string, ...rules: string[]) =>
+  manifest(
+    'cilium.io/v2',
+    'CiliumNetworkPolicy',
+    `shop/${app}`,
+    `spec:\n  endpointSelector: { matchLabels: { app: ${app} } }\n  ${section}:${listOf(rules)}`,
+  )

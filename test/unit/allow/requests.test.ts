@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { openWorkspace, type SourceText } from '../../../server/src/index.ts'
-import { denyAll, granted, manifest, service, workload } from './manifests.ts'
+import { admin, cilium, denyAll, granted, manifest, podsWith, service, workload } from './manifests.ts'
 
 type Files = string | Record<string, string>
 
@@ -176,3 +176,38 @@ it('A request that depends on something unknown remains, also if another one get
   assert.equal(edits.length, 1)
   assert.match(remaining[0]?.reason ?? '', /has no volume certs-2/)
 })
+
+const WEB_AND_DB = workload('shop/web') + workload('shop/db')
+const TO_DB = 'shop/web -> shop/db TCP 8080'
+const fromWeb = (action: string) => `{ action: ${action}, from: [${podsWith('web')}] }`
+const WEB_ISOLATED = WEB_AND_DB + cilium('web', 'egress', 'toCIDR: [0.0.0.0/1]')
+const IN_NEW_POLICY = 'Allow TCP 8080 from shop/web to shop/db in a new NetworkPolicy'
+
+table('connections under policies of other kinds', [
+  [
+    WEB_AND_DB + denyAll('shop/deny') + admin('Admin', 5, fromWeb('Deny')),
+    TO_DB,
+    /^None: It is denied by rule 1 of ClusterNetworkPolicy guard \(Admin tier, priority 5\)\. No NetworkPolicy overrides/,
+  ],
+  [WEB_AND_DB + denyAll('shop/deny') + admin('Admin', 5, fromWeb('Pass'), fromWeb('Deny')), TO_DB, IN_NEW_POLICY],
+  [WEB_AND_DB + denyAll('shop/deny') + admin('Baseline', 5, fromWeb('Deny')), TO_DB, IN_NEW_POLICY],
+  [
+    WEB_AND_DB + admin('Baseline', 5, fromWeb('Deny')),
+    TO_DB,
+    /^None: .* \(Baseline tier, priority 5\)\. A new NetworkPolicy would isolate/,
+  ],
+  [
+    WEB_AND_DB + cilium('db', 'ingressDeny', 'fromEndpoints: [{}]'),
+    TO_DB,
+    /^None: It is denied by deny rule 1 of CiliumNetworkPolicy shop\/db\./,
+  ],
+  [WEB_ISOLATED, TO_DB, IN_NEW_POLICY],
+  [WEB_ISOLATED, 'shop/web -> 192.0.2.1 TCP 443', /in a new NetworkPolicy$/],
+  [WEB_ISOLATED, 'shop/web -> kube-system/kube-apiserver TCP 6443', /^None: .* Add toEntities: \[kube-apiserver\]/],
+  [
+    WEB_ISOLATED + workload('shop/agent', 'hostNetwork: true'),
+    'shop/web -> shop/agent TCP 8080',
+    /^None: .* \[host, remote-node\]/,
+  ],
+  [WEB_ISOLATED, 'shop/web -> api.example.com TCP 443', /^None: .* DNS name api.example.com\. Add toFQDNs/],
+])

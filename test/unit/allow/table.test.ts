@@ -105,9 +105,15 @@ it.each(rows)('$id', row => {
     one.helm ? { ...one, helm: ROOT + one.helm } : { kustomize: ROOT + one.kustomize },
   )
   const workspace = openWorkspace(sourcesOf(row.files), { deployments: row.args && deployments.slice(0, 1) })
-  const { edits, isAllowed } = workspace.allow(row.request ?? row.log?.filter(line => line.includes('forbidden')) ?? [])
+  const { edits, isAllowed, remaining } = workspace.allow(
+    row.request ?? row.log?.filter(line => line.includes('forbidden')) ?? [],
+  )
   assert.equal(isAllowed, row.expect === 'already allowed')
   if (row.expect !== 'edit or none') assert.equal(edits.length === 0, isAllowed)
+  if (row.id === 'denied-by-the-administrator') {
+    assert.deepEqual(edits, [])
+    assert.match(remaining[0]?.reason ?? '', /rule 1 of ClusterNetworkPolicy protect-shop \(Admin tier, priority 20\)/)
+  }
   for (const [i, edit] of edits.slice(0, 3).entries()) {
     judgeText(row, edit, i === 0)
     judgeMeaning(row, edit, i === 0, deployments)

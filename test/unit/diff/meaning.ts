@@ -24,10 +24,10 @@ export const singlePermissions = (entries: readonly Permission[]): string[] =>
 
 const boundsOf = memoize((range: string) => range.split('-').flatMap(text => parseIp(text) ?? []))
 
-/** `end` is a workload or an address. */
-export function isIn({ workloads = [], ranges = [] }: ConnectionEnd, end: string): boolean {
+/** `end` is a workload, an address or a name. */
+export function isIn({ workloads = [], ranges = [], names = [] }: ConnectionEnd, end: string): boolean {
   const [ip] = end.includes('/') ? [] : boundsOf(end)
-  if (!ip) return workloads.includes(end)
+  if (!ip) return workloads.includes(end) || names.includes(end)
   return ranges
     .map(boundsOf)
     .some(([first, last]) => first?.family === ip.family && last && first.value <= ip.value && ip.value <= last.value)

@@ -23,6 +23,8 @@ spec:
 `
 const cilium = (app: string) =>
   `apiVersion: cilium.io/v2\nkind: CiliumNetworkPolicy\nmetadata: { name: db${IN_SHOP} }\nspec:\n  endpointSelector: { matchLabels: { app: ${app} } }\n  ingress: [{}]\n`
+const calico = (app: string) =>
+  `apiVersion: projectcalico.org/v3\nkind: NetworkPolicy\nmetadata: { name: db${IN_SHOP} }\nspec:\n  selector: app == '${app}'\n  ingress: [{ action: Allow }]\n`
 const release = (version: string) => `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
 metadata: { name: cache${IN_SHOP} }
@@ -68,10 +70,10 @@ it.each<[string, Files, Files, string[]]>([
     ['a.yaml:6 Changed, but not compared ? the chart of HelmRelease shop/cache (not in these files)'],
   ],
   [
-    'a policy of Cilium',
-    { 'a.yaml': cilium('db') },
-    { 'a.yaml': cilium('web') },
-    ['a.yaml:5 Changed, but not compared ? CiliumNetworkPolicy shop/db'],
+    'a policy of Calico',
+    { 'a.yaml': calico('db') },
+    { 'a.yaml': calico('web') },
+    ['a.yaml:5 Changed, but not compared ? NetworkPolicy shop/db'],
   ],
   [
     'a binding to an unknown role',

@@ -5,6 +5,7 @@ import { it } from 'vitest'
 import { type ApiRequest, type ConnectionChange, diff } from '../../../server/src/index.ts'
 import { VERSIONS, type Version } from '../../../server/src/objects/changes.ts'
 import { POD_IPS, policies, workloads } from '../network-policy/reach/random-manifests.ts'
+import { NAMED_ENDS, OTHER_KINDS } from '../network-policy/reach/random-other-kinds.ts'
 import { binding, different, documents, role } from '../rbac/random-roles.ts'
 import { edgesOf, hasPort, isIn, PROTOCOLS } from './meaning.ts'
 import {
@@ -71,61 +72,75 @@ it('permissions', () => {
   fc.assert(property, { numRuns: 40 })
 })
 
+const namesIn = ({ from, to }: ConnectionChange) =>
+  [from, to].flatMap(({ names = [] }) => names.filter(name => NAMED_ENDS.has(name)))
+
 const effectiveVersions = (all: fc.Arbitrary<Manifest[]>) =>
   versionsOf(fc.tuple(all, all).map((lists): Manifest[] => JSON.parse(JSON.stringify(lists.flat()), effective)))
 
-it('connections', () => {
-  const property = fc.property(
-    effectiveVersions(workloads),
-    effectiveVersions(policies),
-    fc.integer(),
-    (pods, rules, seed) => {
-      const [before, after] = [textOf([...pods[0], ...rules[0]]), textOf([...pods[1], ...rules[1]])]
-      const [was, is] = [allowedIn(before), allowedIn(after)]
-      const kept = new Map(
-        pods[0].filter(old => pods[1].some(one => titleOf(one) === titleOf(old))).map(one => [titleOf(one), one]),
-      )
-      const entries = diffOf(before, after).connections.filter(({ workload }) => !workload)
-      const edges = edgesOf(entries)
-      const ends = [...new Set([...kept.keys(), ...ADDRESSES, ...edges.ends])].filter(
-        end => !POD_IPS.some(ip => ip === end),
-      )
-      const all = product({
-        from: ends,
-        to: ends,
-        protocol: PROTOCOLS,
-        port: [...new Set([...PORTS, ...edges.ports])],
-      }).filter(({ from, to }) => from !== to && (kept.has(from) || kept.has(to)))
-      const lists = (entry: ConnectionChange, version: Version, { from, to, protocol, port }: (typeof all)[number]) =>
-        hasPort(entry[version], protocol, port) && isIn(entry.from, from) && isIn(entry.to, to)
-      // Explain is too slow to ask about all.
-      const sample = (some: typeof all, count: number) =>
-        (some.length > 0 ? fc.sample(fc.nat(some.length - 1), { seed, numRuns: count }) : []).flatMap(
-          i => some[i] ?? [],
-        )
-      const asked = [
-        ...sample(
-          all.filter(({ from, to }) => kept.has(from) && kept.has(to)),
-          20,
-        ),
-        ...sample(all, 20),
-        ...entries.flatMap(entry =>
-          VERSIONS.flatMap(version =>
-            sample(
-              all.filter(one => lists(entry, version, one)),
-              2,
-            ),
+const withOthers = (others: fc.Arbitrary<object[]>) =>
+  fc.tuple(effectiveVersions(policies.map(all => all.slice(3))), versionsOf(others as fc.Arbitrary<Manifest[]>)).map(
+    ([own, more]) =>
+      [
+        [...own[0], ...more[0]],
+        [...own[1], ...more[1]],
+      ] as const,
+  )
+
+it.each<[string, fc.Arbitrary<readonly [readonly Manifest[], readonly Manifest[]]>]>([
+  ['Kubernetes', effectiveVersions(policies)],
+  ...Object.entries(OTHER_KINDS).map(([name, others]): [string, ReturnType<typeof withOthers>] => [
+    name,
+    withOthers(others),
+  ]),
+])('connections under policies of %s', (_, versions) => {
+  const property = fc.property(effectiveVersions(workloads), versions, fc.integer(), (pods, rules, seed) => {
+    const [before, after] = [textOf([...pods[0], ...rules[0]]), textOf([...pods[1], ...rules[1]])]
+    const [was, is] = [allowedIn(before), allowedIn(after)]
+    const kept = new Map(
+      pods[0].filter(old => pods[1].some(one => titleOf(one) === titleOf(old))).map(one => [titleOf(one), one]),
+    )
+    const entries = diffOf(before, after).connections.filter(({ workload }) => !workload)
+    const edges = edgesOf(entries)
+    const ends = [...new Set([...kept.keys(), ...ADDRESSES, ...edges.ends, ...entries.flatMap(namesIn)])].filter(
+      end => !POD_IPS.some(ip => ip === end),
+    )
+    const all = product({
+      from: ends,
+      to: ends,
+      protocol: PROTOCOLS,
+      port: [...new Set([...PORTS, ...edges.ports])],
+    }).filter(({ from, to }) => from !== to && (kept.has(from) || kept.has(to)))
+    const lists = (entry: ConnectionChange, version: Version, { from, to, protocol, port }: (typeof all)[number]) =>
+      hasPort(entry[version], protocol, port) && isIn(entry.from, from) && isIn(entry.to, to)
+    // Explain is too slow to ask about all.
+    const sample = (some: typeof all, count: number) =>
+      (some.length > 0 ? fc.sample(fc.nat(some.length - 1), { seed, numRuns: count }) : []).flatMap(i => some[i] ?? [])
+    const asked = [
+      ...sample(
+        all.filter(({ from, to }) => kept.has(from) && kept.has(to)),
+        20,
+      ),
+      ...sample(all, 20),
+      ...entries.flatMap(entry =>
+        VERSIONS.flatMap(version =>
+          sample(
+            all.filter(one => lists(entry, version, one)),
+            2,
           ),
         ),
-      ]
-      for (const one of asked) {
-        const request = { ...one, from: endOf(one.from, kept), to: endOf(one.to, kept) }
-        const [old, now] = [was(request), is(request)]
-        if (old === 'depends' || now === 'depends') continue
-        const listed = VERSIONS.map(version => entries.some(entry => lists(entry, version, one)))
-        assert.deepEqual(listed, [old && !now, now && !old], JSON.stringify(one))
-      }
-    },
-  )
-  fc.assert(property, { numRuns: 40 })
+      ),
+    ]
+    for (const one of asked) {
+      const request = { ...one, from: endOf(one.from, kept), to: endOf(one.to, kept) }
+      const [old, now] = [was(request), is(request)]
+      if (old === 'depends' || now === 'depends') continue
+      // The entries about a name only cover the pods whose rules have it.
+      const isNamed = (entry: ConnectionChange) => isIn(entry.from, one.from) && isIn(entry.to, one.to)
+      if ([one.from, one.to].some(end => NAMED_ENDS.has(end)) && !entries.some(isNamed)) continue
+      const listed = VERSIONS.map(version => entries.some(entry => lists(entry, version, one)))
+      assert.deepEqual(listed, [old && !now, now && !old], JSON.stringify(one))
+    }
+  })
+  fc.assert(property, { numRuns: Number(process.env.RUNS ?? 40), endOnFailure: true })
 })

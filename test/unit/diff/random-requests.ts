@@ -1,5 +1,6 @@
 /** The requests that the random roles and policies can tell apart. */
 import { type ApiRequest, openWorkspace, type PermissionChange } from '../../../server/src/index.ts'
+import { NAMED_ENDS } from '../network-policy/reach/random-other-kinds.ts'
 
 export const allowedIn = (text: string) => {
   const { explain } = openWorkspace([{ uri: 'a.yaml', text }])
@@ -117,10 +118,10 @@ export function effective(key: string, value: unknown): unknown {
   return key === 'hostNetwork' ? undefined : value
 }
 
-/** `end` is the title of a workload, or an address. */
+/** `end` is the title of a workload, an address or a name. */
 export function endOf(end: string, workloads: ReadonlyMap<string, Manifest>) {
   const { kind, metadata } = workloads.get(end) ?? {}
-  if (!kind || !metadata) return { ip: end }
+  if (!kind || !metadata) return NAMED_ENDS.get(end) ?? { ip: end }
   const { namespace, name } = metadata
   return kind === 'Pod' ? { namespace, podName: name } : { namespace, workload: { kind, name } }
 }

@@ -3,6 +3,7 @@ import { describe, it } from 'vitest'
 import { checkDocument } from '../../../server/src/features/check/diagnostics.ts'
 import { type CheckOptions, check } from '../../../server/src/index.ts'
 import { parseStream } from '../../../server/src/yaml/stream.ts'
+import { admin, cilium, podsWith } from '../allow/manifests.ts'
 import { textIn, withEdits } from '../ranges.ts'
 
 const URI = 'file:///own.yaml'
@@ -64,7 +65,18 @@ interface Case {
   unmet: string[]
 }
 
+const OTHER_KINDS = {
+  ClusterNetworkPolicy: admin('Admin', 1, `{ action: Deny, from: [${podsWith('web')}] }`),
+  CiliumNetworkPolicy: cilium('db', 'ingressDeny', 'fromEndpoints: [{}]'),
+}
+
 const cases: Case[] = [
+  ...Object.entries(OTHER_KINDS).map(([kind, text]) => ({
+    it: `a connection in a ${kind}`,
+    text: `${text}# expect: shop/web -> shop/db TCP 80 => denied\n# expect: shop/web -> shop/db TCP 81 => allowed\n`,
+    others: [pod('web'), pod('db')],
+    unmet: [`allowed: Expected "allowed", but the answer is "denied at ingress · ${kind} ...`],
+  })),
   { it: 'the level of a request', text: `# expect: get pods -n shop => Metadata\n${AUDIT}`, unmet: [] },
   {
     it: 'another level',

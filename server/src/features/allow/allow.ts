@@ -70,7 +70,7 @@ export function* allowRequests(
       if (found.length > 0) best = current === start ? found : found.slice(0, 1)
       else open = open.filter(one => !obstacle.requests.includes(one))
       if (found.length > 0) for (const one of obstacle.requests) edited.add(one)
-      if (obstacle.reason !== undefined) for (const one of obstacle.requests) reasons.set(one, obstacle.reason)
+      else if (obstacle.reason !== undefined) for (const one of obstacle.requests) reasons.set(one, obstacle.reason)
     }
   }
   if (best.length > 1) best = yield* asCompleteAsFirst(best, questions, options)

@@ -125,7 +125,7 @@ function withRanges(reach: ReachDraft, locate: Locate): Reach {
       const { object, at, type, ...own } = end
       return { type, ...own, ...locationOf({ object, at }) }
     }),
-    policies: reach.policies.map(({ title, ...place }) => ({ title, ...locationOf(place) })),
+    policies: reach.policies.map(({ object, at, ...own }) => ({ ...own, ...locationOf({ object, at }) })),
     rules: reach.rules.flatMap(({ at, ...rule }) => {
       const object = reach.policies[rule.policy]?.object
       if (!object) return []

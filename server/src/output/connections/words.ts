@@ -1,6 +1,7 @@
 import { portsInWords } from '../../analyzers/port-ranges.ts'
 import type { Reach, ReachSide, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
+import { memoizeByObject } from '../../base/memoize.ts'
 
 /** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends". */
 export function allowedPortsInWords({ allowed, ports }: Pick<ReachVerdict, 'allowed' | 'ports'>): string {
@@ -50,14 +51,18 @@ export function reasonParts(reach: Reach, verdict: ReachVerdict, own?: 'egress' 
   const { allowed, ports, egress, ingress } = verdict
   const open = allowed === 'depends' ? dependsOn(verdict) : []
   if (open.length === 0) return ruleReasonParts(reach, verdict, own)
+  if ([egress, ingress].some(side => side.allowed === 'depends' && side.dependsOn))
+    return [{ text: open.join(' and ') }]
   const isEvery = egress.allowed === 'all' && ingress.allowed === 'all'
   const written: ReachVerdict = { ...verdict, allowed: ports.length === 0 ? 'none' : isEvery ? 'all' : 'some' }
   const allows = ports.length === 0 ? '' : `${allowedPortsInWords(written)}, `
   return [
-    { text: `${open.join(' and ')}; NetworkPolicies as written: ${allows}` },
+    { text: `${open.join(' and ')}; ${hasOtherKinds(reach) ? '' : 'NetworkPolicies '}as written: ${allows}` },
     ...ruleReasonParts(reach, written, own),
   ]
 }
+
+const hasOtherKinds = memoizeByObject(({ policies }: Reach) => policies.some(({ kind }) => kind))
 
 /** What can change the verdict, except hostNetwork. */
 export const dependsOn = ({ egress, ingress }: ReachVerdict): string[] => [
@@ -70,7 +75,18 @@ function ruleReasonParts(reach: Reach, verdict: ReachVerdict, own: 'egress' | 'i
   if (allowed === 'none') return denial(reach, verdict, own)
   if (egress.why === 'loopback' || ingress.why === 'loopback') return [{ text: 'a pod can always reach itself' }]
   const rules = numbersOfAllowingRules(reach, verdict).map(rule => ({ text: ruleTitle(reach, rule), rule }))
-  return rules.length > 0 ? fewParts(rules) : [{ text: 'no policy' }]
+  if (rules.length > 0) return fewParts(rules)
+  const denying = namesOf(reach, [
+    ...new Set([egress, ingress].flatMap(side => (side.allowed === 'some' ? side.policies : []))),
+  ])
+  if (denying.length > 0) return [{ text: 'the others are denied by ' }, ...denying]
+  return [
+    {
+      text: [egress, ingress].some(({ why }) => why === 'policies' || why === 'node-local')
+        ? 'no rule denies it'
+        : 'no policy',
+    },
+  ]
 }
 
 function denial(reach: Reach, { egress, ingress }: ReachVerdict, own: 'egress' | 'ingress' | undefined): ReasonPart[] {
@@ -83,13 +99,11 @@ function denial(reach: Reach, { egress, ingress }: ReachVerdict, own: 'egress' |
   return [{ text: 'denied ' }, ...first, ...(second ? [{ text: ', ' }, ...second] : [])]
 }
 
-const deniedBy = ({ policies }: Reach, { allowed, policies: by }: ReachSide, when: string): ReasonPart[] =>
-  allowed === 'none'
-    ? [
-        { text: by.length > 0 ? `${when} by ` : when },
-        ...fewParts(by.map(policy => ({ text: policies[policy]?.title ?? '', policy }))),
-      ]
-    : []
+const deniedBy = (reach: Reach, { allowed, policies }: ReachSide, when: string): ReasonPart[] =>
+  allowed === 'none' ? [{ text: policies.length > 0 ? `${when} by ` : when }, ...namesOf(reach, policies)] : []
+
+const namesOf = ({ policies }: Reach, numbers: readonly number[]): ReasonPart[] =>
+  fewParts(numbers.map(policy => ({ text: policies[policy]?.title ?? '', policy })))
 
 /** "a, b and 5 more" */
 function fewParts(parts: readonly ReasonPart[]): ReasonPart[] {

@@ -3,8 +3,10 @@ import fc from 'fast-check'
 import { describe, it } from 'vitest'
 import type { Connection, End, Reach, ReachWorkload, SourceText } from '../../../../server/src/index.ts'
 import { openWorkspace, reach } from '../../../../server/src/index.ts'
+import { effective } from '../../diff/random-requests.ts'
 import { allows, policiesOn, rulesOn, tellingAddresses, tellingPorts, verdictOn } from './lookup.ts'
 import { POD_IPS, policies, workloads } from './random-manifests.ts'
+import { NAMED_ENDS, OTHER_KINDS, OTHER_PORTS } from './random-other-kinds.ts'
 import { OWN, scenarioSets, setsOf } from './sets.ts'
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'] as const
@@ -36,6 +38,57 @@ function assertAgrees(texts: SourceText[]): void {
   }
 }
 
+/** Here a verdict can depend for some ports only. Any address can be that of a name or a node, which reach lists apart. */
+function assertFollows(texts: SourceText[]): void {
+  const found = reach(texts)
+  const explain = openWorkspace(texts).explain
+  const outcomeOf = (asked: Connection) => {
+    const [answer] = explain(asked)
+    return answer?.kind === 'network-policy' ? answer.outcome : assert.fail()
+  }
+  const pods = found.ends.flatMap(one =>
+    one.type === 'workload' && !one.hostNetwork ? JSON.stringify(endOf(one)) : [],
+  )
+  const named = found.ends.flatMap(one =>
+    (['from', 'to'] as const).flatMap(direction =>
+      (one.type === 'workload' ? one.outside[direction] : []).flatMap(({ title, verdict }) => {
+        const [own, other] = [endOf(one as ReachWorkload), NAMED_ENDS.get(title)]
+        if (!other) return []
+        return {
+          ends: direction === 'to' ? { from: own, to: other } : { from: other, to: own },
+          verdict: found.verdicts[verdict],
+        }
+      }),
+    ),
+  )
+  for (const { ends, verdict } of [
+    ...pairsOf(found).map(ends => ({ ends, verdict: verdictOn(found, ends) })),
+    ...named,
+  ]) {
+    assert(verdict)
+    // For other ends, explain also names rules that only may match, if the answer is the same without them.
+    const isBetweenPods = [ends.from, ends.to].every(end => pods.includes(JSON.stringify(end)))
+    const results = OTHER_PORTS.map(({ protocol, port }) => {
+      const asked = { ...ends, protocol, port }
+      const { allowed, byPolicies, dependsOn } = outcomeOf(asked)
+      const about = JSON.stringify(asked)
+      if (verdict.allowed === 'depends' || dependsOn.some(on => /^the (DNS names of|Nodes,)/.test(on))) return allowed
+      assert.equal(allows(verdict, asked), allowed, about)
+      const withEffect = (...effects: string[]) => byPolicies.filter(({ effect }) => effects.includes(effect))
+      const [rules, told] = [rulesOn(found, verdict, asked), policiesOn(found, verdict)]
+      for (const { direction, policy, rule } of allowed && isBetweenPods ? withEffect('allow') : [])
+        assert(rules.includes(`${direction} ${policy} ${rule}`), about)
+      for (const { direction, policy } of !allowed && isBetweenPods ? withEffect('deny') : [])
+        assert(told.includes(`${direction} ${policy}`) || verdict[direction].allowed === 'depends', about)
+      return allowed
+    })
+    const dependsAt = (port: number) =>
+      PROTOCOLS.some(protocol => outcomeOf({ ...ends, protocol, port }).allowed === 'depends')
+    if (verdict.allowed === 'depends' && !results.includes('depends'))
+      assert([80, 81, 90, 91, 5432, 6000, 8080, 65535].some(dependsAt), JSON.stringify(ends))
+  }
+}
+
 function pairsOf({ ends }: Reach): Pick<Connection, 'from' | 'to'>[] {
   const workloads = ends.filter(end => end.type === 'workload')
   return workloads.flatMap(one => [
@@ -64,4 +117,14 @@ describe('every cell of the matrix says what explain says', () => {
       }),
       { numRuns: 30 },
     ))
+
+  it.each(Object.entries(OTHER_KINDS))('with policies of %s', (_, others) =>
+    fc.assert(
+      fc.property(workloads, policies, others, (pods, rules, more) => {
+        const items = [...pods, ...JSON.parse(JSON.stringify(rules.slice(2)), effective), ...more]
+        assertFollows([{ uri: 'a.yaml', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) }])
+      }),
+      { numRuns: Number(process.env.RUNS ?? 15), endOnFailure: true },
+    ),
+  )
 })

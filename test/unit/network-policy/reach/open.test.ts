@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'vitest'
 import { reach } from '../../../../server/src/index.ts'
+import { listNotesOf } from '../../../../server/src/output/connections/picture/notes.ts'
 import { pictureOf } from '../../../../server/src/output/connections/picture/picture.ts'
 import { reasonInWords } from '../../../../server/src/output/connections/words.ts'
+import { admin, cilium, podsWith } from '../../allow/manifests.ts'
 
 const pod = (name: string): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}, namespace: shop, labels: {app: ${name}}}}`
@@ -31,15 +33,12 @@ function answers(documents: string[]) {
 describe('What no NetworkPolicy decides', () => {
   it('depends on the policy of another engine, which is named', () => {
     const { found, between } = answers([pod('web'), pod('db'), CALICO])
-    assert.deepEqual(between('db', 'web'), [
-      'depends',
-      'CiliumNetworkPolicy shop/web; NetworkPolicies as written: every port, no policy',
-    ])
+    assert.deepEqual(between('db', 'web'), ['depends', 'NetworkPolicy shop/web'])
     assert.deepEqual(between('web', 'db'), ['all', 'no policy'])
     const marks = pictureOf(found).nodes.map(({ title, marks }) => [title, marks[0]])
     assert.deepEqual(marks, [
       ['shop/db', 'no policy selects it'],
-      ['shop/web', 'depends on CiliumNetworkPolicy shop/web'],
+      ['shop/web', 'depends on NetworkPolicy shop/web'],
     ])
   })
 
@@ -71,5 +70,41 @@ describe('What no NetworkPolicy decides', () => {
     }
     assert.equal(verdictFor('[{ports: [{port: 9090}]}]'), 'depends')
     assert.equal(verdictFor('[{}]'), 'all')
+  })
+})
+
+describe('Policies of other kinds', () => {
+  const fromWeb = (action: string, more = '') => `{ action: ${action}, from: [${podsWith('web')}]${more} }`
+  const under = (...documents: string[]) => answers([pod('web'), pod('db'), ...documents])
+  const DENY = admin('Admin', 1, fromWeb('Deny'))
+
+  it('deny without isolating', () => {
+    const { found, between } = under(DENY)
+    assert.deepEqual(between('web', 'db'), ['none', 'denied at ingress by ClusterNetworkPolicy guard'])
+    assert.deepEqual([found.rules, found.ends.flatMap(end => ('isolated' in end ? end.isolated : []))], [[], []])
+    assert.deepEqual(pictureOf(found).nodes[0]?.marks, ['not isolated', 'restricted by ClusterNetworkPolicy guard'])
+    assert.match(listNotesOf(found).join(), /^1 of 2 workloads accepts/)
+  })
+
+  it('are only named if they deny', () => {
+    const reasonUnder = (...documents: string[]) => under(...documents).between('web', 'db')?.[1]
+    const [isolating, passing] = [policy('db', 'db'), admin('Admin', 1, fromWeb('Pass'))]
+    assert.equal(reasonUnder(DENY, isolating), 'denied at ingress by ClusterNetworkPolicy guard')
+    assert.equal(reasonUnder(passing, isolating), 'denied at ingress by shop/db')
+    assert.equal(reasonUnder(passing), 'no rule denies it')
+    const ssh = fromWeb('Deny', ', protocols: [{ tcp: { destinationPort: { number: 22 } } }]')
+    assert.equal(reasonUnder(admin('Admin', 1, ssh)), 'the others are denied by ClusterNetworkPolicy guard')
+  })
+
+  it('have names, nodes and kube-apiserver as peers', () => {
+    const dns = "{ toEndpoints: [{}], toPorts: [{ ports: [{ port: '53' }], rules: { dns: [{ matchPattern: '*' }] } }] }"
+    const { found } = under(
+      cilium('db', 'egress', dns, 'toFQDNs: [{ matchName: a.com }]', 'toEntities: [kube-apiserver, host]'),
+    )
+    const [db] = found.ends
+    assert.deepEqual(
+      db?.type === 'workload' && db.outside.to.map(one => `${one.title}: ${found.verdicts[one.verdict]?.allowed}`),
+      ['a.com: all', 'kube-apiserver: all', "the pod's node: all", 'any other address: none'],
+    )
   })
 })

@@ -8,18 +8,21 @@ import { selects, selectsAll } from '../../../objects/selectors.ts'
 import type { Change, Json } from '../../../yaml/change.ts'
 import type { ExplainContext } from '../../context.ts'
 import { freeName, type ObjectEdit, type Obstacle } from '../../remedy.ts'
+import { ACCOUNT_KEY } from '../cilium/labels.ts'
 import { protocolOf } from '../defaults.ts'
-import { portsAsWritten } from '../diff/port-changes.ts'
+import type { Reason } from '../evaluate/decision.ts'
 import type { Endpoint, PodEndpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator } from '../evaluate/evaluator.ts'
 import { matchPeers } from '../evaluate/peer.ts'
 import { type IndexedPolicy, namespacesWithPolicies } from '../evaluate/policies.ts'
-import { includesPort } from '../evaluate/port-set.ts'
+import { differenceOf, EVERY_PORT, includesPort, unionOf } from '../evaluate/port-set.ts'
 import { directionOf, SIDES, type TrafficSide } from '../evaluate/selection.ts'
 import { rulesForDirection } from '../model.ts'
 import { addRule, peersPath } from '../parts.ts'
 import { evaluatorFor } from '../policy-of.ts'
+import { denialsOf, portsAsWritten } from '../reach/sides.ts'
 import { type NeededConnection, neededConnections } from './needed.ts'
+import { whyDenied, whyUnselectable } from './refusals.ts'
 import { peerFor, podSelectorFor } from './selectors.ts'
 
 /** One end that denies some ports. */
@@ -28,6 +31,8 @@ interface DenyingSide {
   own: PodEndpoint
   other: Endpoint
   ports: NeededConnection['ports']
+  /** Why it denies them. */
+  denials: readonly Reason[]
   /** Whether only the request puts `other` in its namespace, so that `own` may be applied to another one. */
   mayBeApart: boolean
 }
@@ -50,7 +55,11 @@ export function connectionObstacle(
     if (sides.length === 0) continue
     const { request, from, to, ports } = needed
     const found = { key: JSON.stringify(request), requests: [request], remedies: [] }
-    const reason = whyNoEdit(needed, sides)
+    const denials = sides.flatMap(side => side.denials)
+    const reason =
+      whyDenied(denials, ['Admin', 'NetworkPolicy']) ??
+      whyNoEdit(needed, sides) ??
+      (evaluator.index.isCilium ? sides : []).map(({ side, other }) => whyUnselectable(side, other)).find(Boolean)
     if (reason !== undefined) return { ...found, reason }
     const choices = sides.map(side => editsFor(side, evaluator, cluster))
     const what = `${listAnd(ports.map(({ protocol, port }) => `${protocol} ${port}`))} from ${from.title} to ${to.title}`
@@ -62,7 +71,7 @@ export function connectionObstacle(
         edits: chosen.map(one => one.edit),
       }
     })
-    return { ...found, remedies }
+    return { ...found, remedies, reason: whyDenied(denials, ['Baseline']) }
   }
   return undefined
 }
@@ -78,13 +87,15 @@ function denyingSides({ request, from, to, ports }: NeededConnection, evaluator:
   const sides = SIDES.flatMap(side => {
     const [own, other] = side === 'egress' ? [from, to] : [to, from]
     const decision = evaluator.side(side, from, to)
-    if (own.type === 'address' || decision.why === 'loopback' || decision.why === 'node-local') return []
+    if (own.type === 'address') return []
     const allowed = portsAsWritten(decision)
     const denied = ports.filter(port => !allowed.some(range => includesPort(range, port)))
     const named = [request.from, request.to].map(end => 'namespace' in end && !!end.namespace)
     const [isOwnNamed, isOtherNamed] = side === 'egress' ? named : named.toReversed()
     const mayBeApart = other.type === 'pod' && !other.workload && !isOwnNamed && !!isOtherNamed
-    return denied.length > 0 || allowed.length === 0 ? { side, own, other, ports: denied, mayBeApart } : []
+    const asked = unionOf(denied.map(({ protocol, port }) => ({ protocol, first: port, last: port, reasons: [] })))
+    const denials = denialsOf(decision, differenceOf(EVERY_PORT, asked))
+    return denied.length > 0 || allowed.length === 0 ? { side, own, other, ports: denied, denials, mayBeApart } : []
   })
   // Without a port, the question is whether any is allowed.
   const isAnyAllowed = request.port === undefined && ports.some(port => sides.every(one => !one.ports.includes(port)))
@@ -109,23 +120,25 @@ function whyNoEdit({ from, to, ports }: NeededConnection, sides: readonly Denyin
   return isUnnamed ? 'The files do not name the namespace of one end. Add it to the request' : undefined
 }
 
-/** A policy is only changed if it selects no other workload. A new one selects no pod that was not isolated. */
+/** Only a NetworkPolicy is changed, and only if it selects no other workload. A new one selects no pod that was not isolated. */
 function editsFor(
   { side, own, other, ports, mayBeApart }: DenyingSide,
   evaluator: Evaluator,
   cluster: ManifestCluster,
 ): SideEdit[] {
   const direction = directionOf(side)
-  const policies = evaluator.policies(side, own).map(({ indexed }) => indexed)
+  const policies = evaluator.policies(side, own).flatMap(({ indexed, isolates }) => (isolates ? indexed : []))
   const added = new Map(policies.flatMap(({ object }) => [...labelsAddedToSelectors(object)]))
   const peer = peerFor(other, mayBeApart ? '' : own.namespace, cluster, added)
   const rule: Json = { ...(peer && { [side === 'egress' ? 'to' : 'from']: [peer] }), ports }
-  const isOwn = ({ policy: { podSelector } }: IndexedPolicy) =>
+  const isOwn = ({ policy: { podSelector, extension } }: IndexedPolicy) =>
+    !extension &&
     !selectsAll(podSelector) &&
     cluster.workloadsIn(own.namespace).every(one => one === own.workload || !selects(podSelector, one.labels))
-  const changed = policies.filter(isOwn).flatMap(({ object, policy, title, namespace }) => {
+  const changed = policies.filter(isOwn).flatMap(({ object, policy, title, namespace, api }) => {
     const widened = rulesForDirection(policy, direction).flatMap((one): Change[][] => {
-      const isForPeer = one.peers.length === 1 && one.ports.length > 0 && matchPeers(one, other, { namespace }) === true
+      const isForPeer =
+        one.peers.length === 1 && one.ports.length > 0 && matchPeers(one, other, { namespace, api }) === true
       if (isForPeer) return [ports.map(value => ({ op: 'append', path: [...one.path, 'ports'], value }))]
       const isForPorts =
         one.ports.length === ports.length &&
@@ -146,7 +159,10 @@ function editsFor(
   const podSelector = podSelectorFor(
     own,
     cluster,
-    policies.map(({ policy }) => policy.podSelector.matchLabels).toSorted((a, b) => a.size - b.size)[0],
+    policies
+      .map(({ policy }) => policy.podSelector.matchLabels)
+      .filter(labels => !labels.has(ACCOUNT_KEY))
+      .toSorted((a, b) => a.size - b.size)[0],
   )
   const header = {
     apiVersion: 'networking.k8s.io/v1',

@@ -9,7 +9,7 @@ import { equalTo } from '../evaluate/selector.ts'
 
 export const NAMESPACE_KEY = 'io.kubernetes.pod.namespace'
 const NAMESPACE_LABELS = 'io.cilium.k8s.namespace.labels.'
-const ACCOUNT_KEY = 'io.cilium.k8s.policy.serviceaccount'
+export const ACCOUNT_KEY = 'io.cilium.k8s.policy.serviceaccount'
 const CLUSTER_KEY = 'io.cilium.k8s.policy.cluster'
 
 /** Cilium drops a pod's own labels with these prefixes (pkg/labelsfilter/filter.go). */

@@ -5,7 +5,7 @@ import { groupBy } from '../../../base/group-by.ts'
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { flatMapTask, type Task } from '../../../base/task.ts'
 import { mayProvide } from '../../../cluster/gap.ts'
-import { countAddresses, type IpRange } from '../../../kubernetes/ip-ranges.ts'
+import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
 import { type Cause, forVersions, type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import { isEnd, type NeededConnection, neededConnections } from '../allow/needed.ts'
@@ -14,17 +14,21 @@ import type { SideDecision } from '../evaluate/evaluator.ts'
 import { namespacesWithPolicies } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
+import { allRules } from '../parts.ts'
 import { evaluatorFor } from '../policy-of.ts'
-import { addressGroups, joinRanges } from '../reach/address-groups.ts'
+import type { AddressGroup } from '../reach/address-groups.ts'
 import { addressEnd, createPodNamer, INTERNET, isInternet } from './end-names.ts'
 import { type EndClass, endClasses, type NetworkVersion } from './ends.ts'
+import { outsideGroups, unlearnedNames } from './outside.ts'
 import { type PortChange, portChange, withoutOpened } from './port-changes.ts'
+import { createInfluences, type Influences } from './suspects.ts'
 import { createWorkloadEntries } from './workload-changes.ts'
 
 type Entry = EntryDraft<ConnectionChange>
 
 interface Comparison extends Versions<NetworkVersion> {
   changes: ObjectChanges
+  influences: Influences
   /** The connections that the change is meant to open. */
   wanted: readonly NeededConnection[]
 }
@@ -34,13 +38,18 @@ interface Row {
   own: EndClass
   change: PortChange
   pods: EndClass[]
-  addresses: IpRange[]
+  addresses?: AddressGroup
 }
 
 export function* connectionChanges(compared: Compared): Task<DiffDraft> {
   const versions = forVersions(version => networkVersion(compared[version]))
   const wanted = neededConnections(compared.except, versions.before.cluster, versions.before.namespaces)
-  const comparison = { ...versions, changes: compared.changes, wanted }
+  const comparison = {
+    ...versions,
+    changes: compared.changes,
+    influences: createInfluences(versions, compared.changes),
+    wanted,
+  }
   const all = endClasses(
     comparison,
     comparison.wanted.flatMap(({ from, to }) => [from, to]),
@@ -52,7 +61,10 @@ export function* connectionChanges(compared: Compared): Task<DiffDraft> {
     ...(yield* flatMapTask(touched, own => SIDES.flatMap(side => withAddresses(own, side, comparison)))),
   ]
   const workloads = yield* flatMapTask(all, createWorkloadEntries(all, comparison))
-  return { connections: [...entriesOf(rows, kept, comparison), ...workloads], notCompared: otherEngines(comparison) }
+  return {
+    connections: [...entriesOf(rows, kept, comparison), ...workloads],
+    notCompared: [...otherEngines(comparison), ...unlearnedNames(comparison, compared.changes)],
+  }
 }
 
 const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion => ({
@@ -62,7 +74,7 @@ const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion
 })
 
 /** The changed policies of other engines. */
-const otherEngines = ({ changes, wanted, ...versions }: Comparison): DiffDraft['notCompared'] =>
+const otherEngines = ({ changes, wanted, ...versions }: Comparison) =>
   VERSIONS.flatMap(version =>
     versions[version].cluster.otherPolicies
       .filter(({ object }) =>
@@ -76,8 +88,11 @@ const otherEngines = ({ changes, wanted, ...versions }: Comparison): DiffDraft['
 
 const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
   VERSIONS.some(version =>
-    SIDES.flatMap(side => comparison[version].evaluator.policies(side, end[version])).some(({ indexed }) =>
-      comparison.changes.isChanged(version, indexed.object),
+    SIDES.flatMap(side => comparison[version].evaluator.policies(side, end[version])).some(
+      ({ indexed }) =>
+        comparison.changes.isChanged(version, indexed.object) ||
+        (indexed.api !== 'kubernetes' &&
+          [undefined, ...allRules(indexed.policy)].some(rule => comparison.influences[version](rule).length > 0)),
     ),
   )
 
@@ -111,7 +126,7 @@ function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, 
   const rows: Row[] = []
   const rowsOf = memoize((own: EndClass) =>
     memoize((change: PortChange) => {
-      const row: Row = { own, change, pods: [], addresses: [] }
+      const row: Row = { own, change, pods: [] }
       rows.push(row)
       return row
     }),
@@ -137,7 +152,7 @@ function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, 
       if (!change) continue
       const [own, other] = change.side === 'egress' ? [from, to] : [to, from]
       // Pods that have changed themselves are a cause of their own.
-      if (other.suspects.length > 0) rows.push({ own, change, pods: [other], addresses: [] })
+      if (other.suspects.length > 0) rows.push({ own, change, pods: [other] })
       else rowsOf(own)(change).pods.push(other)
     }
     yield
@@ -147,11 +162,12 @@ function* betweenPods(all: readonly EndClass[], touched: ReadonlySet<EndClass>, 
 
 function withAddresses(own: EndClass, side: TrafficSide, comparison: Comparison): Row[] {
   const policies = VERSIONS.flatMap(version => comparison[version].evaluator.policies(side, own[version]))
-  return addressGroups(policies, side).flatMap(({ ranges: addresses, example }) => {
+  return outsideGroups(policies, side, comparison).flatMap(addresses => {
+    const { ranges, example } = addresses
     const other = {
       before: example,
       after: example,
-      members: countAddresses(addresses) === 1n ? [{ pod: example }] : [],
+      members: countAddresses(ranges) === 1n ? [{ pod: example }] : [],
     }
     const change = side === 'egress' ? changeBetween(own, other, comparison) : changeBetween(other, own, comparison)
     return change ? { own, change, pods: [], addresses } : []
@@ -162,8 +178,20 @@ function withAddresses(own: EndClass, side: TrafficSide, comparison: Comparison)
 function entriesOf(rows: readonly Row[], all: readonly EndClass[], comparison: Comparison): Entry[] {
   const numbers = new Map<Cause | EndClass, number>(all.map((one, i) => [one, i]))
   const numberOf = (one: Cause | EndClass) => getOrAdd(numbers, one, numbers.size)
+  const influencesOn = memoize(({ differences }: PortChange) =>
+    VERSIONS.toReversed().flatMap(version =>
+      [...differences.flatMap(({ reasons }) => reasons[version].map(({ rule }) => rule)), undefined].flatMap(
+        comparison.influences[version],
+      ),
+    ),
+  )
   const described = rows.flatMap(row => {
-    const [suspect, ...more] = [...row.change.suspects, ...row.own.suspects, ...(row.pods[0]?.suspects ?? [])]
+    const [suspect, ...more] = [
+      ...row.change.suspects,
+      ...row.own.suspects,
+      ...(row.pods[0]?.suspects ?? []),
+      ...influencesOn(row.change),
+    ]
     if (!suspect) return []
     const causes = comparison.changes.causes([suspect, ...more])
     const dependsOn = [...row.change.dependsOn, ...gapsOf(row, comparison)]
@@ -172,23 +200,21 @@ function entriesOf(rows: readonly Row[], all: readonly EndClass[], comparison: C
   })
   const joined = Array.from(groupBy(described, ({ key, own }) => `${key} ${numberOf(own)}`).values(), same => {
     const pods = same.flatMap(one => one.pods).sort((a, b) => numberOf(a) - numberOf(b))
-    const addresses = joinRanges(same.flatMap(one => one.addresses))
-    const peers = [...pods.map(numberOf), ...addresses.map(({ family, first, last }) => `${family} ${first} ${last}`)]
-    return { ...(same[0] as (typeof same)[number]), pods, addresses, peers: peers.join() }
+    const groups = same.flatMap(one => one.addresses ?? [])
+    const outside = groups.length > 0 ? addressEnd(groups) : undefined
+    const peers = JSON.stringify(outside ?? pods.map(numberOf))
+    return { ...(same[0] as (typeof same)[number]), pods, groups, outside, peers }
   })
   const namePods = createPodNamer(all.flatMap(({ members }) => members))
   return [...groupBy(joined, ({ key, peers }) => `${key} ${peers}`).values()].flatMap(same => {
-    const [{ change, causes, dependsOn, pods, addresses, own: first }] = same as [(typeof same)[number]]
+    const [{ change, causes, dependsOn, pods, groups, outside, own: first }] = same as [(typeof same)[number]]
     const [members, peers] = [same.flatMap(({ own }) => own.members), pods.flatMap(one => one.members)]
     // A pod always reaches itself.
     if (members.length * peers.length === 1 && members[0] === peers[0] && members[0]?.pod.podName !== undefined)
       return []
-    const ends: [ConnectionEnd, ConnectionEnd] = [
-      namePods(members),
-      pods.length > 0 ? namePods(peers) : addressEnd(addresses),
-    ]
+    const ends: [ConnectionEnd, ConnectionEnd] = [namePods(members), outside ?? namePods(peers)]
     const [from, to] = change.side === 'egress' ? ends : [ends[1], ends[0]]
-    const isDangerous = change.after.length > 0 && isInternet(addresses)
+    const isDangerous = change.after.length > 0 && isInternet(groups)
     return {
       ...{
         from,

@@ -1,10 +1,12 @@
 import type { ConnectionEnd } from '../../../api/diff.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { formatIp } from '../../../kubernetes/ip.ts'
-import { countAddresses, type IpRange } from '../../../kubernetes/ip-ranges.ts'
+import { countAddresses } from '../../../kubernetes/ip-ranges.ts'
 import { identity, joined } from '../../quoting.ts'
+import { type AddressGroup, joinRanges } from '../reach/address-groups.ts'
 import { addressesInWords } from '../reach/address-words.ts'
 import { OTHER_POD } from '../reach/endpoints.ts'
+import { ANY_NAME } from '../reach/named-ends.ts'
 import type { Member } from './ends.ts'
 import { namespaceOfPods } from './unseen-pods.ts'
 
@@ -38,14 +40,27 @@ const titlesOf = (members: readonly Member[]): string[] => members.map(({ title 
 
 const but = (names: readonly string[]): string => (names.length > 0 ? ` but ${joined(names, 'and', identity)}` : '')
 
-export const addressEnd = (ranges: readonly IpRange[]): ConnectionEnd => ({
-  name: addressesInWords(ranges),
-  ranges: ranges.map(({ family, first, last }) => [first, last].map(value => formatIp({ family, value })).join('-')),
-})
+export function addressEnd(groups: readonly AddressGroup[]): ConnectionEnd {
+  const ranges = joinRanges(groups.flatMap(one => one.ranges))
+  const names = groups.flatMap(({ example }) => example.title || [])
+  const bounds = ranges.map(({ family, first, last }) =>
+    [first, last].map(value => formatIp({ family, value })).join('-'),
+  )
+  return {
+    name: joined([...names, ...(ranges.length > 0 ? [addressesInWords(ranges)] : [])], 'and', identity),
+    ...(ranges.length > 0 && { ranges: bounds }),
+    ...(names.length > 0 && { names }),
+  }
+}
 
 /** Half of IPv4, since two halves are a common way around checks for 0.0.0.0/0, or as much as the global part of IPv6. */
-export const isInternet = (ranges: readonly IpRange[]): boolean =>
-  countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n
+export function isInternet(groups: readonly AddressGroup[]): boolean {
+  if (groups.some(({ example }) => example.title === ANY_NAME)) return true
+  const ranges = groups.flatMap(one => one.ranges)
+  return (
+    countAddresses(ranges.filter(({ family }) => family === 4)) >= 1n << 31n || countAddresses(ranges) >= 1n << 125n
+  )
+}
 
 /** What a pod can do if the internet is opened on a side. */
 export const INTERNET = { egress: 'reach the internet', ingress: 'be reached from the internet' }

@@ -89,7 +89,10 @@ function unseenIn(versions: Versions<NetworkVersion>, workloads: readonly PodEnd
     ...workloads.map(({ namespace }) => namespace),
     ...both.flatMap(({ namespaces, cluster }) => [...namespaces, ...cluster.namespaces.keys()]),
   ]
-  const policies = both.flatMap(({ namespaces, evaluator }) => namespaces.flatMap(evaluator.index.inNamespace))
+  const policies = both.flatMap(({ namespaces, evaluator }) => [
+    ...namespaces.flatMap(evaluator.index.inNamespace),
+    ...evaluator.index.ofOtherKinds,
+  ])
   return [
     ...known.slice(workloads.length),
     ...unseenPods(known, namespaces, policies),
@@ -113,6 +116,7 @@ function podSuspects({ before, after: { workload, labels, ports } }: Versions<Po
     ...(workload.hostNetwork === before.hostNetwork ? [] : [[...spec, 'hostNetwork']]),
     ...(port ? [port.path] : []),
     ...(isEqual([...labels], [...before.labels]) ? [] : [[...podPath, 'labels']]),
+    [...spec, 'serviceAccountName'],
     spec,
   ]
   return paths.map(path => ({ version: 'after', object, path }))

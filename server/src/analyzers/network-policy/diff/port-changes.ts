@@ -14,7 +14,8 @@ import type { Reason } from '../evaluate/decision.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import { differenceOf, EVERY_PORT, intersectionOf, type PortSet, type Protocol, unionOf } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
-import { dependencyOf } from '../reach/sides.ts'
+import { denialsOf, dependencyOf, portsAsWritten } from '../reach/sides.ts'
+import { type Difference, suspectsOf } from './suspects.ts'
 
 export type Decisions = Record<TrafficSide, Versions<SideDecision>>
 
@@ -22,24 +23,30 @@ export type Decisions = Record<TrafficSide, Versions<SideDecision>>
 export interface PortChange extends Versions<PortRange[]> {
   /** The side that causes it; ingress if both do. */
   side: TrafficSide
+  differences: Difference[]
   suspects: Suspect[]
   dependsOn: string[]
   /** The sides on which a further policy could undo it: it can isolate a pod that none selects, or allow what is denied. */
   openSides: TrafficSide[]
 }
 
-/** Most plugins apply no policies to a pod with hostNetwork. */
-export const portsAsWritten = ({ why, byPolicies }: SideDecision): PortSet<Reason> =>
-  why === 'host-network' ? EVERY_PORT : byPolicies.asWritten()
-
 const possiblePorts = ({ mayAllow }: SideDecision): PortSet<Reason> => mayAllow
+
+/** A rule that may deny is a change too, although it matches nothing as written. */
+const undeniedPorts = ({ mayAllow, mayDeny }: SideDecision): PortSet<Reason> =>
+  differenceOf(
+    mayAllow,
+    mayDeny.filter(({ reasons }) => reasons.some(({ rule }) => rule)),
+  )
 
 const changeFor = memoizeByObject((a: SideDecision) =>
   memoizeByObject((b: SideDecision) =>
     memoizeByObject((c: SideDecision) =>
       memoizeByObject((d: SideDecision) => {
         const decisions = { egress: { before: a, after: b }, ingress: { before: c, after: d } }
-        return compare(decisions, portsAsWritten) ?? compare(decisions, possiblePorts)
+        return (
+          compare(decisions, portsAsWritten) ?? compare(decisions, possiblePorts) ?? compare(decisions, undeniedPorts)
+        )
       }),
     ),
   ),
@@ -67,11 +74,13 @@ function compare(decisions: Decisions, portsOf: typeof portsAsWritten): PortChan
   const [first] = differing
   if (!first) return undefined
   const all = SIDES.flatMap(side => VERSIONS.map(version => decisions[side][version]))
+  const differences = differing.map(({ version, ports, shut }) => differenceIn(version, ports, shut))
   return {
     before: joinPorts(only.before),
     after: joinPorts(only.after),
     side: first.side,
-    suspects: differing.flatMap(({ version, ports, shut }) => suspectsOf(version, ports, shut)),
+    differences,
+    suspects: differences.flatMap(suspectsOf),
     dependsOn: [...new Set(all.flatMap(one => dependencyOf(one) ?? one.gaps.map(({ on }) => on)))],
     openSides: SIDES.filter(
       side =>
@@ -81,20 +90,14 @@ function compare(decisions: Decisions, portsOf: typeof portsAsWritten): PortChan
   }
 }
 
-/** The rules that allow the ports in one version. Without any, the policies that isolate the pod in the other one. */
-function suspectsOf(version: Version, ports: PortSet<Reason>, shut: SideDecision): Suspect[] {
-  const rules = [...new Set(ports.flatMap(({ reasons }) => reasons))]
-  const policies = rules.length > 0 ? rules : shut.byPolicies.policies
-  return [
-    ...rules.flatMap(({ indexed: { object }, rule }) => (rule ? { version, object, path: rule.path } : [])),
-    ...policies.flatMap(({ indexed: { object, policy } }) =>
-      [['podSelector'], ['policyTypes'], ...(rules.length > 0 ? [] : [[]])].map(field => ({
-        version: rules.length > 0 ? version : otherVersion(version),
-        object,
-        path: [...policy.path, 'spec', ...field],
-      })),
-    ),
-  ]
+function differenceIn(open: Version, ports: PortSet<Reason>, shut: SideDecision): Difference {
+  const allowing = ports.flatMap(({ reasons }) => reasons)
+  const denying = denialsOf(shut, differenceOf(EVERY_PORT, ports)).filter(({ rule }) => rule)
+  return {
+    open,
+    reasons: forVersions(version => [...new Set(version === open ? allowing : denying)]),
+    isolating: shut.byPolicies.policies.filter(({ isolates }) => isolates),
+  }
 }
 
 /** undefined if nothing else changes. */

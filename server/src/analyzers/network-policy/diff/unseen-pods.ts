@@ -6,8 +6,8 @@ import { namespaceName } from '../../quoting.ts'
 import { holdsAsWritten } from '../../truth.ts'
 import { type PodEndpoint, podOf } from '../evaluate/endpoint.ts'
 import { matchPeer } from '../evaluate/peer.ts'
-import type { IndexedPolicy } from '../evaluate/policies.ts'
-import { type Peer, peerOf } from '../model.ts'
+import { CLUSTER_WIDE, type IndexedPolicy } from '../evaluate/policies.ts'
+import { everything, type Peer, peerOf } from '../model.ts'
 import { allRules } from '../parts.ts'
 import { podFor } from '../reach/unseen-peers.ts'
 
@@ -18,14 +18,16 @@ export function unseenPods(
   policies: readonly IndexedPolicy[],
 ): PodEndpoint[] {
   const [found, tried, all] = [new Map<string, PodEndpoint>(), new Set<string>(), new Set(namespaces)]
-  for (const { policy, namespace } of policies) {
-    const own = peerOf({ index: 0, path: [], podSelector: policy.podSelector })
+  for (const { policy, namespace, api } of policies) {
+    const { podSelector, extension } = policy
+    const namespaceSelector = namespace === CLUSTER_WIDE ? (extension?.namespaceSelector ?? everything([])) : undefined
+    const own = peerOf({ index: 0, path: [], podSelector, namespaceSelector })
     for (const peer of [own, ...allRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
       const pod = podFor(peer, namespace)
       if (!pod || tried.has(pod.title)) continue
       tried.add(pod.title)
       all.add(pod.namespace)
-      const matches = (one: PodEndpoint) => holdsAsWritten(matchPeer(peer, one, { namespace }))
+      const matches = (one: PodEndpoint) => holdsAsWritten(matchPeer(peer, one, { namespace, api }))
       if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue
       // A selector that needs no label of a namespace also matches in those that no file shows.
       if (matches(pod) && (pod.namespaceLabels.size === 0 || !known.some(matches))) found.set(pod.title, pod)

@@ -9,11 +9,10 @@ import type { Endpoint } from '../evaluate/endpoint.ts'
 import type { Evaluator, SideDecision } from '../evaluate/evaluator.ts'
 import { intersectionOf } from '../evaluate/port-set.ts'
 import { SIDES, type TrafficSide } from '../evaluate/selection.ts'
-import { addressGroups, joinRanges } from '../reach/address-groups.ts'
-import { dependencyOf } from '../reach/sides.ts'
+import { addressGroups } from '../reach/address-groups.ts'
+import { dependencyOf, portsAsWritten } from '../reach/sides.ts'
 import { addressEnd, createPodNamer, INTERNET, isInternet } from './end-names.ts'
 import type { EndClass, NetworkVersion } from './ends.ts'
-import { portsAsWritten } from './port-changes.ts'
 
 export function createWorkloadEntries(
   all: readonly EndClass[],
@@ -83,22 +82,22 @@ function peersOf(own: EndClass['after'], side: TrafficSide, { version, ends, nam
   }
   const policies = evaluator.policies(side, own)
   const found = [
-    ...ends.map(end => ({ allowed: allowedWith(end[version]), members: end.members, ranges: [] })),
-    ...addressGroups(policies, side).map(({ ranges, example }) => ({
-      allowed: allowedWith(example),
+    ...ends.map(end => ({ allowed: allowedWith(end[version]), members: end.members, groups: [] })),
+    ...addressGroups(policies, side).map(group => ({
+      allowed: allowedWith(group.example),
       members: [],
-      ranges,
+      groups: [group],
     })),
   ].filter(({ allowed }) => allowed.ports.length > 0)
   const peers = [...groupBy(found, ({ allowed }) => allowed.key).values()].flatMap(same => {
-    const [members, ranges] = [same.flatMap(one => one.members), joinRanges(same.flatMap(one => one.ranges))]
+    const [members, groups] = [same.flatMap(one => one.members), same.flatMap(one => one.groups)]
     const names = [
       ...(members.length > 0 ? [namePods(members)] : []),
-      ...(ranges.length > 0 ? [addressEnd(ranges)] : []),
+      ...(groups.length > 0 ? [addressEnd(groups)] : []),
     ]
     return names.map(({ name }) => ({ name, ports: same[0]?.allowed.ports ?? [] }))
   })
-  const isOpened = policies.length > 0 && isInternet(found.flatMap(({ ranges }) => ranges))
+  const isOpened = policies.some(({ isolates }) => isolates) && isInternet(found.flatMap(({ groups }) => groups))
   return {
     peers,
     dependsOn: [...decisions].flatMap(one => dependencyOf(one) ?? []),

@@ -52,7 +52,7 @@ export function selectPolicies(pod: PodEndpoint, index: PolicyIndex, side?: Traf
 
 const mayIsolate = ({ tier, hasOpenTypes }: IndexedPolicy): boolean => tier === 'NetworkPolicy' && hasOpenTypes
 
-const hasLearnedNames = ({ api, policy }: IndexedPolicy): boolean =>
+export const hasLearnedNames = ({ api, policy }: IndexedPolicy): boolean =>
   api === 'cilium' && policy.egress.some(({ peers }) => peers.some(({ target }) => target?.type === 'domain'))
 
 const DESPITE_POLICY_TYPES = onlyIf(

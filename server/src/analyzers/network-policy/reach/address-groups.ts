@@ -2,12 +2,13 @@ import { type IpRange, rangesOfCidr } from '../../../kubernetes/ip-ranges.ts'
 import type { AddressEndpoint } from '../evaluate/endpoint.ts'
 import { parseBlock } from '../evaluate/peer.ts'
 import { directionOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
-import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
+import { type NetworkPolicyRule, type Peer, rulesForDirection } from '../model.ts'
+import { namedEnds } from './named-ends.ts'
 
 /** Addresses that the same rules match. */
 export interface AddressGroup {
-  /** Sorted, IPv4 before IPv6. */
-  ranges: [IpRange, ...IpRange[]]
+  /** Sorted, IPv4 before IPv6. Empty if the files only have a name for them, which is the title of `example`. */
+  ranges: IpRange[]
   /** Whether there is such a rule. */
   isMatched: boolean
   /** All of them have the same result as this one. */
@@ -22,25 +23,34 @@ const EVERY_ADDRESS: readonly IpRange[] = [
 ]
 
 /** All addresses, grouped by the rules that match them. The last group has those that no rule matches. */
-export function addressGroups(policies: readonly SelectedPolicy[], side: TrafficSide): AddressGroup[] {
-  const parts = policies
+export function addressGroups(
+  policies: readonly SelectedPolicy[],
+  side: TrafficSide,
+  more: readonly AddressEndpoint[] = [],
+): AddressGroup[] {
+  const all = policies
     .flatMap(({ indexed }) => rulesForDirection(indexed.policy, directionOf(side)))
-    .map((rule, number) => ({ rule: number, ranges: rangesIn(rule) }))
+    .filter(({ noMatch }) => noMatch === undefined)
+  const nodes = all.flatMap(({ peers }) => peers.flatMap(nodesIn))
+  const parts = [...all.map(rangesIn), nodes].map((ranges, rule) => ({ rule, ranges }))
   const groups = new Map<string, AddressGroup>()
   for (const family of FAMILIES) {
     for (const { rules, ...range } of swept(family, parts)) {
       const group = groups.get(rules.join())
+      const isNode = rules.includes(all.length)
       if (group) appendRange(group.ranges, range)
-      else groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0, example: exampleOf(range) })
+      else groups.set(rules.join(), { ranges: [range], isMatched: rules.length > 0, example: exampleOf(range, isNode) })
     }
   }
-  return [...groups.values()].sort((a, b) => Number(b.isMatched) - Number(a.isMatched))
+  const named = Array.from(new Set([...namedEnds(all), ...more]), example => ({ ranges: [], isMatched: true, example }))
+  return [...named, ...groups.values()].sort((a, b) => Number(b.isMatched) - Number(a.isMatched))
 }
 
-const exampleOf = ({ family, first: value }: IpRange): AddressEndpoint => ({
+const exampleOf = ({ family, first: value }: IpRange, isNode: boolean): AddressEndpoint => ({
   type: 'address',
   title: '',
   ip: { family, value },
+  ...(isNode ? { isNode } : { hostName: false }),
 })
 
 /** Sorts ranges that do not overlap, and joins adjacent ones. */
@@ -53,12 +63,22 @@ export function joinRanges(ranges: readonly IpRange[]): IpRange[] {
 
 function rangesIn({ peers }: NetworkPolicyRule): readonly IpRange[] {
   if (peers.length === 0) return EVERY_ADDRESS
-  return peers.flatMap(({ ipBlock }) => {
+  return peers.flatMap(peer => {
+    const { ipBlock, target } = peer
+    if (target)
+      return target.type === 'entity' && ['world', 'all'].includes(target.name) ? EVERY_ADDRESS : nodesIn(peer)
     const { cidr, except = [] } = ipBlock ? parseBlock(ipBlock) : {}
     const valid = except.filter(range => range !== undefined)
     return cidr ? rangesOfCidr(cidr, valid) : []
   })
 }
+
+const nodesIn = ({ target }: Peer): IpRange[] =>
+  (target?.type === 'nodes' ? (target.addresses ?? []) : []).map(({ family, value }) => ({
+    family,
+    first: value,
+    last: value,
+  }))
 
 interface AddressBound {
   at: bigint

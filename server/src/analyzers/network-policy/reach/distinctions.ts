@@ -34,7 +34,8 @@ export function distinctionsOf(pods: readonly PodEndpoint[], index: PolicyIndex)
       const { namespace, ports, portsKnown, podIPs, hostNetwork, incomplete, workload, openKeys = [] } = pod
       const named = ports.flatMap(({ name, port, protocol }) => (names.has(name) ? [name, port, protocol] : []))
       // A condition names its pod.
-      const title = (workload?.mayUseHostNetwork || openKeys.some(key => values.has(key))) && pod.title
+      const isNode = hostNetwork && index.ofOtherKinds.length > 0
+      const title = (isNode || workload?.mayUseHostNetwork || openKeys.some(key => values.has(key))) && pod.title
       const flags = [portsKnown, hostNetwork, incomplete]
       return JSON.stringify([
         namespace || [...pod.namespaceLabels],

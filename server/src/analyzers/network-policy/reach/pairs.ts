@@ -71,14 +71,15 @@ interface Addresses extends Omit<ReachAddresses, 'verdict'> {
 /** All addresses, grouped by the rules for a pod. Pods with the same policies share the groups. */
 function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClass['pod']) => Addresses[] {
   const examples = new Map<string, Endpoint>()
-  const describe = ({ ranges, isMatched, example }: AddressGroup, i: number): Addresses => {
-    const [{ family, first: value }] = ranges
-    return {
-      title: !isMatched && i > 0 ? 'any other address' : addressesInWords(ranges),
-      ranges: ranges.map(formatRange),
-      example: getOrAdd(examples, `${family} ${value}`, example),
-    }
-  }
+  const describe = ({ ranges, isMatched, example }: AddressGroup, i: number): Addresses => ({
+    title: example.title || (!isMatched && i > 0 ? 'any other address' : addressesInWords(ranges)),
+    ranges: ranges.map(formatRange),
+    example: getOrAdd(
+      examples,
+      `${example.title} ${example.hostName} ${ranges[0]?.family} ${ranges[0]?.first}`,
+      example,
+    ),
+  })
   const groupsFor = (side: TrafficSide) =>
     memoize((policies: ReturnType<Evaluator['policies']>) => addressGroups(policies, side).map(describe))
   const groups = { egress: groupsFor('egress'), ingress: groupsFor('ingress') }

@@ -1,4 +1,5 @@
 import type { ReachDraft } from '../../reach.ts'
+import { ACCOUNT_KEY } from '../cilium/labels.ts'
 import type { PodEndpoint } from '../evaluate/endpoint.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import type { Distinctions } from './distinctions.ts'
@@ -20,8 +21,10 @@ export interface PodClass {
 export function classesOf(pods: readonly PodEndpoint[], distinctions: Distinctions): PodClass[] {
   const known = new Map<string, PodClass>()
   return pods.map(({ type, ...given }) => {
+    // A pod that no file shows has no service account that a selector names, unless it was made up for one.
+    const labels = given.workload ? given.labels : new Map([[ACCOUNT_KEY, ''], ...given.labels])
     // If a literal begins with a spread, V8 gives each object a shape of its own, and these are read millions of times.
-    const pod = { type, ...given, podName: undefined, hostIPs: [], unknown: false, isNamespaceUnknown: false }
+    const pod = { type, ...given, labels, podName: undefined, hostIPs: [], unknown: false, isNamespaceUnknown: false }
     const subject = given.unknown ? { ...pod, openKeys: distinctions.openKeys({ type, ...given }) } : pod
     return getOrAdd(known, distinctions.key(subject), { number: known.size, pod, subject })
   })

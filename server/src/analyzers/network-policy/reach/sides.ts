@@ -1,15 +1,15 @@
 import type { ReachPorts, ReachSide } from '../../../api/reach.ts'
-import { memoize } from '../../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { atEntry, atValue } from '../../../yaml/path.ts'
 import type { ReachDraft } from '../../reach.ts'
 import { hasConditions, holdsAsWritten } from '../../truth.ts'
-import { truthOf, uncertainPorts } from '../evaluate/decision.ts'
+import { type Reason, truthOf, uncertainPorts } from '../evaluate/decision.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
-import { EVERY_PORT, isEvery, type PortSet, unionOf } from '../evaluate/port-set.ts'
+import { differenceOf, EVERY_PORT, isEvery, type PortSet, unionOf } from '../evaluate/port-set.ts'
 import { directionOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
-import { type NetworkPolicyRule, rulesForDirection } from '../model.ts'
+import { actionOf, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 
 /** A decision of the evaluator with numbers for its policies and rules. There is only one object for equal results. */
 export interface NumberedSide {
@@ -23,29 +23,34 @@ export interface NumberedSide {
 }
 
 export interface Sides extends Pick<ReachDraft, 'policies' | 'rules'> {
-  /** The numbers of the policies that select a pod as written. They and their rules are numbered on first use. */
+  /** The numbers of the policies that isolate a pod as written. All that select it, and their allowing rules, are numbered on first use. */
   numberPolicies(side: TrafficSide, selected: readonly SelectedPolicy[]): number[]
   numberSide(side: TrafficSide, decision: SideDecision): NumberedSide
-  /** Whether one of the numbered rules has an ipBlock. */
+  /** Whether a numbered policy has a range that the address of a pod can be in. */
   hasBlocks(): boolean
 }
 
 export function createSides(): Sides {
   const [policies, rules]: [Sides['policies'], Sides['rules']] = [[], []]
   const ruleNumbers = new Map<NetworkPolicyRule | undefined, number>()
+  let hasBlocks = false
   const policyNumber = memoize(
-    ({ title, object, policy }: IndexedPolicy) => policies.push({ title, object, at: atValue(policy.path) }) - 1,
+    ({ title, object, policy }: IndexedPolicy) =>
+      policies.push({ title, ...(policy.extension && { kind: object.kind ?? '' }), object, at: atValue(policy.path) }) -
+      1,
   )
   const listsFor = (direction: TrafficSide) =>
     memoize((selected: readonly SelectedPolicy[]) =>
-      selected.flatMap(({ indexed, selects }) => {
+      selected.flatMap(({ indexed, selects, isolates }) => {
         if (!holdsAsWritten(selects)) return []
         const policy = policyNumber(indexed)
         for (const rule of rulesForDirection(indexed.policy, directionOf(direction))) {
           if (ruleNumbers.has(rule)) break
+          hasBlocks ||= indexed.api !== 'cilium' && rule.peers.some(({ ipBlock }) => ipBlock)
+          if (actionOf(rule) !== 'Accept') continue
           ruleNumbers.set(rule, rules.push({ policy, direction, index: rule.index, at: atEntry(rule.path) }) - 1)
         }
-        return [policy]
+        return isolates ? [policy] : []
       }),
     )
   const lists = { egress: listsFor('egress'), ingress: listsFor('ingress') }
@@ -64,9 +69,13 @@ export function createSides(): Sides {
   }
   const numberFor = (side: TrafficSide) =>
     memoize((decision: SideDecision) => {
-      const numbers = numberPolicies(side, decision.byPolicies.policies)
-      const why = whyOf(decision, numbers.length > 0)
-      const allowed = why === 'policies' ? decision.byPolicies.asWritten() : why === 'host-network' ? [] : EVERY_PORT
+      const isolating = numberPolicies(side, decision.byPolicies.policies)
+      const why = whyOf(decision)
+      const isOpen = why === 'host-network' || decision.engine !== undefined
+      const allowed = isOpen ? [] : portsAsWritten(decision)
+      const denials = isOpen ? [] : denialsOf(decision, allowed)
+      const denying = denials.flatMap(({ action, indexed }) => (action === 'Deny' ? policyNumber(indexed) : []))
+      const isIsolating = denials.some(({ action }) => action === 'Isolate')
       const ports = unionOf(
         allowed.map(range => ({
           ...range,
@@ -75,9 +84,9 @@ export function createSides(): Sides {
       )
       const dependsOn = dependencyOf(decision)
       const result: ReachSide = {
-        allowed: why === 'host-network' ? 'depends' : amountOf(ports),
+        allowed: isOpen ? 'depends' : amountOf(ports),
         why,
-        policies: numbers,
+        policies: denying.length === 0 ? isolating : [...new Set([...denying, ...(isIsolating ? isolating : [])])],
       }
       const brief: ReachSide = { allowed: dependsOn ? 'depends' : result.allowed, why, policies: [] }
       const unnamed = intern({ result: brief, ports: [], decision })
@@ -89,24 +98,47 @@ export function createSides(): Sides {
     rules,
     numberPolicies,
     numberSide: (side, decision) => numbered[side](decision),
-    hasBlocks: () => [...ruleNumbers.keys()].some(rule => rule?.peers.some(({ ipBlock }) => ipBlock)),
+    hasBlocks: () => hasBlocks,
   }
 }
 
-/** The classes of pods have no node, so no address is node-local. */
-function whyOf({ why }: SideDecision, isSelected: boolean): ReachSide['why'] {
-  if (why === 'host-network' || why === 'host-network-peer') return 'host-network'
-  if (why === 'address' || why === 'loopback') return why
-  return isSelected ? 'policies' : 'unselected'
+function whyOf(decision: SideDecision): ReachSide['why'] {
+  const { why, byPolicies } = decision
+  // The Admin tier can decide about all ports before hostNetwork matters.
+  if (why.startsWith('host-network') && uncertainPorts(decision).length > 0) return 'host-network'
+  if (why === 'address' || why === 'loopback' || why === 'node-local') return why
+  return byPolicies.policies.some(({ selects }) => holdsAsWritten(selects)) ? 'policies' : 'unselected'
 }
+
+/** Most plugins apply no policies to a pod with hostNetwork. What is certain counts, whatever the files literally say. */
+export function portsAsWritten(decision: SideDecision): PortSet<Reason> {
+  if (decision.why === 'host-network' || decision.why === 'loopback') return EVERY_PORT
+  const { mayAllow, byPolicies } = decision
+  return mayAllow === byPolicies.mayAllow ? byPolicies.asWritten() : withCertain(decision)
+}
+
+const withCertain = memoizeByObject(({ mayAllow, mayDeny, byPolicies }: SideDecision) => {
+  const written = differenceOf(byPolicies.asWritten(), differenceOf(EVERY_PORT, mayAllow))
+  return unionOf([...written, ...differenceOf(differenceOf(mayAllow, mayDeny), written)])
+})
+
+/** Why the ports that are not among `allowed` are denied: what holds as written, or else what may. */
+export const denialsOf = ({ mayDeny }: SideDecision, allowed: PortSet<unknown>): Reason[] =>
+  differenceOf(mayDeny, allowed).flatMap(({ reasons }) => {
+    const written = reasons.filter(one => one.action !== 'Pass' && holdsAsWritten(truthOf(one)))
+    return written.length > 0 ? reasons.filter(one => holdsAsWritten(truthOf(one))) : reasons
+  })
 
 /** `why` already says that the result depends on hostNetwork. */
 export function dependencyOf(decision: SideDecision): string | undefined {
   const { engine, why, gaps } = decision
-  if (engine || why !== 'policies') return engine?.title
+  if (engine || (why !== 'policies' && why !== 'node-local')) return engine?.title
   const uncertain = uncertainPorts(decision)
   if (uncertain.length === 0) return undefined
-  const conditions = uncertain.flatMap(({ reasons }) => reasons.map(truthOf)).find(hasConditions)
+  // In each location of the other end, the rules are certain.
+  const conditions = [...uncertain, ...uncertainPorts(decision.byPolicies)]
+    .flatMap(({ reasons }) => reasons.map(truthOf))
+    .find(hasConditions)
   return (conditions ?? gaps)[0]?.on
 }
 

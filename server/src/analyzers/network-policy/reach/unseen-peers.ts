@@ -12,15 +12,15 @@ import { allRules } from '../parts.ts'
 import { labelsFor } from '../selected-pods.ts'
 
 /**
- * A pod for each peer that rules allow and that none of the known pods matches: those of other repositories, and those
+ * A pod for each peer that rules name and that none of the known pods matches: those of other repositories, and those
  * that operators create.
  */
 export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex): Task<PodEndpoint[]> {
   const found = new Map<string, PodEndpoint>()
-  for (const namespace of new Set(known.map(pod => pod.namespace))) {
-    const rules = index.inNamespace(namespace).flatMap(({ policy }) => allRules(policy))
-    const context = { namespace }
-    for (const peer of rules.flatMap(rule => rule.peers)) {
+  const namespaces = new Set(known.map(pod => pod.namespace))
+  for (const { policy, namespace, api } of new Set([...namespaces].flatMap(index.around))) {
+    const context = { namespace, api }
+    for (const peer of allRules(policy).flatMap(rule => rule.peers)) {
       yield
       const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, context))
       const pod = podFor(peer, namespace)

@@ -65,5 +65,4 @@ export function verdictAmong(
 }
 
 /** Whether a rule allows the connection, at least as written. Only then it has a line. */
-export const isDrawn = ({ ports, egress, ingress }: ReachVerdict): boolean =>
-  ports.length > 0 && (egress.why === 'policies' || ingress.why === 'policies')
+export const isDrawn = ({ ports }: ReachVerdict): boolean => ports.some(({ rules }) => rules.length > 0)

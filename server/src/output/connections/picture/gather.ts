@@ -1,7 +1,7 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
 import { groupBy } from '../../../base/group-by.ts'
 import { dependsOn } from '../words.ts'
-import { type DiagramNode, isDrawn, type NodeContent } from './actors.ts'
+import { type DiagramNode, isDrawn, isIsolated, type NodeContent } from './actors.ts'
 
 /** The other end of a connection, and its verdict. */
 export interface ConnectedNode {
@@ -46,7 +46,10 @@ interface CrowdOf {
 
 function crowdsOf(others: readonly ConnectedNode[], { everybody, side, partly }: Naming): CrowdOf[] {
   const pods = others.filter(({ actor }) => actor !== undefined)
-  const open = (some: readonly ConnectedNode[]) => some.filter(({ verdict }) => verdict[side].why !== 'policies')
+  const open = (some: readonly ConnectedNode[]) =>
+    some.filter(
+      ({ actor, verdict }) => (actor?.workload && !isIsolated(actor, side)) || verdict[side].why !== 'policies',
+    )
   const crowd = (type: NodeContent['type'], title: string, some: readonly ConnectedNode[], least: number): CrowdOf => {
     const isSome = partly || open(some).length < some.length
     return {

@@ -51,7 +51,7 @@ const OPEN = [
   { direction: 'to', side: 'egress', one: 'can connect to any address', many: 'can connect to any address' },
 ] as const
 
-/** Counts the workloads that no policy isolates, unless templates, other engines or hostNetwork can change that. */
+/** Counts the workloads that no policy selects, unless templates, other engines or hostNetwork can change that. */
 function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
   if (inScope < 2) return []
   return OPEN.flatMap(({ direction, side, one, many }) => {
@@ -60,8 +60,9 @@ function openWorkloads({ ends, inScope, verdicts }: Reach): string[] {
       .filter(
         end =>
           end.type === 'workload' &&
-          !end.isolated.includes(side) &&
-          end.outside[direction].every(({ verdict }) => verdicts[verdict]?.allowed === 'all'),
+          end.outside[direction].every(
+            ({ verdict }) => verdicts[verdict]?.allowed === 'all' && verdicts[verdict][side].why === 'unselected',
+          ),
       )
     return length > 0 ? [`${length} of ${inScope} workloads ${length === 1 ? one : many} (no ${side} policy).`] : []
   })
@@ -84,7 +85,7 @@ function factsAbout(reach: Reach): string[] {
       : []),
     ...(open.some(verdict => dependsOn(verdict).length > 0)
       ? [
-          'Template values, labels that no file shows, and policies of other engines, such as Cilium, are not evaluated.',
+          'Template values, labels that no file shows, and policies of other engines, such as Calico, are not evaluated.',
         ]
       : []),
   ]

@@ -81,13 +81,21 @@ function marksOf(reach: Reach, actor: DiagramNode): string[] {
     ...arriving.flatMap(({ ingress }) => ingress.dependsOn ?? []),
     ...leaving.flatMap(({ egress }) => egress.dependsOn ?? []),
   ])
+  // Rules can deny traffic without isolating the pod.
+  const sides = [
+    ...(arrives ? [] : arriving.map(one => one.ingress)),
+    ...(leaves ? [] : leaving.map(one => one.egress)),
+  ]
+  const denying = [...new Set(sides.flatMap(({ policies }) => policies))].map(i => reach.policies[i]?.title ?? '')
+  const isSelected = sides.some(({ why }) => why === 'policies')
   const passes = among !== undefined && isDrawn(among)
   const no = passes ? 'no other' : 'no'
   return [
     ...Array.from(open, reason => `depends on ${reason}`),
-    ...(leaves || arrives || open.size > 0 ? [] : ['no policy selects it']),
+    ...(leaves || arrives || open.size > 0 ? [] : [isSelected ? 'not isolated' : 'no policy selects it']),
     ...(arrives && !leaves ? ['not isolated for egress'] : []),
     ...(leaves && !arrives ? ['not isolated for ingress'] : []),
+    ...denying.map(title => `restricted by ${title}`),
     ...(arriving.every(isNone) ? [`${no} ingress allowed`] : []),
     ...(leaving.every(isNone) ? [`${no} egress allowed`] : []),
     ...(passes ? [`among its own pods: ${allowedPortsInWords(among)}`] : []),

@@ -1,0 +1,44 @@
+/** The ends that rules name although no file shows their addresses: DNS names, nodes and kube-apiserver. */
+import { displayText } from '../../../yaml/placeholder.ts'
+import { matchesName } from '../evaluate/domains.ts'
+import { type AddressEndpoint, API_SERVER } from '../evaluate/endpoint.ts'
+import type { NetworkPolicyRule, Peer } from '../model.ts'
+
+const NODES: AddressEndpoint = { type: 'address', title: 'nodes', ip: undefined, unknown: true, isNode: true }
+export const OWN_NODE: AddressEndpoint = { ...NODES, title: "the pod's node", locations: ['host'] }
+export const OTHER_NODES: AddressEndpoint = { ...NODES, title: 'other nodes', locations: ['remote-node'] }
+
+export const ANY_NAME = 'any DNS name'
+
+const ENTITIES = new Map<string, readonly AddressEndpoint[]>([
+  ['kube-apiserver', [API_SERVER]],
+  ['host', [OWN_NODE]],
+  ['remote-node', [OTHER_NODES]],
+  ...['cluster', 'all'].map(name => [name, [API_SERVER, OWN_NODE, OTHER_NODES]] as const),
+])
+
+export function namedEnds(rules: readonly NetworkPolicyRule[]): AddressEndpoint[] {
+  const peers = rules.flatMap(rule => rule.peers)
+  const patterns = peers.flatMap(({ target }) => (target?.type === 'domain' ? target.pattern : []))
+  // Cilium only allows the part of a pattern that a dns rule lets it learn.
+  const learned = rules
+    .flatMap(({ lookups = [] }) => lookups.map(pattern => hostFor(pattern, pattern)))
+    .filter(({ hostName }) => patterns.some(pattern => matchesName(pattern, hostName) === true))
+  return [...new Map([...learned, ...peers.flatMap(endsOf)].map(end => [end.title, end])).values()]
+}
+
+function endsOf({ target, when = true }: Peer): readonly AddressEndpoint[] {
+  if (target?.type === 'domain') return [hostFor(target.written, target.pattern)]
+  if (target?.type === 'nodes') return target.addresses ? [] : [NODES]
+  // A peer that can be anyone names no one.
+  return target && (target.name !== 'all' || when === true) ? (ENTITIES.get(target.name) ?? []) : []
+}
+
+/** The wildcards stay in the name, so that no narrower pattern matches it. */
+const hostFor = (written: string, pattern: string) => ({
+  type: 'address' as const,
+  title: pattern === '*' ? ANY_NAME : displayText(written),
+  ip: undefined,
+  unknown: true,
+  hostName: pattern.replace('**.', '*.*.'),
+})
