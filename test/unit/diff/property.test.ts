@@ -142,5 +142,5 @@ it.each<[string, fc.Arbitrary<readonly [readonly Manifest[], readonly Manifest[]
       assert.deepEqual(listed, [old && !now, now && !old], JSON.stringify(one))
     }
   })
-  fc.assert(property, { numRuns: Number(process.env.RUNS ?? 40), endOnFailure: true })
+  fc.assert(property, { numRuns: 40 })
 })

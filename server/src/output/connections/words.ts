@@ -51,8 +51,8 @@ export function reasonParts(reach: Reach, verdict: ReachVerdict, own?: 'egress' 
   const { allowed, ports, egress, ingress } = verdict
   const open = allowed === 'depends' ? dependsOn(verdict) : []
   if (open.length === 0) return ruleReasonParts(reach, verdict, own)
-  if ([egress, ingress].some(side => side.allowed === 'depends' && side.dependsOn))
-    return [{ text: open.join(' and ') }]
+  const unread = [egress, ingress].find(side => side.allowed === 'depends' && side.dependsOn)
+  if (unread) return [{ text: `${unread.dependsOn}, which is not evaluated` }]
   const isEvery = egress.allowed === 'all' && ingress.allowed === 'all'
   const written: ReachVerdict = { ...verdict, allowed: ports.length === 0 ? 'none' : isEvery ? 'all' : 'some' }
   const allows = ports.length === 0 ? '' : `${allowedPortsInWords(written)}, `

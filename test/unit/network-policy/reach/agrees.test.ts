@@ -49,6 +49,11 @@ function assertFollows(texts: SourceText[]): void {
   const pods = found.ends.flatMap(one =>
     one.type === 'workload' && !one.hostNetwork ? JSON.stringify(endOf(one)) : [],
   )
+  const withNames = found.ends.flatMap(one =>
+    one.type === 'workload' && one.outside.to.some(({ title }) => /^nodes$|example.com$/.test(title))
+      ? JSON.stringify(endOf(one))
+      : [],
+  )
   const named = found.ends.flatMap(one =>
     (['from', 'to'] as const).flatMap(direction =>
       (one.type === 'workload' ? one.outside[direction] : []).flatMap(({ title, verdict }) => {
@@ -66,15 +71,17 @@ function assertFollows(texts: SourceText[]): void {
     ...named,
   ]) {
     assert(verdict)
-    // For other ends, explain also names rules that only may match, if the answer is the same without them.
+    // For other ends and for NetworkPolicies, explain also names rules that only may match, if the answer is the same without them.
     const isBetweenPods = [ends.from, ends.to].every(end => pods.includes(JSON.stringify(end)))
+    const mayBeNamed = 'ip' in ends.to && withNames.includes(JSON.stringify(ends.from))
     const results = OTHER_PORTS.map(({ protocol, port }) => {
       const asked = { ...ends, protocol, port }
-      const { allowed, byPolicies, dependsOn } = outcomeOf(asked)
+      const { allowed, byPolicies } = outcomeOf(asked)
       const about = JSON.stringify(asked)
-      if (verdict.allowed === 'depends' || dependsOn.some(on => /^the (DNS names of|Nodes,)/.test(on))) return allowed
+      if (verdict.allowed === 'depends' || (allowed === 'depends' && mayBeNamed)) return allowed
       assert.equal(allows(verdict, asked), allowed, about)
-      const withEffect = (...effects: string[]) => byPolicies.filter(({ effect }) => effects.includes(effect))
+      const withEffect = (wanted: string) =>
+        byPolicies.filter(({ effect, policy }) => effect === wanted && /^C\w+Policy /.test(policy))
       const [rules, told] = [rulesOn(found, verdict, asked), policiesOn(found, verdict)]
       for (const { direction, policy, rule } of allowed && isBetweenPods ? withEffect('allow') : [])
         assert(rules.includes(`${direction} ${policy} ${rule}`), about)
@@ -124,7 +131,7 @@ describe('every cell of the matrix says what explain says', () => {
         const items = [...pods, ...JSON.parse(JSON.stringify(rules.slice(2)), effective), ...more]
         assertFollows([{ uri: 'a.yaml', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) }])
       }),
-      { numRuns: Number(process.env.RUNS ?? 15), endOnFailure: true },
+      { numRuns: 15 },
     ),
   )
 })

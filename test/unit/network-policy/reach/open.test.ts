@@ -33,13 +33,11 @@ function answers(documents: string[]) {
 describe('What no NetworkPolicy decides', () => {
   it('depends on the policy of another engine, which is named', () => {
     const { found, between } = answers([pod('web'), pod('db'), CALICO])
-    assert.deepEqual(between('db', 'web'), ['depends', 'NetworkPolicy shop/web'])
-    assert.deepEqual(between('web', 'db'), ['all', 'no policy'])
+    assert.deepEqual(between('db', 'web'), ['depends', 'NetworkPolicy shop/web, which is not evaluated'])
+    assert.equal(found.verdicts[found.matrix[1]?.at(-1) ?? -1]?.allowed, 'all')
+    assert.ok(found.verdicts.every(({ allowed, ports }) => allowed !== 'depends' || ports.length === 0))
     const marks = pictureOf(found).nodes.map(({ title, marks }) => [title, marks[0]])
-    assert.deepEqual(marks, [
-      ['shop/db', 'no policy selects it'],
-      ['shop/web', 'depends on NetworkPolicy shop/web'],
-    ])
+    assert.deepEqual(marks, [['shop/db, shop/web', 'depends on NetworkPolicy shop/web']])
   })
 
   it('depends on template values', () => {

@@ -73,7 +73,8 @@ export function createSides(): Sides {
       const why = whyOf(decision)
       const isOpen = why === 'host-network' || decision.engine !== undefined
       const allowed = isOpen ? [] : portsAsWritten(decision)
-      const denials = isOpen ? [] : denialsOf(decision, allowed)
+      const canDeny = decision.byPolicies.policies.some(({ indexed }) => indexed.policy.extension)
+      const denials = isOpen || !canDeny ? [] : denialsOf(decision, allowed)
       const denying = denials.flatMap(({ action, indexed }) => (action === 'Deny' ? policyNumber(indexed) : []))
       const isIsolating = denials.some(({ action }) => action === 'Isolate')
       const ports = unionOf(
