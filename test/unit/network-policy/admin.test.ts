@@ -194,6 +194,14 @@ describe('The answer under the policies of administrators', () => {
     )
   })
 
+  it('does not name a rule that only may match, if the result is the same without it', () => {
+    const closed = networkPolicy('podSelector: {}, policyTypes: [Egress]')
+    const namesIn = (...documents: string[]) =>
+      answerTo(withPods(...documents), 'shop/db -> 203.0.113.1 22').outcome.byPolicies.map(({ policy }) => policy)
+    assert.deepEqual(namesIn(closed, admin(1, egress(to('Deny', 'nodes: {}')))), ['shop/plain'])
+    assert.deepEqual(namesIn(admin(1, egress(to('Pass', 'nodes: {}'), to('Accept', 'nodes: {}')))), [])
+  })
+
   it('says that the unknown address of a pod is assumed to be in no range', () => {
     const { outcome } = answerTo(
       withPods(admin(1, egress(to('Deny', 'networks: [10.0.0.0/8]')))),

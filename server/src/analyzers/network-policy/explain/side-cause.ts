@@ -1,5 +1,5 @@
 /** Which part of the policies causes the evaluator's result for one side and one port. */
-import { all, any, hasConditions, holdsAsWritten } from '../../truth.ts'
+import { all, any, type Condition, hasConditions, holdsAsWritten } from '../../truth.ts'
 import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import { type Port, reasonsAt } from '../evaluate/port-set.ts'
@@ -34,26 +34,33 @@ function findRuling(decision: SideDecision, port: Port, policies: readonly Polic
   const { mayAllow, mayDeny } = decision.byPolicies
   const [allowing = [], denying = []] = [mayAllow, mayDeny].map(ports => reasonsAt(ports, port).filter(isRuling))
   const verdict = verdictAt(decision, port)
-  const isOpen = verdict === 'depends' && verdictAt(decision.byPolicies, port) === 'depends'
-  const candidates = isOpen
-    ? [...denying, ...allowing].filter(one => hasConditions(truthOf(one)))
-    : (verdict === 'allowed' ? allowing : denying).filter(({ action }) => action !== 'Pass')
-  const reason = candidates.find(one => holdsAsWritten(truthOf(one))) ?? candidates[0]
-  if (!reason) return undefined
-  const truth = truthOf(reason)
-  return {
-    why: 'policies',
-    conditions: isOpen && hasConditions(truth) ? truth : [],
-    likely: denying.includes(reason) && (isOpen || verdict !== 'allowed') ? 'denied' : 'allowed',
-    ruling: placeOf(reason, policies),
+  if (verdict === 'depends' && verdictAt(decision.byPolicies, port) === 'depends') {
+    const open = [...denying, ...allowing].filter(one => hasConditions(truthOf(one)))
+    const reason = open.find(one => holdsAsWritten(truthOf(one))) ?? open[0]
+    if (!reason) return undefined
+    const likely = denying.includes(reason) ? 'denied' : 'allowed'
+    return {
+      why: 'policies',
+      conditions: truthOf(reason) as readonly Condition[],
+      likely,
+      ruling: placeOf(reason, policies),
+    }
   }
+  const likely = verdict === 'allowed' ? verdict : 'denied'
+  // These are the reasons in each location of the other end, where a rule for one location certainly matches.
+  const reasons = reasonsAt(verdict === 'allowed' ? decision.mayAllow : decision.mayDeny, port)
+  const reason = reasons.find(one => isRuling(one) && one.action !== 'Pass' && truthOf(one) === true)
+  const isOtherwiseIsolated = reason?.indexed.api === 'cilium' && reasons.some(({ action }) => action === 'Isolate')
+  return reason && !isOtherwiseIsolated
+    ? { why: 'policies', conditions: [], likely, ruling: placeOf(reason, policies) }
+    : undefined
 }
 
 function findAdditive(decision: SideDecision, port: Port, all: readonly PolicyResult[]): Cause {
   const policies = all.filter(({ indexed, isReached }) => isReached && indexed.tier === 'NetworkPolicy')
   const verdict = verdictAt(decision.byPolicies, port)
   if (verdict === 'depends') return { why: 'policies', ...findConditions(decision, port, policies) }
-  const hasSay = policies.some(({ isolates, allows }) => isolates || allows !== false)
+  const hasSay = policies.some(({ isolates, allows }) => isolates || allows === true)
   return { why: hasSay ? 'policies' : 'unmatched', conditions: [], likely: verdict }
 }
 

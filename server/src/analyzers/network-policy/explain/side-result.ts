@@ -57,7 +57,9 @@ export function describeSide(
     ...{ side, subject, other, protocol: asking.connection.protocol, policies, others },
     verdict: verdictAt(decision, asking.connection),
     rejected: around.filter(one => isRejected(one) && subject.type === 'pod' && matchSubject(one, subject) !== false),
-    passes: reasons.flatMap(reason => (reason.action === 'Pass' ? (placeOf(reason, policies) ?? []) : [])),
+    passes: reasons.flatMap(reason =>
+      reason.action === 'Pass' && truthOf(reason) === true ? (placeOf(reason, policies) ?? []) : [],
+    ),
     ...findCause(decision, asking.connection, policies),
   }
 }
