@@ -87,6 +87,8 @@ export interface ReachVerdict {
   allowed: 'all' | 'some' | 'none' | 'depends'
   /** For 'all', every port of each protocol; for 'depends', those that the policies allow as written, if all are evaluated. */
   ports: ReachPorts[]
+  /** For 'depends': the ports that are allowed in any case, if there are any. */
+  certain?: PortRange[]
   egress: ReachSide
   ingress: ReachSide
 }

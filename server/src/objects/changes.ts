@@ -42,6 +42,7 @@ export interface ObjectChanges {
   /** The object with the same kind and name in the other version. */
   counterpart(version: Version, object: KubernetesObject): KubernetesObject | undefined
   isChanged(version: Version, object: KubernetesObject): boolean
+  differs(suspect: Suspect): boolean
   /** The suspects that differ in the other version, one for each object. If none does, the first one. */
   causes(suspects: readonly [Suspect, ...Suspect[]]): [Cause, ...Cause[]]
 }
@@ -87,6 +88,7 @@ export function createObjectChanges(
       const other = counterpart(version, object)
       return !other || (other.root !== object.root && keyOf(contentOf(object)) !== keyOf(contentOf(other)))
     },
+    differs: suspect => find(suspect) !== undefined,
     causes(suspects) {
       const found = suspects.flatMap(one => find(one) ?? [])
       const [first, ...others] = found.filter((one, i) => found.findIndex(({ object }) => object === one.object) === i)

@@ -14,6 +14,7 @@ export interface StructReader {
   /** {} or null. */
   empty: boolean
   given(key: string): boolean
+  keys(): string[]
   /** "" if missing. */
   text(key: string): string
   optionalText(key: string): string | undefined
@@ -55,6 +56,10 @@ class NodeReader implements StructReader {
 
   given(key: string): boolean {
     return this.#at(key) !== undefined
+  }
+
+  keys(): string[] {
+    return this.#mapping ? fieldsOf(this.#mapping).all.map(({ key }) => key) : []
   }
 
   text(key: string): string {

@@ -84,11 +84,13 @@ function readEnd(word: Word): End | Rejected {
   const named = SERVICE_NAME.exec(text)
   if (named) return { namespace: named[2] ?? '', service: named[1] ?? '' }
   if (isDns1123Subdomain(text)) return { podName: text }
+  const host = text.toLowerCase().replace(/\.$/, '')
+  if (host.includes('.') && isDns1123Subdomain(host)) return readEnd({ ...word, text: host })
   const [namespace = '', first = '', second, ...more] = text.split('/')
   if (!isDns1123Label(namespace) || first === '' || more.length > 0) {
     return requestProblem(
       offset,
-      `"${text}" is not a valid source or destination. Use an IP address, NAMESPACE/POD or NAMESPACE/(app=web).`,
+      `"${text}" is not a valid source or destination. Use an IP address, a DNS name, NAMESPACE/POD or NAMESPACE/(app=web).`,
     )
   }
   if (second !== undefined) return { namespace, workload: { kind: kindOf(first), name: second } }

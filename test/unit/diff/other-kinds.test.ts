@@ -31,6 +31,7 @@ const TO_ANY_ADDRESS = ISOLATED.replace(
   '} } }',
   '} }, policyTypes: [Egress], egress: [{ to: [{ ipBlock: { cidr: 0.0.0.0/0 } }] }] }',
 )
+const TO_EXAMPLE = "{ toFQDNs: [{ matchName: example.com }], toPorts: [{ ports: [{ port: '443', protocol: TCP }] }] }"
 const NAMES = egress('toFQDNs: [{ matchName: example.com }]', 'toEndpoints: [{}]')
 
 /** Before, after, and for each entry the text of its line and what it says. DB and WEB are all pods with that label. */
@@ -86,6 +87,26 @@ const ROWS: Record<string, [string, string, ...string[]]> = {
     egress('toEndpoints: [{}]'),
     NAMES,
     '- toFQDNs: [{ matchName: example # Changed, but not compared ? toFQDNs of CiliumNetworkPolicy shop/web (no dns rule in these files)',
+  ],
+  'a DNS name next to a range with other ports': [
+    egress(DNS, "{ toCIDR: [10.0.0.0/8], toPorts: [{ ports: [{ port: '22' }] }] }"),
+    egress(DNS, "{ toCIDR: [10.0.0.0/8], toPorts: [{ ports: [{ port: '22' }] }] }", TO_EXAMPLE),
+    '- { toFQDNs: [{ matchName: examp # shop/web + to example.com on TCP 443',
+  ],
+  "Cilium's Ingress": [
+    egress('toEndpoints: [{}]'),
+    egress('toEndpoints: [{}]', 'toEntities: [ingress]'),
+    "- toEntities: [ingress] # shop/web + to Cilium's Ingress on every port",
+  ],
+  'a filter of requests': [
+    egress(DNS),
+    egress(DNS.replace("'*'", 'example.com')),
+    '- { toEndpoints: [{}], toPorts:  # Changed, but not compared ? the layer 7 rules of CiliumNetworkPolicy shop/web',
+  ],
+  'a policy that Cilium rejects': [
+    '',
+    egress('{ toEndpoints: [{}], toCIDR: [10.0.0.0/8] }'),
+    'apiVersion: cilium.io/v2 # Changed, but not compared ? CiliumNetworkPolicy shop/web (Cilium rejects it, because a rule has both toEndpoints and toCIDR)',
   ],
   "the pod's node, which always reaches it": [ISOLATED, ISOLATED + cilium('db', 'ingress', 'fromEntities: [host]')],
   'the dns rule in another policy': [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, it } from 'vitest'
-import { check } from '../../../server/src/index.ts'
+import { check, explain, reach } from '../../../server/src/index.ts'
 import { type Answers, answerTo, assertAnswers, networkPolicy, node, traceOf, withPods } from './policy-texts.ts'
 
 const object = (kind: string, metadata: string, body: string) =>
@@ -200,7 +200,7 @@ const ENTITIES = Object.entries({
 })
 
 const NAMES = Object.entries({
-  'matchName: Pay.Example.com.': { 'pay.example.com': true, 'a.pay.example.com': false },
+  'matchName: Pay.Example.com.': { 'pay.example.com': true, 'PAY.example.com.': true, 'a.pay.example.com': false },
   'matchPattern: "*.example.com"': { 'a.example.com': true, 'example.com': false, 'a.b.example.com': false },
   'matchPattern: "api*.example.com"': { 'api.example.com': true, 'api-2.example.com': true, 'a.example.com': false },
   'matchPattern: "**.example.com"': { 'a.b.example.com': true, 'example.com': false },
@@ -211,6 +211,7 @@ const NAMES = Object.entries({
 })
 
 const REJECTED = Object.entries({
+  'a field has the wrong type': 'ingress: {}',
   'a spec has no rules': 'ingress: [], egress: []',
   'a rule has both fromEndpoints and fromCIDR': 'ingress: [{fromEndpoints: [{}], fromCIDR: [10.0.0.0/8]}]',
   'a rule has both icmps and toPorts': `ingress: [{icmps: [{}], ${onPorts('{port: "1"}')}}]`,
@@ -253,10 +254,15 @@ const PAY = egress('toFQDNs: [{matchName: pay.example.com}]')
 const TO_PAY = 'shop/web -> pay.example.com 443'
 
 const OPEN: Case[] = [
+  ['an unknown field', [ofShop('ingress: [{fromEndpoint: [{}]}]')], { [IN]: 'the unknown field "fromEndpoint"' }],
   [
     'the Service of kube-apiserver forwards to an unknown port',
     [egress(`toEntities: [kube-apiserver], ${onPorts('{port: "6443"}')}`)],
-    { 'shop/web -> kubernetes.default.svc 443': 'the targetPort', 'shop/web -> kube-apiserver 6443': true },
+    {
+      'shop/web -> kubernetes.default.svc 443': 'the targetPort',
+      'shop/web -> default/kubernetes 443': 'the targetPort',
+      'shop/web -> kube-apiserver 6443': true,
+    },
   ],
   [
     'kube-apiserver does not connect from the own node',
@@ -372,6 +378,35 @@ describe('The answer under Cilium', () => {
     ])
   })
 
+  it('says that a deny rule isolates', () => {
+    assert.match(
+      answerTo(withPods(ofShop('egressDeny: [{toEntities: [world]}]')), IN).verdict,
+      /enableDefaultDeny\.egress/,
+    )
+  })
+
+  it('counts the policies of another deployment, also if both define the namespace', () => {
+    const files = Object.entries({
+      'apps/kustomization.yaml': 'resources: [pods.yaml]',
+      'apps/pods.yaml': withPods(),
+      'policies/kustomization.yaml': 'resources: [closed.yaml]',
+      'policies/closed.yaml': `${CLOSED}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: shop}}`,
+    }).map(([uri, text]) => ({ uri, text }))
+    assert.match(explain(files, OUT)[0]?.verdict ?? '', /^Depends: .*Denied in policies/)
+  })
+
+  it('lists the ports that are certain next to those that are open, and a pod once', () => {
+    const named = `{toEndpoints: [{${labels(`app: a, ${NAMESPACE}: shop`)}}]}, {toEndpoints: [{${labels('app: a')}}]}`
+    const rules = `egress: [{toFQDNs: [{matchName: a.org}], ${onPorts('{port: "443", protocol: TCP}')}}, {toCIDR: [10.0.0.0/8]}, ${named}]`
+    const { ends, verdicts } = reach([{ uri: 'a.yaml', text: withPods(lookups('*'), ofShop(rules)) }])
+    const toName = ends
+      .flatMap(end => (end.type === 'workload' ? end.outside.to : []))
+      .find(one => one.title === 'a.org')
+    const { allowed, certain = [] } = verdicts[toName?.verdict ?? -1] ?? {}
+    assert.deepEqual([allowed, certain.at(1)], ['depends', { protocol: 'TCP', first: 443, last: 443 }])
+    assert.equal(ends.filter(({ title }) => title.includes('app=a ')).length, 1)
+  })
+
   it('says that a name needs a dns rule', () => {
     assert.match(answerTo(withPods(PAY), TO_PAY).verdict, /the name pay\.example\.com needs a dns rule/)
   })
@@ -383,4 +418,23 @@ it('The expectations on the page about Cilium hold, and fail without its dns rul
   const problemsIn = (text: string) => check([{ uri: 'web.yaml', text }]).map(({ rule }) => rule)
   assert.deepEqual(problemsIn(text), [])
   assert.deepEqual(problemsIn(text.replace('matchPattern: "*"', 'matchName: example.org')), ['expect/unmet'])
+})
+
+describe('A policy of Cilium that blocks the cluster DNS', () => {
+  const problemsIn = (...documents: string[]) =>
+    check([{ uri: 'a.yaml', text: withPods(...documents) }]).map(({ rule, path }) => `${rule} ${path}`)
+  const LONE_DENY = 'egressDeny: [{toCIDR: [169.254.169.254/32]}]'
+
+  it('is reported if it allows pods or names, or only denies', () => {
+    assert.deepEqual(problemsIn(PAY), ['netpol/dns-blocked spec.egress'])
+    assert.deepEqual(problemsIn(ofCluster(`endpointSelector: {}, ${LONE_DENY}`)), [
+      'netpol/dns-blocked spec.egressDeny',
+    ])
+  })
+
+  it('is not reported if another policy allows DNS, if it isolates no pod, or if it needs no names', () => {
+    assert.deepEqual(problemsIn(PAY, lookups('*')), [])
+    assert.deepEqual(problemsIn(ofShop(`enableDefaultDeny: {egress: false}, ${LONE_DENY}`)), [])
+    assert.deepEqual(problemsIn(ofShop('egress: [{}, {toEntities: [kube-apiserver]}]')), [])
+  })
 })

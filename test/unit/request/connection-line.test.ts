@@ -69,13 +69,13 @@ const odd: [line: string, start: string][] = [
   ['shop/web -> 1::2::3 80', '12: "1::2::3" is not an IP address.'],
   [
     'Web -> db/postgres TCP 80',
-    '0: "Web" is not a valid source or destination. Use an IP address, NAMESPACE/POD or NAMESPACE/(app=web).',
+    '0: "Web" is not a valid source or destination. Use an IP address, a DNS name, NAMESPACE/POD or NAMESPACE/(app=web).',
   ],
   ['shop/web -> db/(app) x', '12: "db/(app)" has invalid labels.'],
   ['shop/web -> Db/(app=x) x', '12: "Db/(app=x)" has invalid labels.'],
   [
     'shop/web -> db/a/b/c 80',
-    '12: "db/a/b/c" is not a valid source or destination. Use an IP address, NAMESPACE/POD or NAMESPACE/(app=web).',
+    '12: "db/a/b/c" is not a valid source or destination. Use an IP address, a DNS name, NAMESPACE/POD or NAMESPACE/(app=web).',
   ],
   ['shop/web -> db/A_B 80', '12: "A_B" is not a valid pod name.'],
 ]

@@ -79,8 +79,8 @@ export interface NetworkPolicyRule {
   noMatch?: string | undefined
   /** What else has to be true for it to match. */
   when?: Truth
-  /** A proxy filters the requests on the connections that it allows. */
-  hasProxy?: boolean
+  /** The settings of a proxy that filters the requests on the connections that it allows. */
+  filters?: readonly Path[]
   /** The patterns of the DNS names whose addresses Cilium learns through it. */
   lookups?: readonly string[]
 }

@@ -2,20 +2,26 @@ import { ADMIN_KINDS, CILIUM_KINDS, CLUSTER_WIDE_KINDS } from '../../cluster/net
 import type { KubernetesObject } from '../../objects/object.ts'
 import { type Analyzer, defineSupport, type ObjectSupport } from '../analyzer.ts'
 import { anyChange } from '../corrections.ts'
+import { defineRule } from '../rule.ts'
 import { API_VERSIONS, adminKindOf } from './admin/schema.ts'
 import { admin } from './admin/support.ts'
+import ciliumDnsBlocked from './cilium/dns-blocked.ts'
 import { apiOf, type PolicyApi } from './kinds.ts'
+import { type PolicyContext, policyContextOf } from './policy-context.ts'
+import { readWhole } from './read.ts'
+import dnsBlocked from './rules/dns-blocked/rule.ts'
 
-/** Cilium's fields change with its releases, so its policies are only evaluated. */
-const unchecked = defineSupport<KubernetesObject>({
-  rules: [],
-  read: object => ({ model: object, findings: [] }),
-  risks: anyChange,
+/** Cilium's fields change with its releases, so its policies are not validated. */
+const cilium = defineSupport<PolicyContext>({
+  rules: [defineRule<PolicyContext>()({ ...dnsBlocked, checks: [ciliumDnsBlocked] })],
+  // The check finds the specs in the index.
+  read: (object, context) => ({ model: policyContextOf(object, object.memo(readWhole), context), findings: [] }),
+  risks: (before, after) => anyChange(before.object, after.object),
 })
 
 /** Adds the policies of other APIs. What `analyzer` does with a single object is then only done for NetworkPolicies. */
 export function withOtherApis(analyzer: Analyzer): Analyzer {
-  const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium: unchecked }
+  const byApi: Record<PolicyApi, ObjectSupport> = { kubernetes: analyzer, admin, cilium }
   const of = (object: KubernetesObject) => byApi[apiOf(object)]
   const all = Object.values(byApi)
   return {

@@ -25,7 +25,7 @@ export function selectedPods(target: PolicyContext): PodEndpoint[] {
 }
 
 /** The evaluator keeps its results for an endpoint, so all policies share them. */
-const createEndpoints = (cluster: ManifestCluster) =>
+export const createEndpoints = (cluster: ManifestCluster) =>
   memoize((workload: Workload): PodEndpoint => {
     const { namespace, labels, ports, hostNetwork } = workload
     return {

@@ -3,15 +3,19 @@ import type { Reach, ReachSide, ReachVerdict } from '../../api/reach.ts'
 import { DISPLAY_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 
-/** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends". */
-export function allowedPortsInWords({ allowed, ports }: Pick<ReachVerdict, 'allowed' | 'ports'>): string {
+/** "every port", "no ports", "TCP 5432, UDP 53", "every UDP port", "depends", "at least TCP 443". */
+export function allowedPortsInWords({
+  allowed,
+  ports,
+  certain,
+}: Pick<ReachVerdict, 'allowed' | 'ports' | 'certain'>): string {
   switch (allowed) {
     case 'all':
       return 'every port'
     case 'none':
       return 'no ports'
     case 'depends':
-      return 'depends'
+      return certain ? `at least ${portsInWords(certain)}` : 'depends'
     case 'some':
       return portsInWords(ports)
   }

@@ -1,8 +1,10 @@
 /** Chooses the deployments that a question is about. */
+
 import type { ExplainOptions } from '../../api/explanation.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, onceTask, type Task } from '../../base/task.ts'
+import { NETWORK_POLICY_KINDS } from '../../cluster/network-policy-kinds.ts'
 import type { KubernetesObject } from '../../objects/object.ts'
 import { embeddedIn, embeddedObjects } from '../built-objects.ts'
 import { choiceOf, type InstallableChart, isFileOf } from '../charts/chart-deployment.ts'
@@ -11,7 +13,7 @@ import { combine, identityOf } from '../combinations.ts'
 import type { Deployment } from '../deployment.ts'
 import type { Deployments } from '../deployments.ts'
 import { folderPath, pathOf } from '../kustomize/kustomization.ts'
-import type { Resource } from '../kustomize/resource.ts'
+import { nameOf, type Resource } from '../kustomize/resource.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { releaseFor, releasesWith } from './releases.ts'
 import { homesOf, isNamed, membersFor, membersOf, type Subject } from './subjects.ts'
@@ -59,11 +61,32 @@ export function* selectionsFor(
   // The sets are only some of the possible ones, so none may have all subjects.
   const addable = chosen.length > 0 ? [] : all.filter(one => !isEntryPoint(one))
   const homes = asked.length === sets.length && sets.length === 1 ? [] : subjects.map(one => homesOf(one, addable))
-  return asked.map(set => {
+  const dropped = options.deployment === undefined ? all.filter(one => asked.every(set => !set.includes(one))) : []
+  const meant = dropped.filter(one => subjects.some(subject => hasOnlyPoliciesFor(subject, one, asked.flat())))
+  return [...asked, ...(meant.length > 0 ? asked.map(set => [...set, ...meant]) : [])].map(set => {
     const added = homes.flatMap(some => (some.some(one => set.includes(one)) ? [] : some.slice(0, 1)))
     const deployments = [...new Set([...added, ...set])]
     return select(snapshot, deployments, neededParts(deployments, subjects, open))
   })
+}
+
+/**
+ * Network policies for a namespace in which a deployment has no pods are meant for those of another one, even if the two
+ * define a common object.
+ */
+function hasOnlyPoliciesFor(subject: Subject, deployment: Deployment, others: readonly Deployment[]): boolean {
+  if (subject.type !== 'pods') return false
+  const homes = others.flatMap(one => membersFor(subject, one)).map(({ namespace }) => namespace)
+  const isPolicyIn = (namespace: string) => (one: Resource) =>
+    one.optional === undefined &&
+    NETWORK_POLICY_KINDS.includes(one.object.kind ?? '') &&
+    nameOf(one.object).namespace === namespace
+  return [...new Set(homes)].some(
+    namespace =>
+      namespace !== '' &&
+      deployment.resources.some(isPolicyIn(namespace)) &&
+      !membersOf(deployment).some(one => one.kind !== undefined && one.namespace === namespace),
+  )
 }
 
 const isEntryPoint = ({ source }: Deployment): boolean => source === 'entry point'

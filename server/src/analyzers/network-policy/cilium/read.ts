@@ -1,8 +1,10 @@
 /** Reads CiliumNetworkPolicy and CiliumClusterwideNetworkPolicy, as far as layers 3 and 4 go. */
-import type { KubernetesObject } from '../../../objects/object.ts'
+
+import { canDiffer, type KubernetesObject } from '../../../objects/object.ts'
 import { readObjectMeta } from '../../../objects/object-meta.ts'
 import { type LabelSelector, readSelector } from '../../../objects/selectors.ts'
 import { readerOf, type StructReader } from '../../../objects/struct-reader.ts'
+import { quoteValue } from '../../quoting.ts'
 import { all, filledIn, onlyIf } from '../../truth.ts'
 import {
   type Direction,
@@ -28,7 +30,8 @@ export function readCiliumPolicies(object: KubernetesObject, cluster: Context['c
   const specs = written.length === 0 && isOpen ? [readerOf(undefined, [...object.path, 'spec'])] : written
   const policies = specs.map(spec => readSpec(spec, { cluster, isClusterWide }, isOpen))
   const isComplete = policies.every(({ incomplete }) => !incomplete)
-  const rejection = isComplete ? specs.map(spec => findRejection(spec, isClusterWide)).find(Boolean) : undefined
+  const unreadable = canDiffer(object) ? undefined : 'a field has the wrong type'
+  const rejection = isComplete ? specs.map(spec => findRejection(spec, isClusterWide)).find(Boolean) : unreadable
   return policies.map(one => ({ ...one, path: object.path, metadata, extension: { ...one.extension, rejection } }))
 }
 
@@ -45,7 +48,7 @@ function readSpec(spec: StructReader, context: Context, isOpen: boolean) {
     direction => inDirection(direction).length > 0 && exempt?.bool(direction.toLowerCase()) !== false,
   )
   const open = isOpen || spec.incomplete()
-  const selectsPods = subject.entity === undefined && (written !== undefined || (open && filledIn(false)))
+  const selectsPods = subject.entity === undefined && !ofNodes && (written !== undefined || !isOpen || filledIn(false))
   return {
     ...{ podSelector: subject.podSelector, podSelectorGiven: true, policyTypes: [] },
     ...{ ingress: inDirection('Ingress'), egress: inDirection('Egress'), open },
@@ -86,6 +89,8 @@ function readRules(
     groups.length > 0 && ports.length === 0 && 'has an empty list of ports',
     peers.length + groups.length === 0 && 'has no peers and no ports',
   ]
+  const known = [...[...Object.keys(PEER_LISTS), 'Requires'].map(name => prefix + name), ...OTHER_FIELDS]
+  const unknown = reader.keys().find(key => !known.includes(key))
   const hasRequires = reader.items(`${prefix}Requires`).length > 0
   const hasNamedRange = ports.some(({ port, endPort }) => typeof port === 'string' && endPort !== undefined)
   const open = [reader, ...groups].some(one => one.incomplete())
@@ -93,13 +98,19 @@ function readRules(
     ...{ direction, index, path: reader.path, peers, peersGiven: true, ports, portsGiven: groups.length > 0, open },
     incomplete: open || [...peers, ...ports].some(part => part.incomplete),
     ...(isDeny && { action: 'Deny', label: `deny rule ${index + 1}` }),
-    noMatch: failures.find(failure => failure !== false),
-    when: needsAuthentication(reader),
-    hasProxy: groups.some(group => PROXY_FIELDS.some(key => group.given(key))),
+    noMatch: unknown === undefined ? failures.find(failure => failure !== false) : undefined,
+    when: all([
+      needsAuthentication(reader),
+      unknown === undefined || onlyIf(`the unknown field ${quoteValue(unknown)}`, `${quoteValue(unknown)} matches`),
+    ]),
+    filters: groups.flatMap(group => PROXY_FIELDS.flatMap(key => (group.given(key) ? [[...group.path, key]] : []))),
     lookups,
   }
   return [rule, ...(hasRequires ? [narrowing(rule, prefix)] : []), ...(hasNamedRange ? [namedRanges(rule)] : [])]
 }
+
+/** Any further field is a typo, or one of a newer version. */
+const OTHER_FIELDS = ['toPorts', 'icmps', 'authentication']
 
 const PROXY_FIELDS = ['rules', 'serverNames', 'terminatingTLS', 'originatingTLS', 'listener']
 

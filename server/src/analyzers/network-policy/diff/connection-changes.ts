@@ -19,7 +19,8 @@ import { evaluatorFor } from '../policy-of.ts'
 import type { AddressGroup } from '../reach/address-groups.ts'
 import { addressEnd, createPodNamer, INTERNET, isInternet } from './end-names.ts'
 import { type EndClass, endClasses, type NetworkVersion } from './ends.ts'
-import { outsideGroups, unlearnedNames } from './outside.ts'
+import { notCompared } from './not-compared.ts'
+import { outsideGroups } from './outside.ts'
 import { type PortChange, portChange, withoutOpened } from './port-changes.ts'
 import { createInfluences, type Influences } from './suspects.ts'
 import { createWorkloadEntries } from './workload-changes.ts'
@@ -63,7 +64,7 @@ export function* connectionChanges(compared: Compared): Task<DiffDraft> {
   const workloads = yield* flatMapTask(all, createWorkloadEntries(all, comparison))
   return {
     connections: [...entriesOf(rows, kept, comparison), ...workloads],
-    notCompared: [...otherEngines(comparison), ...unlearnedNames(comparison, compared.changes)],
+    notCompared: notCompared(versions, compared.changes),
   }
 }
 
@@ -72,19 +73,6 @@ const networkVersion = ({ objects, context }: Compared['after']): NetworkVersion
   evaluator: evaluatorFor(objects, context),
   namespaces: namespacesWithPolicies(objects),
 })
-
-/** The changed policies of other engines. */
-const otherEngines = ({ changes, wanted, ...versions }: Comparison) =>
-  VERSIONS.flatMap(version =>
-    versions[version].cluster.otherPolicies
-      .filter(({ object }) =>
-        version === 'after' ? changes.isChanged(version, object) : !changes.counterpart(version, object),
-      )
-      .map(({ title, object }) => ({
-        reason: title,
-        cause: changes.causes([{ version, object, path: object.path }])[0],
-      })),
-  )
 
 const hasChangedPolicy = (end: EndClass, comparison: Comparison): boolean =>
   VERSIONS.some(version =>

@@ -1,7 +1,7 @@
 /** The ends that are not pods, as the policies of two versions tell them apart. */
-import type { ObjectChanges, Versions } from '../../../objects/changes.ts'
+import type { Versions } from '../../../objects/changes.ts'
 import { API_SERVER } from '../evaluate/endpoint.ts'
-import { hasLearnedNames, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
+import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
 import { allRules } from '../parts.ts'
 import { type AddressGroup, addressGroups } from '../reach/address-groups.ts'
 import { OTHER_NODES, OWN_NODE } from '../reach/named-ends.ts'
@@ -21,14 +21,3 @@ export function outsideGroups(
   const isExempt = side === 'ingress' && !rules.some(({ action }) => action === 'Deny')
   return addressGroups(policies, side, more).filter(({ example }) => !isExempt || example !== OWN_NODE)
 }
-
-/** Without a dns rule, toFQDNs allows nothing. The cluster can have one that is not in the files. */
-export const unlearnedNames = ({ after: { evaluator } }: Versions<NetworkVersion>, changes: ObjectChanges) =>
-  evaluator.index.ofOtherKinds
-    .filter(
-      one => evaluator.index.lookups.length === 0 && hasLearnedNames(one) && changes.isChanged('after', one.object),
-    )
-    .map(({ title, object }) => ({
-      reason: `toFQDNs of ${title} (no dns rule in these files)`,
-      cause: changes.causes([{ version: 'after', object, path: object.path }])[0],
-    }))

@@ -10,7 +10,7 @@ import {
   type Versions,
 } from '../../../objects/changes.ts'
 import { joinPorts } from '../../port-ranges.ts'
-import type { Reason } from '../evaluate/decision.ts'
+import { type Reason, uncertainPorts } from '../evaluate/decision.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
 import { differenceOf, EVERY_PORT, intersectionOf, type PortSet, type Protocol, unionOf } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
@@ -73,7 +73,10 @@ function compare(decisions: Decisions, portsOf: typeof portsAsWritten): PortChan
   )
   const [first] = differing
   if (!first) return undefined
-  const all = SIDES.flatMap(side => VERSIONS.map(version => decisions[side][version]))
+  const changed = unionOf([...only.before, ...only.after])
+  const all = SIDES.flatMap(side => VERSIONS.map(version => decisions[side][version])).filter(
+    one => intersectionOf(uncertainPorts(one), changed).length > 0,
+  )
   const differences = differing.map(({ version, ports, shut }) => differenceIn(version, ports, shut))
   return {
     before: joinPorts(only.before),

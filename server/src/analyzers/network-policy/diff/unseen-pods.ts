@@ -24,8 +24,8 @@ export function unseenPods(
     const own = peerOf({ index: 0, path: [], podSelector, namespaceSelector })
     for (const peer of [own, ...allRules(policy).flatMap(({ peers }) => peers)].flatMap(withOneValue)) {
       const pod = podFor(peer, namespace)
-      if (!pod || tried.has(pod.title)) continue
-      tried.add(pod.title)
+      if (!pod || tried.has(pod.key)) continue
+      tried.add(pod.key)
       all.add(pod.namespace)
       const matches = (one: PodEndpoint) => holdsAsWritten(matchPeer(peer, one, { namespace, api }))
       if (pod.labels.size === 0 && (pod.namespace !== '' || pod.namespaceLabels.size === 0)) continue

@@ -8,8 +8,8 @@ import type { Labeled } from './selector.ts'
 /** An end of a connection with everything that is known about it. */
 export type Endpoint = PodEndpoint | AddressEndpoint
 
-/** Where an end is, in the words of Cilium. "host" is the node of the pod at the other end. */
-export type Location = 'pod' | 'host' | 'remote-node' | 'world'
+/** Where an end is, in the words of Cilium. "host" is the node of the pod at the other end, and "ingress" Cilium's proxy for routes. */
+export type Location = 'pod' | 'host' | 'remote-node' | 'world' | 'ingress'
 
 interface EndpointBase {
   /** Where it can be, if the other end tells more than `locationsOf` knows. */

@@ -7,6 +7,7 @@ const POD: readonly Location[] = ['pod']
 const HOST: readonly Location[] = ['host']
 const REMOTE_NODE: readonly Location[] = ['remote-node']
 export const WORLD: readonly Location[] = ['world']
+export const INGRESS: readonly Location[] = ['ingress']
 const NODES = [...HOST, ...REMOTE_NODE]
 const ELSEWHERE = [...REMOTE_NODE, ...WORLD]
 const NO_POD = [...NODES, ...WORLD]
@@ -43,6 +44,7 @@ const WORDS: Readonly<Record<Location, string>> = {
   host: 'on the same node',
   'remote-node': 'on another node',
   world: 'outside the cluster',
+  ingress: "in Cilium's Ingress",
 }
 
 export const whereItRuns = ({ title }: Endpoint, locations: readonly Location[]): readonly Condition[] =>
@@ -54,11 +56,12 @@ export function isAt(end: Endpoint, wanted: readonly Location[]): Truth {
   return fitting.length === possible.length || (fitting.length > 0 && whereItRuns(end, fitting))
 }
 
-/** The others, such as "ingress" and "health", are no end of a request. */
+/** The others, such as "init" and "health", are no end of a request. */
 const ENTITIES = new Map(
   Object.entries({
-    all: [...POD, ...NO_POD],
-    cluster: [...POD, ...NODES],
+    all: [...POD, ...NO_POD, ...INGRESS],
+    cluster: [...POD, ...NODES, ...INGRESS],
+    ingress: INGRESS,
     host: HOST,
     'remote-node': REMOTE_NODE,
     world: WORLD,

@@ -77,7 +77,10 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
     ? { workload: replica, isWholeWorkload: false }
     : workloadAt(cluster.workloadsIn(namespace), name)
   if (!found && !given) {
-    const isService = cluster.servicesIn(namespace).some(one => one.name === name) || isDns(namespace, name)
+    const isService =
+      cluster.servicesIn(namespace).some(one => one.name === name) ||
+      isDns(namespace, name) ||
+      isApiService(namespace, name)
     if (isService) return serviceEndpoint(namespace, name, cluster)
     if (namespace === 'kube-system' && name === API_SERVER.title) return { end: API_SERVER }
   }
@@ -88,12 +91,14 @@ function namedEnd(namespace: string, name: string, given: Labels | undefined, cl
 
 const isDns = (namespace: string, name: string): boolean => namespace === 'kube-system' && name === 'kube-dns'
 
+const isApiService = (namespace: string, name: string): boolean => namespace === 'default' && name === 'kubernetes'
+
 /** The pods of a Service. The Service of the API server, and others without a selector, have addresses instead. */
 function serviceEndpoint(namespace: string, name: string, cluster: ManifestCluster): ResolvedEnd {
   const service = cluster.servicesIn(namespace).find(one => one.name === name)
   const title = titleIn(namespace, name)
   if (!service && isDns(namespace, name)) return { end: { ...DNS_POD, title } }
-  const isApiServer = namespace === 'default' && name === 'kubernetes'
+  const isApiServer = isApiService(namespace, name)
   if (service ? service.selector.size === 0 && !service.incomplete : isApiServer)
     return { end: { type: 'address', title, ip: undefined, unknown: true, isApiServer }, isService: isApiServer }
   const isService = true

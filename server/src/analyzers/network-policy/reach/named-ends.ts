@@ -1,7 +1,9 @@
 /** The ends that rules name although no file shows their addresses: DNS names, nodes and kube-apiserver. */
+
 import { displayText } from '../../../yaml/placeholder.ts'
 import { matchesName } from '../evaluate/domains.ts'
 import { type AddressEndpoint, API_SERVER } from '../evaluate/endpoint.ts'
+import { INGRESS } from '../evaluate/locations.ts'
 import type { NetworkPolicyRule, Peer } from '../model.ts'
 
 const NODES: AddressEndpoint = { type: 'address', title: 'nodes', ip: undefined, unknown: true, isNode: true }
@@ -12,6 +14,7 @@ export const ANY_NAME = 'any DNS name'
 
 const ENTITIES = new Map<string, readonly AddressEndpoint[]>([
   ['kube-apiserver', [API_SERVER]],
+  ['ingress', [{ type: 'address', title: "Cilium's Ingress", ip: undefined, locations: INGRESS }]],
   ['host', [OWN_NODE]],
   ['remote-node', [OTHER_NODES]],
   ...['cluster', 'all'].map(name => [name, [API_SERVER, OWN_NODE, OTHER_NODES]] as const),

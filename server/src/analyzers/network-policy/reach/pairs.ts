@@ -72,7 +72,9 @@ interface Addresses extends Omit<ReachAddresses, 'verdict'> {
 function createAddresses(evaluator: Evaluator): (side: TrafficSide, pod: PodClass['pod']) => Addresses[] {
   const examples = new Map<string, Endpoint>()
   const describe = ({ ranges, isMatched, example }: AddressGroup, i: number): Addresses => ({
-    title: example.title || (!isMatched && i > 0 ? 'any other address' : addressesInWords(ranges)),
+    title:
+      example.title ||
+      (!isMatched && i > 0 && ranges[0]?.family === 4 ? 'any other address' : addressesInWords(ranges)),
     ranges: ranges.map(formatRange),
     example: getOrAdd(
       examples,

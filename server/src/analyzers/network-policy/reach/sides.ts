@@ -5,6 +5,7 @@ import type { ReachDraft } from '../../reach.ts'
 import { hasConditions, holdsAsWritten } from '../../truth.ts'
 import { type Reason, truthOf, uncertainPorts } from '../evaluate/decision.ts'
 import type { SideDecision } from '../evaluate/evaluator.ts'
+import { hasAllIpv4 } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import { differenceOf, EVERY_PORT, isEvery, type PortSet, unionOf } from '../evaluate/port-set.ts'
@@ -46,7 +47,9 @@ export function createSides(): Sides {
         const policy = policyNumber(indexed)
         for (const rule of rulesForDirection(indexed.policy, directionOf(direction))) {
           if (ruleNumbers.has(rule)) break
-          hasBlocks ||= indexed.api !== 'cilium' && rule.peers.some(({ ipBlock }) => ipBlock)
+          hasBlocks ||=
+            indexed.api !== 'cilium' &&
+            rule.peers.some(({ ipBlock }) => ipBlock && !(indexed.api === 'admin' && hasAllIpv4(ipBlock)))
           if (actionOf(rule) !== 'Accept') continue
           ruleNumbers.set(rule, rules.push({ policy, direction, index: rule.index, at: atEntry(rule.path) }) - 1)
         }

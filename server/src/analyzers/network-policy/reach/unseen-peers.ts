@@ -25,17 +25,17 @@ export function* unseenPeers(known: readonly PodEndpoint[], index: PolicyIndex):
       const matches = (pod: PodEndpoint) => holdsAsWritten(matchPeer(peer, pod, context))
       const pod = podFor(peer, namespace)
       // The conditions of a selector can contradict each other.
-      if (pod && !found.has(pod.title) && matches(pod) && !known.some(matches)) found.set(pod.title, pod)
+      if (pod && !found.has(pod.key) && matches(pod) && !known.some(matches)) found.set(pod.key, pod)
     }
   }
   return [...found.values()]
 }
 
-/** "pods with app=web in shop", "every pod in namespaces with team=ops". undefined for addresses, and for unknown labels. */
+/** "pods with app=web in shop", "every pod in namespaces with team=ops". undefined for addresses, and for unknown labels. A namespace can be implied or named; `key` is the same for both. */
 export function podFor(
   { podSelector, namespaceSelector, ipBlock, incomplete }: Peer,
   own: string,
-): PodEndpoint | undefined {
+): (PodEndpoint & { key: string }) | undefined {
   if (incomplete || ipBlock || (!podSelector && !namespaceSelector)) return undefined
   const namespaceLabels = namespaceSelector ? labelsFor(namespaceSelector) : new Map([[NAMESPACE_NAME_LABEL, own]])
   const labels = podSelector ? labelsFor(podSelector) : new Map<string, string>()
@@ -45,6 +45,7 @@ export function podFor(
   return {
     ...podOf({ namespace, namespaceLabels, labels, ports: [] }),
     title: place === FILES_NAMESPACE ? `${pods} in the policy's namespace` : `${pods} in ${place}`,
+    key: `${pods} ${namespace !== '' && namespaceLabels.size === 1 ? namespace : place}`,
     portsKnown: false,
     unknown: true,
   }

@@ -1,6 +1,7 @@
 import type { ReachVerdict } from '../../../api/reach.ts'
+import { joinPorts } from '../../port-ranges.ts'
 import { combineSides, uncertainPorts } from '../evaluate/decision.ts'
-import { intersectionOf } from '../evaluate/port-set.ts'
+import { differenceOf, intersectionOf } from '../evaluate/port-set.ts'
 import { amountOf, type NumberedSide, toReachPorts } from './sides.ts'
 
 /** Numbers of verdicts by their two sides. Equal verdicts have the same number. */
@@ -43,9 +44,12 @@ function verdictOf(egress: NumberedSide, ingress: NumberedSide): ReachVerdict {
     !denies(egress) &&
     !denies(ingress) &&
     uncertainPorts(combineSides(egress.decision, ingress.decision)).length > 0
+  const both = depends ? combineSides(egress.decision, ingress.decision) : undefined
+  const certain = both ? joinPorts(differenceOf(both.mayAllow, both.mayDeny)) : []
   return {
     allowed: depends ? 'depends' : amountOf(ports),
     ports: toReachPorts(ports, rules => [...rules]),
+    ...(certain.length > 0 && { certain }),
     egress: egress.result,
     ingress: ingress.result,
   }

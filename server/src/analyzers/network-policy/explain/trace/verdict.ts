@@ -74,7 +74,7 @@ function remarksOn({ side, passes, ruling, policies, verdict }: SideResult): str
       ? []
       : policy.rules.flatMap(one => (one.matches === false ? [] : { policy, rule: one.rule })),
   )
-  const proxy = verdict === 'denied' ? undefined : allowing.find(({ rule }) => rule.hasProxy)
+  const proxy = verdict === 'denied' ? undefined : allowing.find(({ rule }) => rule.filters?.length)
   return [
     ...passed.map(one => `${capital(side)} ${rulingInWords(one)}`),
     ...(proxy
@@ -117,6 +117,14 @@ function denialInWords(evaluated: SideResult, asking: ResolvedConnection): strin
   const policies = isolating(evaluated)
   if (!closest) {
     const titles = policies.map(({ indexed }) => indexed.title)
+    if (
+      policies.length > 0 &&
+      policies.every(({ rules }) => rules.length > 0 && rules.every(({ rule }) => rule.action))
+    )
+      return [
+        `No ${side} rule allows it, and ${titles[0]} isolates ${subject.title}`,
+        `A deny rule also isolates, unless enableDefaultDeny.${side} is false`,
+      ]
     if (titles.length > 2) return [`${titles.length} policies isolate ${subject.title}, and no ${side} rule allows it`]
     if (policies.some(({ rules }) => rules.some(({ rule }) => rule.noMatch === undefined)))
       return [`No ${side} rule of ${titles.join(' or ')} allows it`]

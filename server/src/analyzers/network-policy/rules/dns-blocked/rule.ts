@@ -36,7 +36,7 @@ export default defineRule<PolicyContext>()({
   docs: {
     finds:
       'Pods that are isolated for egress, and that no policy allows to reach the cluster DNS over both UDP and TCP, and Deny rules of administrators that block it.',
-    why: 'Pods that are isolated for egress reach only what a rule allows, and the cluster DNS runs in pods too. A rule for a database is of little use if its name does not resolve. DNS uses UDP, and TCP for large responses. A port without a protocol is TCP only. In a policy for administrators, a Deny rule for 0.0.0.0/0 also matches the DNS pods.',
+    why: 'Pods that are isolated for egress reach only what a rule allows, and the cluster DNS runs in pods too. A rule for a database is of little use if its name does not resolve. DNS uses UDP, and TCP for large responses. A port without a protocol is TCP only. In a policy for administrators, a Deny rule for 0.0.0.0/0 also matches the DNS pods. In a policy of Cilium, a deny rule also isolates the pods.',
     ignores:
       'A default deny for the whole namespace, a policy that blocks both directions completely, and rules for port 53 with unknown peers, which may be a custom DNS server. The severity is information if only TCP is missing, if the policy has no egress rules or only rules for addresses and kube-apiserver, if other policies allow DNS for most of the pods, or if the files contain nothing else of the namespace.',
     fixes:

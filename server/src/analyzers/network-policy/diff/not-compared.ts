@@ -1,0 +1,38 @@
+/** The changed policies whose effect the list of connections does not show. */
+import { type ObjectChanges, VERSIONS, type Versions } from '../../../objects/changes.ts'
+import type { KubernetesObject } from '../../../objects/object.ts'
+import type { DiffDraft } from '../../diff.ts'
+import type { IndexedPolicy } from '../evaluate/policies.ts'
+import { hasLearnedNames } from '../evaluate/selection.ts'
+import { allRules } from '../parts.ts'
+import type { NetworkVersion } from './ends.ts'
+
+export function notCompared(versions: Versions<NetworkVersion>, changes: ObjectChanges): DiffDraft['notCompared'] {
+  return VERSIONS.flatMap(version => {
+    const { others, ofOtherKinds, lookups } = versions[version].evaluator.index
+    const at = (reason: string | false, object: KubernetesObject, path = object.path) =>
+      reason ? [{ reason, cause: changes.causes([{ version, object, path }])[0] }] : []
+    const isNewOrGone = (object: KubernetesObject) => !changes.counterpart(version, object)
+    const unread = others.filter(({ object }) =>
+      version === 'after' ? changes.isChanged(version, object) : isNewOrGone(object),
+    )
+    const changed = ofOtherKinds.filter(({ object }) => changes.isChanged(version, object))
+    const filtersOf = ({ object, policy, title }: IndexedPolicy) =>
+      allRules(policy)
+        .flatMap(({ filters = [] }) => (isNewOrGone(object) ? [] : filters))
+        .filter(path => changes.differs({ version, object, path }))
+        .flatMap(path => at(`the layer 7 rules of ${title}`, object, path))
+    return [
+      ...unread.flatMap(({ title, object }) => at(title, object)),
+      ...changed.flatMap(one => at(version === 'after' && withoutEffect(one, lookups), one.object)),
+      ...changed.flatMap(filtersOf),
+    ]
+  })
+}
+
+/** Without a dns rule, toFQDNs allows nothing. The cluster can have one that is not in the files. */
+function withoutEffect(one: IndexedPolicy, lookups: readonly string[]): string | false {
+  const rejection = one.policy.extension?.rejection
+  if (rejection) return `${one.title} (Cilium rejects it, because ${rejection})`
+  return lookups.length === 0 && hasLearnedNames(one) && `toFQDNs of ${one.title} (no dns rule in these files)`
+}
