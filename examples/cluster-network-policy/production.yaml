@@ -1,4 +1,4 @@
-# Monitoring reaches every production pod. Test namespaces reach none, whatever its NetworkPolicies allow.
+# No NetworkPolicy can open production pods to tests, or close them to monitoring.
 # expect: sandbox/(app=probe) -> market/web 8080 => denied
 # expect: monitoring/(app=prometheus) -> market/web 9090 => allowed
 apiVersion: policy.networking.k8s.io/v1alpha2

@@ -126,3 +126,16 @@ async function readBlock(code: VsCode): Promise<void> {
   assert.match(await code.hover('ipBlock'), /172\.17\.0\.0-172\.17\.0\.255, 172\.17\.2\.0-172\.17\.255\.255/)
   await code.screenshot('block')
 }
+
+test('a person sees which rule of an administrator denies a connection, and lets it pass', async () => {
+  const example = fileURLToPath(new URL('../../examples/cluster-network-policy', import.meta.url))
+  await inWindow({ folder: example, file: 'production.yaml', size: TALL }, async code => {
+    await eventually(async () => assert.deepEqual(await code.lenses(), ['Explain...']))
+    await code.input.openBy(() => code.clickLens('Explain...'))
+    await code.input.answer('sandbox/(app=probe) -> market/web 8080')
+    await eventually(async () => assert.ok((await notes(code)).includes('22 ✓ denies it'), `${await notes(code)}`))
+    await code.screenshot('connection-administrator')
+    await code.replace('action: Deny', 'action: Pass')
+    await eventually(async () => assert.match((await rows(code))[0] ?? '', /^Allowed/))
+  })
+})
