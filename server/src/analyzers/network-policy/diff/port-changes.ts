@@ -11,9 +11,9 @@ import {
 } from '../../../objects/changes.ts'
 import { joinPorts } from '../../port-ranges.ts'
 import { type Reason, uncertainPorts } from '../evaluate/decision.ts'
-import type { SideDecision } from '../evaluate/evaluator.ts'
 import { differenceOf, EVERY_PORT, intersectionOf, type PortSet, type Protocol, unionOf } from '../evaluate/port-set.ts'
 import type { TrafficSide } from '../evaluate/selection.ts'
+import type { SideDecision } from '../evaluate/side-decision.ts'
 import { denialsOf, dependencyOf, portsAsWritten } from '../reach/sides.ts'
 import { type Difference, suspectsOf } from './suspects.ts'
 

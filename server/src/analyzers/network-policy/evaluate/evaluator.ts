@@ -8,10 +8,9 @@
  */
 
 import { memoize, memoizeByObject } from '../../../base/memoize.ts'
-import { type Condition, FILLED_IN } from '../../truth.ts'
-import { combineCases, combineSides, type PortDecision, uncertainPorts } from './decision.ts'
-import { type Endpoint, isSameAddress, type PodEndpoint } from './endpoint.ts'
-import { casesOf, locationsOf, seenFrom, whereItRuns } from './locations.ts'
+import { combineSides, type PortDecision } from './decision.ts'
+import type { Endpoint, PodEndpoint } from './endpoint.ts'
+import { casesOf, locationsOf, seenFrom } from './locations.ts'
 import type { IndexedPolicy, PolicyIndex } from './policies.ts'
 import {
   createMatcher,
@@ -23,8 +22,8 @@ import {
   type PolicyDecision,
   type PolicySet,
 } from './policy-set.ts'
-import { EVERY_PORT, type PortSet, unionOf } from './port-set.ts'
 import { findUnread, type SelectedPolicy, selectPolicies, type TrafficSide } from './selection.ts'
+import { decideSide, dependingOn, findGaps, findWhy, inEachLocation, type SideDecision } from './side-decision.ts'
 
 export interface Evaluator {
   index: PolicyIndex
@@ -38,15 +37,6 @@ export interface Evaluator {
 export interface ConnectionDecision extends PortDecision {
   egress: SideDecision
   ingress: SideDecision
-}
-
-export interface SideDecision extends PortDecision {
-  why: 'address' | 'unselected' | 'policies' | 'loopback' | 'node-local' | 'host-network' | 'host-network-peer'
-  byPolicies: PolicyDecision
-  /** A policy that is not evaluated, and that can change the result for every port. */
-  engine: { title: string } | undefined
-  /** What else the result depends on than the conditions of the policies. */
-  gaps: readonly Condition[]
 }
 
 /** What is known about an endpoint before the other one is. */
@@ -80,24 +70,51 @@ export function createEvaluator(index: PolicyIndex): Evaluator {
     const own = side === 'egress' ? prepare(from) : destination
     const other = side === 'egress' ? destination : prepare(from)
     const prepared = sideFor(side, own)
-    const isLocated = index.isCilium && own.end.type === 'pod' && prepared.policies.length > 0
-    const seen = isLocated ? prepare(seenFrom(own.end as PodEndpoint, other.end, side)) : other
-    const byPolicies = prepared.set(seen, destination)
-    const why = findWhy(own.end, seen.end, prepared, isLocated ? side : undefined)
-    const engine = why === 'loopback' ? undefined : prepared.engine
-    const gaps = engine ? [{ on: engine.title, holds: () => '' }] : findGaps(why, own.end, other.end)
-    const isOpen = isLocated && !engine && locationsOf(seen.end).length > 1
-    const key = isOpen ? `${why} ${seen.number}` : gaps.length === 0 ? why : `${why}${keyOf(gaps)}`
-    const known = decisionsFor(byPolicies)
-    const found = known.get(key)
-    if (found) return found
-    const decision = decideSide({ why, byPolicies, engine, gaps })
-    if (!isOpen) return getOrAdd(known, key, decision)
-    const cases = casesOf(seen.end).map(end => ({ end, ...sideWith(side, own.end, end) }))
-    return getOrAdd(known, key, inEachLocation(decision, cases))
+    if (!index.isCilium || own.end.type === 'address' || prepared.policies.length === 0)
+      return decide(prepared, own.end, other.end, prepared.set(other, destination))
+    return decideLocated(side, prepared, own.end, seenFrom(own.end, other.end, side), destination)
   }
-  const sideWith = (of: TrafficSide, own: Endpoint, other: Endpoint) =>
-    of === 'egress' ? side(of, own, other) : side(of, other, own)
+
+  function decide(
+    prepared: PreparedSide,
+    own: Endpoint,
+    other: Endpoint,
+    byPolicies: PolicyDecision,
+    ciliumSide?: TrafficSide,
+  ) {
+    const why = findWhy(own, other, prepared, ciliumSide)
+    const engine = why === 'loopback' ? undefined : prepared.engine
+    const gaps = engine ? dependingOn(engine) : findGaps(why, own, other)
+    const key = gaps.length === 0 ? why : `${why}${keyOf(gaps)}`
+    const known = decisionsFor(byPolicies)
+    return known.get(key) ?? getOrAdd(known, key, decideSide({ why, byPolicies, engine, gaps }))
+  }
+
+  /** For Cilium, it matters where the other end is. */
+  function decideLocated(
+    side: TrafficSide,
+    prepared: PreparedSide,
+    own: Endpoint,
+    other: Endpoint,
+    destination: NumberedEndpoint,
+  ) {
+    const at = (end: Endpoint) => decide(prepared, own, end, prepared.set(prepare(end), destination), side)
+    const decision = at(other)
+    if (decision.engine || locationsOf(other).length === 1) return decision
+    const [known, key] = [decisionsFor(decision.byPolicies), `${side} ${decision.why} ${prepare(other).number}`]
+    return (
+      known.get(key) ??
+      getOrAdd(
+        known,
+        key,
+        inEachLocation(
+          decision,
+          casesOf(other).map(end => ({ end, ...at(end) })),
+        ),
+      )
+    )
+  }
+
   return {
     index,
     side,
@@ -142,76 +159,4 @@ function portsKeyOf(end: Endpoint): string {
   const { ports, portsKnown, incomplete, unknown, targetPort, title } = end
   const named = ports.flatMap(({ name, port, protocol }) => (name === '' ? [] : [name, port, protocol]))
   return JSON.stringify([named, portsKnown, incomplete, (unknown || targetPort !== undefined) && [title, targetPort]])
-}
-
-/** `ciliumSide` is set if Cilium decides, which only exempts the traffic that comes from the pod's node. */
-function findWhy(
-  own: Endpoint,
-  other: Endpoint,
-  { policies, isUpToPlugin }: PreparedSide,
-  ciliumSide: TrafficSide | undefined,
-): SideDecision['why'] {
-  if (own.type === 'address') return 'address'
-  if (own.hostNetwork && isUpToPlugin) return 'host-network'
-  if (policies.length === 0) return 'unselected'
-  const isOwnNode = ciliumSide
-    ? ciliumSide === 'ingress' && locationsOf(other).every(location => location === 'host')
-    : other.type === 'address' && other.ip !== undefined && own.hostIPs.some(isSameAddress(other.ip))
-  if (isOwnNode) return 'node-local'
-  if (other.type === 'pod' && other.hostNetwork && isUpToPlugin) return 'host-network-peer'
-  return isSamePod(own, other) && !own.unknown ? 'loopback' : 'policies'
-}
-
-/** Rules for several locations can together allow a port that none of them certainly allows. */
-function inEachLocation(decision: SideDecision, cases: readonly (SideDecision & { end: Endpoint })[]): SideDecision {
-  const combined = combineCases(cases)
-  const isolated = cases.filter(({ why }) => why !== 'node-local').map(({ end }) => end)
-  const [other] = isolated.length < cases.length && uncertainPorts(combined).length > 0 ? isolated : []
-  const gaps = other ? [...decision.gaps, ...whereItRuns(other, isolated.flatMap(locationsOf))] : decision.gaps
-  return { ...decision, ...combined, gaps }
-}
-
-/** The same pod by name: replicas of a workload are different pods. */
-const isSamePod = (a: Endpoint, b: Endpoint): boolean =>
-  a.type === 'pod' &&
-  b.type === 'pod' &&
-  a.podName !== undefined &&
-  a.podName === b.podName &&
-  a.namespace === b.namespace
-
-const NO_GAPS: readonly Condition[] = []
-
-const mayUseHostNetwork = (end: Endpoint): boolean => end.type === 'pod' && end.workload?.mayUseHostNetwork === true
-
-/** A name that no file shows can be one pod or a workload with replicas, and a template can turn on hostNetwork. */
-function findGaps(why: SideDecision['why'], own: Endpoint, other: Endpoint): readonly Condition[] {
-  if (why === 'host-network' || why === 'host-network-peer') {
-    const { title } = why === 'host-network' ? own : other
-    return [{ on: `the network plugin, because ${title} uses hostNetwork`, holds: () => '' }]
-  }
-  if (why !== 'policies') return NO_GAPS
-  if (isSamePod(own, other))
-    return [{ on: `whether ${own.title} is one pod`, holds: () => `the ends are two replicas of ${own.title}` }]
-  if (!mayUseHostNetwork(own) && !mayUseHostNetwork(other)) return NO_GAPS
-  return [own, other]
-    .filter(mayUseHostNetwork)
-    .map(({ title }) => ({ ...FILLED_IN, holds: () => `${title} does not use hostNetwork` }))
-}
-
-function decideSide(side: Omit<SideDecision, keyof PortDecision>): SideDecision {
-  const { why, byPolicies, engine, gaps } = side
-  const { mayAllow, mayDeny, delegated } = byPolicies
-  const widen = (set: PortDecision['mayAllow'], ports: PortSet<unknown> = EVERY_PORT) =>
-    unionOf([...set, ...ports.map(range => ({ ...range, reasons: [] }))])
-  if (engine) return { ...side, mayAllow: widen(mayAllow), mayDeny: widen(mayDeny) }
-  if (why === 'host-network' || why === 'host-network-peer')
-    return { ...side, mayAllow: widen(mayAllow, delegated), mayDeny: widen(mayDeny, delegated) }
-  if (why === 'loopback') return { ...side, mayAllow: EVERY_PORT, mayDeny: [] }
-  if (why === 'node-local') {
-    // The pod is not isolated from its node, but a rule can still deny the traffic.
-    const has = (action: string) => mayDeny.filter(({ reasons }) => reasons.some(one => one.action === action))
-    return { ...side, mayAllow: widen(mayAllow, has('Isolate')), mayDeny: has('Deny') }
-  }
-  // The remaining gaps can only undo a denial.
-  return { ...side, mayAllow: gaps.length > 0 ? widen(mayAllow) : mayAllow, mayDeny }
 }

@@ -123,6 +123,15 @@ const only = ({ policies, matched }: TierInput, test: (policy: IndexedPolicy) =>
 
 /** Each tier decides about the ports that those before it pass on. What the last one passes on is allowed. */
 function decideByTiers(input: TierInput): TieredDecision {
+  // Most pods have only NetworkPolicies.
+  if (input.policies.every(({ indexed }) => indexed.tier === 'NetworkPolicy')) {
+    const { mayAllow, mayDeny, mayPass } = decideInAnyOrder(input)
+    return {
+      mayAllow: mayPass.length > 0 ? unionOf([...mayAllow, ...mayPass]) : mayAllow,
+      mayDeny,
+      delegated: EVERY_PORT,
+    }
+  }
   const cases: PortDecision[] = []
   let passed: PortSet<Reason> = EVERY_PORT
   let delegated = passed

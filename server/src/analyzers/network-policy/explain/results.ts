@@ -3,9 +3,9 @@ import type { Path } from '../../../yaml/path.ts'
 import type { Condition, Truth } from '../../truth.ts'
 import type { Verdict } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
-import type { SideDecision } from '../evaluate/evaluator.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import type { SelectedPolicy, TrafficSide } from '../evaluate/selection.ts'
+import type { SideDecision } from '../evaluate/side-decision.ts'
 import type { NetworkPolicyRule, Peer, PeerTarget, PolicyPort } from '../model.ts'
 
 /** The result for each part of the policies, as data. */

@@ -1,8 +1,8 @@
 /** Which part of the policies causes the evaluator's result for one side and one port. */
 import { all, any, type Condition, hasConditions, holdsAsWritten } from '../../truth.ts'
 import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
-import type { SideDecision } from '../evaluate/evaluator.ts'
 import { type Port, reasonsAt } from '../evaluate/port-set.ts'
+import type { SideDecision } from '../evaluate/side-decision.ts'
 import type { PlacedRule, PolicyResult, SideResult } from './results.ts'
 
 export function placeOf({ indexed, rule }: Reason, policies: readonly PolicyResult[]): PlacedRule | undefined {

@@ -2,7 +2,6 @@ import type { Connection } from '../../../api/request.ts'
 import { all, any, holdsAsWritten } from '../../truth.ts'
 import { type Reason, truthOf, verdictAt } from '../evaluate/decision.ts'
 import type { Endpoint } from '../evaluate/endpoint.ts'
-import type { SideDecision } from '../evaluate/evaluator.ts'
 import { seenFrom } from '../evaluate/locations.ts'
 import { matchPeers, type PeerContext } from '../evaluate/peer.ts'
 import { type IndexedPolicy, type PolicyIndex, priorityOf } from '../evaluate/policies.ts'
@@ -16,6 +15,7 @@ import {
   type SelectedPolicy,
   type TrafficSide,
 } from '../evaluate/selection.ts'
+import type { SideDecision } from '../evaluate/side-decision.ts'
 import { type NetworkPolicyRule, rulesForDirection, TIERS } from '../model.ts'
 import { describePeer } from './peer-result.ts'
 import { describePort } from './port-result.ts'

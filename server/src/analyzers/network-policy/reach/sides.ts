@@ -4,12 +4,12 @@ import { atEntry, atValue } from '../../../yaml/path.ts'
 import type { ReachDraft } from '../../reach.ts'
 import { hasConditions, holdsAsWritten } from '../../truth.ts'
 import { type Reason, truthOf, uncertainPorts } from '../evaluate/decision.ts'
-import type { SideDecision } from '../evaluate/evaluator.ts'
 import { hasAllIpv4 } from '../evaluate/peer.ts'
 import type { IndexedPolicy } from '../evaluate/policies.ts'
 import { getOrAdd } from '../evaluate/policy-set.ts'
 import { differenceOf, EVERY_PORT, isEvery, type PortSet, unionOf } from '../evaluate/port-set.ts'
 import { directionOf, type SelectedPolicy, type TrafficSide } from '../evaluate/selection.ts'
+import type { SideDecision } from '../evaluate/side-decision.ts'
 import { actionOf, type NetworkPolicyRule, rulesForDirection } from '../model.ts'
 
 /** A decision of the evaluator with numbers for its policies and rules. There is only one object for equal results. */

@@ -1,0 +1,94 @@
+/** What the ends change about the decision of the policies: loopback, the pod's node, hostNetwork and other engines. */
+import { type Condition, FILLED_IN, onlyIf } from '../../truth.ts'
+import { combineCases, type PortDecision, uncertainPorts } from './decision.ts'
+import { type Endpoint, isSameAddress } from './endpoint.ts'
+import { locationsOf, whereItRuns } from './locations.ts'
+import type { PolicyDecision } from './policy-set.ts'
+import { EVERY_PORT, type PortSet, unionOf } from './port-set.ts'
+import type { SelectedPolicy, TrafficSide } from './selection.ts'
+
+export interface SideDecision extends PortDecision {
+  why: 'address' | 'unselected' | 'policies' | 'loopback' | 'node-local' | 'host-network' | 'host-network-peer'
+  byPolicies: PolicyDecision
+  /** A policy that is not evaluated, and that can change the result for every port. */
+  engine: { title: string } | undefined
+  /** What else the result depends on than the conditions of the policies. */
+  gaps: readonly Condition[]
+}
+
+/** `ciliumSide` is set if Cilium decides, which only exempts the traffic that comes from the pod's node. */
+export function findWhy(
+  own: Endpoint,
+  other: Endpoint,
+  { policies, isUpToPlugin }: { policies: readonly SelectedPolicy[]; isUpToPlugin: boolean },
+  ciliumSide: TrafficSide | undefined,
+): SideDecision['why'] {
+  if (own.type === 'address') return 'address'
+  if (own.hostNetwork && isUpToPlugin) return 'host-network'
+  if (policies.length === 0) return 'unselected'
+  const isOwnNode = ciliumSide
+    ? ciliumSide === 'ingress' && locationsOf(other).every(location => location === 'host')
+    : other.type === 'address' && other.ip !== undefined && own.hostIPs.some(isSameAddress(other.ip))
+  if (isOwnNode) return 'node-local'
+  if (other.type === 'pod' && other.hostNetwork && isUpToPlugin) return 'host-network-peer'
+  return isSamePod(own, other) && !own.unknown ? 'loopback' : 'policies'
+}
+
+/** Rules for several locations can together allow a port that none of them certainly allows. */
+export function inEachLocation(
+  decision: SideDecision,
+  cases: readonly (SideDecision & { end: Endpoint })[],
+): SideDecision {
+  const combined = combineCases(cases)
+  const isolated = cases.filter(({ why }) => why !== 'node-local').map(({ end }) => end)
+  const [other] = isolated.length < cases.length && uncertainPorts(combined).length > 0 ? isolated : []
+  const gaps = other ? [...decision.gaps, ...whereItRuns(other, isolated.flatMap(locationsOf))] : decision.gaps
+  return { ...decision, ...combined, gaps }
+}
+
+/** The same pod by name: replicas of a workload are different pods. */
+const isSamePod = (a: Endpoint, b: Endpoint): boolean =>
+  a.type === 'pod' &&
+  b.type === 'pod' &&
+  a.podName !== undefined &&
+  a.podName === b.podName &&
+  a.namespace === b.namespace
+
+export const dependingOn = ({ title }: { title: string }): readonly Condition[] => onlyIf(title, '')
+
+const NO_GAPS: readonly Condition[] = []
+
+const mayUseHostNetwork = (end: Endpoint): boolean => end.type === 'pod' && end.workload?.mayUseHostNetwork === true
+
+/** A name that no file shows can be one pod or a workload with replicas, and a template can turn on hostNetwork. */
+export function findGaps(why: SideDecision['why'], own: Endpoint, other: Endpoint): readonly Condition[] {
+  if (why === 'host-network' || why === 'host-network-peer') {
+    const { title } = why === 'host-network' ? own : other
+    return [{ on: `the network plugin, because ${title} uses hostNetwork`, holds: () => '' }]
+  }
+  if (why !== 'policies') return NO_GAPS
+  if (isSamePod(own, other))
+    return [{ on: `whether ${own.title} is one pod`, holds: () => `the ends are two replicas of ${own.title}` }]
+  if (!mayUseHostNetwork(own) && !mayUseHostNetwork(other)) return NO_GAPS
+  return [own, other]
+    .filter(mayUseHostNetwork)
+    .map(({ title }) => ({ ...FILLED_IN, holds: () => `${title} does not use hostNetwork` }))
+}
+
+export function decideSide(side: Omit<SideDecision, keyof PortDecision>): SideDecision {
+  const { why, byPolicies, engine, gaps } = side
+  const { mayAllow, mayDeny, delegated } = byPolicies
+  const widen = (set: PortDecision['mayAllow'], ports: PortSet<unknown> = EVERY_PORT) =>
+    unionOf([...set, ...ports.map(range => ({ ...range, reasons: [] }))])
+  if (engine) return { ...side, mayAllow: widen(mayAllow), mayDeny: widen(mayDeny) }
+  if (why === 'host-network' || why === 'host-network-peer')
+    return { ...side, mayAllow: widen(mayAllow, delegated), mayDeny: widen(mayDeny, delegated) }
+  if (why === 'loopback') return { ...side, mayAllow: EVERY_PORT, mayDeny: [] }
+  if (why === 'node-local') {
+    // The pod is not isolated from its node, but a rule can still deny the traffic.
+    const has = (action: string) => mayDeny.filter(({ reasons }) => reasons.some(one => one.action === action))
+    return { ...side, mayAllow: widen(mayAllow, has('Isolate')), mayDeny: has('Deny') }
+  }
+  // The remaining gaps can only undo a denial.
+  return { ...side, mayAllow: gaps.length > 0 ? widen(mayAllow) : mayAllow, mayDeny }
+}
