@@ -179,7 +179,7 @@ test('The texts for such a user are about the cluster, and only name what cannot
   assert.match(ask('shop/webb -> shop/db 80'), /shop\/webb is not in the cluster/)
   assert.match(ask('list pods --as erin'), /ClusterRole gone, which is not readable in this context/)
   const { stdout, stderr } = run('check', '--context', 'dana', '--severity', 'hint')
-  assert.match(stderr, /^whichrule: context dana cannot list ClusterRoles, .* outside of namespace shop\.\n$/)
+  assert.match(stderr, /^whichrule: context dana cannot list Nodes, ClusterRoles, .* outside of namespace shop\.\n$/)
   const texts = [
     stdout,
     ask('mount shop/x volume data'),
