@@ -16,7 +16,7 @@ import type { SelectedPolicy } from './evaluate/selection.ts'
 import type { NetworkPolicy, NetworkPolicyRule, PolicyPort } from './model.ts'
 import { sectionPath } from './parts.ts'
 import { acceptingRules, type ClusterContext, rulesFor } from './pod-policies.ts'
-import { addressEnd } from './sample-ends.ts'
+import { sampleAddress } from './sample-ends.ts'
 
 /** Whether a selector matches the cluster DNS by labels that only its pods have. */
 export const isDnsSelector = (selector: LabelSelector): boolean =>
@@ -34,7 +34,7 @@ function targetsIn(cluster: ManifestCluster): DnsEndpoint[] {
     const end = podOf({ namespace, namespaceLabels, labels, ports: dnsPorts(number) })
     return { end, port: number }
   }
-  const address = (text: string): DnsEndpoint => ({ end: addressEnd(parseIp(text)), port: 53 })
+  const address = (text: string): DnsEndpoint => ({ end: sampleAddress(parseIp(text)), port: 53 })
   return [
     pods('kube-system', DNS_LABELS, 53),
     pods('openshift-dns', new Map([['dns.operator.openshift.io/daemonset-dns', 'default']]), 5353),

@@ -10,12 +10,17 @@ import type { IPBlock, Peer } from './model.ts'
 /** No namespace has this name. */
 const UNNAMED = '-'
 
-export const addressEnd = (ip: IpAddress | undefined): Endpoint => ({ type: 'address', title: '', ip, hostName: false })
+export const sampleAddress = (ip: IpAddress | undefined): Endpoint => ({
+  type: 'address',
+  title: '',
+  ip,
+  hostName: false,
+})
 
 /** A pod and a public address that no policy names. */
 export const STRANGERS = {
   cluster: podOf({ namespace: UNNAMED, namespaceLabels: new Map(), labels: new Map(), ports: [] }),
-  internet: addressEnd(parseIp('1.2.3.4')),
+  internet: sampleAddress(parseIp('1.2.3.4')),
 }
 
 export type PodSelectors = Partial<Pick<Peer, 'podSelector' | 'namespaceSelector'>>

@@ -15,7 +15,7 @@ import type { Node } from '../../yaml/tree.ts'
 import { prefixOf } from '../charts/find-charts.ts'
 import { type Application, asGap, knownNamespace, type Reading, titleOfObject } from './application.ts'
 import { readArgoApplication } from './argo.ts'
-import { specOf, structAt, structsIn } from './kinds.ts'
+import { specOf, structAt } from './kinds.ts'
 import { replaceScalars } from './replace-scalars.ts'
 import { joinPath, literalPart } from './repository.ts'
 
@@ -121,7 +121,7 @@ const dictsIn = (value: Value): Dict[] => (isList(value) ? value.map(item => ite
 function generateFromGit(git: StructReader, set: Generating): Dict[] {
   const { object, repository, project } = set
   const isFiles = git.items('files').length > 0
-  const items = structsIn(git, isFiles ? 'files' : 'directories')
+  const items = git.structs(isFiles ? 'files' : 'directories')
   const [included = [], excluded = []] = [false, true].map(isExcluded =>
     items.filter(one => (one.bool('exclude') ?? false) === isExcluded).map(one => joinPath('', one.text('path'))),
   )

@@ -28,7 +28,7 @@ import {
   titleOfObject,
   valuesIn,
 } from './application.ts'
-import { specOf, structAt, structsIn } from './kinds.ts'
+import { specOf, structAt } from './kinds.ts'
 import { joinPath, type Repository } from './repository.ts'
 import { substituted } from './substitute.ts'
 
@@ -86,7 +86,7 @@ export function readArgoApplication(application: ArgoApplication, repository: Re
 }
 
 const sourcesOf = (spec: StructReader): StructReader[] =>
-  spec.items('sources').length > 0 ? structsIn(spec, 'sources') : [structAt(spec, 'source')]
+  spec.items('sources').length > 0 ? spec.structs('sources') : [structAt(spec, 'source')]
 
 function folderOf(source: StructReader, { object, name }: ArgoApplication, repository: Repository): string | Gap {
   if (source.given('chart')) return { reason: `the chart of Application ${name} (not in these files)` }
@@ -198,7 +198,7 @@ function releaseOf(source: StructReader, folder: string, application: ArgoApplic
   const values: ValuesLayer[] = [
     ...files.flatMap(file => (typeof file === 'string' ? [] : { file })),
     ...(own ? [valuesIn(object, path, own, project)] : []),
-    ...structsIn(overrides.flatMap(one => overrideOf(one).helm ?? []).at(-1) ?? helm, 'parameters').map(toSetArgument),
+    ...(overrides.flatMap(one => overrideOf(one).helm ?? []).at(-1) ?? helm).structs('parameters').map(toSetArgument),
   ]
   const others = helm.items('fileParameters').map(({ node }) => readerOf(node, []).text('path'))
   return {

@@ -19,7 +19,7 @@ import {
   titleOf,
   titleOfObject,
 } from './application.ts'
-import { specOf, structAt, structsIn } from './kinds.ts'
+import { specOf, structAt } from './kinds.ts'
 import { foldersAround, joinPath, type Repository } from './repository.ts'
 import { substituted, type Variables } from './substitute.ts'
 
@@ -41,7 +41,9 @@ export function readFluxKustomization(object: KubernetesObject, repository: Repo
       isError: root !== undefined,
       namespace: knownNamespace(namespace),
     })
-  const needs = structsIn(structAt(spec, 'postBuild'), 'substituteFrom').map(one => titleOfSource(one, object))
+  const needs = structAt(spec, 'postBuild')
+    .structs('substituteFrom')
+    .map(one => titleOfSource(one, object))
   const prepare = (context: Context) => {
     const labels = [...structAt(spec, 'commonMetadata').textMap('labels')]
     const components = spec.texts('components').map(one => joinPath(folder, one))

@@ -23,7 +23,7 @@ import {
   valuesIn,
 } from './application.ts'
 import { clusterOf, dataOf, titleOfSource } from './flux.ts'
-import { specOf, structAt, structsIn } from './kinds.ts'
+import { specOf, structAt } from './kinds.ts'
 import { joinPath } from './repository.ts'
 
 export function readHelmRelease(object: KubernetesObject, { repository, project }: Reading): Application {
@@ -41,7 +41,7 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
       reason: `the chart of ${common.title} (not in these files)`,
       namespace: knownNamespace(namespace),
     })
-  const items = structsIn(spec, 'valuesFrom')
+  const items = spec.structs('valuesFrom')
   const needs = items.map(item => titleOfSource(item, object))
 
   const apply = function* (context: Context): Task<Applied> {
@@ -91,7 +91,8 @@ function layerFrom(
 /** "postRenderers" are patches of kustomize. */
 const postRendered = memoizeByObject((built: Applied) =>
   memoizeByObject((object: KubernetesObject): Applied => {
-    const patches = structsIn(specOf(object), 'postRenderers').flatMap(one => [
+    const renderers = specOf(object).structs('postRenderers')
+    const patches = renderers.flatMap(one => [
       ...readPatches(
         { object },
         'patches',

@@ -31,7 +31,4 @@ export const mayHaveDeployer = (text: string): boolean =>
 export const structAt = (owner: StructReader, ...keys: string[]): StructReader =>
   keys.reduce((outer, key) => outer.struct(key) ?? readerOf(undefined, [...outer.path, key]), owner)
 
-export const structsIn = (owner: StructReader, key: string): StructReader[] =>
-  owner.items(key).map(({ node, path }) => readerOf(node, path))
-
 export const specOf = ({ root, path }: KubernetesObject): StructReader => structAt(readerOf(root, path), 'spec')

@@ -10,7 +10,7 @@ import { readApplicationSet } from './application-set.ts'
 import { asWritten, readArgoApplication } from './argo.ts'
 import { readFluxKustomization } from './flux.ts'
 import { readHelmRelease } from './helm-release.ts'
-import { deployerKindOf, specOf, structAt, structsIn } from './kinds.ts'
+import { deployerKindOf, specOf, structAt } from './kinds.ts'
 import type { Repository } from './repository.ts'
 
 const hasApplications = (object: KubernetesObject): boolean =>
@@ -69,9 +69,10 @@ const GENERATED = [...NETWORK_POLICY_KINDS, ...RBAC_KINDS]
 /** Which objects a rule generates depends on what it matches in the cluster, so each is a gap. */
 function readKyvernoRules(object: KubernetesObject): Application[] {
   const owner = object.kind === 'Policy' ? titleOfObject(object) : `${object.kind} ${nameOf(object).name}`
-  return structsIn(specOf(object), 'rules').flatMap(rule => {
+  const rules = specOf(object).structs('rules')
+  return rules.flatMap(rule => {
     const generate = structAt(rule, 'generate')
-    return [generate, ...structsIn(generate, 'foreach')].flatMap((one, i) => {
+    return [generate, ...generate.structs('foreach')].flatMap((one, i) => {
       const cloned = structAt(one, 'cloneList').texts('kinds')
       const kinds = [one.text('kind'), ...cloned.map(kind => kind.replace(/.*\//, ''))].filter(kind =>
         GENERATED.includes(kind),

@@ -8,7 +8,7 @@ import { pathOf, withFolders } from '../kustomize/kustomization.ts'
 import type { Project } from '../kustomize/project.ts'
 import { nameOf } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
-import { deployerKindOf, specOf, structAt, structsIn } from './kinds.ts'
+import { deployerKindOf, specOf, structAt } from './kinds.ts'
 
 /** A URL of Argo CD, or a "sourceRef" of Flux. */
 export type Source = string | StructReader
@@ -44,11 +44,12 @@ function pathsOf(object: KubernetesObject): { source: Source; path: string }[] {
   const kind = deployerKindOf(object)
   const spec = kind === 'ApplicationSet' ? structAt(specOf(object), 'template', 'spec') : specOf(object)
   if (kind === 'Kustomization') return [{ source: structAt(spec, 'sourceRef'), path: spec.text('path') }]
-  const generated = structsIn(specOf(object), 'generators')
-    .flatMap(one => [one, ...structsIn(structAt(one, 'matrix'), 'generators')])
+  const generated = specOf(object)
+    .structs('generators')
+    .flatMap(one => [one, ...structAt(one, 'matrix').structs('generators')])
     .map(one => structAt(one, 'git'))
-    .flatMap(git => structsIn(git, 'directories').map(one => ({ source: git.text('repoURL'), path: one.text('path') })))
-  const written = (kind ? [structAt(spec, 'source'), ...structsIn(spec, 'sources')] : []).flatMap(one =>
+    .flatMap(git => git.structs('directories').map(one => ({ source: git.text('repoURL'), path: one.text('path') })))
+  const written = (kind ? [structAt(spec, 'source'), ...spec.structs('sources')] : []).flatMap(one =>
     one.given('path') ? { source: one.text('repoURL'), path: one.text('path') } : [],
   )
   return [...written, ...generated]

@@ -10,7 +10,7 @@ import { CIDRS, labelKeys, labelSuggestions } from '../editor/values/values.ts'
 import { clusterContextOf } from '../policy-context.ts'
 
 /** snippets/network-policy.json has the same one. */
-export const ADMIN_TEMPLATE: Template = {
+const ADMIN_TEMPLATE: Template = {
   label: 'ClusterNetworkPolicy, protect a namespace',
   documentation: 'Blocks traffic from pods in other namespaces, whatever NetworkPolicies allow.',
   snippet: `apiVersion: policy.networking.k8s.io/v1alpha2

@@ -17,7 +17,9 @@ export default defineCheck<PolicyContext>()({
   check(target, { report }) {
     if (!isFinal(target.object)) return
     for (const own of target.index.ofOtherKinds.filter(one => !isOtherPolicy(target, one))) {
-      const rule = own.policy.egress.find(needsNames) ?? own.policy.egress.find(one => one.action && !one.noMatch)
+      const rule =
+        own.policy.egress.find(needsNames) ??
+        own.policy.egress.find(one => one.action && !one.noMatch && one.when === true)
       const pod = rule && own.policy.extension?.isolates.includes('Egress') && findBlocked(own, target)
       if (pod) report(rule.action ? 'deny' : 'allow', atKey(rule.path.slice(0, -1)), { pod: pod.name })
     }

@@ -9,7 +9,7 @@ import { networkPolicyExample } from '../example.ts'
 import { exceptFrom } from '../peer-values.ts'
 import { mayDeny } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { addressEnd } from '../sample-ends.ts'
+import { sampleAddress } from '../sample-ends.ts'
 import { selectedPods } from '../selected-pods.ts'
 
 const ADDRESS = '169.254.169.254/32'
@@ -61,7 +61,7 @@ egress:
     const rules = policy.egress.filter(one => opensPort(one, 'TCP', 80))
     if (rules.some(({ peers }) => peers.length === 0)) return
     const isDenied = () =>
-      selectedPods(target).every(pod => mayDeny(pod, 'Egress', addressEnd(address.address), 80, target))
+      selectedPods(target).every(pod => mayDeny(pod, 'Egress', sampleAddress(address.address), 80, target))
     for (const rule of rules) {
       if (memo(emptyListsOf).has(rule)) continue
       for (const { ipBlock } of rule.peers) {

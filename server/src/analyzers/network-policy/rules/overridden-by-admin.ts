@@ -17,7 +17,7 @@ import { type NetworkPolicyRule, ruleLabel } from '../model.ts'
 import { allRules } from '../parts.ts'
 import { decideFor, rulesFor } from '../pod-policies.ts'
 import type { PolicyContext } from '../policy-context.ts'
-import { addressEnd, anyPodOf, boundsOf } from '../sample-ends.ts'
+import { anyPodOf, boundsOf, sampleAddress } from '../sample-ends.ts'
 
 const example = (action: string): string =>
   joinDocuments(
@@ -68,7 +68,7 @@ function endsOf({ peers, direction }: NetworkPolicyRule, pod: PodEndpoint, targe
   const bounds = others.flatMap(rule => rule.peers.flatMap(({ ipBlock }) => (ipBlock ? boundsOf(ipBlock) : [])))
   const listed = (peers.length > 0 ? peers : [ALL_IPV4]).flatMap(({ ipBlock, ...selectors }) =>
     ipBlock
-      ? [...boundsOf(ipBlock), ...bounds].filter(ip => isInBlock(ipBlock, ip)).map(addressEnd)
+      ? [...boundsOf(ipBlock), ...bounds].filter(ip => isInBlock(ipBlock, ip)).map(sampleAddress)
       : anyPodOf(selectors, target.cluster, pod.namespace),
   )
   return peers.length > 0 ? listed : [anyPodOf({}, target.cluster), ...listed]

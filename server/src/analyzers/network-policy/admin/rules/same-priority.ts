@@ -11,7 +11,7 @@ import { type Direction, ruleLabel, rulesForDirection } from '../../model.ts'
 import { DIRECTIONS } from '../../parts.ts'
 import { decideFor, isElsewhereDecided, otherKindsFor } from '../../pod-policies.ts'
 import type { PolicyContext } from '../../policy-context.ts'
-import { addressEnd, boundsOf } from '../../sample-ends.ts'
+import { boundsOf, sampleAddress } from '../../sample-ends.ts'
 import { samplePods } from '../../selected-pods.ts'
 import { ownPolicy, subjectOf } from '../subject.ts'
 
@@ -66,7 +66,7 @@ function findTies(own: IndexedPolicy, rivals: IndexedPolicy[], direction: Direct
     if (tied.length < 2 || !tied.includes(own) || isElsewhereDecided(pod, direction, target)) return []
     const peers = tied.flatMap(({ policy }) => rulesForDirection(policy, direction)).flatMap(rule => rule.peers)
     const ends = peers.flatMap(peer =>
-      peer.ipBlock ? boundsOf(peer.ipBlock).map(addressEnd) : samplePods(peer, target),
+      peer.ipBlock ? boundsOf(peer.ipBlock).map(sampleAddress) : samplePods(peer, target),
     )
     const decisions = new Set(Array.from(new Set(ends), other => decideFor(pod, direction, other, target)))
     return [...decisions].flatMap(uncertainPorts).flatMap(({ reasons }) => {
