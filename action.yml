@@ -29,12 +29,9 @@ runs:
     - shell: bash
       env:
         ARGS: ${{ inputs.args }}
-        SARIF: ${{ inputs.sarif }}
       run: |
         set -o noglob
-        check() { "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check $ARGS "$@"; }
-        if [ -n "$SARIF" ]; then check --format sarif > "$SARIF" || true; fi
-        check --format github
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check $ARGS --format github
     # It also runs after problems were found. Without --fail-on, a change is not a failure.
     - if: ${{ !cancelled() && inputs.diff != '' }}
       shell: bash
@@ -42,6 +39,37 @@ runs:
         ARGS: ${{ inputs.diff }}
       run: |
         set -o noglob
+        report="$RUNNER_TEMP/whichrule/diff.md"
         status=0
-        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" diff $ARGS --format markdown >> "$GITHUB_STEP_SUMMARY" || status=$?
-        case "$status $ARGS" in 1\ *--fail-on*) exit 1 ;; 1\ *) ;; *) exit $status ;; esac
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" diff $ARGS --format markdown > "$report" || status=$?
+        cat "$report" >> "$GITHUB_STEP_SUMMARY"
+        # Node also ends with status 1 if it cannot start the program, but then there is no report.
+        if [[ $status = 1 && -s $report && $ARGS != *--fail-on* ]]; then exit 0; fi
+        exit $status
+    # It runs last, because the file that it replaces can be one that the other steps have to read.
+    - if: ${{ !cancelled() && inputs.sarif != '' }}
+      shell: bash
+      env:
+        ARGS: ${{ inputs.args }}
+        SARIF: ${{ inputs.sarif }}
+      run: |
+        set -o noglob
+        # A pull request can make any folder of the path a link. The runner's own folders are trusted.
+        folder=$(dirname -- "$SARIF")
+        until [[ $folder = "$GITHUB_WORKSPACE" || $folder = "$RUNNER_TEMP" || $folder = "$(dirname -- "$folder")" ]]; do
+          if [[ -L $folder ]]; then
+            echo "::error::Whichrule does not write $SARIF, because $folder is a link."
+            exit 2
+          fi
+          folder=$(dirname -- "$folder")
+        done
+        report="$RUNNER_TEMP/whichrule/check.sarif"
+        status=0
+        "$RUNNER_TEMP/whichrule/node_modules/.bin/whichrule" check $ARGS --format sarif > "$report" || status=$?
+        # The file itself can be a link, so it is removed instead of overwritten.
+        rm -f -- "$SARIF"
+        mkdir -p -- "$(dirname -- "$SARIF")"
+        mv -- "$report" "$SARIF"
+        # Status 1 with a report means problems, for which an earlier step has already failed.
+        if [[ $status = 1 && -s $SARIF ]]; then exit 0; fi
+        exit $status

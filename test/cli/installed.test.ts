@@ -5,9 +5,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, test } from 'vitest'
-import { parse } from 'yaml'
 import { root } from '../../scripts/paths.ts'
 import { findPrograms } from '../install/programs.ts'
+import { COMMAND_STEPS, createRunner, INSTALL_STEP } from './action-runner.ts'
 import { FIXED, POLICY } from './workspace.ts'
 
 const temporary = mkdtempSync(join(tmpdir(), 'whichrule-installed-'))
@@ -47,45 +47,12 @@ test('The example of the library prints what its page says', () => {
   assert.equal(stdout, printed, stderr)
 })
 
-test('The steps of the action write annotations and SARIF, and fail only for errors', () => {
-  const { cwd, run } = openProject()
-  const steps: { run: string; env: Record<string, string> }[] = parse(read('action.yml')).runs.steps
-  const inputs: Record<string, string> = { args: '--kubernetes-version 1.35\n.', sarif: 'found.sarif', package: packed }
-  const runSteps = () =>
-    steps.slice(0, 2).map(step => {
-      const env = Object.entries(step.env).map(([name, value]) => [
-        name,
-        inputs[/inputs\.(\w+)/.exec(value)?.[1] ?? ''],
-      ])
-      return run(step.run, { ...Object.fromEntries(env), RUNNER_TEMP: temporary })
-    })
-  const failed = runSteps()
-  assert.deepEqual(
-    failed.map(({ status }) => status),
-    [0, 1],
-  )
-  assert.match(failed[1]?.stdout ?? '', /^::error .*file=policy.yaml/)
-  assert.equal(JSON.parse(readFileSync(join(cwd, 'found.sarif'), 'utf8')).runs[0].results.length, 1)
-  writeFileSync(join(cwd, 'policy.yaml'), FIXED)
-  assert.deepEqual(
-    runSteps().map(({ status }) => status),
-    [0, 0],
-  )
-})
-
-test('The action writes the diff to the job summary, and only fails for an error or with --fail-on', () => {
-  const { cwd, run } = openProject()
-  const [install, , diff] = parse(read('action.yml')).runs.steps
-  const env = { RUNNER_TEMP: temporary, GITHUB_STEP_SUMMARY: join(cwd, 'summary.md'), PACKAGE: packed }
-  run(install.run, env)
-  const policy = (level: string) => `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{ level: ${level} }]\n`
-  writeFileSync(join(cwd, 'old.yaml'), policy('Metadata'))
-  writeFileSync(join(cwd, 'policy.yaml'), policy('None'))
-  const statuses = ['old.yaml', 'old.yaml\n--fail-on opened', 'missing.yaml'].map(
-    args => run(diff.run, { ...env, ARGS: `policy.yaml --baseline ${args}` }).status,
-  )
-  assert.deepEqual(statuses, [0, 1, 2])
-  assert.match(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8'), /^### What this change[\s\S]*policy.yaml:3/)
+test('The action installs the package and runs it', () => {
+  const runner = createRunner()
+  runner.write('policy.yaml', POLICY)
+  const { statuses, log } = runner.run([INSTALL_STEP, ...COMMAND_STEPS], { package: packed })
+  assert.deepEqual(statuses, [0, 1], log)
+  assert.match(log, /^::error .*file=policy.yaml/m)
 })
 
 test('pre-commit runs the hook', async () => {

@@ -13,7 +13,7 @@ export const CLI = fileURLToPath(new URL('../../server/bin/whichrule.mjs', impor
 const SHELL = `whichrule() { "$NODE" "$CLI" "$@"; }\n`
 
 /** Independent of the color and Git settings of the user who runs the tests. */
-const ENVIRONMENT = {
+export const ENVIRONMENT = {
   PATH: process.env.PATH,
   NODE: process.execPath,
   CLI,

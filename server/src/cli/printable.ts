@@ -5,16 +5,31 @@ import { COLOUR_CODES } from './color.ts'
 const UNPRINTABLE = /(?![\n\t])([\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}])((?:\[\d\d?m)?)/gu
 
 /**
- * A command's output without the characters that control a terminal, except line breaks, tabs and, if `colored`, the
- * program's own colors. Formats with escape sequences keep such characters as escapes. A patch keeps CRLF, or it would not apply.
+ * The first colon of `::NAME` at the start of a line, which GitHub's runner reads as a command. Each NAME has a character
+ * that is not a hexadecimal digit, so IPv6 addresses such as ::ffff:0:0/96 do not match.
+ */
+const WORKFLOW_COMMAND = /:(?=:[a-f]*[g-z-])(?<=^\s*:)/gim
+
+/** The bracket of the older form `##[NAME]`, which the runner reads anywhere in a line. */
+const INLINE_WORKFLOW_COMMAND = /(?<=##)\[/g
+
+/**
+ * A command's output without the characters that control a terminal or GitHub Actions, except line breaks, tabs and, if
+ * `colored`, the program's own colors. Formats with escape sequences keep such characters as escapes. A patch keeps CRLF,
+ * or it would not apply.
  */
 export function printableOutput(output: string, format: string, colored: boolean): string {
-  const escaped = ESCAPES[format] ?? (() => REPLACEMENT)
-  return output.replace(UNPRINTABLE, (found: string, char: string, rest: string, at: number) =>
-    (colored && COLOUR_CODES.has(found)) || (format === 'patch' && output.startsWith('\r\n', at))
-      ? found
-      : escaped(char.charCodeAt(0)) + rest,
-  )
+  const escapeCode = ESCAPES[format] ?? (() => REPLACEMENT)
+  const escapeCharacter = (char: string): string => escapeCode(char.charCodeAt(0))
+  const text = output
+    .replace(UNPRINTABLE, (match: string, char: string, rest: string, at: number) =>
+      (colored && COLOUR_CODES.has(match)) || (format === 'patch' && output.startsWith('\r\n', at))
+        ? match
+        : escapeCharacter(char) + rest,
+    )
+    .replace(INLINE_WORKFLOW_COMMAND, escapeCharacter)
+  // Each line of this format is one of the program's own commands, in which names and messages are already escaped.
+  return format === 'github' ? text : text.replace(WORKFLOW_COMMAND, escapeCharacter)
 }
 
 const inJson = (code: number): string => `\\u${code.toString(16).padStart(4, '0')}`

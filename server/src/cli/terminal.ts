@@ -5,7 +5,7 @@ import { printableOutput } from './printable.ts'
 
 /**
  * The part of its process that a command uses. File names, values and system messages can contain anything, so control
- * characters are removed from all output.
+ * characters and the workflow commands of GitHub Actions are removed from all output.
  */
 export interface Terminal {
   cwd: string
@@ -48,7 +48,11 @@ export function createTerminal({ stdout, stderr, stdin, env, cwd }: NodeJS.Proce
   }
   const err = (line: string, details = ''): void => {
     showProgress('')
-    stderr.write(`${printable(line)}\n${printableOutput(details, 'text', false)}`.trimEnd().concat('\n'))
+    stderr.write(
+      printableOutput(`${printable(line)}\n${details}`, 'text', false)
+        .trimEnd()
+        .concat('\n'),
+    )
   }
   return {
     cwd: cwd(),
