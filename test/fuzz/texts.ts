@@ -5,6 +5,9 @@ const ROOT = new URL('../../', import.meta.url)
 /** Folders with a subfolder for each kind; the last one has public files and is not part of the project. */
 const FOLDERS = ['test/cases/', 'test/fixtures/', 'examples/', '../shared/corpus/']
 
+/** This subfolder has whole projects, and some of them are made to be expensive. */
+const COMMAND_CASES = 'commands'
+
 /** Longer texts make rounds slow and find nothing more. */
 const MAX_LENGTH = 12_000
 
@@ -15,7 +18,7 @@ export function seedTexts(folders: readonly string[] = FOLDERS): string[][] {
     .filter(folder => existsSync(folder))
     .flatMap(folder =>
       readdirSync(folder, { withFileTypes: true })
-        .filter(entry => entry.isDirectory())
+        .filter(entry => entry.isDirectory() && entry.name !== COMMAND_CASES)
         .map(({ name }) => new URL(`${name}/`, folder)),
     )
     .map(textsIn)
