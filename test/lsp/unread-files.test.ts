@@ -43,7 +43,7 @@ test('pipes, devices and large files next to a manifest are not read, and the lo
   assert.deepEqual(workloads, ['shop/Pod/a', 'shop/Pod/f', 'shop/Pod/open'])
   assert.deepEqual(logged, [
     `${root}/b.yaml was skipped: it is not a regular file.`,
-    `${root}/c.yaml was skipped: it is not a regular file.`,
+    `${root}/c.yaml was skipped: it is a link to a place outside the folder.`,
     `${root}/e.yaml was skipped: it is larger than 1 MB.`,
   ])
   assert.deepEqual(shown, [])

@@ -81,6 +81,7 @@ function outcomeOfNested(depth: number, names: readonly string[]): string {
 /** These are tested with what they limit: helm/, gitops/, rbac/, features/variants.test.ts, audit-policy/, audit-log/, lsp/ and cli/. */
 type TestedElsewhere =
   | 'chart'
+  | 'charts'
   | 'applications'
   | 'substitutedLength'
   | 'aggregation'

@@ -25,4 +25,8 @@ export interface AllowEdit {
   objects?: string
   /** What it changes apart from the requests. */
   alsoOpens: Diff
+  /** What the title marks as dangerous, each after "can": "read all Secrets". */
+  dangers: string[]
+  /** How many different users it grants to, and sources it allows to connect. */
+  subjectCount: number
 }

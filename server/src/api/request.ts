@@ -7,6 +7,8 @@ export interface ApiRequest {
   groups?: string[]
   /** The user can have further groups, as in the text of an error, which lists none. */
   hasUnknownGroups?: boolean
+  /** It is from an error, an audit event or a review. Anyone can forge such a text, so edits for it are limited. */
+  isPasted?: boolean
   /** The impersonated user: authorization evaluates this one, the audit policy sees `user`. */
   actingAs?: { name: string; groups?: string[] }
   verb: string

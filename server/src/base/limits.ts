@@ -14,16 +14,20 @@ export const INPUT_LIMITS = {
   /** The characters that the variables of Flux add to one object. Further values are unknown. */
   substitutedLength: 100_000,
   /**
-   * One rendering of a Helm chart. A step is an action, an item or 16 characters, and all of them take a few seconds. `depth`
-   * is that of templates that include each other, and `archiveBytes` is the size after unpacking.
+   * One rendering of a Helm chart. A step is an action, an item or 16 characters, and all of them take about a second. `depth`
+   * is that of templates that include each other.
    */
-  chart: {
-    steps: 5_000_000,
-    depth: 200,
-    outputLength: 20_000_000,
-    subcharts: 500,
+  chart: { steps: 5_000_000, depth: 200, subcharts: 500, patternLength: 2_000 },
+  /**
+   * All charts, releases and archives of a repository together: a base, and more for each byte of its files. `output`
+   * counts about the values in what templates print, each of which takes up to 400 bytes of memory. `archiveBytes` is
+   * the size of one archive, and `unpackedBytes` that of the content of all.
+   */
+  charts: {
+    steps: { base: 10_000_000, perByte: 100 },
+    output: { base: 600_000, perByte: 1 },
+    unpackedBytes: { base: 50_000_000, perByte: 30 },
     archiveBytes: 50_000_000,
-    patternLength: 2_000,
   },
   /** The branches of templates, or the optional files with policies, that are each tried alone for an answer. */
   alternatives: 64,

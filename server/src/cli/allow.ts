@@ -1,4 +1,5 @@
 import { resolve } from 'node:path'
+import type { AllowEdit } from '../api/allow.ts'
 import type { Request } from '../api/request.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { runSync } from '../base/task.ts'
@@ -24,17 +25,18 @@ Usage: whichrule allow REQUEST [OPTIONS] [PATH…]
 
 ${PATHS_HELP}
 
-${questionHelp(`  --write                    Apply the first edit to the files.
+${questionHelp(`  --write                    Apply the first edit to the files. With --requests, an edit that is dangerous
+                             or for several subjects is only printed.
   --format FORMAT            ${ALLOW_FORMATS.join(', ')}. Default: text.`)}
 
 A request has the same forms as for "whichrule explain". Several requests get one edit.
 
 Exit status: 0 the edit allows every request, or none is needed, 1 no edit allows at least one of them,
-or --write leaves objects to apply, 2 the command failed, or a file could not be read or written.
+or --write leaves something to apply, 2 the command failed, or a file could not be read or written.
 
 Examples:
   whichrule allow 'shop/web -> db/postgres 5432'
-  kubectl logs deploy/web | whichrule allow --requests - --write
+  kubectl logs deploy/web | whichrule allow --requests -
 `
 
 const OPTIONS = { ...QUESTION_OPTIONS, write: { type: 'boolean' } } as const
@@ -62,17 +64,29 @@ async function run(args: string[], terminal: Terminal): Promise<ExitStatus> {
   // A file that cannot be read can change what an edit opens.
   if (terminal.hasFailed()) return 2
   const { snapshot, options, deployment } = together
-  const allowance = runSync(allowRequests(requests, snapshot, { ...options, deployment }))
+  const isLog = values.requests !== undefined
+  const allowance = runSync(allowRequests(requests, snapshot, { ...options, deployment, isLog }))
   const changes = (allowance.edits[0]?.files ?? []).map(({ uri, text }) => ({
     file: fileAt(uri, together, terminal),
     text,
   }))
-  if (values.write) await write(changes, terminal)
+  const [edit] = allowance.edits
+  const refusal = values.write && isLog && edit ? whyReviewIsNeeded(edit) : undefined
+  if (refusal !== undefined)
+    terminal.err(`whichrule: nothing was written, because ${refusal}. Review the patch, and use "git apply".`)
+  else if (values.write) await write(changes, terminal)
   if (format === 'json') await terminal.out(`${JSON.stringify(allowance)}\n`, format)
   else await terminal.out(formatAllowance(allowance, changes, terminal), 'patch')
-  if (allowance.remaining.length === 0) return values.write && allowance.edits[0]?.objects ? 1 : 0
+  const isUnfinished = refusal !== undefined || (values.write && edit?.objects !== undefined)
+  if (allowance.remaining.length === 0) return isUnfinished ? 1 : 0
   reportOtherGaps(chosen, terminal)
   return 1
+}
+
+/** Anyone who can send a request to a program may be able to write a line into its log. */
+function whyReviewIsNeeded({ dangers, subjectCount }: AllowEdit): string | undefined {
+  if (dangers.length > 0) return 'this edit from a log is dangerous'
+  return subjectCount > 1 ? 'this edit from a log is for several subjects' : undefined
 }
 
 /** The file as the edit has seen it. Of one that only a build has read, the encoding is not known yet. */

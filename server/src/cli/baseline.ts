@@ -1,9 +1,10 @@
 /** The earlier version of the files. The same code reads it as the current one, from another tree. */
+
 import { dirname, relative, resolve } from 'node:path'
 import type { SourceText } from '../api/text.ts'
+import { isWithin } from '../node/files/boundary.ts'
 import { systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
-import { isWithin } from '../node/files/walk.ts'
 import { CommandError } from './command.ts'
 import { type DeploymentValues, pathsOrDefault } from './deployment.ts'
 import { descriptorOf, findFiles } from './files.ts'
@@ -62,15 +63,18 @@ function folderTree(old: string, input: string, failure: Failure): FileTree {
   }
   return {
     typeAt: path => DISK.typeAt(place(path)),
-    realPath: path => DISK.realPath(place(path)),
+    realPath(path) {
+      const real = DISK.realPath(place(path))
+      return place(path) === path ? real : resolve(folder, relative(DISK.realPath(old), real))
+    },
     entries: path => DISK.entries(place(path)),
     read: (path, limit) => DISK.read(place(path), limit),
   }
 }
 
-export function readBaselineFiles(option: string, terminal: Terminal) {
+export async function readBaselineFiles(option: string, terminal: Terminal) {
   if (option === '-') throw new CommandError('--baseline needs a file, a folder or git:REV, not standard input.')
-  return readFiles(findFiles([option], terminal), terminal)
+  return (await readFiles(findFiles([option], terminal), terminal)).read
 }
 
 /** For check, which pairs objects by their names, and so does not need to know what a folder is the earlier version of. */

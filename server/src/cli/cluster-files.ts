@@ -21,7 +21,9 @@ function repositoryAround(folder: string, cwd: string): string {
   return around.find(one => existsSync(resolve(cwd, one, '.git'))) ?? (isOutside ? folder : '')
 }
 
-const withObjects = memoizeByObject((file: SourceFile) => fileOfText({ uri: file.uri, text: file.text() }))
+const withObjects = memoizeByObject((file: SourceFile) =>
+  file.unreadReason === undefined ? fileOfText({ uri: file.uri, text: file.text() }) : file,
+)
 
 /** undefined if no entry point starts in the folder. The `others` have no objects, and only show which paths exist. */
 export function clusterFiles(definition: DeploymentDefinition, reader: ChartReader, cwd: string) {
@@ -35,7 +37,8 @@ export function clusterFiles(definition: DeploymentDefinition, reader: ChartRead
   const settings = { deployments: [definition] }
   const { deployed } = runSync(findEntryPoints(project, () => readRepository(project), settings, createReuse()))
   if (deployed.length === 0) return undefined
-  const isReached = ({ path }: SourceFile) => isManifest(path) && deployed.some(one => one.files.has(path))
+  const isReached = ({ path, unreadReason }: SourceFile) =>
+    unreadReason === undefined && isManifest(path) && deployed.some(one => one.files.has(path))
   return {
     manifests: files.filter(isReached).map(({ uri }) => uri),
     others: files.filter(file => !isReached(file) || project.charts.isOfChart(file.path)),

@@ -4,13 +4,13 @@ import { isManifest } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
-import type { FileTree } from '../node/files/tree.ts'
 import { CHART_FILE, chartFoldersAround } from '../workspace/charts/find-charts.ts'
 import { filesOf, KUSTOMIZATION_FILES, readKustomization } from '../workspace/kustomize/kustomization.ts'
 import { isEntryFile } from '../workspace/kustomize/project.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { clusterFiles } from './cluster-files.ts'
-import { MissingError, type OnMissing, unlessMissing } from './command.ts'
+import { CommandError, MissingError, type OnMissing, unlessMissing } from './command.ts'
+import { type NamedDeployment, optionOf } from './deployment.ts'
 
 /** The files that a deployment is built from. */
 export interface DeploymentFiles {
@@ -30,56 +30,69 @@ export function loadChart(folder: string, reader: ChartReader) {
 }
 
 export function deploymentFiles(
-  given: DeploymentDefinition,
+  { outside, ...given }: NamedDeployment,
   reader: ChartReader,
   cwd: string,
   onMissing?: OnMissing,
 ): DeploymentFiles {
-  const { helm } = given
+  const { helm, kustomize } = given
+  const folder = helm ?? kustomize ?? ''
+  const leaves = (uri: string) => outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
+  const problem = leaves(folder)
+  if (problem) throw new CommandError(`${optionOf(given)}: ${problem.message}.`)
   if (helm === undefined) return filesToBuild(given, reader, cwd)
   const loaded = loadChart(helm, reader)
-  const existing = (uri: string) => {
-    if (reader.tree.typeAt(resolve(cwd, uri)) === 'file') return [uri]
+  const readValues = (uri: string): SourceFile[] => {
+    const problem = leaves(uri)
+    if (problem) return [reader.skip(uri, problem)]
+    if (reader.tree.typeAt(resolve(cwd, uri)) === 'file') return [reader.fileAt(uri)]
     throw new MissingError(`--values ${uri}: no such file.`)
   }
-  const values = given.values?.flatMap(uri => unlessMissing(uri, () => existing(uri), onMissing))
+  const values = given.values?.flatMap(uri => unlessMissing(uri, () => readValues(uri), onMissing))
   const own = new Set([helm, ...loaded.chart.subchartFolders])
   const isOwn = ({ path }: SourceFile) => chartFoldersAround(path).some(folder => own.has(folder))
-  const manifests = loaded.files.filter(file => isOwn(file) && isManifest(file.uri))
+  const manifests = loaded.files.filter(file => isOwn(file) && isManifest(file.uri) && isRead(file))
   return {
-    definition: { ...given, ...(values && { values }) },
+    definition: { ...given, ...(values && { values: values.map(({ uri }) => uri) }) },
     manifests: manifests.map(({ uri }) => uri),
-    others: [...loaded.files, ...(values ?? []).map(reader.fileAt)],
+    others: [...loaded.files, ...(values ?? [])],
     foreign: loaded.files.filter(file => !isOwn(file)),
   }
 }
 
+const isRead = ({ unreadReason }: SourceFile): boolean => unreadReason === undefined
+
 function filesToBuild(definition: DeploymentDefinition, reader: ChartReader, cwd: string): DeploymentFiles {
   const { kustomize: folder = '' } = definition
-  const manifests = kustomizationFiles(reader.tree, folder, cwd)
+  const { manifests, skipped } = kustomizationFiles(reader, folder, cwd)
   const isPlain = manifests.length === 0 && reader.tree.typeAt(resolve(cwd, folder)) === 'folder'
   const start = isPlain ? reader.filesIn(folder).filter(({ uri }) => isManifest(uri)) : manifests.map(reader.fileAt)
   const cluster = start.some(isEntryFile) ? clusterFiles(definition, reader, cwd) : undefined
   if (cluster) return { definition, ...cluster, foreign: cluster.others }
-  if (manifests.length > 0) return { definition, manifests, others: [], foreign: [] }
+  if (manifests.length > 0) return { definition, manifests, others: skipped, foreign: skipped }
   throw new MissingError(
     `--kustomize ${folder || '.'}: this folder has no kustomization.yaml, and no entry point of Flux or Argo CD.`,
   )
 }
 
 /** The files that kustomize reads to build this folder. What is missing or remote is a gap of the deployment. */
-function kustomizationFiles(tree: FileTree, folder: string, cwd: string): string[] {
-  const isFile = (path: string) => tree.typeAt(resolve(cwd, path)) === 'file'
+export function kustomizationFiles(reader: ChartReader, folder: string, cwd: string) {
+  const isFile = (path: string) => reader.tree.typeAt(resolve(cwd, path)) === 'file'
   const kustomizationIn = (folder: string) => KUSTOMIZATION_FILES.map(name => posix.join(folder, name)).find(isFile)
-  const top = kustomizationIn(folder)
-  const files = new Set(top === undefined ? [] : [top])
-  for (const uri of files) {
-    if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
-    const { text } = decodeText(tree.read(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))
-    for (const path of fileOfText({ uri, text }).documents().flatMap(readKustomization).flatMap(filesOf)) {
-      const file = isFile(path) ? path : kustomizationIn(path)
-      if (file !== undefined) files.add(file)
-    }
+  const manifests = new Set<string>()
+  const skipped: SourceFile[] = []
+  const add = (path: string) => {
+    const uri = isFile(path) ? path : kustomizationIn(path)
+    const problem = reader.checkPath(resolve(cwd, uri ?? path), resolve(cwd, folder))
+    if (problem) skipped.push(reader.skip(path, problem))
+    else if (uri !== undefined) manifests.add(uri)
   }
-  return [...files]
+  const top = kustomizationIn(folder)
+  if (top !== undefined) add(top)
+  for (const uri of manifests) {
+    if (!KUSTOMIZATION_FILES.includes(posix.basename(uri))) continue
+    const { text } = decodeText(reader.tree.read(resolve(cwd, uri), INPUT_LIMITS.namedFileBytes))
+    for (const path of fileOfText({ uri, text }).documents().flatMap(readKustomization).flatMap(filesOf)) add(path)
+  }
+  return { manifests: [...manifests], skipped }
 }

@@ -1,9 +1,11 @@
 /** The options that say which deployment a command is about. */
+
 import { dirname, relative, resolve } from 'node:path'
 import { runSync } from '../base/task.ts'
 import { CONFIG_FILE } from '../config/config.ts'
 import type { Deployment } from '../config/deployments.ts'
 import { nearest } from '../kubernetes/nearest.ts'
+import { createPathCheck, type OutsideError } from '../node/files/boundary.ts'
 import { type ConfigFile, configurationFinder, withSlashes } from '../node/files/configuration.ts'
 import { folderPath } from '../workspace/kustomize/kustomization.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -30,8 +32,13 @@ export const DEPLOYMENT_HELP = `  --deployment NAME          Only this one of th
   --external                 Let kubectl or Helm build it, for example if it has remote resources.
   --context NAME             Read the objects of a cluster with kubectl, except Secrets and ConfigMaps.`
 
+export interface NamedDeployment extends Deployment {
+  /** Those of its paths that a configuration names, and that leave its repository. */
+  outside?: ReadonlyMap<string, OutsideError> | undefined
+}
+
 /** The values of these options, and of --namespace. */
-export interface DeploymentValues extends Omit<Deployment, 'name' | 'kustomize'> {
+export interface DeploymentValues extends Omit<NamedDeployment, 'name' | 'kustomize'> {
   kustomize?: readonly string[]
   deployment?: string
   external?: boolean
@@ -54,7 +61,7 @@ export const optionOf = ({ kustomize, helm, context }: Deployment): string =>
     : `${helm === undefined ? '--kustomize' : '--helm'} ${(helm ?? kustomize) || '.'}`
 
 /** With paths that start at the current folder, like the names of the files. */
-function fromFolder(folder: string, deployment: Deployment, cwd: string): Deployment {
+function fromFolder(folder: string, deployment: NamedDeployment, cwd: string): NamedDeployment {
   const { kustomize, helm, values } = deployment
   const place = (path: string) => withSlashes(relative(cwd, resolve(cwd, folder, path)))
   return {
@@ -65,24 +72,34 @@ function fromFolder(folder: string, deployment: Deployment, cwd: string): Deploy
   }
 }
 
-export const deploymentsIn = (file: ConfigFile | undefined, cwd: string): Deployment[] =>
-  Object.entries(file?.config.deployments ?? {}).map(([name, one]) =>
-    fromFolder(dirname(file?.uri ?? ''), { ...one, name }, cwd),
-  )
+export function deploymentsIn(file: ConfigFile | undefined, cwd: string): NamedDeployment[] {
+  return Object.entries(file?.config.deployments ?? {}).map(([name, written]) => {
+    const deployment = fromFolder(dirname(file?.uri ?? ''), { ...written, name }, cwd)
+    const outside = pathsNamedBy(deployment).flatMap(path => {
+      const problem = file?.checkPath(resolve(cwd, path))
+      return problem ? [[path, problem] as const] : []
+    })
+    return { ...deployment, outside: new Map(outside) }
+  })
+}
+
+export const pathsNamedBy = ({ kustomize, helm, values = [] }: Deployment): string[] =>
+  [kustomize ?? [], helm ?? [], values].flat()
 
 /** The options that --deployment means, if the configuration above the current folder has it. Others override them. */
 export function withDeployment<V extends DeploymentValues>(values: V, { cwd, fail, tree }: Terminal): V {
   if (values.deployment === undefined) return values
   if (definesDeployment(values))
     throw new CommandError('--deployment cannot be used with --kustomize, --helm or --context.')
-  const all = deploymentsIn(configurationFinder(cwd, fail, tree)({ path: undefined }), cwd)
+  const checkPath = createPathCheck(tree, { cwd, named: [] })
+  const all = deploymentsIn(configurationFinder(cwd, fail, checkPath, tree)({ path: undefined }), cwd)
   const { kustomize, name, ...defined } = all.find(({ name }) => name === values.deployment) ?? {}
   return { ...defined, ...(kustomize !== undefined && { kustomize: [kustomize] }), ...values }
 }
 
 /** The deployments that the options define. */
-export function deploymentsOf(given: DeploymentValues, cwd: string): Deployment[] {
-  const { kustomize = [], helm, values, set, release, context, namespace, deployment: name, external } = given
+export function deploymentsOf(given: DeploymentValues, cwd: string): NamedDeployment[] {
+  const { kustomize = [], helm, values, set, release, context, namespace, deployment: name, external, outside } = given
   const ofHelm = (['values', 'set', 'release'] as const).find(key => given[key] !== undefined)
   if (helm === undefined && ofHelm) throw new CommandError(`--${ofHelm} needs --helm CHART.`)
   if (external && helm === undefined && kustomize.length === 0)
@@ -91,7 +108,7 @@ export function deploymentsOf(given: DeploymentValues, cwd: string): Deployment[
     ...kustomize.map(kustomize => ({ name, kustomize })),
     ...(helm === undefined ? [] : [{ name, helm, values, set, release, namespace }]),
     ...(context === undefined ? [] : [{ name, context }]),
-  ].map(one => fromFolder('.', one, cwd))
+  ].map(one => fromFolder('.', { ...one, outside }, cwd))
 }
 
 /** The name of each deployment, by its path. No chart is rendered for this. */

@@ -1,4 +1,6 @@
 /** The deployments that another program prints. Each becomes a file. */
+
+import { resolve } from 'node:path'
 import type { CheckOptions } from '../api/problem.ts'
 import type { Deployment } from '../config/deployments.ts'
 import { type ClusterQuestion, readCluster } from '../node/deployments/cluster.ts'
@@ -9,20 +11,21 @@ import { uninterrupted } from '../node/files/uninterrupted.ts'
 import { assumptionOf, choiceOf } from '../workspace/charts/chart-deployment.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
 import { CommandError } from './command.ts'
-import { optionOf } from './deployment.ts'
-import { loadChart } from './deployment-files.ts'
+import { type NamedDeployment, optionOf } from './deployment.ts'
+import { kustomizationFiles, loadChart } from './deployment-files.ts'
 import type { Terminal } from './terminal.ts'
 import type { TextFile } from './text-file.ts'
 
 type Output = Pick<TextFile, 'uri' | 'text'> & Pick<SourceFile, 'cluster' | 'outputOf'>
 
 export async function readOutput(
-  deployment: Deployment,
+  deployment: NamedDeployment,
   options: CheckOptions,
   reader: ChartReader,
   terminal: Terminal,
   question: ClusterQuestion,
 ): Promise<TextFile & Output> {
+  if (deployment.context === undefined) requireInside(deployment, reader, terminal.cwd)
   try {
     const output = await uninterrupted(() => run(deployment, options, reader, terminal, question))
     return { ...output, path: undefined, byteOrderMark: false, writable: false }
@@ -30,6 +33,19 @@ export async function readOutput(
     if (error instanceof RenderError) throw new CommandError(`${optionOf(deployment)}: ${error.message}`, error.details)
     throw error
   }
+}
+
+/** kubectl and Helm follow any link and any base. */
+function requireInside(deployment: NamedDeployment, reader: ChartReader, cwd: string): void {
+  const { outside, helm, kustomize = '', values = [] } = deployment
+  const refuse = (uri: string, reason: string) =>
+    new CommandError(`${optionOf(deployment)}: ${uri} cannot be read: ${reason}.`)
+  for (const uri of [helm ?? kustomize, ...values]) {
+    const problem = outside?.get(uri) ?? reader.checkPath(resolve(cwd, uri), resolve(cwd, uri))
+    if (problem) throw refuse(uri, problem.message)
+  }
+  const files = helm === undefined ? kustomizationFiles(reader, kustomize, cwd).skipped : reader.filesIn(helm)
+  for (const { uri, unreadReason } of files) if (unreadReason !== undefined) throw refuse(uri, unreadReason)
 }
 
 async function run(

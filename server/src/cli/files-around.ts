@@ -1,11 +1,11 @@
 /** What is read next to the files that PATH names, because their objects cannot be understood without it. */
+
 import { posix, resolve } from 'node:path'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import type { ChartReader } from '../node/files/chart-files.ts'
 import { decodeText } from '../node/files/decode.ts'
-import type { FileTree } from '../node/files/tree.ts'
-import { isFileIn } from '../node/files/walk.ts'
+import { isFileAt } from '../node/files/walk.ts'
 import { CHART_FILE, chartFoldersAround, isChartFile } from '../workspace/charts/find-charts.ts'
 import { KUSTOMIZATION_FILES, pathOf } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
@@ -15,7 +15,7 @@ import type { InputFile } from './files.ts'
  * The kustomizations in the folders of the files and above them, up to the current folder. Without them, a patch that is
  * checked alone looks like an object with missing fields.
  */
-export function kustomizationsAround(tree: FileTree, uris: readonly string[], cwd: string): SourceFile[] {
+export function kustomizationsAround(reader: ChartReader, uris: readonly string[], cwd: string): SourceFile[] {
   const known = new Set(uris)
   const folders = new Set(uris.flatMap(foldersAbove))
   return [...folders]
@@ -24,8 +24,10 @@ export function kustomizationsAround(tree: FileTree, uris: readonly string[], cw
     .flatMap(uri => {
       try {
         const path = resolve(cwd, uri)
-        if (tree.typeAt(path) !== 'file') return []
-        return fileOfText({ uri, text: decodeText(tree.read(path, INPUT_LIMITS.foundFileBytes)).text })
+        if (reader.tree.typeAt(path) !== 'file') return []
+        const problem = reader.checkPath(path)
+        if (problem) return reader.skip(uri, problem)
+        return fileOfText({ uri, text: decodeText(reader.tree.read(path, INPUT_LIMITS.foundFileBytes)).text })
       } catch {
         return []
       }
@@ -40,20 +42,12 @@ function foldersAbove(uri: string): string[] {
 
 /** All files of the charts that these belong to. `inPath` are those of the charts in a folder that PATH names. */
 export function chartsAround(files: readonly InputFile[], reader: ChartReader, cwd: string) {
-  const isChart = memoize((folder: string) =>
-    isFileIn(reader.tree, resolve(cwd, folder), resolve(cwd, folder, CHART_FILE)),
-  )
-  // By the folder of each chart, the folder on the command line that it was found in.
-  const tops = new Map<string, string | undefined>()
-  for (const { uri, path, depth = 0 } of files) {
-    if (path === undefined) continue
-    const isFound = isChartFile(uri) && depth > 0
-    if (isFound) tops.set(pathOf(uri, '..'), resolve(path, '../'.repeat(depth)))
-    else for (const folder of chartFoldersAround(pathOf(uri)).filter(isChart)) tops.set(folder, tops.get(folder))
-  }
-  const charts = Array.from(tops, ([folder, top]) => ({ top, files: reader.filesIn(folder, top) }))
+  const isChart = memoize((folder: string) => isFileAt(reader.tree, resolve(cwd, folder, CHART_FILE)))
+  const onDisk = files.filter(({ path }) => path !== undefined)
+  const inPath = onDisk.flatMap(({ uri, depth = 0 }) => (isChartFile(uri) && depth > 0 ? pathOf(uri, '..') : []))
+  const around = onDisk.flatMap(({ uri }) => chartFoldersAround(pathOf(uri)).filter(isChart))
   return {
-    all: charts.flatMap(({ files }) => files),
-    inPath: charts.flatMap(({ top, files }) => (top === undefined ? [] : files)),
+    all: [...new Set([...inPath, ...around])].flatMap(reader.filesIn),
+    inPath: inPath.flatMap(reader.filesIn),
   }
 }

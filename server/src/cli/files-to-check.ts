@@ -3,13 +3,21 @@ import type { CheckOptions } from '../api/problem.ts'
 import { isManifest } from '../base/file-names.ts'
 import { groupBy } from '../base/group-by.ts'
 import type { ClusterQuestion } from '../node/deployments/cluster.ts'
+import { createPathCheck } from '../node/files/boundary.ts'
 import { type ChartReader, createChartReader } from '../node/files/chart-files.ts'
 import { type ConfigFile, configurationFinder } from '../node/files/configuration.ts'
 import { CHART_FILE, isChartFile } from '../workspace/charts/find-charts.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { fileOfText, type SourceFile } from '../workspace/source-file.ts'
 import { CommandError, type OnMissing, unlessMissing } from './command.ts'
-import { type DeploymentValues, deploymentsIn, deploymentsOf, optionOf } from './deployment.ts'
+import {
+  type DeploymentValues,
+  deploymentsIn,
+  deploymentsOf,
+  type NamedDeployment,
+  optionOf,
+  pathsNamedBy,
+} from './deployment.ts'
 import { type DeploymentFiles, deploymentFiles } from './deployment-files.ts'
 import { readOutput } from './external.ts'
 import { findFiles, type InputFile } from './files.ts'
@@ -37,17 +45,24 @@ export async function readFilesToCheck(
   onMissing?: OnMissing,
 ): Promise<FilesToCheck> {
   const { cwd, tree } = terminal
-  const configOf = configurationFinder(cwd, terminal.fail, tree)
-  const configIn = (folder = '.') => configOf({ path: resolve(cwd, folder, 'file') })
-  const reader = createChartReader(tree, cwd, (uri, error) => reportUnread(uri, error, terminal))
   const all = deploymentsOf(values, cwd)
+  const typed = [...words, ...all.flatMap(deployment => (deployment.outside ? [] : pathsNamedBy(deployment)))]
+  const checkPath = createPathCheck(tree, { cwd, named: typed.map(path => resolve(cwd, path)) })
+  const configOf = configurationFinder(cwd, terminal.fail, checkPath, tree)
+  const configIn = (folder = '.') => configOf({ path: resolve(cwd, folder, 'file') })
+  const reported = new Set<string>()
+  const reader = createChartReader(tree, cwd, checkPath, (uri, error) => {
+    if (!reported.has(uri)) reportUnread(uri, error, terminal)
+    reported.add(uri)
+  })
   const external = all.filter(({ context }) => values.external || context !== undefined)
   const named = all
     .filter(one => !external.includes(one))
     .flatMap(one => unlessMissing(optionOf(one), () => [deploymentFiles(one, reader, cwd, onMissing)], onMissing))
   const found = findFiles([...words, ...named.flatMap(({ manifests }) => manifests)], terminal, onMissing)
   const wanted = found.filter(file => !configOf(file)?.ignores(file))
-  const read = await readFiles(wanted, terminal)
+  const { read, unread } = await readFiles(wanted, terminal)
+  for (const { uri } of unread) reported.add(uri)
 
   // All files of a deployment are in one group, even if a base has a configuration of its own.
   const namedBy = groupBy(named, ({ definition }) => configIn(definition.helm ?? definition.kustomize))
@@ -59,19 +74,20 @@ export async function readFilesToCheck(
   const groupOf = ({ path = '' }: { path: string | undefined }) =>
     owners.has(path) ? owners.get(path) : configOf({ path: path || undefined })
   const [inputs, texts] = [groupBy(wanted, groupOf), groupBy(read, groupOf)]
+  const skipped = groupBy(unread, ({ uri }) => groupOf({ path: resolve(cwd, uri) }))
   for (const deployment of external) {
     const config = configIn(deployment.helm ?? deployment.kustomize)
     const file = await readOutput(deployment, optionsOf({ config }, given), reader, terminal, question)
     texts.set(config, [file, ...(texts.get(config) ?? [])])
   }
   const groups: FileGroup[] = []
-  for (const config of new Set([...texts.keys(), ...namedBy.keys()])) {
+  for (const config of new Set([...texts.keys(), ...namedBy.keys(), ...skipped.keys()])) {
     const files = texts.get(config) ?? []
     const group =
       all.length > external.length || values.external
         ? withNamed({ config, files }, namedBy.get(config) ?? [])
         : await withConfigured(withFound({ config, files }, inputs.get(config) ?? [], reader, cwd), reader, terminal)
-    groups.push(group)
+    groups.push(withUnread(group, skipped.get(config) ?? []))
   }
   noteNewerVersions(
     groups.map(group => versionOf(group, given)),
@@ -81,12 +97,19 @@ export async function readFilesToCheck(
   return { groups, ignored: found.length - wanted.length, unread: wanted.filter(({ uri }) => !uris.has(uri)) }
 }
 
+const folderOf = ({ helm, kustomize }: NamedDeployment): string => helm ?? kustomize ?? ''
+
 type Files = { config: ConfigFile | undefined; files: readonly TextFile[] }
 
 /** A template can have any extension. Manifests that are not among the files are ignored or too large. */
 function otherTemplatesIn(files: readonly SourceFile[], all: readonly { uri: string }[]): Set<SourceFile> {
   const folders = all.flatMap(({ uri }) => (isChartFile(uri) ? `${uri.slice(0, -CHART_FILE.length)}templates/` : []))
   return new Set(files.filter(({ uri }) => !isManifest(uri) && folders.some(folder => uri.startsWith(folder))))
+}
+
+function withUnread(group: FileGroup, unread: readonly SourceFile[]): FileGroup {
+  const added = missingIn([...group.files, ...group.around], unread)
+  return { ...group, around: [...group.around, ...added], unchecked: new Set([...group.unchecked, ...added]) }
 }
 
 /** With the deployments of the options. */
@@ -104,17 +127,24 @@ function withNamed(group: Files, named: readonly DeploymentFiles[]): FileGroup {
 function withFound(group: Files, inputs: readonly InputFile[], reader: ChartReader, cwd: string): FileGroup {
   const uris = group.files.flatMap(({ uri, path }) => (path === undefined ? [] : uri))
   const charts = chartsAround(inputs, reader, cwd)
-  const around = missingIn(group.files, [...kustomizationsAround(reader.tree, uris, cwd), ...charts.all])
+  const around = missingIn(group.files, [...kustomizationsAround(reader, uris, cwd), ...charts.all])
   const checked = otherTemplatesIn(charts.inPath, [...group.files, ...around])
   return { ...group, around, unchecked: new Set(around.filter(file => !checked.has(file))), definitions: undefined }
 }
 
 /** With those deployments of the configuration that are built from one of the files. If there are none, the search remains. */
-async function withConfigured(group: FileGroup, reader: ChartReader, terminal: Terminal): Promise<FileGroup> {
-  const { config, files } = group
+async function withConfigured(found: FileGroup, reader: ChartReader, terminal: Terminal): Promise<FileGroup> {
+  const { config, files } = found
   const { cwd } = terminal
+  const deployments = deploymentsIn(config, cwd)
+  const unread = deployments.flatMap(deployment => {
+    const problem = deployment.outside?.get(folderOf(deployment))
+    return problem ? reader.skip(folderOf(deployment), problem) : []
+  })
+  const group = withUnread(found, unread)
   const paths = new Set(files.map(({ path }) => path))
-  const used = deploymentsIn(config, cwd).flatMap(deployment => {
+  const inside = deployments.filter(deployment => !deployment.outside?.has(folderOf(deployment)))
+  const used = inside.flatMap(deployment => {
     try {
       const found = deployment.context === undefined ? [deploymentFiles(deployment, reader, cwd)] : []
       return found.filter(({ manifests }) =>
@@ -129,8 +159,8 @@ async function withConfigured(group: FileGroup, reader: ChartReader, terminal: T
   if (used.length === 0) return group
   const known = new Set(files.map(({ uri }) => pathOf(uri)))
   const missing = used.flatMap(({ manifests }) => manifests.filter(uri => !known.has(pathOf(uri))))
-  const rest = await readFiles(findFiles(missing, terminal), terminal)
-  const needed = [...rest.map(file => fileOfText(file)), ...used.flatMap(({ others }) => others)]
+  const { read: rest } = await readFiles(findFiles(missing, terminal), terminal)
+  const needed = [...rest.map(file => fileOfText(file)), ...used.flatMap(({ others }) => others), ...unread]
   const around = missingIn(files, [...group.around.filter(file => !group.unchecked.has(file)), ...needed])
   const unchecked = around.filter(file => group.unchecked.has(file) || !group.around.includes(file))
   return { ...group, around, unchecked: new Set(unchecked), definitions: used.map(({ definition }) => definition) }

@@ -2,6 +2,7 @@ import { relative, resolve } from 'node:path'
 import { isManifest } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compileGlob, isGlob } from '../config/glob.ts'
+import { createPathCheck } from '../node/files/boundary.ts'
 import { withSlashes } from '../node/files/configuration.ts'
 import { isDamaged } from '../node/files/read-file.ts'
 import type { FileTree } from '../node/files/tree.ts'
@@ -54,8 +55,11 @@ function filesOf(word: string, { cwd, tree }: Terminal): InputFile[] {
   }
   const path = resolve(cwd, word)
   const type = typeOf(tree, path)
-  if (type === 'folder') return inFolder(tree, word, path)
-  if (type || isDamaged(path)) return [{ uri: withSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes }]
+  if (type === 'folder') return inFolder(tree, word, cwd)
+  if (type || isDamaged(path)) {
+    const problem = createPathCheck(tree, { cwd, named: [path] })(path)
+    return [{ uri: withSlashes(word), path, limit: INPUT_LIMITS.namedFileBytes, problem }]
+  }
   if (isGlob(word)) return ofGlob(tree, word, cwd)
   throw new MissingError(`${word}: no such file or folder.`)
 }
@@ -69,10 +73,14 @@ function typeOf(tree: FileTree, path: string) {
   }
 }
 
+const filesInNamed = (tree: FileTree, folder: string, cwd: string): FoundFile[] =>
+  filesBelow(tree, folder, createPathCheck(tree, { cwd, named: [folder] }))
+
 /** A folder without files to check is more likely a typo than intended. */
-function inFolder(tree: FileTree, word: string, path: string): InputFile[] {
+function inFolder(tree: FileTree, word: string, cwd: string): InputFile[] {
+  const path = resolve(cwd, word)
   const prefix = withSlashes(word).replace(/\/+$/, '')
-  const found = filesBelow(tree, path).filter(file => !file.isFile || isManifest(file.path))
+  const found = filesInNamed(tree, path, cwd).filter(file => !file.isFile || isManifest(file.path))
   if (found.length === 0) throw new MissingError(`${word}: no YAML or JSON files in this folder.`)
   return found.map(file => {
     const below = withSlashes(relative(path, file.path))
@@ -87,12 +95,12 @@ function ofGlob(tree: FileTree, word: string, cwd: string): InputFile[] {
   const prefix = fixed === '' && !word.startsWith('/') ? '' : `${fixed}/`
   const folder = resolve(cwd, prefix)
   const matches = compileGlob(segments.slice(prefix === '' ? 0 : fixed.split('/').length).join('/'))
-  const below = typeOf(tree, folder) === 'folder' ? filesBelow(tree, folder) : []
+  const below = typeOf(tree, folder) === 'folder' ? filesInNamed(tree, folder, cwd) : []
   const found = below
     .map(file => ({ file, name: withSlashes(relative(folder, file.path)) }))
     .filter(({ file, name }) => !file.isFile || matches(name))
   if (found.length === 0) throw new MissingError(`${word}: no matching files.`)
-  return found.map(({ file, name }) => inputOf(prefix + name, file))
+  return found.map(({ file, name }) => ({ ...inputOf(prefix + name, file), depth: 0 }))
 }
 
 const inputOf = (uri: string, { path, problem }: FoundFile): InputFile => ({

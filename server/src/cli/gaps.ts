@@ -79,9 +79,13 @@ function gapsToReport(deployment: Deployment, { snapshot, group }: OpenGroup): G
   const own = deployment.source === 'kustomization' ? kustomizationAt(deployment.path) : undefined
   if (own && isAround(snapshot.files.get(own.object.uri))) return []
   const templates = once(() => [...deployment.files].filter(path => path.includes('templates/')).map(fileAt))
-  return allGapsOf(deployment, snapshot).filter(
-    ({ template }) => template === undefined || !templates().some(file => isAround(file) && file?.text() === template),
-  )
+  // A file that is skipped was reported when it was found.
+  return allGapsOf(deployment, snapshot)
+    .filter(({ isUnread }) => !isUnread)
+    .filter(
+      ({ template }) =>
+        template === undefined || !templates().some(file => isAround(file) && file?.text() === template),
+    )
 }
 
 function describe(gap: Gap, { source, path }: Deployment, { snapshot, group }: OpenGroup, cwd: string): string {

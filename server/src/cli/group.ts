@@ -70,7 +70,7 @@ function foundIn(group: FileGroup, given: CheckOptions): DeploymentDefinition[] 
 }
 
 /** Those that are needed and not among the files, each once. */
-export function missingIn(files: readonly SourceText[], needed: readonly SourceFile[]): SourceFile[] {
+export function missingIn(files: readonly { uri: string }[], needed: readonly SourceFile[]): SourceFile[] {
   const known = new Set(files.map(({ uri }) => pathOf(uri)))
   return needed.filter(({ path }) => !known.has(path) && known.add(path))
 }

@@ -1,11 +1,12 @@
 /** The disk as it would be with a revision of Git checked out. Nothing is written, and only blobs that can matter are read. */
+
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isManifest } from '../base/file-names.ts'
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
+import { isWithin } from '../node/files/boundary.ts'
 import { DISK, type FileTree } from '../node/files/tree.ts'
-import { isWithin } from '../node/files/walk.ts'
 import { CHART_FILE } from '../workspace/charts/find-charts.ts'
 import { openRepository, type Repository, runGit } from './repository.ts'
 

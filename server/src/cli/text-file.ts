@@ -1,13 +1,14 @@
 import { createReadStream } from 'node:fs'
 import { groupBy } from '../base/group-by.ts'
 import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
+import { OutsideError } from '../node/files/boundary.ts'
 import { BYTE_ORDER_MARK, type DecodedText, decodeText } from '../node/files/decode.ts'
 import { readStream, systemReason, TooLargeError } from '../node/files/read-file.ts'
 import { createFile, replaceFile } from '../node/files/replace-file.ts'
 import { uninterrupted } from '../node/files/uninterrupted.ts'
-import { OutsideError } from '../node/files/walk.ts'
 import { createManifestRoom } from '../workspace/manifest-room.ts'
 import type { StoredCluster } from '../workspace/source-file.ts'
+import { type SourceFile, unreadFile } from '../workspace/source-file.ts'
 import type { InputFile } from './files.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -21,29 +22,44 @@ export interface TextFile extends DecodedText {
   cluster?: StoredCluster | undefined
 }
 
+export interface ReadFiles {
+  read: TextFile[]
+  /** The files that were skipped. They become gaps. */
+  unread: SourceFile[]
+}
+
 const TOO_MANY = `the manifests in the folders have more than ${INPUT_LIMITS.manifestsLength / 1_000_000} MB in total`
 
 /**
  * Reads all readable files. The others are reported, and the command fails at its end. It does not fail because of files that are
  * never read in a folder: those over the limit, and links that lead out of it.
  */
-export async function readFiles(files: readonly InputFile[], terminal: Terminal): Promise<TextFile[]> {
+export async function readFiles(files: readonly InputFile[], terminal: Terminal): Promise<ReadFiles> {
   const read: TextFile[] = []
   const hasRoom = createManifestRoom()
-  const skipped: { uri: string; reason: string }[] = []
+  const unread: SourceFile[] = []
+  const oversized: { uri: string; reason: string }[] = []
   for (const file of files) {
     const isFound = file.limit === INPUT_LIMITS.foundFileBytes
     try {
       const input = await readInput(file, terminal)
       if (!isFound || hasRoom(file.uri, input.text)) read.push(input)
-      else skipped.push({ uri: file.uri, reason: TOO_MANY })
+      else oversized.push({ uri: file.uri, reason: TOO_MANY })
     } catch (error) {
-      if (error instanceof TooLargeError && isFound) skipped.push({ uri: file.uri, reason: error.message })
-      else if (error instanceof OutsideError) terminal.err(`whichrule: ${describeSkipped([file.uri], error.message)}`)
-      else terminal.fail(`${file.uri} cannot be read: ${systemReason(error)}.`)
+      if (error instanceof TooLargeError && isFound) oversized.push({ uri: file.uri, reason: error.message })
+      else if (error instanceof OutsideError && isFound && file.depth !== undefined) {
+        unread.push(unreadFile(file.uri, error.message))
+        const remedy = `To read it, pass its ${error.hasWorkTree ? 'real ' : ''}path.`
+        terminal.err(`whichrule: ${file.uri} was skipped: ${error.message}. ${remedy}`)
+      } else terminal.fail(`${file.uri} cannot be read: ${systemReason(error)}.`)
     }
   }
-  for (const [reason, same] of groupBy(skipped, one => one.reason)) {
+  reportOversized(oversized, terminal)
+  return { read, unread: [...unread, ...oversized.map(({ uri, reason }) => unreadFile(uri, reason))] }
+}
+
+function reportOversized(files: readonly { uri: string; reason: string }[], terminal: Terminal): void {
+  for (const [reason, same] of groupBy(files, file => file.reason)) {
     const message = describeSkipped(
       same.map(({ uri }) => uri),
       reason,
@@ -51,7 +67,6 @@ export async function readFiles(files: readonly InputFile[], terminal: Terminal)
     if (reason === TOO_MANY) terminal.fail(message)
     else terminal.err(`whichrule: ${message}`)
   }
-  return read
 }
 
 /** A file that only a build reads is not a reason to fail. */

@@ -16,6 +16,8 @@ export interface Gap {
   outside?: string | undefined
   /** The path of a file or folder that is not among the files. */
   missing?: string
+  /** A file exists, and was skipped. */
+  isUnread?: boolean
   /** The name of a dependency that a chart lacks. */
   dependency?: string
   /** A mistake in the files causes it, and not something that is elsewhere. */

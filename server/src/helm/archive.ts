@@ -1,12 +1,13 @@
 /** Reads a packaged chart. */
 // The build for Node loads worker_threads, which a browser's Worker does not have.
+
 import { Gunzip } from 'fflate/browser'
-import { INPUT_LIMITS } from '../base/limits.ts'
-import { memoizeByObject, once } from '../base/memoize.ts'
+import { once } from '../base/memoize.ts'
+import type { RepositoryBudget } from './repository-budget.ts'
 import type { ChartFile } from './types.ts'
 
-/** In small steps, because each byte can become a thousand. undefined if it is too large. */
-function gunzip(packed: Uint8Array): Uint8Array | undefined {
+/** In small steps, because each byte can become a thousand. undefined if the budget is too small. */
+function gunzip(packed: Uint8Array, budget: RepositoryBudget): Uint8Array | undefined {
   const chunks: Uint8Array[] = []
   let length = 0
   const stream = new Gunzip(chunk => {
@@ -14,8 +15,10 @@ function gunzip(packed: Uint8Array): Uint8Array | undefined {
     length += chunk.length
   })
   for (let at = 0; at < packed.length; at += 8192) {
+    if (budget.available('unpackedBytes', 1) === 0) return undefined
+    const before = length
     stream.push(packed.subarray(at, at + 8192), at + 8192 >= packed.length)
-    if (length > INPUT_LIMITS.chart.archiveBytes) return undefined
+    if (!budget.charge('unpackedBytes', length - before)) return undefined
   }
   const all = new Uint8Array(length)
   for (const chunk of chunks.reverse()) {
@@ -45,21 +48,31 @@ function* untar(tar: Uint8Array): Generator<[name: string, content: Uint8Array]>
   }
 }
 
-/** The files, whose paths continue that of the archive, and their size; or why it cannot be read. */
-export const unpack = memoizeByObject(
-  (archive: ChartFile): { files: ChartFile[]; size: number } | 'damaged' | 'too large' => {
-    try {
-      const tar = gunzip(archive.bytes ?? new Uint8Array())
-      if (!tar) return 'too large'
-      // The top folder has the chart's name.
-      const files = Array.from(untar(tar), ([name, bytes]) => ({
-        path: `${archive.path}/${name.slice(name.indexOf('/') + 1)}`,
-        text: once(() => decode(bytes)),
-        bytes,
-      }))
-      return files.length > 0 ? { files, size: tar.length } : 'damaged'
-    } catch {
-      return 'damaged'
-    }
-  },
-)
+const contents = new WeakMap<ChartFile, { files: ChartFile[]; size: number }>()
+
+/** The files, whose paths continue that of the archive; or why it cannot be read. */
+export function unpack(archive: ChartFile, budget: RepositoryBudget): ChartFile[] | 'damaged' | 'too large' {
+  const known = contents.get(archive)
+  if (known) {
+    // It was unpacked for an earlier version of the other files, and still takes its memory.
+    if (!budget.unpacked.has(archive) && !budget.charge('unpackedBytes', known.size)) return 'too large'
+    budget.unpacked.add(archive)
+    return known.files
+  }
+  try {
+    const tar = gunzip(archive.bytes ?? new Uint8Array(), budget)
+    if (!tar) return 'too large'
+    // The top folder has the chart's name.
+    const files = Array.from(untar(tar), ([name, bytes]) => ({
+      path: `${archive.path}/${name.slice(name.indexOf('/') + 1)}`,
+      text: once(() => decode(bytes)),
+      bytes,
+    }))
+    if (files.length === 0) return 'damaged'
+    contents.set(archive, { files, size: tar.length })
+    budget.unpacked.add(archive)
+    return files
+  } catch {
+    return 'damaged'
+  }
+}

@@ -1,8 +1,9 @@
 import type { Task } from '../base/task.ts'
-import { createLoader, type LoadedChart, loadFolder } from './load.ts'
+import { type ChartFiles, createLoader, type LoadedChart, loadFolder } from './load.ts'
 import { render } from './render.ts'
+import type { RepositoryBudget } from './repository-budget.ts'
 import { findSwitches } from './switch-on.ts'
-import type { ChartFile, ChartFiles, Release, Rendering } from './types.ts'
+import type { ChartFile, Release, Rendering } from './types.ts'
 
 export interface Chart {
   folder: string
@@ -15,6 +16,7 @@ export interface Chart {
   /** Every file that a rendering can read. As long as these are the same, so is the chart. */
   files: readonly ChartFile[]
   loaded: LoadedChart
+  budget: RepositoryBudget
 }
 
 /** Reads no template and no values yet. undefined if the folder has no Chart.yaml. */
@@ -39,12 +41,14 @@ export function loadChart(folder: string, files: ChartFiles): Chart | undefined 
     dependencies: [...new Set(names)],
     files: [...loader.read],
     loaded,
+    budget: files.budget,
   }
 }
 
 /** Never throws. */
-export const renderChart = (chart: Chart, release: Release): Task<Rendering> => render(chart.loaded, release)
+export const renderChart = (chart: Chart, release: Release): Task<Rendering> =>
+  render(chart.loaded, release, chart.budget)
 
 /** The fewest arguments of --set ("networkPolicy.enabled=true") with which a silent template prints something. */
 export const switchOn = (chart: Chart, release: Release, template: ChartFile): Task<string[] | undefined> =>
-  findSwitches(chart.loaded, release, template)
+  findSwitches(chart.loaded, release, template, chart.budget)

@@ -1,6 +1,7 @@
 /** Decides which subcharts are installed, and with which values (Helm 4.2: coalesce.go and dependencies.go). */
+
 import { memoizeByObject } from '../base/memoize.ts'
-import { attempt, createBudget, fail, RenderError, spend } from './failure.ts'
+import { attempt, budgetForText, fail, RenderError, spend } from './failure.ts'
 import { formatValue } from './format.ts'
 import { hasVersion, type LoadedChart } from './load.ts'
 import { type Dependency, listAt, textAt } from './metadata.ts'
@@ -21,7 +22,7 @@ export interface Instance {
 
 const [readFile, readArchivedFile] = [false, true].map(isArchived =>
   memoizeByObject((file: ChartFile) =>
-    attempt(createBudget(), () => readValues(file.text(), isArchived ? NOWHERE : sourceOf(file))),
+    attempt(budgetForText(file.text()), () => readValues(file.text(), isArchived ? NOWHERE : sourceOf(file))),
   ),
 )
 

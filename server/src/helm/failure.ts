@@ -34,6 +34,11 @@ export interface Budget {
 
 export const createBudget = (): Budget => ({ steps: INPUT_LIMITS.chart.steps })
 
+/** For reading one file. Aliases can make a small text a large value. */
+export const budgetForText = (text: string): Budget => ({
+  steps: Math.min(1_000 + 10 * text.length, INPUT_LIMITS.chart.steps),
+})
+
 /** Nearly every function spends steps, so the budget is not a parameter. Work never pauses within `attempt`. */
 let current: Budget = { steps: Number.POSITIVE_INFINITY }
 

@@ -11,20 +11,27 @@ export function formatFloat(value: number): string {
   return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
 }
 
+/** `join` copies its parts, which would copy a deeply nested text once for each level. Concatenation only links them. */
+const concatenate = (parts: readonly string[], separator: string): string =>
+  parts.length === 0 ? '' : parts.reduce((text, part) => text + separator + part)
+
 /** Maps and lists, with `format` for what is in them. */
 function formatNested(value: Value, format: (value: Value) => string): string {
   spendCharacters(typeof value === 'string' ? 16 + value.length : 16)
   const inner = (item: Value) => (item === null ? '<nil>' : formatNested(item, format))
-  if (isList(value)) return `[${value.map(item => inner(item.value)).join(' ')}]`
+  if (isList(value))
+    return `[${concatenate(
+      value.map(item => inner(item.value)),
+      ' ',
+    )}]`
   if (!isDict(value)) return format(value)
   if (value.isStruct) {
     // Other structs contain addresses or certificates.
     const text = value.get('String') ?? value.get('Version')
-    return text ? format(text.value) : PLACEHOLDER
+    return text ? formatNested(text.value, format) : PLACEHOLDER
   }
-  return `map[${sortedEntries(value)
-    .map(([key, item]) => `${format(key)}:${inner(item.value)}`)
-    .join(' ')}]`
+  const entries = sortedEntries(value).map(([key, item]) => `${format(key)}:${inner(item.value)}`)
+  return `map[${concatenate(entries, ' ')}]`
 }
 
 /** %v */
@@ -38,7 +45,12 @@ export function formatValue(value: Value): string {
 }
 
 /** Sprig's strval. */
-export const toText = (value: Value): string => (isBytes(value) ? value.read() : formatValue(value))
+export function toText(value: Value): string {
+  if (!isBytes(value)) return formatValue(value)
+  const text = value.read()
+  spendCharacters(text.length)
+  return text
+}
 
 export const hex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0')
 
@@ -109,9 +121,10 @@ export function printf(format: string, args: readonly Value[]): string {
     const arg = args[next++]
     if (arg === undefined) return `%!${verb}(${index ? 'BADINDEX' : 'MISSING'})`
     const precision = digits === undefined ? undefined : Number(digits)
-    spend(Number(width) + (precision ?? 0))
     if (verb === 'T') return typeOf(arg)
     return formatNested(arg, value => {
+      // The flags, the width and the precision apply to each item of a list or map.
+      spend(Number(width) + (precision ?? 0) + flags.length / 16)
       const text = applyVerb(verb, value, precision)
       if (text === undefined) return `%!${verb}(${describe(value)})`
       const isNumber = typeof value === 'number' || integerOf(value) !== undefined
@@ -140,6 +153,6 @@ export function toJson(value: Value, indent = ''): string {
     : (value.isStruct ? [...value] : sortedEntries(value)).map(
         ([key, item]) => `${toJson(key)}:${indent && ' '}${toJson(item.value, inner)}`,
       )
-  const content = parts.length > 0 ? inner + parts.join(`,${inner}`) + indent : ''
+  const content = parts.length > 0 ? inner + concatenate(parts, `,${inner}`) + indent : ''
   return isList(value) ? `[${content}]` : `{${content}}`
 }

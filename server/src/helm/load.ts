@@ -1,9 +1,21 @@
 /** Finds the files of a chart and of its dependencies, like Helm's chart/v2/loader after `helm dependency build`. */
+
 import { INPUT_LIMITS } from '../base/limits.ts'
 import { compareVersions, parseVersion, satisfies } from '../kubernetes/helm-constraint.ts'
 import { unpack } from './archive.ts'
 import { type Dependency, ignoreRulesOf, type Metadata, metadataOf } from './metadata.ts'
-import type { ChartFile, ChartFiles, Origin } from './types.ts'
+import { OVER_BUDGET, type RepositoryBudget } from './repository-budget.ts'
+import type { ChartFile, Origin } from './types.ts'
+
+/** The files of a repository. */
+export interface ChartFiles {
+  at(path: string): ChartFile | undefined
+  /** Those in a folder and in its subfolders; "" is the top. */
+  below(folder: string): readonly ChartFile[]
+  /** Each Chart.yaml. */
+  charts(): readonly ChartFile[]
+  budget: RepositoryBudget
+}
 
 export interface LoadedChart extends Metadata {
   folder: string
@@ -23,7 +35,6 @@ interface Loader {
   /** The files outside of archives that were used. */
   read: Set<ChartFile>
   charts: number
-  archiveBytes: number
 }
 
 interface Context {
@@ -37,7 +48,6 @@ export const createLoader = (repository: ChartFiles): Loader => ({
   repository,
   read: new Set(),
   charts: 0,
-  archiveBytes: 0,
 })
 
 const inFolder = (folder: string, path: string): string => (folder === '' ? path : `${folder}/${path}`)
@@ -55,7 +65,7 @@ export function loadFolder(loader: Loader, folder: string, context: Context): Lo
   if (!chartFile) return `${inFolder(folder, 'Chart.yaml')} is not in these files`
   if (context.parents.includes(folder)) return `the chart in ${folder || '.'} depends on itself`
   const ignoreFile = repository.at(inFolder(folder, '.helmignore'))
-  const isIgnored = ignoreFile && ignoreRulesOf(ignoreFile)
+  const isIgnored = ignoreFile && ignoreRulesOf(repository.budget)(ignoreFile)
   const start = inFolder(folder, '').length
   const files = repository
     .below(folder)
@@ -68,12 +78,10 @@ export function loadFolder(loader: Loader, folder: string, context: Context): Lo
 }
 
 function loadArchive(loader: Loader, archive: ChartFile, context: Context): LoadedChart | string {
-  const content = loader.archiveBytes > INPUT_LIMITS.chart.archiveBytes ? 'too large' : unpack(archive)
-  // A limit that is reached counts for the other archives, so that many of them take no longer than one.
-  if (content === 'too large') loader.archiveBytes = Number.POSITIVE_INFINITY
-  if (typeof content === 'string') return `${archive.path} is ${content}`
-  loader.archiveBytes += content.size
-  return loadFiles(loader, archive.path, content.files, context)
+  const files = unpack(archive, loader.repository.budget)
+  if (files === 'damaged') return `${archive.path} is damaged`
+  if (files === 'too large') return OVER_BUDGET.unpackedBytes
+  return loadFiles(loader, archive.path, files, context)
 }
 
 /** undefined for an absolute path, which means something else on each computer. */

@@ -1,10 +1,12 @@
 /** Chart.yaml and .helmignore. */
+
 import { memoize, memoizeByObject } from '../base/memoize.ts'
 import type { Span } from '../yaml/tree.ts'
-import { attempt, createBudget, RenderError } from './failure.ts'
+import { attempt, budgetForText, createBudget, RenderError } from './failure.ts'
 import { formatValue } from './format.ts'
 import { matchesGlob } from './pattern.ts'
 import { readValues } from './read-values.ts'
+import { attemptWithin, type RepositoryBudget } from './repository-budget.ts'
 import { sourceOf } from './trace.ts'
 import type { ChartFile } from './types.ts'
 import { type Dict, isDict, isList, type Value, valueAt } from './value.ts'
@@ -42,7 +44,7 @@ export function listAt(fields: Value, key: string): Value[] {
 }
 
 export const metadataOf = memoizeByObject((file: ChartFile): Metadata => {
-  const read = attempt(createBudget(), () => readValues(file.text(), sourceOf(file)))
+  const read = attempt(budgetForText(file.text()), () => readValues(file.text(), sourceOf(file)))
   const [fields, error] = read instanceof RenderError ? [new Map(), read] : [read, undefined]
   const dependencies = listAt(fields, 'dependencies')
     .filter(isDict)
@@ -57,7 +59,11 @@ export const metadataOf = memoizeByObject((file: ChartFile): Metadata => {
 })
 
 /** Whether a .helmignore excludes a path in its chart, or a folder above it (Helm's ignore/rules.go). */
-export const ignoreRulesOf = memoizeByObject((file: ChartFile): ((path: string) => boolean) => {
+export const ignoreRulesOf = memoizeByObject((repository: RepositoryBudget) =>
+  memoizeByObject((file: ChartFile) => readIgnoreRules(file, repository)),
+)
+
+function readIgnoreRules(file: ChartFile, repository: RepositoryBudget): (path: string) => boolean {
   const lines = file
     .text()
     .split('\n')
@@ -73,7 +79,6 @@ export const ignoreRulesOf = memoizeByObject((file: ChartFile): ((path: string) 
         glob: glob.replace(/^\//, ''),
       }
     })
-  const budget = createBudget()
   // Unlike in Git, "!" excludes everything that does not match.
   const excludes = (path: string, isFolder: boolean): boolean =>
     rules.some(
@@ -84,5 +89,8 @@ export const ignoreRulesOf = memoizeByObject((file: ChartFile): ((path: string) 
   const isInExcluded = (path: string): boolean =>
     path.includes('/') && excludesFolder(path.slice(0, path.lastIndexOf('/')))
   const excludesFolder = memoize((path: string): boolean => isInExcluded(path) || excludes(path, true))
-  return memoize((path: string) => attempt(budget, () => isInExcluded(path) || excludes(path, false)) === true)
-})
+  const budget = createBudget()
+  return memoize(
+    (path: string) => attemptWithin(repository, budget, () => isInExcluded(path) || excludes(path, false)) === true,
+  )
+}

@@ -1,4 +1,4 @@
-import { DISPLAY_LIMITS, INPUT_LIMITS } from '../base/limits.ts'
+import { DISPLAY_LIMITS } from '../base/limits.ts'
 import { once } from '../base/memoize.ts'
 import type { Task } from '../base/task.ts'
 import { shorten } from '../base/wording.ts'
@@ -16,6 +16,7 @@ import {
   planOf,
   runTemplate,
 } from './plan.ts'
+import { attemptWithin, OVER_BUDGET, type RepositoryBudget } from './repository-budget.ts'
 import { isBlank } from './template/parse.ts'
 import { filesOf, rewrite, type Traced, traced } from './trace.ts'
 import type { ChartFile, Origin, Output, Release, Rendering, RenderingGap } from './types.ts'
@@ -92,7 +93,7 @@ function crdsOf({ instances }: Plan): Output[] {
   )
 }
 
-export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
+export function* render(chart: LoadedChart, release: Release, repository: RepositoryBudget): Task<Rendering> {
   const budget = createBudget()
   const failed = (error: RenderError): Rendering => ({
     outputs: [],
@@ -101,23 +102,22 @@ export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
     silent: [],
     asked: [],
   })
-  const plan = chart.error ?? attempt(budget, () => planOf(chart, release))
+  const plan = chart.error ?? attemptWithin(repository, budget, () => planOf(chart, release))
   if (plan instanceof RenderError) return failed(plan)
   for (const { file } of plan.templates) {
-    attempt(budget, () => parsedOf(file))
+    attemptWithin(repository, budget, () => parsedOf(file))
     yield
   }
-  const definitions = attempt(budget, () => definitionsOf(plan))
+  const definitions = attemptWithin(repository, budget, () => definitionsOf(plan))
   if (definitions instanceof RenderError) return failed(definitions)
   const gaps = gapsOfCharts(plan)
   const missing = new Set(gaps.flatMap(({ dependency }) => dependency ?? []))
   const outputs: Output[] = []
   const isSilent = new Map<ChartFile, boolean>()
   const asked: Rendering['asked'][number][] = []
-  let length = 0
   for (const template of plan.templates) {
     const { chart, file, name, isPartial } = template
-    const printed = attempt(budget, () => runOrExplain(template, definitions, missing))
+    const printed = attemptWithin(repository, budget, () => runOrExplain(template, definitions, missing))
     if (plan.asked.length > 0) asked.push({ file, apis: plan.asked.splice(0) })
     if (printed instanceof RenderError) {
       isSilent.set(file, false)
@@ -125,9 +125,9 @@ export function* render(chart: LoadedChart, release: Release): Task<Rendering> {
       gaps.push({ ...gapOf(printed, originOf(chart, file)), ...(isAlone && { template: file.text() }) })
       if (budget.steps < 0) break
     } else if (!isPartial && !name.endsWith('NOTES.txt') && !isBlank(parsedOf(file).body)) {
-      length += printed.text.length
-      if (length > INPUT_LIMITS.chart.outputLength) {
-        gaps.push({ origin: originOf(chart, file), reason: 'the chart prints too much text', cause: 'unsupported' })
+      // This pays for keeping the text. Whoever parses it pays for its values.
+      if (!repository.charge('output', printed.text.length / 64)) {
+        gaps.push({ origin: originOf(chart, file), reason: OVER_BUDGET.output, cause: 'unsupported' })
         break
       }
       const prints = hasContent(printed.text)

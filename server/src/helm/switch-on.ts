@@ -1,9 +1,11 @@
 /** Finds the booleans that make a template print something, by trying those that it reads. */
+
 import { INPUT_LIMITS } from '../base/limits.ts'
 import type { Task } from '../base/task.ts'
-import { attempt, createBudget, RenderError } from './failure.ts'
+import { createBudget, RenderError } from './failure.ts'
 import type { LoadedChart } from './load.ts'
 import { definitionsOf, hasContent, planOf, runTemplate } from './plan.ts'
+import { attemptWithin, type RepositoryBudget } from './repository-budget.ts'
 import type { ChartFile, Release } from './types.ts'
 import { type Dict, isDict } from './value.ts'
 
@@ -57,11 +59,17 @@ function trySwitches(
 }
 
 /** A breadth-first search, so the first result has the fewest switches. */
-export function* findSwitches(chart: LoadedChart, release: Release, file: ChartFile): Task<string[] | undefined> {
+export function* findSwitches(
+  chart: LoadedChart,
+  release: Release,
+  file: ChartFile,
+  repository: RepositoryBudget,
+): Task<string[] | undefined> {
   const budget = createBudget()
   const queue = new Map<string, readonly Switch[]>([['', []]])
   for (const switches of queue.values()) {
-    const result = attempt(budget, () => trySwitches(chart, release, file, switches))
+    const result = attemptWithin(repository, budget, () => trySwitches(chart, release, file, switches))
+    if (budget.steps < 0) return undefined
     if (result === true) return switches.map(formatSwitch)
     for (const next of result instanceof RenderError ? [] : result) {
       const more = [...switches, next]

@@ -8,7 +8,7 @@ import type { Span } from '../yaml/tree.ts'
 import { spendCharacters, unsupported } from './failure.ts'
 import { formatFloat, hex, isLetter, toJson } from './format.ts'
 import { joinPieces, NOWHERE, type Piece, type Traced } from './trace.ts'
-import { type Item, isDict, isList, isTrue, type Value } from './value.ts'
+import { type Dict, type Item, isDict, isList, isTrue, type Value } from './value.ts'
 
 /** Numbers in keys are compared by their value, and letters come after other characters. */
 function compareKeys(a: string, b: string): number {
@@ -23,6 +23,13 @@ function compareKeys(a: string, b: string): number {
   const lead = (x === '0' || y === '0') && /\d/.test(a.charAt(before)) ? '1' : '0'
   const [m = '', n = ''] = [a, b].map(key => /^\d*/.exec(key.slice(i))?.[0])
   return Number(lead + m) - Number(lead + n) || m.length - n.length || order
+}
+
+/** Long keys are rejected first, because sorting can read one key once for each of the others. */
+function entriesInOrder(dict: Dict): [string, Item][] {
+  for (const key of dict.keys())
+    if (key.length > 128 || key.includes('\n')) unsupported('a key in toYaml that needs several lines')
+  return [...dict].sort(([a], [b]) => compareKeys(a, b))
 }
 
 const UNPRINTABLE = /[^\n -~\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/u
@@ -98,8 +105,7 @@ export function toYaml(root: Value, isPretty = false): Traced {
         writeValue(child, `${indent}  `, indent.length + 2)
       }
     } else if (isDict(value)) {
-      for (const [i, [name, child]] of [...value].sort(([a], [b]) => compareKeys(a, b)).entries()) {
-        if (name.length > 128 || name.includes('\n')) unsupported('a key in toYaml that needs several lines')
+      for (const [i, [name, child]] of entriesInOrder(value).entries()) {
         if (i > 0) text += `\n${indent}`
         const key = quoteIfNeeded(name)
         const inner = isList(child.value) && isBlock(child.value) && !isPretty ? indent : `${indent}  `

@@ -3,6 +3,7 @@ import { groupBy } from '../base/group-by.ts'
 import { once } from '../base/memoize.ts'
 import { lastBefore } from '../base/search.ts'
 import type { Span } from '../yaml/tree.ts'
+import { spend } from './failure.ts'
 import type { ChartFile, Origin } from './types.ts'
 
 export interface Source {
@@ -52,6 +53,8 @@ function locateIn({ start, source, span, isLiteral }: Piece, part: Span): Origin
 /** `onlyComputes`: a definition without text of its own, for example for a name. The action that includes it says more. */
 export function joinPieces(text: string, pieces: readonly Piece[], onlyComputes = false): Traced {
   const locate = (span: Span): Origin | undefined => {
+    // A search can branch at each text that `tpl` made of another one.
+    spend(1)
     const first = pieces[lastBefore(pieces, span.start)]
     const last = pieces[lastBefore(pieces, Math.max(span.start, span.end - 1))]
     if (!first || !last) return undefined
@@ -79,6 +82,7 @@ export function derive(text: string, inputs: readonly Traced[]): Traced {
     return { lines, before, after: groupBy(lines, line => line.text) }
   })
   const locate = (span: Span): Origin | undefined => {
+    spend(1)
     const { lines, before, after } = index()
     const line = lines[lastBefore(lines, span.start)]
     if (!line) return undefined

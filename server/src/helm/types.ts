@@ -1,4 +1,5 @@
 /** What goes into the rendering of a chart, and what comes out. Paths are those of a snapshot's files. */
+
 import type { Path } from '../yaml/path.ts'
 import type { Node, Span } from '../yaml/tree.ts'
 
@@ -6,17 +7,10 @@ import type { Node, Span } from '../yaml/tree.ts'
 export interface ChartFile {
   path: string
   text(): string
+  /** Set if its content is not known. */
+  unreadReason?: string
   /** The content of an archive. */
   bytes?: Uint8Array | undefined
-}
-
-/** The files of a repository. */
-export interface ChartFiles {
-  at(path: string): ChartFile | undefined
-  /** Those in a folder and in its subfolders; "" is the top. */
-  below(folder: string): readonly ChartFile[]
-  /** Each Chart.yaml. */
-  charts(): readonly ChartFile[]
 }
 
 /** Where something is written: offsets in the text of a file. A file in an archive is represented by its dependency in Chart.yaml. */

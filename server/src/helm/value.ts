@@ -63,8 +63,16 @@ export function valueAt(root: Value | undefined, keys: readonly string[]): Value
   return keys.reduce((value, key) => (isDict(value) ? value.get(key)?.value : undefined), root)
 }
 
+/** Looking up or sorting a key compares its characters, which is much faster than other work on them. */
+export const spendKey = (key: string): void => spend(key.length / 64)
+
+export function spendEntries(dict: Dict): void {
+  spend(dict.size)
+  for (const key of dict.keys()) spendKey(key)
+}
+
 export function sortedEntries(dict: Dict): [string, Item][] {
-  for (const key of dict.keys()) spend(1 + key.length / 64)
+  spendEntries(dict)
   return [...dict].sort(([a], [b]) => (a < b ? -1 : 1))
 }
 
@@ -101,11 +109,18 @@ export function isEqual(a: Value, b: Value): boolean {
   if (typeof a !== 'object' || typeOf(a) !== typeOf(b)) return false
   if (isList(a) && isList(b))
     return a.length === b.length && a.every(({ value }, i) => isEqual(value, b[i]?.value ?? null))
-  if (isDict(a) && isDict(b))
-    return (
-      a.size === b.size && [...a].every(([key, { value }]) => b.has(key) && isEqual(value, valueAt(b, [key]) ?? null))
-    )
-  return isBytes(a) && isBytes(b) ? a.read() === b.read() : integerOf(a) === integerOf(b)
+  if (isDict(a) && isDict(b)) return hasEqualEntries(a, b)
+  return isBytes(a) && isBytes(b) ? isEqual(a.read(), b.read()) : integerOf(a) === integerOf(b)
+}
+
+function hasEqualEntries(a: Dict, b: Dict): boolean {
+  if (a.size !== b.size) return false
+  for (const [key, { value }] of a) {
+    spendKey(key)
+    const counterpart = b.get(key)
+    if (!counterpart || !isEqual(value, counterpart.value)) return false
+  }
+  return true
 }
 
 export function copyItem(item: Item): Item {
@@ -118,7 +133,8 @@ export function copyItem(item: Item): Item {
 
 /** A deep copy. */
 export function copyDict(dict: Dict): Dict {
-  spend(1 + dict.size)
+  spend(1)
+  spendEntries(dict)
   const copy: Dict = new Map()
   for (const [key, item] of dict) copy.set(key, copyItem(item))
   return dict.type ? Object.assign(copy, { type: dict.type, isStruct: dict.isStruct }) : copy

@@ -10,12 +10,15 @@ export interface ConfigurationFile {
   config: Config
   /** Whether it excludes a file from all checks. */
   ignores(uri: string): boolean
+  /** Why a path that it names must not be read; undefined if it stays in its repository. */
+  whyOutside?(uri: string): string | undefined
 }
 
 export type FindConfiguration = (uri: string) => ConfigurationFile | undefined
 
 /** Reads the configurations among listed files, for folders that only the client can read. The nearest one applies to a file. */
 export async function readConfigurations(
+  folders: readonly string[],
   uris: readonly string[],
   read: (uri: string) => Promise<unknown>,
 ): Promise<FindConfiguration> {
@@ -26,7 +29,10 @@ export async function readConfigurations(
     const { config } = readConfig({ uri, text }, ruleIds)
     const folder = uri.slice(0, -CONFIG_FILE.length)
     const isIgnored = compileIgnore(config.ignore ?? [])
-    all.push({ uri, folder, config, ignores: file => isIgnored(pathOf(file.slice(folder.length))) })
+    // The client shows neither links nor .git, so the boundary is the folder that is open.
+    const top = folders.map(open => open.replace(/\/?$/, '/')).find(open => uri.startsWith(open)) ?? folder
+    const whyOutside = (file: string) => (file.startsWith(top) ? undefined : 'it is outside the folder')
+    all.push({ uri, folder, config, whyOutside, ignores: file => isIgnored(pathOf(file.slice(folder.length))) })
   }
   all.sort((a, b) => b.folder.length - a.folder.length)
   return uri => all.find(({ folder }) => uri.startsWith(folder))

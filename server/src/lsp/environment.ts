@@ -9,6 +9,8 @@ export interface Environment {
   configurationFor: FindConfiguration
   /** The files related to the open ones; absent if only the client can read them. */
   files?: FileSource
+  /** The URIs of the folders that are open. Without Git, a repository can name nothing outside of them. */
+  setFolders?(folders: readonly string[]): void
   /** Configuration files may have changed. */
   forgetConfigurations(): void
   /** Runs kubectl; absent in a browser. */

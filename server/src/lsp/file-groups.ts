@@ -1,9 +1,11 @@
 /** Files are related if they share a configuration file, or without one, a folder of the workspace. */
+
 import type { DeploymentDefinition } from '../api/deployment.ts'
 import type { Deployment } from '../config/deployments.ts'
 import { pathOf } from '../workspace/kustomize/kustomization.ts'
 import { createSnapshot, type Snapshot } from '../workspace/snapshot.ts'
 import type { SourceFile } from '../workspace/source-file.ts'
+import { unreadFile } from '../workspace/source-file.ts'
 import type { ConfigurationFile } from './configurations.ts'
 import { uriNextTo } from './file-kinds.ts'
 
@@ -23,11 +25,19 @@ export function createGroup(configurationUri: string, configuration: Configurati
   const changed = new Map<string, SourceFile | undefined>()
   let snapshot = createSnapshot([], settings)
   const fileAt = (uri: string) => (changed.has(uri) ? changed : snapshot.files).get(uri)
+  const valuesFiles = named.flatMap(({ values = [] }) => values)
+  const outside = new Set<string>()
+  for (const uri of valuesFiles) {
+    const reason = configuration?.whyOutside?.(uri)
+    if (reason === undefined) continue
+    outside.add(uri)
+    changed.set(uri, unreadFile(uri, reason))
+  }
   return {
-    values: new Set(named.flatMap(({ values = [] }) => values)),
+    values: new Set(valuesFiles.filter(uri => !outside.has(uri))),
     fileAt,
     put(uri, file) {
-      if (file !== fileAt(uri)) changed.set(uri, file)
+      if (file !== fileAt(uri) && !outside.has(uri)) changed.set(uri, file)
     },
     snapshot(kubernetesVersion) {
       if (kubernetesVersion !== snapshot.settings.kubernetesVersion)

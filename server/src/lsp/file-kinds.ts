@@ -6,7 +6,7 @@ export const isArchive = (uri: string): boolean => uri.endsWith('.tgz')
 export const isChartYaml = (uri: string): boolean => uri.endsWith('/Chart.yaml')
 
 export const mostBytesOf = (uri: string): number =>
-  isArchive(uri) ? INPUT_LIMITS.chart.archiveBytes : INPUT_LIMITS.foundFileBytes
+  isArchive(uri) ? INPUT_LIMITS.charts.archiveBytes : INPUT_LIMITS.foundFileBytes
 
 /** Hidden folders, and those of tools, do not contain the user's manifests. */
 export const isSkippedFolder = (name: string): boolean => name.startsWith('.') || name === 'node_modules'

@@ -4,7 +4,7 @@ import { INPUT_LIMITS } from '../base/limits.ts'
 import { memoize } from '../base/memoize.ts'
 import { formatCount } from '../base/wording.ts'
 import { createManifestRoom } from '../workspace/manifest-room.ts'
-import { type SourceFile, savedFile } from '../workspace/source-file.ts'
+import { type SourceFile, savedFile, unreadFile } from '../workspace/source-file.ts'
 import { mayBeManifest } from '../workspace/supported-objects.ts'
 import { type FindConfiguration, readConfigurations } from './configurations.ts'
 import { type ChartFolders, chartFoldersIn } from './file-kinds.ts'
@@ -57,7 +57,10 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
     (message: string) =>
       void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message }),
   )
-  const skip = (uri: string, reason: string) => void connection.console.warn(`${uri} was skipped: ${reason}.`)
+  const skip = (uri: string, reason: string): SourceFile => {
+    connection.console.warn(`${uri} was skipped: ${reason}.`)
+    return unreadFile(uri, reason)
+  }
 
   return async folders => {
     const all = await source.list(folders)
@@ -67,9 +70,8 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
     const [hasRoom, hasRoomForData] = [createManifestRoom(), createDataRoom()]
 
     async function read(uri: string, isValues: boolean): Promise<SourceFile | undefined> {
-      const content = await source
-        .read(uri)
-        .catch(error => skip(uri, error instanceof Error ? error.message : `${error}`))
+      const content = await source.read(uri).catch(error => (error instanceof Error ? error : new Error(`${error}`)))
+      if (content instanceof Error) return skip(uri, content.message)
       if (content === undefined) return undefined
       const { file, isData } = fileOfContent(uri, content, charts, isValues)
       if (isData === undefined || (isData ? hasRoomForData(uri, content.length) : hasRoom(uri, file.text())))
@@ -81,7 +83,7 @@ export function limitedFiles(source: FileSource, connection: Connection, isOfCli
       uris,
       charts,
       read,
-      configurationFor: isOfClient ? await readConfigurations(uris, source.read) : undefined,
+      configurationFor: isOfClient ? await readConfigurations(folders, uris, source.read) : undefined,
     }
   }
 }

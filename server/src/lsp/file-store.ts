@@ -92,7 +92,8 @@ export function createStore(folders: readonly string[], find: FindConfiguration,
       if (!before) revisions.delete(uri)
       return false
     }
-    const isChanged = before?.text() !== file?.text() || before?.bytes !== file?.bytes
+    const isChanged =
+      before?.text() !== file?.text() || before?.bytes !== file?.bytes || before?.unreadReason !== file?.unreadReason
     put(uri, isChanged ? file : before)
     // Reading the objects of all files at once would block the first request.
     if (!file?.isForHelm) fileAt(uri)?.objects()

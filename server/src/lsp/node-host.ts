@@ -1,7 +1,9 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { type CheckPath, createPathCheck, isWithin } from '../node/files/boundary.ts'
 import { configurationFinder } from '../node/files/configuration.ts'
+import { DISK } from '../node/files/tree.ts'
 import type { Environment } from './environment.ts'
 import { uriNextTo } from './file-kinds.ts'
 import { nodeClusters } from './node-clusters.ts'
@@ -12,7 +14,9 @@ import { nodeFiles } from './node-files.ts'
  * file that cannot be read.
  */
 export function nodeHost(script: string | undefined, report: (problem: string) => void = () => {}): Environment {
-  let find = configurationFinder(process.cwd(), report)
+  let checkPath = checkInFolders([])
+  const createFinder = () => configurationFinder(process.cwd(), report, (path, origin) => checkPath(path, origin))
+  let find = createFinder()
   const base = script === undefined ? undefined : docsBase(script)
   const configurationFor: Environment['configurationFor'] = uri => {
     const file = fileOf(uri)
@@ -22,17 +26,43 @@ export function nodeHost(script: string | undefined, report: (problem: string) =
       uri: uriNextTo(uri, relative(dirname(file.path), found.uri)),
       config: found.config,
       ignores: () => found.ignores(file),
+      whyOutside(named) {
+        const path = fileOf(named)?.path
+        return path === undefined ? 'it is not a file' : found.checkPath(path)?.message
+      },
     }
   }
   return {
     configurationFor,
-    files: nodeFiles,
+    files: {
+      list: nodeFiles.list,
+      async read(uri) {
+        const file = fileOf(uri)
+        const outside = file && checkPath(file.path)
+        if (outside) throw outside
+        return nodeFiles.read(uri)
+      },
+    },
+    setFolders(folders) {
+      checkPath = checkInFolders(folders.flatMap(uri => fileOf(uri)?.path ?? []))
+    },
     clusters: nodeClusters,
     forgetConfigurations() {
-      find = configurationFinder(process.cwd(), report)
+      find = createFinder()
     },
     ...(base !== undefined && { docsBase: base }),
   }
+}
+
+/** The user has opened these folders, so a link that leads to one of them is not the repository's. */
+function checkInFolders(folders: readonly string[]): CheckPath {
+  const opened = folders.map(path => ({ path, real: quietly(() => realpathSync(path)) ?? path }))
+  const inRealFolder = (path: string) => {
+    const folder = opened.find(folder => isWithin(folder.path, path))
+    return folder ? join(folder.real, relative(folder.path, path)) : path
+  }
+  const checkPath = createPathCheck(DISK, { named: opened.map(({ real }) => real) })
+  return (path, origin) => checkPath(inRealFolder(path), origin && inRealFolder(origin))
 }
 
 function quietly<T>(read: () => T): T | undefined {

@@ -116,6 +116,7 @@ export function watchWorkspace({ host, list, documents }: WorkspaceSource): Work
   }
 
   function restart(folders: readonly string[], wasAsked = false): void {
+    host.setFolders?.(folders)
     const at = begin(folders, wasAsked)
     now = at
     at.listed = list?.(folders).then(files => {

@@ -127,7 +127,7 @@ function follow(own: unknown, other: unknown, path: Path): { own: Path; other: P
   const steps: Record<'own' | 'other', Path[number][]> = { own: [], other: [] }
   for (let [a, b] = [own, other]; keyOf(a) !== keyOf(b); ) {
     if (!isCollection(a) || !isCollection(b)) return steps
-    const pairs = differingParts(a, b)
+    const pairs = differingParts(a)(b)
     const step = path[steps.own.length] ?? (pairs.size === 1 ? [...pairs.keys()][0] : undefined)
     if (step === undefined) return steps
     if (!pairs.has(step)) return a[step] === undefined && b[step] !== undefined ? steps : undefined
@@ -140,8 +140,11 @@ function follow(own: unknown, other: unknown, path: Path): { own: Path; other: P
   return undefined
 }
 
+/** The result is kept, because each item of a long list can be a suspect. */
+const differingParts = memoizeByObject((a: object) => memoizeByObject((b: object) => findDifferingParts(a, b)))
+
 /** The keys or items of `a` that `b` does not have like this, each with the one that takes its place. Items can move. */
-function differingParts(a: object, b: object): Map<Path[number], Path[number] | undefined> {
+function findDifferingParts(a: object, b: object): Map<Path[number], Path[number] | undefined> {
   if (Array.isArray(a) && Array.isArray(b)) {
     const onlyIn = (own: unknown[], other: unknown[]) => {
       const known = new Set(other.map(keyOf))

@@ -55,6 +55,7 @@ export function escalatingRequests(given: string, namespace: string): ApiRequest
       ...{ isResourceRequest: true, verb: 'create', apiGroup: 'rbac.authorization.k8s.io', resource },
       namespace: resource.startsWith('cluster') ? '' : (printed ?? namespace),
       body: { name, rules, isAuthorized: true },
+      isPasted: true,
     }
   })
   return withoutRepetition(found)
@@ -126,7 +127,11 @@ function requestOf([
   apiGroup = '',
   namespace = '',
 ]: string[]): ApiRequest {
-  const sender = { ...userNamed(user.replace(/\\+/g, '\\')), ...(!hasFixedGroups(user) && { hasUnknownGroups: true }) }
+  const sender = {
+    ...userNamed(user.replace(/\\+/g, '\\')),
+    ...(!hasFixedGroups(user) && { hasUnknownGroups: true }),
+    isPasted: true,
+  }
   if (path !== undefined) return { ...sender, isResourceRequest: false, verb, path }
   const [resource = '', subresource = ''] = what.split('/')
   return { ...sender, isResourceRequest: true, verb, apiGroup, resource, subresource, namespace, name }

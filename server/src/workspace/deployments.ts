@@ -22,7 +22,7 @@ import { groupFiles } from './gitops/starts.ts'
 import { createBuilder } from './kustomize/build.ts'
 import { folderPath, pathOf } from './kustomize/kustomization.ts'
 import { type Project, pathsOf } from './kustomize/project.ts'
-import { objectsFrom } from './kustomize/resource.ts'
+import { gapsOfUnread, objectsFrom } from './kustomize/resource.ts'
 
 export interface Deployments {
   /** Without charts, which are only rendered when they are needed. */
@@ -153,8 +153,13 @@ function* readPlainFiles(project: Project, isReached: (path: string) => boolean,
   const folders = yield* reuse('folders', [structure, ...paths], () => onceTask(group))()
   return folders.map(({ path, files }): Deployment => {
     const resources = files.map(project.resourcesAt)
-    const own = { source: 'files', path, gaps: [], assumptions: [] } as const
-    return reuse(`files ${path}`, resources, () => ({ ...own, files: new Set(files), resources: resources.flat() }))
+    const gaps = files.flatMap(file => gapsOfUnread(project.fileAt(file)))
+    const own = { source: 'files', path, gaps, assumptions: [] } as const
+    return reuse(`files ${path}`, [...resources, ...gaps], () => ({
+      ...own,
+      files: new Set(files),
+      resources: resources.flat(),
+    }))
   })
 }
 

@@ -153,3 +153,6 @@ export function withAllFiles(snapshot: Snapshot, files: readonly SourceFile[]): 
     ),
   )
 }
+
+/** Each question of the user can need other releases, and a log has many. Questions in comments share the budget of their files. */
+export const renewBudget = (snapshot: Snapshot): void => snapshot.project().charts.budget.renew()

@@ -39,6 +39,8 @@ export interface SourceFile {
   isWhole?: boolean
   /** An editor has not opened this file of a chart, so its objects are only read if a kustomization takes it in. */
   isForHelm?: boolean
+  /** Why its content is not known: "it is larger than 100 MB". It is a gap of each deployment that has it. */
+  unreadReason?: string
   text(): string
   /** The content of an archive. */
   bytes?: Uint8Array | undefined
@@ -84,6 +86,12 @@ export function savedFile(uri: string, content: string | Uint8Array, objects: 'a
     objects: () => (objects === 'none' ? [] : parsed().objects()),
   }
 }
+
+/** A file or folder that exists, and was not read. */
+export const unreadFile = (uri: string, unreadReason: string): SourceFile => ({
+  ...fileOfStream(uri, { documents: [] }),
+  unreadReason,
+})
 
 /** A file that is already parsed. */
 export function fileOfStream(

@@ -78,6 +78,7 @@ test('a template that is named alone is rendered with its chart, and nothing is 
 for (const repository of ['file://../common', 'oci://registry.example']) {
   test(`--helm reads a dependency from ${repository} next to the chart, and no other chart`, async () => {
     const folder = folderWith({
+      '.git/HEAD': '',
       'shop/Chart.yaml': chart('shop', needs(repository)),
       'shop/examples/account.yaml': account('example'),
       'common/Chart.yaml': chart('common'),
@@ -92,9 +93,10 @@ for (const repository of ['file://../common', 'oci://registry.example']) {
   })
 }
 
-test('links do not lead a template out of the folder that is named', async () => {
+test('links do not lead a template out of its work tree', async () => {
   const folder = folderWith({
     secret: 'outside',
+    'repository/.git/HEAD': '',
     'repository/shared': 'inside',
     'repository/shop/Chart.yaml': chart('shop'),
     'repository/shop/templates/account.yaml': account('a{{ .Files.Get "secret" }}{{ .Files.Get "shared" }}'),
@@ -104,7 +106,7 @@ test('links do not lead a template out of the folder that is named', async () =>
   const result = await runIn(folder, ['served', '--deployment', 'repository/shop', 'repository'])
   assert.deepEqual(namesIn(result), ['ainside'])
   assert.match(result.stderr, /shop\/secret was skipped: it is a link to a place outside/)
-  assert.deepEqual(namesIn(await runIn(folder, ['served', '--helm', 'repository/shop'])), ['a'])
+  assert.deepEqual(namesIn(await runIn(folder, ['served', '--helm', 'repository/shop'])), ['ainside'])
 })
 
 test('check names a few of many gaps', async () => {

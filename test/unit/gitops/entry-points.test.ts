@@ -135,8 +135,13 @@ const CASES: [title: string, files: Files, ...expected: string[]][] = [
   ],
   [
     'Later sources of variables win',
-    withRole('${role}', FROM, join(A, data('Secret', 'b', 'data: {role: Yg==}'))),
+    withRole('${role}', FROM.replace('Secret', 'ConfigMap'), join(A, data('ConfigMap', 'b', 'data: {role: b}'))),
     'home: /ada=b',
+  ],
+  [
+    'The value from a Secret is unknown',
+    withRole('${role}', FROM, join(A, data('Secret', 'b', 'data: {role: Yg==}'))),
+    'home: /ada={{…}}',
   ],
   [
     '"substitute" wins over them',

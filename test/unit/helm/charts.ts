@@ -1,9 +1,12 @@
 /** Small charts in memory. */
+
 import assert from 'node:assert/strict'
 import { gzipSync } from 'fflate'
 import { runSync } from '../../../server/src/base/task.ts'
 import { loadChart, renderChart } from '../../../server/src/helm/chart.ts'
-import type { ChartFile, ChartFiles, Release } from '../../../server/src/helm/types.ts'
+import type { ChartFiles } from '../../../server/src/helm/load.ts'
+import { createRepositoryBudget } from '../../../server/src/helm/repository-budget.ts'
+import type { ChartFile, Release } from '../../../server/src/helm/types.ts'
 import { yamlToJson } from '../../../server/src/yaml/to-json.ts'
 
 /** By their path. The chart is in the folder "shop". */
@@ -48,6 +51,7 @@ export function open(texts: Texts, values: readonly string[] = [], more: Partial
   const files: ChartFiles = {
     at: path => all.find(file => file.path === path),
     below: folder => all.filter(({ path }) => path.startsWith(`${folder}/`)),
+    budget: createRepositoryBudget(),
     charts: () => all.filter(({ path }) => path.endsWith('/Chart.yaml')),
   }
   const layers = values.map(set => {

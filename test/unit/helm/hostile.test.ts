@@ -37,7 +37,7 @@ const TEMPLATES: [template: string, reason: RegExp][] = [
   ['{{ $d := dict }}{{ set $d "a" $d | toJson }}', DEEP],
   [`{{ ${'('.repeat(100_000)} }}`, DEEP],
   ['{{ regexMatch (repeat 3000 "a") "" }}', /regular expression of this length/],
-  [`a: {{ repeat ${INPUT_LIMITS.chart.outputLength} "a" }}`, /too much text/],
+  [`a: {{ repeat ${64 * INPUT_LIMITS.charts.output.base + 1} "a" }}`, /too much text/],
 ]
 
 const reasonsOf = (texts: Texts, values?: string[]): string =>
@@ -92,6 +92,6 @@ test('dependencies', () => {
 }, 60_000)
 
 test('an archive', () => {
-  const archive = gzipSync(new Uint8Array(INPUT_LIMITS.chart.archiveBytes + 1), { level: 1 })
-  assert.match(reasonsOf(shop({ 'charts/db.tgz': archive })), /db.tgz is too large/)
+  const archive = gzipSync(new Uint8Array(INPUT_LIMITS.charts.unpackedBytes.base + 1), { level: 1 })
+  assert.match(reasonsOf(shop({ 'charts/db.tgz': archive })), /unpack to too many bytes/)
 }, 60_000)

@@ -1,4 +1,5 @@
 /** The smallest edits that allow requests. Each is applied to a snapshot, asked again, and compared with the files as they are. */
+
 import { permissionsInWords, subjectName } from '../../analyzers/granted-rule.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Remedy } from '../../analyzers/remedy.ts'
@@ -13,6 +14,7 @@ import { listAnd } from '../../base/wording.ts'
 import { requestTitle } from '../../request/format-request.ts'
 import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { renewBudget } from '../../workspace/snapshot.ts'
 import { fileOfText } from '../../workspace/source-file.ts'
 import { createDocument, printDocument } from '../../yaml/print.ts'
 import { answersTo } from '../query/answers.ts'
@@ -30,6 +32,7 @@ import {
 import { textsAfter } from './file-edit.ts'
 import { placements } from './files.ts'
 import { withoutUnknown } from './new-objects.ts'
+import { createOriginFinder, isForEveryone, whyRefused } from './pasted-text.ts'
 
 interface Proved extends Attempt {
   alsoOpens: Diff
@@ -39,34 +42,69 @@ interface Search {
   start: Attempt
   questions: readonly Question[]
   options: ExplainOptions
+  /** Whether any request is from pasted text. */
+  isPasted: boolean
+}
+
+export interface AllowOptions extends ExplainOptions {
+  /** The requests are the lines of a file or a pipe. */
+  isLog?: boolean
 }
 
 /** If one obstacle denies the requests, there can be several edits. Otherwise the best one for each is joined into one. */
 export function* allowRequests(
   requests: readonly Request[],
-  given: Snapshot,
-  options: ExplainOptions,
+  snapshot: Snapshot,
+  { isLog = false, ...options }: AllowOptions,
 ): Task<Allowance> {
-  const needed = requests.filter(one => !('verb' in one && one.isOptional))
-  const distinct = [...new Map(needed.map(one => [JSON.stringify(one), one])).values()]
-  const questions = [...groupBy(distinct, questionKey).values()] as unknown as Question[]
-  const start: Attempt = {
-    snapshot: snapshotFor(given, options),
-    texts: new Map(),
-    printed: [],
-    remedies: [],
-    inBases: 0,
-    lines: 0,
+  const needed = requests.filter(request => !('verb' in request && request.isOptional))
+  const distinct = [...new Map(needed.map(request => [JSON.stringify(request), request])).values()]
+  const originOf = createOriginFinder(distinct, isLog)
+  const accepted: Request[] = []
+  const refused: Allowance['remaining'] = []
+  for (const request of distinct) {
+    const reason = whyRefused(request, originOf(request))
+    if (reason === undefined || (yield* isAllowedAlready(request, snapshot, options))) accepted.push(request)
+    else refused.push({ request: requestTitle(request), reason })
   }
+  const isPasted = accepted.some(request => originOf(request) !== 'typed')
+  const allowance = yield* searchEdits(accepted, snapshot, { options, isPasted })
+  if (refused.length === 0) return allowance
+  return { edits: allowance.edits, isAllowed: false, remaining: [...refused, ...allowance.remaining] }
+}
+
+function* isAllowedAlready(request: Request, snapshot: Snapshot, options: ExplainOptions): Task<boolean> {
+  const start = firstAttempt(snapshotFor(snapshot, options))
+  if (yield* firstObstacle(start, [request], options)) return false
+  return (yield* stillDenied([request], start, { reasons: new Map(), edited: new Set() }, options)).size === 0
+}
+
+const firstAttempt = (snapshot: Snapshot): Attempt => ({
+  snapshot,
+  texts: new Map(),
+  printed: [],
+  remedies: [],
+  inBases: 0,
+  lines: 0,
+})
+
+function* searchEdits(
+  distinct: readonly Request[],
+  given: Snapshot,
+  { options, isPasted }: Pick<Search, 'options' | 'isPasted'>,
+): Task<Allowance> {
+  const questions = [...groupBy(distinct, questionKey).values()] as unknown as Question[]
+  const start = firstAttempt(snapshotFor(given, options))
   const reasons = new Map<Request, string>()
   const edited = new Set<Request>()
   let best: Proved[] = []
   for (const question of questions) {
+    renewBudget(start.snapshot)
     for (let open: readonly Request[] = question; open[0]; ) {
       const current = best[0] ?? start
       const obstacle = yield* firstObstacle(current, open as Question, options)
       if (!obstacle) break
-      const found = yield* remove(obstacle, current, open as Question, { start, questions, options })
+      const found = yield* remove(obstacle, current, open as Question, { start, questions, options, isPasted })
       if (found.length > 0) best = current === start ? found : found.slice(0, 1)
       else open = open.filter(one => !obstacle.requests.includes(one))
       if (found.length > 0) for (const one of obstacle.requests) edited.add(one)
@@ -87,10 +125,10 @@ export function* allowRequests(
     return { edits: best.map((one, i) => toEdit(one, names[i] ?? [])), isAllowed: false, remaining }
   }
   // Nothing is opened for a request that stays denied for another reason.
-  const others = yield* allowRequests(
+  const others = yield* searchEdits(
     distinct.filter(one => !denied.has(one)),
     given,
-    options,
+    { options, isPasted },
   )
   return { edits: others.edits, isAllowed: false, remaining: [...remaining, ...others.remaining] }
 }
@@ -126,7 +164,7 @@ export function allowInputs(
 
 /** The attempts without the obstacle, the best first. Of remedies with the same title, the first exact one is enough. */
 function* remove(obstacle: FoundObstacle, current: Attempt, question: Question, search: Search): Task<Proved[]> {
-  const { start, questions, options } = search
+  const { start, questions, options, isPasted } = search
   const found = new Map<string, Proved>()
   const least = current === start ? 0 : sizeOf((current as Proved).alsoOpens)
   const isExact = (one: Proved | undefined) => one?.printed === current.printed && sizeOf(one.alsoOpens) <= least
@@ -138,6 +176,7 @@ function* remove(obstacle: FoundObstacle, current: Attempt, question: Question, 
       if (isExact(known) || (attempt.printed !== current.printed && exact().length > 0)) break
       if ((yield* firstObstacle(attempt, question, options))?.key === obstacle.key) continue
       const proved = { ...attempt, alsoOpens: yield* sideEffects(start, attempt, questions, options) }
+      if (isPasted && proved.alsoOpens.permissions.some(isForEveryone)) continue
       if (!closesAny(proved.alsoOpens) && (!known || compare(proved, known) < 0)) found.set(remedy.title, proved)
     }
   }
@@ -147,7 +186,7 @@ function* remove(obstacle: FoundObstacle, current: Attempt, question: Question, 
 /** In the files, or else as objects to apply. */
 function* attemptsWith(remedy: Remedy, obstacle: FoundObstacle, current: Attempt): Generator<Attempt> {
   const { snapshot } = current
-  const remedies = [...current.remedies, remedy]
+  const remedies = [...current.remedies, { ...remedy, subject: senderOf(obstacle.requests[0]) }]
   for (const { edits, isInBase } of placements(remedy.edits, snapshot, obstacle)) {
     const texts = textsAfter(edits, snapshot)
     const files = Array.from(texts, ([uri, text]) => [uri, fileOfText({ uri, text }, snapshot.settings)] as const)
@@ -170,6 +209,15 @@ function* attemptsWith(remedy: Remedy, obstacle: FoundObstacle, current: Attempt
     remedies,
     lines: current.lines + linesIn(printed.join('')),
   }
+}
+
+/** Identifies the user of a request, or the source of a connection. */
+function senderOf(request: Request | undefined): string {
+  if (!request) return ''
+  if ('from' in request) return JSON.stringify(request.from)
+  if ('volume' in request) return `${request.pod.namespace}/${request.pod.name}`
+  const sender = request.actingAs ?? request.user
+  return typeof sender === 'string' ? sender : (sender?.name ?? '')
 }
 
 /** Without separators of documents, so that a new file and a new document have the same length. */
@@ -214,23 +262,32 @@ const grantInWords = ({ rule, subject, buckets = [] }: PermissionChange): string
   `${permissionsInWords(rule)}${buckets.length > 0 ? ` in bucket ${listAnd(buckets)}` : ''} for ${subjectName(subject)}`
 
 function toEdit({ texts, printed, remedies, alsoOpens }: Proved, deployments: readonly string[]): AllowEdit {
-  const dangers = new Set(
-    [...remedies, ...alsoOpens.permissions, ...alsoOpens.connections].flatMap(one => one.danger ?? []),
+  const dangersIn = (causes: readonly { danger?: string | undefined }[]) => [
+    ...new Set(causes.flatMap(({ danger }) => danger ?? [])),
+  ]
+  const warn = (danger: string) => `Dangerous: can ${danger}`
+  const grants = Array.from(
+    groupBy(remedies, ({ title }) => title),
+    ([title, same]) => [title, ...dangersIn(same).map(warn)],
   )
+  const sideChanges = [...alsoOpens.permissions, ...alsoOpens.connections]
+  const sideDangers = dangersIn(sideChanges).filter(danger => !dangersIn(remedies).includes(danger))
   const others = [
     ...alsoOpens.permissions.filter(one => !remedies.some(({ isStated }) => isStated?.(one))).map(grantInWords),
     ...alsoOpens.connections.map(({ from, to }) => `${from.name} -> ${to.name}`),
   ]
   const sentences = [
-    ...new Set(remedies.map(({ title }) => title)),
+    ...grants.flat(),
     ...(deployments.length > 1 ? [`It changes ${listAnd(deployments)}`] : []),
     ...(others.length > 0 ? [`It also allows ${formatShortList([...new Set(others)], identity)}`] : []),
-    ...Array.from(dangers, danger => `Dangerous: can ${danger}`),
+    ...sideDangers.map(warn),
   ]
   return {
     title: sentences.join('. '),
     files: Array.from(texts, ([uri, text]) => ({ uri, text })),
     ...(printed.length > 0 && { objects: printed.join('---\n') }),
     alsoOpens,
+    dangers: dangersIn([...remedies, ...sideChanges]),
+    subjectCount: new Set(remedies.map(({ subject }) => subject)).size,
   }
 }

@@ -19,13 +19,18 @@ import { clusterPairs } from '../diff/cluster-pairs.ts'
 import { type ClusterPair, diffClusters, joinDiffs } from '../diff/diff.ts'
 import { analyzersFor } from '../query/answers.ts'
 
+export interface AppliedRemedy extends Remedy {
+  /** The user or the source of the requests that it is for. */
+  subject: string
+}
+
 export interface Attempt {
   snapshot: Snapshot
   /** The new text of each edited file. */
   texts: ReadonlyMap<string, string>
   /** The documents that have no place in the files, and count as applied. */
   printed: readonly string[]
-  remedies: readonly Remedy[]
+  remedies: readonly AppliedRemedy[]
   /** How many remedies are written in a base, where an overlay would be better. */
   inBases: number
   /** About how many it adds. */

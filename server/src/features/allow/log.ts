@@ -1,4 +1,5 @@
 /** The smallest edit after which an audit policy logs requests at a level. It is proved like those of `allowRequests`. */
+
 import { levelEdits } from '../../analyzers/audit-policy/level-edits.ts'
 import { formatShortList, identity } from '../../analyzers/quoting.ts'
 import type { Allowance } from '../../api/allow.ts'
@@ -13,6 +14,7 @@ import { fileOfText } from '../../workspace/source-file.ts'
 import { diffStandalone, joinDiffs } from '../diff/diff.ts'
 import { applyFixes } from '../fix/apply-fixes.ts'
 import { planEdits } from '../fix/plan-edits.ts'
+import { whyRefused } from './pasted-text.ts'
 
 /** `isAllowed` means that all requests already have this level. There is at most one edit. */
 export function* logRequest(
@@ -43,6 +45,11 @@ export function* logRequest(
   for (const request of except) {
     const plans = levelEdits(best.object, request, level, version)
     if (plans === undefined) continue
+    const refusal = whyRefused(request, 'typed')
+    if (refusal !== undefined) {
+      leave(request, refusal)
+      continue
+    }
     const proved: (typeof best)[] = []
     for (const plan of typeof plans === 'string' ? [] : plans) {
       const edits = planEdits(best.object, plan).map(edit => ({ ...edit, uri }))
@@ -61,6 +68,9 @@ export function* logRequest(
   const { text, titles, alsoOpens } = best
   const others = alsoOpens.audit.map(({ request }) => formatRequest(request))
   const also = others.length > 0 ? [`It also applies to others, such as ${formatShortList(others, identity)}`] : []
-  const edits = titles.length > 0 ? [{ title: [...titles, ...also].join('. '), files: [{ uri, text }], alsoOpens }] : []
+  const edits =
+    titles.length > 0
+      ? [{ title: [...titles, ...also].join('. '), files: [{ uri, text }], alsoOpens, dangers: [], subjectCount: 0 }]
+      : []
   return { edits, isAllowed: edits.length + remaining.length === 0, remaining }
 }

@@ -14,12 +14,15 @@ import { blocksAt, keyInTemplate, type TemplateKey } from './template.ts'
 export function forAnyRelease(neighbors: readonly KubernetesObject[], at: TemplateKey, snapshot: Snapshot) {
   const installed = installedChartOf(neighbors[0] as KubernetesObject) as InstalledChart
   const parts: string[] = []
+  const wordFor = (part: string) => `template-part-${parts.push(part) - 1}`
   const toWord = (text: string, keys: Path): string => {
     const copied = hasRootScope(at)
       ? neighbors.map(one => writtenFor(text, keys, one, snapshot)).find(Boolean)
       : undefined
     const part = copied ?? withRelease(text, String(keys.at(-1)), installed, hasRootScope(at) ? '' : '$')
-    return part === text ? text : `template-part-${parts.push(part) - 1}`
+    if (part !== text) return wordFor(part)
+    // A name that looks like one of these words must not be taken for it.
+    return text.includes('template-part-') ? wordFor(JSON.stringify(text)) : text
   }
   return {
     hide: (value: Json, path: Path): Json => mapStrings(value, toWord, path),
@@ -54,7 +57,8 @@ function withRelease(text: string, key: string, installed: InstalledChart, root:
   const { name, namespace } = installed.release
   if (text === namespace && /^namespace$|\/metadata\.name$/.test(key)) return `{{ ${root}.Release.Namespace }}`
   const withName = (other: string) => `-${text}-`.replaceAll(`-${name}-`, `-${other}-`).slice(1, -1)
-  if (withName('') === text) return text
+  // The result is written without quotes, so it must have no character that means something in YAML.
+  if (withName('') === text || !/^\w[\w.:/-]*(?<!:)$/.test(text)) return text
   const lines = linesOfOtherRelease(installed)
   const isNewName = (key === 'name' || key === 'resourceNames') && !lines.has(`name: ${text}`)
   return isNewName || lines.has(`${key}: ${withName(`${name}0`)}`) ? withName(`{{ ${root}.Release.Name }}`) : text

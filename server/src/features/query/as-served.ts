@@ -60,9 +60,24 @@ export function serveBuilt(objects: readonly KubernetesObject[], options: CheckO
         return syntaxFindings(object.document).map(({ at, message }) => rejectionOf(object, at, message))
       const analyzer = findAnalyzer(object, STORED, options)
       if (analyzer && hasKnownFields({ object, analyzer })) return serve({ object, analyzer })
-      return { object: toValue(object.root) as ServedObject['object'], differences: [] }
+      return withoutSecretData(toValue(object.root) as ServedObject['object'])
     }),
   )
+}
+
+const SECRET_FIELDS = ['data', 'stringData']
+
+/** kubectl apply repeats the data in an annotation, so the annotations of a Secret are left out too. */
+function withoutSecretData(object: ServedObject['object']): ServedObject {
+  if (object.kind !== 'Secret') return { object, differences: [] }
+  const { data, stringData, metadata, ...rest } = object
+  const { annotations, ...kept } = isMap(metadata) ? metadata : {}
+  const differences = SECRET_FIELDS.filter(key => key in object).map(key => ({
+    path: [key],
+    change: 'removed' as const,
+    reason: 'Whichrule does not print the data of a Secret',
+  }))
+  return { object: { ...rest, metadata: kept }, differences }
 }
 
 const split = (results: readonly (ServedObject | Rejection)[]): Served => ({

@@ -18,6 +18,7 @@ import { requestProblem } from '../../request/problem.ts'
 import { requestFilesOf } from '../../workspace/request-files.ts'
 import { snapshotFor } from '../../workspace/scenarios/selections.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { renewBudget } from '../../workspace/snapshot.ts'
 import { formatPlace, type Place } from '../../yaml/path.ts'
 import { type AnswerOptions, answersTo, type DeployedAnswer } from './answers.ts'
 import { underSentRequests } from './command-answers.ts'
@@ -40,6 +41,7 @@ export function* explainRequest(
   settings: ExplainSettings = {},
 ): Task<Explanation[]> {
   const { locate = object => object, mostSteps } = settings
+  renewBudget(snapshotFor(snapshot, settings))
   const answers = yield* answersTo(request, snapshot, settings)
   return yield* mapTask(answers, function* (one) {
     return toExplanation(shortAnswer(one, mostSteps), yield* one.about(), locate)

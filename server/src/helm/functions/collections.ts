@@ -1,5 +1,5 @@
 /** The functions of Go and Sprig 3.3 for lists and maps. */
-import { fail, spend } from '../failure.ts'
+import { fail } from '../failure.ts'
 import { toText } from '../format.ts'
 import {
   copyItem,
@@ -14,6 +14,8 @@ import {
   listOf,
   NIL_LIST,
   sortedEntries,
+  spendEntries,
+  spendKey,
   stringsOf,
   typeOf,
   type Value,
@@ -46,7 +48,7 @@ function slice(list: List, [start = 0n, end = BigInt(list.length)]: readonly big
 
 /** mergo 1.0: without `overwrite`, only empty values are replaced. Maps of `source` are shared, not copied. */
 function merge(target: Dict, source: Dict, overwrite: boolean): Dict {
-  spend(source.size)
+  spendEntries(source)
   for (const [key, item] of source) {
     const own = target.get(key)?.value ?? null
     if (isDict(own) && isDict(item.value) && merge(own, item.value, overwrite).size > 0) continue
@@ -77,6 +79,13 @@ function dig(args: readonly Value[]): Value {
 function filterKeys(dict: Dict, keys: readonly string[], isKept: boolean): Dict {
   const named = new Set(keys)
   return new Map(sortedEntries(dict).filter(([key]) => named.has(key) === isKept))
+}
+
+function pluck(key: string, dicts: readonly Dict[]): List {
+  return dicts.flatMap(dict => {
+    spendKey(key)
+    return dict.get(key) ?? []
+  })
 }
 
 const has = (list: List, wanted: Value): boolean => list.some(({ value }) => isEqual(value, wanted))
@@ -116,7 +125,7 @@ export const COLLECTION_FUNCTIONS: Functions = {
   // Go's order is random.
   keys: define('d*', dicts => stringsOf(dicts.flatMap(dict => sortedEntries(dict).map(([key]) => key)))),
   values: define('d', dict => sortedEntries(dict).map(([, item]) => item)),
-  pluck: define('sd*', (key, dicts) => dicts.flatMap(dict => dict.get(key) ?? [])),
+  pluck: define('sd*', pluck),
   pick: define('ds*', (dict, keys) => filterKeys(dict, keys, true)),
   omit: define('ds*', (dict, keys) => filterKeys(dict, keys, false)),
   dig: define('a*', dig),

@@ -1,11 +1,11 @@
 /** All functions of templates, and the methods of Helm's objects. */
 import { compareVersions, parseVersion, satisfies } from '../../kubernetes/helm-constraint.ts'
-import { fail } from '../failure.ts'
+import { fail, spendCharacters } from '../failure.ts'
 import { toText } from '../format.ts'
 import { matchesGlob } from '../pattern.ts'
 import { toYaml } from '../to-yaml.ts'
 import { traced } from '../trace.ts'
-import { type Dict, int64, isBytes, stringsOf, structOf, valueAt } from '../value.ts'
+import { type Dict, int64, isBytes, spendEntries, stringsOf, structOf, valueAt } from '../value.ts'
 import { COLLECTION_FUNCTIONS } from './collections.ts'
 import { ENCODING_FUNCTIONS, encodeBase64 } from './encodings.ts'
 import { NUMBER_FUNCTIONS } from './numbers.ts'
@@ -23,6 +23,13 @@ function semver(text: string): Dict {
   return structOf('*semver.Version', { Major, Minor, Patch, ...texts })
 }
 
+function semverCompare(constraint: string, text: string): boolean {
+  const version = versionOf(text)
+  // Each comparison in the constraint reads the whole pre-release.
+  spendCharacters(constraint.length * version.prerelease.length)
+  return satisfies(version, constraint) ?? fail(`"${constraint}" is not a version constraint`)
+}
+
 const ALL: Functions = {
   ...STRING_FUNCTIONS,
   ...PATTERN_FUNCTIONS,
@@ -30,11 +37,7 @@ const ALL: Functions = {
   ...NUMBER_FUNCTIONS,
   ...ENCODING_FUNCTIONS,
   semver: define('s', semver),
-  semverCompare: define(
-    'ss',
-    (constraint, version) =>
-      satisfies(versionOf(version), constraint) ?? fail(`"${constraint}" is not a version constraint`),
-  ),
+  semverCompare: define('ss', semverCompare),
 }
 
 /** These also have a form such as mustAppend. In a template, an error and a panic have the same effect. */
@@ -46,7 +49,22 @@ export const FUNCTIONS: ReadonlyMap<string, TemplateFunction | undefined> = new 
   ...WITH_MUST.split(' ').map(name => [`must${name.charAt(0).toUpperCase()}${name.slice(1)}`, ALL[name]] as const),
 ])
 
-const textAt = (dict: Dict, key: string): string => toText(valueAt(dict, [key]) ?? '')
+/** A call is only charged for the strings among its arguments, not for those in a map. */
+function textAt(dict: Dict, key: string): string {
+  const text = toText(valueAt(dict, [key]) ?? '')
+  spendCharacters(16 + key.length + text.length)
+  return text
+}
+
+function linesOf(files: Dict, path: string): string[] {
+  const text = textAt(files, path)
+  return text ? text.replace(/\n$/, '').split('\n') : []
+}
+
+function copyEntries(dict: Dict): Dict {
+  spendEntries(dict)
+  return new Map(dict)
+}
 
 const printFiles = (encode: (text: string) => string) =>
   define('d', files =>
@@ -54,7 +72,7 @@ const printFiles = (encode: (text: string) => string) =>
   )
 
 const VALUES_METHODS: Functions = {
-  AsMap: define('d', values => new Map(values)),
+  AsMap: define('d', copyEntries),
   YAML: define('d', values => `${toYaml(values).text}\n`),
 }
 
@@ -69,9 +87,7 @@ const METHODS: Readonly<Record<string, Functions>> = {
     Glob: define('ds', (files, glob) =>
       Object.assign(new Map([...files].filter(([path]) => matchesGlob(glob, path))), { type: files.type }),
     ),
-    Lines: define('ds', (files, path) =>
-      stringsOf(textAt(files, path) ? textAt(files, path).replace(/\n$/, '').split('\n') : []),
-    ),
+    Lines: define('ds', (files, path) => stringsOf(linesOf(files, path))),
     AsConfig: printFiles(text => text),
     AsSecrets: printFiles(encodeBase64),
   },

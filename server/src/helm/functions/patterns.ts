@@ -17,12 +17,14 @@ function replaceMatches(pattern: string, text: string, replacement: (match: Matc
   return result + text.slice(at)
 }
 
-const expand = (template: string, { group }: Match): string =>
-  template.replace(/\$(?:\$|(\w+)|\{(\w+)\})/g, (_, bare?: string, braced?: string) => {
+function expand(template: string, { group }: Match): string {
+  spendCharacters(template.length)
+  return template.replace(/\$(?:\$|(\w+)|\{(\w+)\})/g, (_, bare?: string, braced?: string) => {
     const part = (bare ?? braced) ? group(bare ?? braced ?? '') : '$'
     spendCharacters(16 + part.length)
     return part
   })
+}
 
 function findAll(pattern: string, text: string, count: number): string[] {
   const found: string[] = []

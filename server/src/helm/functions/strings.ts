@@ -2,6 +2,7 @@
 import { PLACEHOLDER } from '../../yaml/placeholder.ts'
 import { fail, spend, spendCharacters, unsupported } from '../failure.ts'
 import { formatValue, printf, quote, toText } from '../format.ts'
+import { containsText, splitText } from '../text-search.ts'
 import { dictOf, isList, stringsOf, type Value } from '../value.ts'
 import { define, type Functions, known } from './signature.ts'
 
@@ -34,7 +35,7 @@ function join(parts: readonly string[], separator: string): string {
 
 function split(separator: string, text: string, count = -1): string[] {
   if (separator === '') spend(text.length)
-  const parts = separator === '' ? [...text] : text.split(separator)
+  const parts = separator === '' ? [...text] : splitText(text, separator)
   if (count < 0 || parts.length <= count) return parts
   return count === 0 ? [] : [...parts.slice(0, count - 1), parts.slice(count - 1).join(separator)]
 }
@@ -74,11 +75,15 @@ function wrap(width: number, text: string): string {
   const lines: string[] = []
   let at = 0
   while (text.length - at > Math.max(width, 1)) {
+    if (text[at] === ' ') {
+      at++
+      continue
+    }
     const before = text.lastIndexOf(' ', at + width)
     const end = before >= at ? before : text.indexOf(' ', at + width)
     if (end < 0) break
-    if (text[at] !== ' ') lines.push(text.slice(at, end))
-    at = text[at] === ' ' ? at + 1 : end + 1
+    lines.push(text.slice(at, end))
+    at = end + 1
   }
   return [...lines, text.slice(at)].join('\n')
 }
@@ -139,8 +144,8 @@ export const STRING_FUNCTIONS: Functions = {
   trunc: define('is', (count, text) => (count < 0 ? sliceBytes(text, count) : sliceBytes(text, 0, count))),
   substr: define('iis', substring),
   repeat: define('is', repeat),
-  replace: define('sss', (old, by, text) => join(old === '' ? ['', ...split('', text), ''] : text.split(old), by)),
-  contains: define('ss', (part, text) => text.includes(part)),
+  replace: define('sss', (old, by, text) => join(old === '' ? ['', ...split('', text), ''] : splitText(text, old), by)),
+  contains: define('ss', (part, text) => containsText(text, part)),
   hasPrefix: define('ss', (part, text) => text.startsWith(part)),
   hasSuffix: define('ss', (part, text) => text.endsWith(part)),
   lower: define('s', text => text.toLowerCase()),

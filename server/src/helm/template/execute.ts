@@ -5,7 +5,7 @@ import { formatValue } from '../format.ts'
 import { FUNCTIONS, methodOf } from '../functions/index.ts'
 import { call, define, plain, type Result } from '../functions/signature.ts'
 import { isTraced, joinPieces, NOWHERE, type Piece, rewrite, type Source, type Traced } from '../trace.ts'
-import { type Dict, integerOf, isDict, isList, isTrue, sortedEntries, typeOf, type Value } from '../value.ts'
+import { type Dict, integerOf, isDict, isList, isTrue, sortedEntries, spendKey, typeOf, type Value } from '../value.ts'
 import { type Command, type Control, type Operand, type Pipeline, parseTemplate, type Statement } from './parse.ts'
 
 export interface Template {
@@ -42,6 +42,7 @@ export function execute({ body, source }: Template, dot: Result, environment: En
 export const withoutNoValue = (output: Traced): Traced => rewrite(output, /<no value>/g, '')
 
 function include(frame: Frame, name: string, dot: Result): Traced {
+  spendKey(name)
   const template = frame.find(name)
   if (!template) throw new RenderError(`no template "${name}" is defined`, 'dependency')
   return execute(template, dot ?? undefined, frame)
@@ -123,7 +124,7 @@ function entriesOf(value: Value): [key: Value, value: Value][] {
 
 function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Result): Jump {
   const entries = entriesOf(plain(evaluatePipeline(frame, pipeline, dot)))
-  spend(entries.length)
+  spend(entries.length * (1 + pipeline.slots.length / 16))
   for (const entry of entries) {
     for (const [i, slot] of pipeline.slots.entries()) frame.variables[slot] = entry[i + 2 - pipeline.slots.length]
     if (runAll(frame, body, entry[1]) === 'break') break
@@ -135,6 +136,7 @@ function runRange(frame: Frame, { pipeline, body, otherwise }: Control, dot: Res
 function evaluatePipeline(frame: Frame, { slots, commands }: Pipeline, dot: Result): Result {
   let piped: Result[] = []
   for (const command of commands) piped = [evaluateCommand(frame, command, dot, piped) ?? undefined]
+  spend(slots.length / 16)
   for (const slot of slots) frame.variables[slot] = piped[0]
   return piped[0]
 }
@@ -159,6 +161,7 @@ function evaluateCommand(frame: Frame, { head, args }: Command, dot: Result, pip
 }
 
 function readField(frame: Frame, receiver: Value, name: string, args: readonly Result[]): Result {
+  spendKey(name)
   const method = (isDict(receiver) || isList(receiver)) && receiver.type && methodOf(receiver.type, name)
   if (method) return call(name, method, [receiver, ...args])
   if (receiver === null) fail(`nil pointer evaluating interface {}.${name}`)

@@ -1,4 +1,5 @@
 /** The grammar of Go's text/template. Variables become numbered slots of their template. */
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { Span } from '../../yaml/tree.ts'
 import { fail, toRenderError } from '../failure.ts'
 import type { Value } from '../value.ts'
@@ -135,8 +136,10 @@ function parseControl(parser: Parser, type: Control['type'], { start, end }: Spa
   return { type, start, end, pipeline, body, otherwise }
 }
 
-export const isBlank = (body: readonly Statement[]): boolean =>
-  body.every(statement => statement.type === 'text' && statement.text.trim() === '')
+/** The result is kept, because each further definition of a name asks about the same body. */
+export const isBlank = memoizeByObject((body: readonly Statement[]): boolean =>
+  body.every(statement => statement.type === 'text' && statement.text.trim() === ''),
+)
 
 function parseName(parser: Parser): string {
   const name = constantOf(next(parser))

@@ -1,24 +1,31 @@
 /** The files of charts on disk. Most are never needed, such as pictures and READMEs, so each is read when a template asks for it. */
+
 import { posix, relative, resolve } from 'node:path'
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoize, once } from '../../base/memoize.ts'
 import { type Chart, loadChart } from '../../helm/chart.ts'
+import { createRepositoryBudget } from '../../helm/repository-budget.ts'
 import { CHART_FILE, isChartFile } from '../../workspace/charts/find-charts.ts'
 import { pathOf } from '../../workspace/kustomize/kustomization.ts'
-import { fileOfText, type SourceFile } from '../../workspace/source-file.ts'
+import { fileOfText, type SourceFile, unreadFile } from '../../workspace/source-file.ts'
+import type { CheckPath } from './boundary.ts'
 import { withSlashes } from './configuration.ts'
 import { decodeText } from './decode.ts'
+import { systemReason } from './read-file.ts'
 import type { FileTree } from './tree.ts'
-import { filesBelow, isFileIn } from './walk.ts'
+import { filesBelow, isFileAt } from './walk.ts'
 
 /** Paths are relative to one folder, or absolute, with "/". */
 export interface ChartReader {
   tree: FileTree
-  /** All files in a folder. Links must not lead out of `boundary`, by default this folder. */
-  filesIn(folder: string, boundary?: string): SourceFile[]
+  checkPath: CheckPath
+  /** Reports a file that is not read, and returns a file without content in its place. */
+  skip(uri: string, problem: unknown): SourceFile
+  /** All files in a folder that the user has named, or that contains what the user has named. */
+  filesIn(folder: string): SourceFile[]
   /** The files that Helm reads, also of file:// dependencies and of the charts next to it that can replace a missing one. */
   load(folder: string): { chart: Chart; files: SourceFile[] } | undefined
-  /** One file that is not a manifest, such as values. */
+  /** One file that is not a manifest, such as values. The caller has checked its path. */
   fileAt(uri: string): SourceFile
 }
 
@@ -26,42 +33,52 @@ export interface ChartReader {
 export function createChartReader(
   tree: FileTree,
   cwd: string,
+  checkPath: CheckPath,
   onUnread: (uri: string, error: unknown) => void,
 ): ChartReader {
+  const budget = createRepositoryBudget()
   const fileAt = memoize((uri: string) =>
     lazyFile(uri, () => {
       try {
-        return tree.read(resolve(cwd, uri), INPUT_LIMITS.chart.archiveBytes)
+        return tree.read(resolve(cwd, uri), INPUT_LIMITS.charts.archiveBytes)
       } catch (error) {
         onUnread(uri, error)
         return Buffer.alloc(0)
       }
     }),
   )
-  const filesIn = (folder: string, boundary?: string): SourceFile[] => {
+  const skip = (uri: string, problem: unknown): SourceFile => {
+    onUnread(uri, problem)
+    return unreadFile(uri, systemReason(problem))
+  }
+  const filesIn = memoize((folder: string): SourceFile[] => {
     const top = resolve(cwd, folder)
-    return filesBelow(tree, top, boundary).flatMap(({ path, problem }) => {
+    return filesBelow(tree, top, checkPath).map(({ path, problem }) => {
       const uri = posix.join(folder, withSlashes(relative(top, path)))
-      if (problem !== undefined) onUnread(uri, problem)
-      return problem === undefined ? fileAt(uri) : []
+      return problem === undefined ? fileAt(uri) : skip(uri, problem)
     })
+  })
+
+  function load(folder: string) {
+    const at = (uri: string) => {
+      if (!isFileAt(tree, resolve(cwd, uri))) return undefined
+      const problem = checkPath(resolve(cwd, uri), resolve(cwd, folder))
+      if (problem) onUnread(uri, problem)
+      return problem ? undefined : fileAt(uri)
+    }
+    // The folders next to a repository are not its own, and it does not name them, so they are left out silently.
+    const neighbors = once(() =>
+      foldersNextTo(tree, folder, cwd)
+        .filter(neighbor => !checkPath(resolve(cwd, neighbor), resolve(cwd, folder)))
+        .flatMap(neighbor => at(posix.join(neighbor, CHART_FILE)) ?? []),
+    )
+    const charts = once(() => [...filesIn(folder).filter(({ path }) => isChartFile(path)), ...neighbors()])
+    const chart = loadChart(folder, { at, below: filesIn, charts, budget })
+    // The loader returns the objects that it was given.
+    return chart && { chart, files: chart.files as SourceFile[] }
   }
-  const at = (uri: string) => (isFileIn(tree, resolve(cwd, uri, '..'), resolve(cwd, uri)) ? fileAt(uri) : undefined)
-  const below = memoize((folder: string) => filesIn(folder))
-  return {
-    tree,
-    filesIn,
-    fileAt,
-    load(folder) {
-      const neighbors = once(() =>
-        foldersNextTo(tree, folder, cwd).flatMap(one => at(posix.join(one, CHART_FILE)) ?? []),
-      )
-      const charts = once(() => [...below(folder).filter(({ path }) => isChartFile(path)), ...neighbors()])
-      const chart = loadChart(folder, { at, below, charts })
-      // The loader returns the objects that it was given.
-      return chart && { chart, files: chart.files as SourceFile[] }
-    },
-  }
+
+  return { tree, checkPath, skip, filesIn, fileAt, load }
 }
 
 function foldersNextTo(tree: FileTree, folder: string, cwd: string): string[] {

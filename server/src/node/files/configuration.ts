@@ -5,6 +5,7 @@ import { CONFIG_FILE, type Config } from '../../config/config.ts'
 import { compileIgnore } from '../../config/ignore.ts'
 import { readConfig } from '../../config/read-config.ts'
 import { ruleIds } from '../../rules/index.ts'
+import type { CheckPath, OutsideError } from './boundary.ts'
 import { decodeText } from './decode.ts'
 import { systemReason } from './read-file.ts'
 import { DISK, type FileTree } from './tree.ts'
@@ -23,6 +24,8 @@ export interface ConfigFile {
   /** Without mistakes. Otherwise it may ignore more files than is known. */
   isComplete: boolean
   ignores(file: Configured): boolean
+  /** For a path that it names: absolute, or relative to its folder. */
+  checkPath(path: string): OutsideError | undefined
 }
 
 /**
@@ -32,16 +35,21 @@ export interface ConfigFile {
 export function configurationFinder(
   cwd: string,
   report: (problem: string) => void,
+  checkPath: CheckPath,
   tree = DISK,
 ): (file: Configured) => ConfigFile | undefined {
   const known = new Map<string, ConfigFile | undefined>()
   const read = (path: string): ConfigFile | undefined => {
     const uri = withSlashes(relative(cwd, path))
+    const checkOwn = (named: string) => checkPath(resolve(dirname(path), named), dirname(path))
     try {
-      return tree.typeAt(path) && readConfigFile(tree, path, uri)
+      if (!tree.typeAt(path)) return undefined
+      const outside = checkOwn(path)
+      if (outside) throw outside
+      return { ...readConfigFile(tree, path, uri), checkPath: checkOwn }
     } catch (error) {
       report(`${uri} cannot be read: ${systemReason(error)}.`)
-      return { uri, text: '', config: {}, problems: [], isComplete: false, ignores: () => false }
+      return { uri, text: '', config: {}, problems: [], isComplete: false, ignores: () => false, checkPath: checkOwn }
     }
   }
   const find = (folder: string): ConfigFile | undefined => {
@@ -54,7 +62,7 @@ export function configurationFinder(
   return ({ path }) => find(path === undefined ? resolve(cwd) : dirname(path))
 }
 
-function readConfigFile(tree: FileTree, path: string, uri: string): ConfigFile {
+function readConfigFile(tree: FileTree, path: string, uri: string): Omit<ConfigFile, 'checkPath'> {
   const { text } = decodeText(tree.read(path, INPUT_LIMITS.foundFileBytes))
   const { config, problems } = readConfig({ uri, text }, ruleIds)
   const isIgnored = compileIgnore(config.ignore ?? [])

@@ -1,5 +1,5 @@
-import { isAbsolute, join, relative, sep } from 'node:path'
-import { once } from '../../base/memoize.ts'
+import { join } from 'node:path'
+import type { CheckPath } from './boundary.ts'
 import type { FileTree, FileType, FolderEntry } from './tree.ts'
 
 const SKIPPED_FOLDERS: ReadonlySet<string> = new Set(['.git', 'node_modules'])
@@ -12,25 +12,16 @@ export interface FoundFile {
   problem?: unknown
 }
 
-/** A repository can contain a link to any folder of the computer, which must not be read, or even fixed, with the repository. */
-export class OutsideError extends Error {
-  constructor() {
-    super('it is a link to a place outside the folder')
-  }
-}
-
 /**
- * All files in a folder and its subfolders, sorted by name, except in .git and node_modules. Follows links within `boundary`,
- * and enters each folder once.
+ * All files in a folder and its subfolders, sorted by name, except in .git and node_modules. Follows the links that
+ * `checkPath` accepts, and enters each folder once.
  */
-export function filesBelow(tree: FileTree, top: string, boundary = top): FoundFile[] {
+export function filesBelow(tree: FileTree, top: string, checkPath: CheckPath): FoundFile[] {
   const entered = new Set<string>()
-  const root = once(() => tree.realPath(boundary))
   const below = (folder: string): FoundFile[] => {
     try {
       const real = tree.realPath(folder)
       if (entered.has(real)) return []
-      requireWithin(root(), real)
       entered.add(real)
       const entries = tree.entries(folder).sort((a, b) => (a.name < b.name ? -1 : 1))
       return entries.flatMap(entry => at(entry, join(folder, entry.name)))
@@ -41,31 +32,19 @@ export function filesBelow(tree: FileTree, top: string, boundary = top): FoundFi
   const at = (entry: FolderEntry, path: string): FoundFile[] => {
     const type = typeOf(tree, entry, path)
     if (typeof type === 'object') return [{ path, isFile: false, ...type }]
-    if (type === 'folder') return SKIPPED_FOLDERS.has(entry.name) ? [] : below(path)
-    if (type !== 'file') return []
-    try {
-      if (!entry.isFile()) requireWithin(root(), tree.realPath(path))
-      return [{ path, isFile: true }]
-    } catch (problem) {
-      return [{ path, isFile: true, problem }]
-    }
+    const isFile = type === 'file'
+    if (!isFile && (type !== 'folder' || SKIPPED_FOLDERS.has(entry.name))) return []
+    const problem = entry.isFile() || entry.isDirectory() ? undefined : checkPath(path)
+    if (problem) return [{ path, isFile, problem }]
+    return isFile ? [{ path, isFile }] : below(path)
   }
-  return below(top)
+  const problem = checkPath(top)
+  return problem ? [{ path: top, isFile: false, problem }] : below(top)
 }
 
-export function isWithin(folder: string, path: string): boolean {
-  const way = relative(folder, path)
-  return way.split(sep)[0] !== '..' && !isAbsolute(way)
-}
-
-function requireWithin(folder: string, path: string): void {
-  if (!isWithin(folder, path)) throw new OutsideError()
-}
-
-/** Whether there is a regular file, and no link leads it out of the folder. */
-export function isFileIn(tree: FileTree, folder: string, path: string): boolean {
+/** False also if its type cannot be determined. */
+export function isFileAt(tree: FileTree, path: string): boolean {
   try {
-    requireWithin(tree.realPath(folder), tree.realPath(path))
     return tree.typeAt(path) === 'file'
   } catch {
     return false

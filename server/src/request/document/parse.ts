@@ -71,11 +71,13 @@ const isList = (value: JsonObject): boolean => textIn(value, 'kind').endsWith('L
 const defaultsOfItems = (list: JsonObject): JsonObject =>
   textIn(list, 'kind') === 'EventList' ? { apiVersion: list.apiVersion, kind: 'Event' } : {}
 
+const asPasted = (read: Request | Misread): Request | Misread => ('verb' in read ? { ...read, isPasted: true } : read)
+
 function readOne(value: JsonObject): Request | Misread {
   const kind = textIn(value, 'kind')
   const apiVersion = textIn(value, 'apiVersion')
   const reader = READERS.get(`${apiVersion.slice(0, Math.max(apiVersion.indexOf('/'), 0))} ${kind}`)
-  if (reader) return reader(value)
+  if (reader) return asPasted(reader(value))
   if (kind === '' || apiVersion === '' || 'verb' in value) return requestOfFields(value)
   const known = 'SubjectAccessReview, audit Event, AdmissionReview'
   return misreadValue(['kind'], `A "${kind}" of ${apiVersion} is not a request. Supported documents: ${known}.`)

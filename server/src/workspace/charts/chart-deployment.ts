@@ -56,7 +56,7 @@ export interface InstallableChart {
   deploy(choice: ReleaseChoice): Task<ChartDeployment>
 }
 
-/** A question needs the default release, the one that it tells, and a few with values switched on. */
+/** A question needs the default release and a few that it may tell. Each keeps those with values switched on. */
 const RELEASES_KEPT = 16
 
 /** undefined if the folder has no chart. It is the same object as long as its files are the same. */
@@ -96,7 +96,10 @@ function createInstallable(
     const set = [...(definition.set ?? []), ...added]
     const release: Release = { name, namespace, kubernetesVersion, values: [...layers, ...set.map(set => ({ set }))] }
     const built = yield* install(chart, release, path => files.get(path))
-    const withValues = (more: readonly string[]) => deploy({ ...choice, set: [...added, ...more] })
+    const switched = memoize((more: string) =>
+      onceTask(() => deployOnce({ ...choice, set: [...added, ...JSON.parse(more)] })),
+    )
+    const withValues = (more: readonly string[]) => switched(JSON.stringify(more))()
     const switches = memoize((template: ChartFile) => onceTask(() => switchOn(chart, release, template)))
     return {
       ...built,

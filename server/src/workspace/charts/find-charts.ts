@@ -1,8 +1,11 @@
 /** Finds the charts among the files. Nothing is parsed before a chart is needed. */
+
+import { isManifest } from '../../base/file-names.ts'
 import { memoize } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
 import { type Chart, loadChart } from '../../helm/chart.ts'
-import type { ChartFiles } from '../../helm/types.ts'
+import type { ChartFiles } from '../../helm/load.ts'
+import { createRepositoryBudget, type RepositoryBudget } from '../../helm/repository-budget.ts'
 import { pathOf, withFolders } from '../kustomize/kustomization.ts'
 import type { SourceFile } from '../source-file.ts'
 
@@ -13,6 +16,7 @@ export interface Charts {
   at(folder: string): Chart | undefined
   /** Whether only Helm reads the file. Others in the folder of a chart can be applied as they are. */
   isOfChart(path: string): boolean
+  budget: RepositoryBudget
 }
 
 export const CHART_FILE = 'Chart.yaml'
@@ -44,7 +48,9 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, reuse: Reuse)
   const { folders, isOfChart, pathsBelow, loaded } = reuse('paths of charts', [...paths, ...chartFiles], () =>
     indexOf(paths),
   )
+  const budget = budgetFor(files, reuse)
   const source: ChartFiles = {
+    budget,
     at: path => files.get(path),
     below: memoize(folder => pathsBelow(folder).flatMap(path => files.get(path) ?? [])),
     charts: () => chartFiles,
@@ -53,14 +59,29 @@ export function findCharts(files: ReadonlyMap<string, SourceFile>, reuse: Reuse)
     folders,
     at: memoize(folder => {
       const before = loaded.get(folder)
-      if (before?.files.every(file => files.get(file.path) === file)) return before
+      if (before?.budget === budget && before.files.every(file => files.get(file.path) === file)) return before
       const found = folders.has(folder) ? loadChart(folder, source) : undefined
-      const chart = found && reuse(`chart ${folder}`, found.files, () => found)
+      const chart = found && reuse(`chart ${folder}`, [budget, ...found.files], () => found)
       loaded.set(folder, chart)
       return chart
     }),
     isOfChart,
+    budget,
   }
+}
+
+/** Charts outlive an edit together with their budget. If it was exceeded, the edit may have removed the cause, so all are loaded again. */
+function budgetFor(files: ReadonlyMap<string, SourceFile>, reuse: Reuse): RepositoryBudget {
+  const kept = reuse('budget of charts', [], () => ({ budget: createRepositoryBudget() }))
+  if (kept.budget.isExceeded()) kept.budget = createRepositoryBudget()
+  kept.budget.renew(() => [...files.values()].reduce((sum, file) => sum + countedBytes(file), 0))
+  return kept.budget
+}
+
+/** Pictures and other files that no template needs are never read. */
+function countedBytes(file: SourceFile): number {
+  if (file.path.endsWith('.tgz')) return file.bytes?.length ?? 0
+  return isManifest(file.path) ? file.text().length : 0
 }
 
 /** What stays as long as the paths and each Chart.yaml do. Without it, a keystroke loads every chart of a repository. */

@@ -4,14 +4,15 @@ import { flatMapTask, runSync, type Task } from '../../base/task.ts'
 import { listAnd } from '../../base/wording.ts'
 import type { Gap } from '../../cluster/gap.ts'
 import { type Chart, renderChart } from '../../helm/chart.ts'
+import { OVER_BUDGET } from '../../helm/repository-budget.ts'
 import type { ChartFile, Origin, Release, RenderingGap } from '../../helm/types.ts'
 import { isBuiltInGroup } from '../../kubernetes/resources.ts'
 import { inDefaultNamespace } from '../../objects/applied-to.ts'
 import type { KubernetesObject, Rendered } from '../../objects/object.ts'
 import { lineAt, lineStartsOf } from '../../yaml/lines.ts'
 import { pathOf } from '../kustomize/kustomization.ts'
-import { type Build, toResource } from '../kustomize/resource.ts'
-import { prefixOf } from './find-charts.ts'
+import { type Build, gapsOfUnread, toResource } from '../kustomize/resource.ts'
+import { chartFoldersAround, prefixOf } from './find-charts.ts'
 import { type FileAt, renderedObjects } from './rendered-objects.ts'
 
 export interface Installation extends Build {
@@ -34,8 +35,12 @@ export const installedChartOf = ({ rendered }: KubernetesObject): InstalledChart
 
 /** Objects without a namespace get that of the release. */
 export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<Installation> {
-  const { outputs, gaps, borrowed, silent, asked } = yield* renderChart(chart, release)
-  const objects = yield* flatMapTask(outputs, output => renderedObjects(output, fileAt))
+  const { outputs, borrowed, silent, asked, ...rendering } = yield* renderChart(chart, release)
+  const gaps = [...rendering.gaps]
+  const parsed = yield* flatMapTask(outputs, output => [renderedObjects(output, fileAt, chart.budget)])
+  const objects = parsed.flatMap(some => some ?? [])
+  const unparsed = outputs.find((_, i) => !parsed[i])
+  if (unparsed) gaps.push({ origin: unparsed.origin, reason: OVER_BUDGET.output, cause: 'unsupported' })
   const installed = { chart, release }
   for (const { rendered } of objects) if (rendered) installedCharts.set(rendered, installed)
   // kubectl cannot read such an object, and what error recovery makes of it is a guess.
@@ -60,7 +65,7 @@ export function* install(chart: Chart, release: Release, fileAt: FileAt): Task<I
     resources: objects
       .filter(({ document }) => document.problems.length === 0)
       .map(object => toResource(inDefaultNamespace(object, release.namespace))),
-    gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken],
+    gaps: [...gaps.map(gap => toGap(gap, chart, release)), ...broken, ...unreadIn(chart, release)],
     assumptions: [
       ...new Set(borrowed.map(({ name }) => `chart ${name} from these files`)),
       ...new Set(addOns.map(api => `no API ${api}`)),
@@ -75,6 +80,14 @@ export const outputFor = ({ chart, release }: InstalledChart, name: string): str
   runSync(renderChart(chart, { ...release, name }))
     .outputs.map(({ text }) => text)
     .join('\n')
+
+/** A template, CRD or file of values that was skipped. Other files are rarely read, such as a link to a license. */
+function unreadIn(chart: Chart, { values, defaults = [] }: Release): Gap[] {
+  const own = chart.files.filter(
+    ({ path, unreadReason }) => unreadReason && [path, `${path}/`].flatMap(chartFoldersAround).length > 0,
+  )
+  return [...own, ...defaults, ...values.flatMap(layer => ('file' in layer ? layer.file : []))].flatMap(gapsOfUnread)
+}
 
 const POLICY_KIND = /^kind:.*(?:NetworkPolicy|Role|CSIDriver)/m
 

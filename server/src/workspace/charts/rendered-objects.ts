@@ -1,6 +1,8 @@
 /** Reads the objects in the output of a template. Each of their values leads back to the text that it comes from. */
+
 import { objectsOf } from '../../analyzers/objects.ts'
 import { memoizeByObject, memoizeLast, once } from '../../base/memoize.ts'
+import type { RepositoryBudget } from '../../helm/repository-budget.ts'
 import type { Origin, Output } from '../../helm/types.ts'
 import { createObject, type KubernetesObject, type WrittenSpan } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
@@ -16,14 +18,30 @@ export type FileAt = (path: string) => SourceFile | undefined
 /** Helm installs these hooks (Helm 4.2, pkg/release/v1/hook.go). It skips an object with any other. */
 const INSTALLED_HOOK = /^(?:pre|post)-(?:install|upgrade|rollback|delete)$/
 
-export function renderedObjects(output: Output, fileAt: FileAt): KubernetesObject[] {
+/** undefined if the budget is too small for them. */
+export function renderedObjects(
+  output: Output,
+  fileAt: FileAt,
+  budget: RepositoryBudget,
+): KubernetesObject[] | undefined {
   const isWhole = fileAt(output.origin.file.path)?.isWhole
-  return cutDocuments(output.text).flatMap(({ start, end }) => {
-    const text = output.text.slice(start, end)
+  const documents = cutDocuments(output.text)
+    .map(({ start, end }) => ({ start, text: output.text.slice(start, end) }))
+    .filter(({ text }) => isWhole || mayBeManifest({ uri: '', text }))
+  if (!documents.every(({ text }) => budget.charge('output', estimateValues(text)))) return undefined
+  return documents.flatMap(({ start, text }) => {
     const toWritten = (span: Span) =>
       writtenSpanOf(output.originOf({ start: start + span.start, end: start + span.end }), fileAt)
-    return isWhole || mayBeManifest({ uri: '', text }) ? objectsIn(text, toWritten, output.origin, fileAt) : []
+    return objectsIn(text, toWritten, output.origin, fileAt)
   })
+}
+
+/** About how many values a YAML text has, without parsing it: each needs a line, or one of these signs. */
+function estimateValues(text: string): number {
+  const signs = /[\n,[{]|[-?] /g
+  let count = 0
+  while (signs.test(text)) count++
+  return count
 }
 
 /** Most documents stay the same after a keystroke, and when a value is switched on. */

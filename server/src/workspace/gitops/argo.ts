@@ -1,4 +1,5 @@
 /** Applications of Argo CD 3.1: reposerver/repository/repository.go. */
+
 import { memoizeByObject } from '../../base/memoize.ts'
 import { createReuse } from '../../base/reuse.ts'
 import { mapTask, type Task } from '../../base/task.ts'
@@ -14,7 +15,7 @@ import { parseDocument } from '../../yaml/parse-document.ts'
 import type { Node } from '../../yaml/tree.ts'
 import { isChartFile, prefixOf } from '../charts/find-charts.ts'
 import { isKustomization } from '../kustomize/kustomization.ts'
-import { nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
+import { gapsOfUnread, nameOf, type Resource, withRoot } from '../kustomize/resource.ts'
 import type { SourceFile } from '../source-file.ts'
 import {
   type Application,
@@ -174,7 +175,8 @@ function readDirectory(settings: StructReader, folder: string, { project, reposi
     .filter(path => /\.(?:ya?ml|json)$/.test(path) && !project.charts.isOfChart(path) && !matches('exclude', path))
     .filter(path => settings.text('include') === '' || matches('include', path))
   const resources = files.map(project.resourcesAt)
-  return reuse('directory', [...files, ...resources], () => ({ resources: resources.flat(), gaps: [], files }))
+  const gaps = files.flatMap(path => gapsOfUnread(project.fileAt(path)))
+  return reuse('directory', [...files, ...resources, ...gaps], () => ({ resources: resources.flat(), gaps, files }))
 }
 
 function releaseOf(source: StructReader, folder: string, application: ArgoApplication, context: Context) {

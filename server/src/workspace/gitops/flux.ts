@@ -79,20 +79,14 @@ export function withVariables(built: Applied, variables: Variables | undefined, 
 export const titleOfSource = (item: StructReader, owner: KubernetesObject): string =>
   titleOf(item.text('kind'), { namespace: nameOf(owner).namespace, name: item.text('name') })
 
-/** The entries of a ConfigMap or Secret. What SOPS has encrypted is a placeholder. */
+/**
+ * The entries of a ConfigMap or Secret. What SOPS has encrypted is a placeholder. So is every value of a Secret: it could
+ * otherwise reach an answer or the message of a template, in any encoding.
+ */
 export function dataOf({ root, kind }: KubernetesObject): Map<string, string> {
-  const own = readerOf(root, [])
-  const read = (key: string, decode = (text: string) => text) =>
-    Array.from(own.textMap(key), ([name, text]) => [name, text.includes('ENC[') ? PLACEHOLDER : decode(text)] as const)
-  return new Map(kind === 'Secret' ? [...read('data', fromBase64), ...read('stringData')] : read('data'))
-}
-
-function fromBase64(text: string): string {
-  try {
-    return new TextDecoder().decode(Uint8Array.from(atob(text), one => one.charCodeAt(0)))
-  } catch {
-    return PLACEHOLDER
-  }
+  const fields = readerOf(root, [])
+  const entries = [...fields.textMap('data'), ...fields.textMap('stringData')]
+  return new Map(entries.map(([key, text]) => [key, kind === 'Secret' || text.includes('ENC[') ? PLACEHOLDER : text]))
 }
 
 function variablesOf(spec: StructReader, sources: readonly (KubernetesObject | undefined)[]): Variables | undefined {

@@ -71,7 +71,7 @@ export function readHelmRelease(object: KubernetesObject, { repository, project 
   return { ...common, folder: chart.folder, needs, apply }
 }
 
-/** undefined if the values are missing or encrypted. */
+/** undefined if the values are missing, encrypted or in a Secret. */
 function layerFrom(
   item: StructReader,
   source: KubernetesObject | undefined,
@@ -84,8 +84,7 @@ function layerFrom(
   if (target !== '') return { set: `${target}=${quoted ?? text}`, isString: quoted !== undefined }
   const { root, problems } = parseDocument(text)
   if (problems.length > 0) return undefined
-  const field = nodeAt(source.root, ['stringData', key]) ? 'stringData' : 'data'
-  return root ? valuesIn(source, [...source.path, field, key], root, project) : { set: '' }
+  return root ? valuesIn(source, [...source.path, 'data', key], root, project) : { set: '' }
 }
 
 /** "postRenderers" are patches of kustomize. */

@@ -1,4 +1,5 @@
 /** The places at which an entry point can begin: the outermost kustomization that includes it, or its folder. */
+
 import type { DeploymentDefinition } from '../../api/deployment.ts'
 import { groupBy } from '../../base/group-by.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -7,6 +8,7 @@ import { combine } from '../combinations.ts'
 import { folderPath, pathOf } from '../kustomize/kustomization.ts'
 import { type Project, pathsOf } from '../kustomize/project.ts'
 import type { Build } from '../kustomize/resource.ts'
+import { gapsOfUnread } from '../kustomize/resource.ts'
 import type { Applied } from './application.ts'
 import { manifestsBelow, withVariables } from './flux.ts'
 import { type Tools, withPlacedGaps } from './follow.ts'
@@ -68,8 +70,8 @@ function filesAt(path: string, project: Project): string[] {
 }
 
 /** The plain files of a folder are applied together, unless they repeat objects. */
-export function groupFiles(folder: string, all: readonly string[], { resourcesAt }: Project) {
-  const files = all.filter(path => resourcesAt(path).length > 0)
+export function groupFiles(folder: string, all: readonly string[], { resourcesAt, fileAt }: Project) {
+  const files = all.filter(path => resourcesAt(path).length > 0 || fileAt(path)?.unreadReason !== undefined)
   const alone = files.map(path => ({ path, files: [path], resources: resourcesAt(path) }))
   const areTogether = files.length > 1 && runSync(combine(alone, 1)).isComplete
   return areTogether ? [{ path: folder, files }] : alone.map(({ path, files }) => ({ path, files }))
@@ -84,7 +86,9 @@ function* buildAll(paths: readonly string[], { project, build }: Tools, reuse: R
     onceTask(function* (): Task<Applied> {
       const builds = yield* mapTask(paths, function* (path): Task<Build> {
         const by = project.kustomizationAt(path)
-        return by ? yield* build(by) : { resources: project.resourcesAt(path), gaps: [] }
+        return by
+          ? yield* build(by)
+          : { resources: project.resourcesAt(path), gaps: gapsOfUnread(project.fileAt(path)) }
       })
       const [resources, gaps] = [builds.flatMap(one => one.resources), builds.flatMap(one => one.gaps)]
       return { resources, gaps, generated: builds.flatMap(one => one.generated ?? []), files: pathsOf(inputs) }

@@ -2,6 +2,7 @@
  * Builds kustomizations like kustomize, without running it. What it cannot follow is a gap: `gaps` of the build, or
  * `changedBy` of an object. Each step keeps its result for each resource, so after an edit only the edited objects are new.
  */
+
 import { INPUT_LIMITS } from '../../base/limits.ts'
 import { memoizeByObject } from '../../base/memoize.ts'
 import type { Reuse } from '../../base/reuse.ts'
@@ -14,7 +15,7 @@ import { renamed } from './names.ts'
 import { toOutput } from './output.ts'
 import { patched, patchedSilently, readPatches } from './patches.ts'
 import type { Project } from './project.ts'
-import { type Build, objectsFrom, type Resource, withUnknownChange } from './resource.ts'
+import { type Build, gapsOfUnread, objectsFrom, type Resource, withUnknownChange } from './resource.ts'
 import { configured, replaced, transformed } from './transformers.ts'
 
 /** In the order of kustomize 5.7, api/internal/target. Names and labels change between these two. */
@@ -90,7 +91,8 @@ export function createBuilder(project: Project, reuse: Reuse): (overlay: Kustomi
   function* take(path: string, parents: readonly string[]): Task<Build> {
     const inner = project.kustomizationAt(path)
     if (inner) return yield* build(inner, parents)
-    return { resources: project.resourcesAt(path), gaps: project.has(path) ? [] : [missingAt(path)] }
+    const gaps = project.has(path) ? gapsOfUnread(project.fileAt(path)) : [missingAt(path)]
+    return { resources: project.resourcesAt(path), gaps }
   }
 
   /** A component gets the resources that were taken in before it. */

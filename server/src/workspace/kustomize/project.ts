@@ -77,9 +77,9 @@ export function readProject(all: readonly SourceFile[], reuse: Reuse, chosen?: r
   const patches = new Set(kustomizations.flatMap(one => one.patches))
   const commented = new Set(kustomizations.flatMap(one => one.commented))
   const charts = findCharts(files, reuse)
-  const others = all.filter(
-    ({ path, outputOf }) => !outputOf && !taken.has(path) && !isKustomization(path) && !charts.isOfChart(path),
-  )
+  const others = all
+    .filter(({ path, outputOf }) => !outputOf && !taken.has(path) && !charts.isOfChart(path))
+    .filter(({ path, unreadReason }) => !isKustomization(path) || unreadReason !== undefined)
   const othersIn = once(() => groupBy(others, folderOf))
   const plain = new Set(others.flatMap(one => (byFolder.has(folderOf(one)) || commented.has(one.path) ? [] : one.path)))
   const optionalFor = memoize(({ folder, commented }: Kustomization) => {

@@ -1,4 +1,6 @@
+import { memoizeByObject } from '../../base/memoize.ts'
 import type { Gap } from '../../cluster/gap.ts'
+import type { ChartFile } from '../../helm/types.ts'
 import type { AddedLabels, KubernetesObject } from '../../objects/object.ts'
 import { createObject } from '../../objects/object.ts'
 import { readerOf } from '../../objects/struct-reader.ts'
@@ -74,3 +76,14 @@ export const withUnknownChange = (resource: Resource, folder: string): Resource 
 /** Some changes count as a renaming even if the name stays the same. Subjects then get the namespace of their account. */
 export const withNameKept = (before: Resource, after: Resource): Resource =>
   after.names === before.names ? { ...after, names: [...after.names, nameOf(after.object)] } : after
+
+/** None if the file was read. */
+export const gapsOfUnread = (file: ChartFile | undefined): Gap[] =>
+  file?.unreadReason === undefined ? [] : [file].map(unreadGap)
+
+const unreadGap = memoizeByObject(
+  ({ path, unreadReason }: ChartFile): Gap => ({
+    reason: `${path.split('/').slice(-2).join('/')}, which was not read (${unreadReason})`,
+    isUnread: true,
+  }),
+)

@@ -53,7 +53,8 @@ export function permissionObstacle(
   const held = () => grantsOf(user, groups, index).rules.map(({ effective }) => effective.rule)
   const target = { user, namespace, index }
   const remediesFor = (parts: readonly GrantedRule[], suffix = '') => {
-    const danger = parts.map(rule => dangerOf(rule, namespace, held, index, `User ${user}`)).find(Boolean)
+    const escalation = parts.map(rule => dangerOf(rule, namespace, held, index, `User ${user}`)).find(Boolean)
+    const danger = escalation ?? (parts.some(hasWildcard) ? 'do all that the wildcard matches' : undefined)
     const rules = joinRules(parts)
     const isStated = (one: PermissionChange) =>
       suffix !== '' &&
@@ -68,6 +69,9 @@ export function permissionObstacle(
   const forAllNames = singles.some(one => one.resourceNames) ? remediesFor(nameless, ' with any name') : []
   return { ...found, remedies: [...remediesFor(singles), ...forAllNames] }
 }
+
+const hasWildcard = ({ resourceNames, ...lists }: GrantedRule): boolean =>
+  Object.values(lists).some(items => items.some(item => item.includes('*')))
 
 /** The webhook reads the annotations of all roles that are bound to the user by name. */
 function bucketObstacle(

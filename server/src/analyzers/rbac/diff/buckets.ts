@@ -1,5 +1,6 @@
 /** The label-permission webhook limits writes to the buckets that annotations allow. It only knows users by name, not their groups. */
 import type { GrantedRule } from '../../../api/request.ts'
+import { distinctBy } from '../../../base/distinct-by.ts'
 import type { Suspect, Version } from '../../../objects/changes.ts'
 import { FILLED_IN } from '../../truth.ts'
 import { toPolicyRule } from '../model.ts'
@@ -32,7 +33,7 @@ export function bucketGrants(
   index: RbacIndex,
   names: BucketNames,
 ): BucketGrant[] {
-  return own.flatMap(({ holder, namespace, bound }) => {
+  const grants = own.flatMap(({ holder, namespace, bound }) => {
     const role = bound && holder.startsWith('User ') && index.role(namespace, bound.binding.model.roleRef.name)
     const annotation = role && annotationOf(role.object, names.annotation)
     if (!annotation) return []
@@ -49,6 +50,7 @@ export function bucketGrants(
       return patterns.length > 0 ? { holder, namespace, resource, patterns, suspects } : []
     })
   })
+  return distinctBy(grants, ({ namespace, resource, patterns }) => JSON.stringify([namespace, resource, patterns]))
 }
 
 const patternsIn = (grants: readonly BucketGrant[], namespace: string, resource: string): string[] => [

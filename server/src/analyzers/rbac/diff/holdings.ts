@@ -1,11 +1,15 @@
 /** Who has which rules, for comparing two versions. */
 
 import type { PermissionChange } from '../../../api/diff.ts'
+import { distinctBy } from '../../../base/distinct-by.ts'
 import { groupBy } from '../../../base/group-by.ts'
-import { memoizeByObject } from '../../../base/memoize.ts'
+import { memoize, memoizeByObject } from '../../../base/memoize.ts'
 import { groupsOfUser, impliedGroups } from '../../../kubernetes/identities.ts'
+import { canDiffer } from '../../../objects/object.ts'
 import { accountOf, namespaceOf } from '../defaults.ts'
+import { distinctRules } from '../distinct-rules.ts'
 import type { PolicyRule } from '../model.ts'
+import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { GrantedRole, MatchedSubject, RbacIndex } from '../rbac-index.ts'
 import { possibleSubjects } from '../templated.ts'
 
@@ -25,11 +29,12 @@ export function holdingsIn(index: RbacIndex): ReadonlyMap<string, Holding[]> {
   const bound = index.bindings.flatMap(binding => {
     const { namespace, model } = binding
     const given = index.roleOf(binding)
-    return possibleSubjects(binding).flatMap((subject): Holding[] => {
+    const holdings = possibleSubjects(binding).flatMap((subject): Holding[] => {
       const user = subject.kind === 'ServiceAccount' ? accountOf(subject, model) : subject.name
       const holder = `${subject.kind === 'Group' ? 'Group' : 'User'} ${user}`
       return user ? [{ holder, namespace, given, bound: { binding, subject } }] : []
     })
+    return distinctBy(holdings, ({ holder }) => holder)
   })
   const byDefault = [...index.defaults.values()].flatMap(({ model, subjects }) => {
     const namespace = namespaceOf(model)
@@ -43,9 +48,42 @@ export function holdingsIn(index: RbacIndex): ReadonlyMap<string, Holding[]> {
 export const appliesIn = (bound: { namespace: string }, namespace: string): boolean =>
   bound.namespace === '' || bound.namespace === namespace
 
-export const rulesIn = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] =>
-  holdings.flatMap(({ given }) => given.rules.map(({ rule }) => rule)),
-)
+/** Finds the holdings that count in a namespace, in their order, without reading those of other namespaces. */
+export function indexByNamespace(holdings: readonly Holding[]): (namespace: string) => readonly Holding[] {
+  const byNamespace = groupBy([...holdings.entries()], ([, { namespace }]) => namespace)
+  return memoize(namespace =>
+    [...new Set(['', namespace])]
+      .flatMap(scope => byNamespace.get(scope) ?? [])
+      .sort(([a], [b]) => a - b)
+      .map(([, holding]) => holding),
+  )
+}
+
+/** Why the role can grant more than its known rules. */
+export const unknownIn = ({ given, bound }: Holding): string[] =>
+  bound && !given.complete ? [unknownGrantReason({ ...bound, given })] : []
+
+/** Leaves out each holding that grants the same role in the same namespace as an earlier one, and is as certain. */
+export const distinctHoldings = memoizeByObject((holdings: readonly Holding[]): Holding[] => {
+  const numberOf = createNumbering()
+  return distinctBy(holdings, holding => {
+    const { given, namespace, bound } = holding
+    const isTemplate = bound !== undefined && canDiffer(bound.binding.object)
+    return JSON.stringify([numberOf(given.role), given.title, namespace, isTemplate, unknownIn(holding)])
+  })
+})
+
+/** Titles are for people, and two roles can have the same one. */
+function createNumbering(): (role: GrantedRole['role']) => number {
+  let count = 0
+  return memoize(() => count++)
+}
+
+/** Without repetitions. */
+export const rulesIn = memoizeByObject((holdings: readonly Holding[]): PolicyRule[] => {
+  const lists = new Set(holdings.map(({ given }) => given.rules))
+  return distinctRules([...lists].flatMap(list => list.map(({ rule }) => rule)))
+})
 
 export const nameOf = (holder: string): string => holder.slice(holder.indexOf(' ') + 1)
 

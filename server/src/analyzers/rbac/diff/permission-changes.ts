@@ -15,17 +15,26 @@ import { canDiffer } from '../../../objects/object.ts'
 import type { Compared, DiffDraft, EntryDraft } from '../../diff.ts'
 import { countPermissions } from '../../granted-rule.ts'
 import { FILLED_IN } from '../../truth.ts'
-import { type EffectiveRule, serializeRoleRule } from '../aggregate.ts'
+import type { EffectiveRule } from '../aggregate.ts'
 import { missingBuckets } from '../allow/buckets.ts'
 import { missingPermissions } from '../allow/needed.ts'
 import { indexUnguarded } from '../deployed-index.ts'
+import { ruleKey } from '../distinct-rules.ts'
 import { type PolicyRule, toPolicyRule } from '../model.ts'
-import { unknownGrantReason } from '../permissions/permissions.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { type BucketNames, bucketNames } from '../sdewan/names.ts'
 import { beyondSubjects } from './beyond-subjects.ts'
 import { type BucketGrant, bucketGrants, bucketsOf, changedBuckets } from './buckets.ts'
-import { appliesIn, type Holding, holdingsIn, rulesIn, subjectOf, withGroups } from './holdings.ts'
+import {
+  distinctHoldings,
+  type Holding,
+  holdingsIn,
+  indexByNamespace,
+  rulesIn,
+  subjectOf,
+  unknownIn,
+  withGroups,
+} from './holdings.ts'
 import { joinRules } from './join-rules.ts'
 import { dangerOf, namesAllowedBy, singleRule, uncoveredParts } from './single-permissions.ts'
 
@@ -63,39 +72,21 @@ export function* permissionChanges(compared: Compared): Task<DiffDraft> {
     const wantedBuckets = buckets.filter(({ write }) => `User ${write.user}` === name)
     const { before, after } = forVersions((version): Holder => {
       const [index, own] = [indexes[version], holdings[version].get(name) ?? []]
-      const all = withGroups(name).flatMap(one => holdings[version].get(one) ?? [])
-      return { version, index, own, all, wanted, wantedBuckets, grants: bucketGrants(own, version, index, names) }
+      const all = withGroups(name).flatMap(member => distinctHoldings(holdings[version].get(member) ?? []))
+      const grants = bucketGrants(own, version, index, names)
+      return { version, index, own: distinctHoldings(own), all, wanted, wantedBuckets, grants }
     })
     return [...entriesOf(after, before, compared.changes, names), ...entriesOf(before, after, compared.changes, names)]
   })
   return { permissions, ...beyondSubjects(indexes, holdings.after, compared) }
 }
 
-const ruleKey = memoizeByObject(serializeRoleRule)
-
 const ruleKeys = memoizeByObject((rules: readonly EffectiveRule[]) => new Set(rules.map(({ rule }) => ruleKey(rule))))
 
 /** What only this version gives to the holder. */
 function entriesOf(holder: Holder, other: Holder, changes: ObjectChanges, names: BucketNames): Entry[] {
-  const { version, own, grants } = holder
-  const othersIn = memoize((namespace: string) => other.all.filter(one => appliesIn(one, namespace)))
-  const granted = own.flatMap(holding => {
-    const { given, namespace } = holding
-    const others = othersIn(namespace)
-    let count = 0
-    const parts = given.rules
-      .filter(({ rule }) => !others.some(one => ruleKeys(one.given.rules).has(ruleKey(rule))))
-      .flatMap((effective): Part[] => {
-        count += countPermissions(effective.rule)
-        if (count > INPUT_LIMITS.listedPermissions) return [{ effective, rule: { verbs: [] }, dependsOn: [TOO_MANY] }]
-        return partsOf(effective, holding, others, holder)
-      })
-    return [...parts, ...unknownPart(holding, others)].map(part => ({
-      ...part,
-      holding,
-      buckets: bucketsOf(part.rule, holding, grants, names),
-    }))
-  })
+  const { version } = holder
+  const granted = grantedParts(holder, other, names)
   const seen = new Set<string>()
   const found = [...granted, ...changedBuckets(holder, other, names)].flatMap((one: HeldPart) => {
     const key = JSON.stringify([one.holding.namespace, one.rule, one.dependsOn, one.buckets])
@@ -140,12 +131,49 @@ type HeldPart = Part & { holding: Holding; buckets: string[] | undefined; suspec
 
 const TOO_MANY = `permissions that are not compared, because the changed rules of the role grant more than ${formatCount(INPUT_LIMITS.listedPermissions)}`
 
+/** The permissions of the holder's own roles that the other version lacks. */
+function grantedParts(holder: Holder, other: Holder, names: BucketNames): HeldPart[] {
+  const othersIn = indexByNamespace(other.all)
+  const comparedIn = memoize((_namespace: string) => new Set<string>())
+  return holder.own.flatMap(holding => {
+    const others = othersIn(holding.namespace)
+    const compared = comparedIn(holding.namespace)
+    let count = 0
+    const parts = rulesMissingIn(others, holding).flatMap((effective): Part[] => {
+      count += countPermissions(effective.rule)
+      if (count > INPUT_LIMITS.listedPermissions) return [{ effective, rule: { verbs: [] }, dependsOn: [TOO_MANY] }]
+      // A permission is only listed with the first rule that grants it, so a repeated rule adds nothing.
+      const key = `${isTemplated(effective, holding)} ${ruleKey(effective.rule)}`
+      if (compared.has(key)) return []
+      compared.add(key)
+      return partsOf(effective, holding, others, holder)
+    })
+    return [...parts, ...unknownPart(holding, others)].map(part => ({
+      ...part,
+      holding,
+      buckets: bucketsOf(part.rule, holding, holder.grants, names),
+    }))
+  })
+}
+
+/** Whether one of the roles has exactly the rule with this key. */
+const ruleFinderOf = memoizeByObject((holdings: readonly Holding[]) =>
+  memoize((key: string) => holdings.some(({ given }) => ruleKeys(given.rules).has(key))),
+)
+
+function rulesMissingIn(others: readonly Holding[], { given }: Holding): EffectiveRule[] {
+  const hasRule = ruleFinderOf(others)
+  return given.rules.filter(({ rule }) => !hasRule(ruleKey(rule)))
+}
+
+const isTemplated = ({ from }: EffectiveRule, { given, bound }: Holding): boolean =>
+  [from ?? given.role, bound?.binding].some(source => source && canDiffer(source.object))
+
 function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Holding[], holder: Holder): Part[] {
-  const { given, namespace, bound } = holding
-  const isTemplate = [effective.from ?? given.role, bound?.binding].some(one => one && canDiffer(one.object))
+  const { namespace } = holding
   // What is granted now is certain, but a role that no file shows may still grant what is lost.
   const unknown = holder.version === 'before' ? others.flatMap(unknownIn) : []
-  const dependsOn = [...new Set([...(isTemplate ? [FILLED_IN.on] : []), ...unknown])]
+  const dependsOn = [...new Set([...(isTemplated(effective, holding) ? [FILLED_IN.on] : []), ...unknown])]
   return uncoveredParts(effective.rule, namespace, [...rulesIn(others), ...holder.wanted(namespace)]).map(rule => ({
     effective,
     rule,
@@ -156,12 +184,13 @@ function partsOf(effective: EffectiveRule, holding: Holding, others: readonly Ho
   }))
 }
 
-const unknownIn = ({ given, bound }: Holding): string[] =>
-  bound && !given.complete ? [unknownGrantReason({ ...bound, given })] : []
+const incompleteTitles = memoizeByObject(
+  (holdings: readonly Holding[]) => new Set(holdings.flatMap(({ given }) => (given.complete ? [] : given.title))),
+)
 
 /** A role whose rules are unknown, if the other version does not grant it as one. */
 function unknownPart(holding: Holding, others: readonly Holding[]): Part[] {
-  const isInBoth = others.some(({ given }) => !given.complete && given.title === holding.given.title)
+  const isInBoth = incompleteTitles(others).has(holding.given.title)
   return isInBoth ? [] : unknownIn(holding).map(reason => ({ rule: { verbs: [] }, dependsOn: [reason] }))
 }
 

@@ -17,13 +17,21 @@ import type { RbacIndex } from '../rbac-index.ts'
 
 /** What a rule grants in a namespace ("" for all), and none of the others does. */
 export const uncoveredParts = (rule: PolicyRule, namespace: string, others: readonly PolicyRule[]): GrantedRule[] =>
-  breakDown(rule, normalizeRequest({ verb: '', user: '', resource: '*' }))
+  breakDown(withoutRepeatedEntries(rule), normalizeRequest({ verb: '', user: '', resource: '*' }))
     .filter(one => {
       const request = rule.resourceNames.length > 0 ? one : { ...one, name: EVERY_NAME }
       return !others.some(other => ruleAllows(other, request) === true)
     })
     .map(one => singleRule(one, rule.resourceNames.length > 0))
     .filter(one => canBeAsked(toPolicyRule(one), namespace))
+
+const withoutRepeatedEntries = (rule: PolicyRule): GrantedRule => ({
+  verbs: [...new Set(rule.verbs)],
+  apiGroups: [...new Set(rule.apiGroups)],
+  resources: [...new Set(rule.resources)],
+  resourceNames: [...new Set(rule.resourceNames)],
+  nonResourceURLs: [...new Set(rule.nonResourceURLs)],
+})
 
 export function singleRule(request: RequestAttributes, isNamed: boolean): GrantedRule {
   const { verb, apiGroup, resource, subresource, name, path } = request

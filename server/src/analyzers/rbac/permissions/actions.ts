@@ -1,9 +1,11 @@
 import { USUAL_VERBS } from '../../../api/answer-notes.ts'
 import type { Action } from '../../../api/permissions.ts'
+import { groupBy } from '../../../base/group-by.ts'
 import { INPUT_LIMITS } from '../../../base/limits.ts'
+import { memoize } from '../../../base/memoize.ts'
 import { displayText } from '../../../yaml/placeholder.ts'
-import { appliesIn } from '../diff/holdings.ts'
 import { dangerOf, uncoveredParts } from '../diff/single-permissions.ts'
+import { distinctRules } from '../distinct-rules.ts'
 import { toPolicyRule } from '../model.ts'
 import type { RbacIndex } from '../rbac-index.ts'
 import { targetInWords } from '../words.ts'
@@ -12,6 +14,11 @@ import type { GrantedRule } from './grants.ts'
 /** Splits the rules of one user by verb and target. Beyond the limit, the targets of a rule stay together. */
 export function createActionLister(all: readonly GrantedRule[], index: RbacIndex): (one: GrantedRule) => Action[] {
   let room: number = INPUT_LIMITS.listedPermissions
+  const byNamespace = groupBy(all, ({ binding }) => binding.namespace)
+  const boundIn = memoize((namespace: string) =>
+    distinctRules((byNamespace.get(namespace) ?? []).map(({ effective }) => effective.rule)),
+  )
+  const heldIn = memoize((namespace: string) => distinctRules([...boundIn(''), ...boundIn(namespace)]))
   return ({ effective: { rule }, binding: { namespace } }) => {
     const { apiGroups, resources, resourceNames, nonResourceURLs } = rule
     const verbs = rule.verbs.includes('*') ? [...USUAL_VERBS, '*'] : rule.verbs
@@ -20,9 +27,8 @@ export function createActionLister(all: readonly GrantedRule[], index: RbacIndex
       room < 0
         ? verbs.map(verb => ({ apiGroups, resources, resourceNames, nonResourceURLs, verbs: [verb] }))
         : uncoveredParts({ ...rule, verbs }, namespace, [])
-    const held = () => all.flatMap(one => (appliesIn(one.binding, namespace) ? one.effective.rule : []))
     return parts.map(part => {
-      const danger = dangerOf(part, namespace, held, index)
+      const danger = dangerOf(part, namespace, () => heldIn(namespace), index)
       const verb = displayText(part.verbs?.[0] ?? '')
       return { verb, target: targetInWords(toPolicyRule(part)), ...(danger && { danger }) }
     })

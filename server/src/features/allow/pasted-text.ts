@@ -1,0 +1,55 @@
+/** Pasted text is data. A visitor of a web site can write lines into its log, and someone may pipe that log into `allow`. */
+
+import type { PermissionChange } from '../../api/diff.ts'
+import type { Request } from '../../api/request.ts'
+import { subjectsOf } from '../../workspace/scenarios/subjects.ts'
+
+/** Where a request comes from. `pasted` is one error or event, and `log` is a text with any number of them. */
+export type RequestOrigin = 'typed' | 'pasted' | 'log'
+
+export function createOriginFinder(requests: readonly Request[], isLog: boolean): (request: Request) => RequestOrigin {
+  const hasSeveral = requests.filter(isPasted).length > 1
+  return request => {
+    if (isLog) return 'log'
+    if (!isPasted(request)) return 'typed'
+    return hasSeveral ? 'log' : 'pasted'
+  }
+}
+
+const isPasted = (request: Request): boolean => 'verb' in request && request.isPasted === true
+
+/** Why no edit is made for a request, as a sentence without its period. */
+export function whyRefused(request: Request, origin: RequestOrigin): string | undefined {
+  if (stringsIn(request).some(text => TEMPLATE_CODE.test(text))) return 'One of its names would be template code'
+  if (origin === 'typed' || !('verb' in request)) return undefined
+  const isAnonymous = subjectsOf(request).some(({ type, name }) => type === 'user' && name === 'system:anonymous')
+  if (isAnonymous) return 'No edit from pasted text grants to anonymous users. If you mean it, type the request'
+  if (origin === 'log' && asksForWildcard(request))
+    return 'No edit from a log grants a wildcard. If you mean it, paste this error alone'
+  return undefined
+}
+
+/** The start of an action or comment of Go or Jinja, or of a variable of Flux, a shell or kustomize. */
+const TEMPLATE_CODE = /\{[{%#]|\$[{(]/
+
+function stringsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value]
+  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(stringsIn) : []
+}
+
+function asksForWildcard(request: Request): boolean {
+  if (!('verb' in request)) return false
+  const { verb, fallbackVerb, apiGroup, resource, subresource, path, body } = request
+  const rules = body?.rules?.map(({ resourceNames, ...lists }) => Object.values(lists))
+  return stringsIn([verb, fallbackVerb, apiGroup, resource, subresource, path, rules]).some(text => text.includes('*'))
+}
+
+/** An edit of a role also reaches the subjects of the roles that aggregate it. */
+export const isForEveryone = ({ subject }: PermissionChange): boolean => EVERYONE.has(`${subject.kind} ${subject.name}`)
+
+const EVERYONE: ReadonlySet<string> = new Set([
+  'User system:anonymous',
+  'Group system:unauthenticated',
+  'Group system:authenticated',
+  'Group system:serviceaccounts',
+])

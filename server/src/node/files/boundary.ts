@@ -1,0 +1,90 @@
+/**
+ * Keeps the paths that a repository names inside of it: its links, and the paths in .whichrule.yaml, kustomizations and
+ * charts. Otherwise a pull request could have any file of the computer printed or changed.
+ */
+import { existsSync, lstatSync } from 'node:fs'
+import { dirname, isAbsolute, join, relative, sep } from 'node:path'
+import { memoize } from '../../base/memoize.ts'
+import type { FileTree } from './tree.ts'
+
+/** Why a path is not followed. */
+export class OutsideError extends Error {
+  readonly hasWorkTree: boolean
+
+  constructor(isLink: boolean, hasWorkTree: boolean) {
+    super(`it is ${isLink ? 'a link to a place ' : ''}outside the ${hasWorkTree ? 'repository' : 'folder'}`)
+    this.hasWorkTree = hasWorkTree
+  }
+}
+
+/**
+ * Returns undefined if `path` can be used. `origin` is the folder of the file that names it; by default the path is only
+ * checked for its links. Both are absolute.
+ */
+export type CheckPath = (path: string, origin?: string) => OutsideError | undefined
+
+/** What the user has chosen, as absolute paths. It only matters without Git. */
+export interface UserPaths {
+  cwd?: string
+  /** The files and folders on the command line, or the folders that are open in an editor. */
+  named: readonly string[]
+}
+
+/**
+ * The boundary is the Git work tree. Without Git, it is the current folder if that contains what the user named, and
+ * otherwise the folder that was named.
+ */
+export function createPathCheck(tree: FileTree, { cwd, named }: UserPaths): CheckPath {
+  const workTreeAround = createWorkTreeFinder()
+  const realFolder = memoize((folder: string) => realPathOf(tree, folder))
+  const outermostFirst = named.toSorted((a, b) => a.length - b.length)
+
+  function boundaryWithoutGit(origin: string): string {
+    const place = realFolder(outermostFirst.find(path => isWithin(path, origin)) ?? origin)
+    return cwd !== undefined && isWithin(realFolder(cwd), place) ? realFolder(cwd) : place
+  }
+
+  return (path, given) => {
+    const origin = given ?? (named.includes(path) ? path : dirname(path))
+    const workTree = workTreeAround(origin)
+    const boundary = workTree === undefined ? boundaryWithoutGit(origin) : realFolder(workTree)
+    const real = realPathOf(tree, path)
+    // In CI, .git/config can contain the token of the job.
+    const isOfGit = relative(boundary, real).toLowerCase().split(sep).includes('.git')
+    if (isWithin(boundary, real) && !isOfGit) return undefined
+    return new OutsideError(real !== path, workTree !== undefined)
+  }
+}
+
+/** Finds the nearest folder with .git. A link in a work tree belongs to that work tree, also if it leads to another one. */
+function createWorkTreeFinder(): (path: string) => string | undefined {
+  const find: (path: string) => { workTree?: string; isBehindLink?: boolean } = memoize((path: string) => {
+    const outer = path === dirname(path) ? {} : find(dirname(path))
+    if (outer.isBehindLink || (outer.workTree !== undefined && isLink(path))) return { ...outer, isBehindLink: true }
+    return existsSync(join(path, '.git')) ? { workTree: path } : outer
+  })
+  return path => find(path).workTree
+}
+
+function isLink(path: string): boolean {
+  try {
+    return lstatSync(path).isSymbolicLink()
+  } catch {
+    return false
+  }
+}
+
+/** For a path that does not exist, it is the place where it would be created. */
+function realPathOf(tree: FileTree, path: string): string {
+  try {
+    return tree.realPath(path)
+  } catch {
+    const folder = dirname(path)
+    return folder === path ? path : join(realPathOf(tree, folder), relative(folder, path))
+  }
+}
+
+export function isWithin(folder: string, path: string): boolean {
+  const way = relative(folder, path)
+  return way.split(sep)[0] !== '..' && !isAbsolute(way)
+}

@@ -1,0 +1,59 @@
+/** The server follows no path out of a repository either. */
+import assert from 'node:assert/strict'
+import { symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { test } from 'vitest'
+import { nodeHost } from '../../server/src/lsp/node-host.ts'
+import { type Files, folderWith } from '../unit/cli/in-process.ts'
+import { startClient } from './client.ts'
+
+const TEMPLATE = `apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: web}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: "role-{{ .Values.token }}"}
+subjects: [{kind: User, name: alice}]
+`
+
+const naming = (values: string) => `deployments:\n  prod: {helm: chart, values: [${values}]}\n`
+
+/** The answer in the template, as JSON. */
+async function answerWith(files: Files, links: Record<string, string> = {}, opened = 'repo'): Promise<string> {
+  const folder = folderWith({
+    'outside/kubeconfig': 'token: canary\n',
+    'outside/configuration.yaml': naming('inside.yaml'),
+    'repo/.git/HEAD': '',
+    'repo/chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
+    'repo/chart/templates/rbac.yaml': TEMPLATE,
+    ...files,
+  })
+  for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, name))
+  const root = pathToFileURL(join(folder, opened)).href
+  const client = await startClient({ host: nodeHost(undefined), workspaceFolders: [root] })
+  const uri = `${root}/chart/templates/rbac.yaml`
+  client.open(TEMPLATE, uri)
+  const request = 'list pods -n shop --as alice'
+  return JSON.stringify(await client.connection.sendRequest('whichrule/explain', { textDocument: { uri }, request }))
+}
+
+test('the server reads the values that a configuration names in its repository', async () => {
+  const files = { 'repo/.whichrule.yaml': naming('inside.yaml'), 'repo/inside.yaml': 'token: canary' }
+  assert.match(await answerWith(files), /role-canary/)
+  assert.match(await answerWith(files, { link: 'repo' }, 'link'), /role-canary/)
+})
+
+test('the server reads no path that leaves the repository', async () => {
+  const answers = [
+    await answerWith({ 'repo/.whichrule.yaml': naming('../outside/kubeconfig') }),
+    await answerWith({}, { 'repo/chart/values.yaml': '../../outside/kubeconfig' }),
+  ]
+  for (const answer of answers) {
+    assert.doesNotMatch(answer, /canary/)
+    assert.match(answer, /which was not read \(it is (?:a link to a place )?outside the repository\)/)
+  }
+})
+
+test('the server reads no configuration that is a link out of the repository', async () => {
+  const links = { 'repo/.whichrule.yaml': '../outside/configuration.yaml' }
+  assert.doesNotMatch(await answerWith({ 'repo/inside.yaml': 'token: canary' }, links), /canary/)
+})
